@@ -8,6 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
+from .feature_units import CHASSIS_SERVICES
 from .host_changes import Host, read
 from .system import flow_restore
 from .system.files import remove_empty_directories
@@ -16,7 +17,7 @@ ROOT = Path("/")
 # Perl regular expressions for the units of each component. Each component has its own file, because a host can have several.
 SERVICES = {
     "central": "ovn-(central|northd|ic|ovsdb-server-[ns]b)",
-    "chassis": "(ovn-(host|controller)|ovs-vswitchd|ovsdb-server|openvswitch(-switch|-ipsec)?|overlay-ovn-bgp)",
+    "chassis": f"(ovn-(host|controller)|ovs-vswitchd|ovsdb-server|openvswitch(-switch)?|{'|'.join(CHASSIS_SERVICES).replace('.service', '')})",
     "interconnect": "ovn-(ic-db|ovsdb-server-ic-[ns]b)",
 }
 EXEMPTION = """\

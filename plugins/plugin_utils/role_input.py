@@ -24,7 +24,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans imp
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS
 from ansible_collections.overlay.ovn.plugins.module_utils.normalize import Normalizer, Spec
 
-from .features.bgp.keys import without_bgp
+from .feature_classes import feature_classes
 
 ROOT = Path(__file__).parents[2]
 PREFIX = "ovn_"
@@ -83,7 +83,8 @@ def resource_list(value: Any, variable: str) -> tuple[list[Any], list[Fault]]:
     if value is None or value in ("", []):
         return [], []
     if variable == "ovn_uplinks" and isinstance(value, list):
-        value = [without_bgp(uplink) for uplink in value]
+        for feature in feature_classes():
+            value = [feature.core_uplink(uplink) for uplink in value]
     normalizer = Normalizer()
     option = {"type": "list", "elements": "dict", "options": item_options(variable)}
     try:

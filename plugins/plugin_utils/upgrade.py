@@ -11,9 +11,10 @@ from functools import cached_property
 from typing import Any
 
 from ..module_utils.errors import Fault, first_few
+from ..module_utils.feature_units import CHASSIS_SERVICES
 from ..module_utils.host.chassis.keys import KEYS
 from ..module_utils.host.chassis.release import PINNED_BY_UPGRADE, STT_UNTIL, release
-from ..module_utils.upgrade.daemons import CONTROLLER, DATABASE_SERVERS, NORTHD, OPTIONAL_SERVICES, PIN, SWITCH
+from ..module_utils.upgrade.daemons import CONTROLLER, DATABASE_SERVERS, NORTHD, PIN, SWITCH
 from .health.hosts import is_low
 from .upgrade_checks import certificate_errors, disk_errors, evacuation_errors, task_file_errors
 
@@ -267,7 +268,7 @@ class Planner:
             **{step: work[step] for step in self._order()},
             "settings": [[host for host in self.chassis if self.overrides(host) or self.states[host]["progress"]["settings"]]],
         }
-        switches = set(self._pending("openvswitch-", *SWITCH, *OPTIONAL_SERVICES))
+        switches = set(self._pending("openvswitch-", *SWITCH, *CHASSIS_SERVICES))
         tasks = self.options.tasks and not self.options.rollback and (self.active or switches or any(map(any, phases.values())))
         progress = {host: state["progress"] for host, state in self.states.items() if state["running"]}
         hosts = [host for host, each in progress.items()

@@ -24,9 +24,10 @@ from ..system.commands import CommandError, run
 from ..system.units import UNITS, Systemd
 from . import apparmor
 from .config import FAMILIES, Config, parse, redact
+from .unit import SPEAKER
 
 PATH_SPACE = "overlay-ovn"
-SERVICE = "overlay-ovn-bgp.service"
+SERVICE = SPEAKER.unit
 DIRECTORY = Path("/etc/frr", PATH_SPACE)
 CONFIG_FILE = DIRECTORY / "bgpd.conf"
 SETTINGS_FILE = DIRECTORY / "speaker.json"

@@ -12,8 +12,9 @@ from ..system.commands import command_output
 from ..system.files import remove_empty_directories
 from ..system.units import UNITS, unit_state
 from . import strongswan, xfrm
+from .unit import IPSEC_MONITOR
 
-IKE, MONITOR, BLOCK = "strongswan-starter.service", "openvswitch-ipsec.service", "overlay-ovn-ipsec-required.service"
+IKE, MONITOR, BLOCK = "strongswan-starter.service", IPSEC_MONITOR.unit, "overlay-ovn-ipsec-required.service"
 HEADER = "# Written by the role overlay.ovn.ipsec.\n"
 FILES = {
     Path("/etc/strongswan.d/overlay-ovn.conf"): """\

@@ -18,18 +18,15 @@ from pathlib import Path
 from typing import Any
 
 from ..cluster.control import ask
+from ..feature_units import CHASSIS_SERVICES
 from ..ovsdb.transport import TIMEOUTS
 from ..system.processes import uses_replaced_library
 from .system import run
 
 OVS_RUN = Path("/var/run/openvswitch")
-IPSEC_MONITOR = Path("/usr/share/openvswitch/scripts/ovs-monitor-ipsec")
 CONTROLLER, NORTHD = "ovn-controller", "ovn-northd"
 DATABASE_SERVERS = ("ovnnb_db", "ovnsb_db")
 SWITCH = ("ovsdb-server", "ovs-vswitchd")
-IPSEC_SERVICE = "openvswitch-ipsec.service"
-# The other services of a chassis that restart while it is evacuated, with their PID files.
-OPTIONAL_SERVICES = {IPSEC_SERVICE: OVS_RUN / "ovs-monitor-ipsec.pid", "overlay-ovn-bgp.service": Path("/run/frr/overlay-ovn/bgpd.pid")}
 SIOCETHTOOL, ETHTOOL_STXCSUM = 0x8946, 0x17
 PIN = "ovn-match-northd-version"
 
@@ -95,17 +92,8 @@ def daemon_problems(*expected: Daemon) -> list[str]:
 
 
 def outdated_services(params: dict[str, Any]) -> list[str]:
-    """Return those of the OPTIONAL_SERVICES that are running and need a restart."""
-    return [unit for unit, pidfile in OPTIONAL_SERVICES.items() if params["chassis"]
-            and (unit == IPSEC_SERVICE and _ipsec_was_replaced() or not params["rollback"] and uses_replaced_library(pidfile))]
-
-
-def _ipsec_was_replaced() -> bool:
-    """Return whether the IPsec monitor, which is a script, was started before it was last installed."""
-    try:
-        return OPTIONAL_SERVICES[IPSEC_SERVICE].stat().st_mtime < IPSEC_MONITOR.stat().st_ctime
-    except FileNotFoundError:
-        return False
+    """Return the units of features that are running and need a restart."""
+    return [unit for unit, service in CHASSIS_SERVICES.items() if params["chassis"] and service.needs_restart(params["rollback"])]
 
 
 def vsctl(*words: str) -> str:

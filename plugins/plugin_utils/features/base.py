@@ -18,7 +18,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans imp
 
 from .. import run_state
 from ..plan.step import Context, Result
-from ..settings.site import RoleSettings, Site
+from ..settings.contributions import Contributor
+from ..settings.site import Site
 from ..settings.variables import require_resolved
 from ..survey import Check
 
@@ -58,7 +59,7 @@ def role_defaults(role: str) -> dict[str, Any]:
     return file.exists() and yaml.safe_load(file.read_bytes()) or {}
 
 
-class Feature(RoleSettings, ABC):
+class Feature(Contributor, ABC):
     """A role that runs only on the hosts for which the inventory enables it. An instance sees the variables of one task or host.
 
     The role has the task files main.yml and absent.yml. Its validate.yml, if any, runs before the site playbook changes anything.
@@ -95,6 +96,15 @@ class Feature(RoleSettings, ABC):
     events: ClassVar[Mapping[Event, str]] = {}
     # The return values of the networks module that predicted() provides.
     network_results: ClassVar[Collection[str]] = ()
+    # For the ID of one of the feature's findings, glob patterns for the findings that it can cause on the same host.
+    causes: ClassVar[Mapping[str, str]] = {}
+    # The findings that the feature reports when its host loses all connections.
+    offline_findings: ClassVar[Collection[str]] = ()
+
+    @staticmethod
+    def core_uplink(uplink: Any) -> Any:
+        """Return an item of ovn_uplinks without the options that only this feature may read."""
+        return uplink
 
     def enabled(self) -> bool:
         """Return whether the inventory enables the feature on this host."""
@@ -146,26 +156,6 @@ class Feature(RoleSettings, ABC):
     def missing_input(self) -> str:
         """Describe the missing input that turns the feature off on this host. Return an empty string if it was turned off explicitly."""
         return f"{self.switch} is no longer defined" if self.switch and not self.variables.is_set(self.switch) else ""
-
-    def chassis_options(self) -> dict[str, Any]:
-        """Return options of the chassis module for this host. This and the next five hooks are called even if the feature is off."""
-        return {}
-
-    def network_defaults(self) -> dict[str, Any]:
-        """Return default options for every network."""
-        return {}
-
-    def network_options(self) -> dict[str, Any]:
-        """Return options for the runs of the networks module in check mode."""
-        return {}
-
-    def certificates(self) -> list[dict[str, Any]]:
-        """Return the additional identities for which this host needs a certificate."""
-        return []
-
-    def northbound_clients(self) -> list[str]:
-        """Return the hosts that connect to the northbound database. The site playbook includes them."""
-        return []
 
     def refreshed_hosts(self) -> list[str]:
         """Return the hosts that the tasks for Event.NETWORKS_CHANGED modify even if they are outside the play."""

@@ -9,34 +9,15 @@ from collections.abc import Mapping
 from typing import Any
 
 from .. import run_state
+from ..settings.contributions import northbound_clients
 from ..settings.site import RoleSettings, Site
 from .base import PREDICTION, Event
 from .registry import features
 
 
-def chassis_options(site: Site) -> dict[str, Any]:
-    return {key: value for each in features(site) for key, value in each.chassis_options().items()}
-
-
-def network_defaults(site: Site) -> dict[str, Any]:
-    return {key: value for each in features(site) for key, value in each.network_defaults().items()}
-
-
-def network_options(site: Site) -> dict[str, Any]:
-    return {key: value for each in features(site) for key, value in each.network_options().items()}
-
-
 def record_prediction(site: Site, result: Mapping[str, Any]) -> None:
     """Keep what the features need from a result of the networks module in check mode."""
     run_state.save(PREDICTION, {key: result.get(key) for each in features(site) for key in each.network_results})
-
-
-def certificates(site: Site) -> list[dict[str, Any]]:
-    return [identity for each in features(site) for identity in each.certificates()]
-
-
-def northbound_clients(site: Site) -> list[str]:
-    return [host for each in features(site) for host in each.northbound_clients()]
 
 
 class Hooks(RoleSettings):

@@ -13,11 +13,12 @@ from jinja2 import UndefinedError
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 
 from .. import run_state
+from ..feature_classes import BUILT_IN, FEATURES
 from ..health import observations
 from ..plan.step import Context, PlanError, Result
 from ..settings.site import Site
 from .base import SYNC, Feature
-from .registry import BUILT_IN, FEATURES, feature
+from .registry import feature
 
 SELECTION, FAILURES = "run/features.inspected", "run/features.failures"
 ERRORS = (AnsibleError, OvnError, PlanError, UndefinedError)

@@ -12,6 +12,7 @@ from functools import cache
 
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING, Finding
 
+from ..feature_classes import feature_classes
 from .site import Site
 
 TRAFFIC = "host-traffic backend-offline ping-failed"
@@ -19,7 +20,7 @@ ROUTERS = "router-*"
 TUNNELS = f"tunnel-* gateway-missing {TRAFFIC}"
 CHASSIS = f"chassis-* flows-missing port-binding nic-down {ROUTERS} {TUNNELS}"
 # The underlay can be an Open vSwitch bridge, and then the host loses all of its connections.
-OFFLINE = f"host-address host-network raft-member database-unreadable northd-down controller-down bgp-session-down feature-status {CHASSIS}"
+OFFLINE = f"host-address host-network raft-member database-unreadable northd-down controller-down feature-status {CHASSIS}"
 DATABASE = "database-down raft-member timer-failed backup-age"
 CLIENTS = "database-unreadable northd-* controller-down feature-status"
 # What a finding can cause at its own location, which is a host, a network or a NIC. All IDs are glob patterns.
@@ -49,12 +50,6 @@ LOCAL = {
     "flows-missing": f"chassis-lag {TRAFFIC}",
     "uplink-down": f"gateway-missing bridge-drift {ROUTERS} {TRAFFIC}",
     "uplink-gateway": f"ping-failed {ROUTERS}",
-    "bgp-service-down": f"bgp-* {ROUTERS}",
-    "bgp-session-down": f"bgp-family-missing {ROUTERS}",
-    "ipsec-daemon-stopped": f"ipsec-peer-down ipsec-not-receiving {TUNNELS}",
-    "ipsec-not-enforced": f"ipsec-peer-down ipsec-not-receiving {TUNNELS}",
-    "ipsec-peer-down": f"ipsec-peer-down ipsec-not-receiving {TUNNELS}",
-    "ipsec-not-receiving": f"ipsec-not-receiving {TUNNELS}",
     "timer-failed": "metrics-stale backup-age",
     "tunnel-bridge": TUNNELS,
     "tunnel-down": f"tunnel-mtu gateway-missing {ROUTERS} {TRAFFIC}",
@@ -106,7 +101,7 @@ def root_causes(findings: Sequence[Finding], site: Site) -> list[int]:
 @cache
 def is_symptom(check: str) -> bool:
     """Return whether another check of the same feature can cause this one, which must then be reported after it."""
-    return any(other != check and other.split("-")[0] == check.split("-")[0] and _can_cause(other, check, False) for other in LOCAL)
+    return any(other != check and other.split("-")[0] == check.split("-")[0] and _can_cause(other, check, False) for other in _local_causes())
 
 
 def _locations(finding: Finding, site: Site) -> list[str]:
@@ -116,6 +111,14 @@ def _locations(finding: Finding, site: Site) -> list[str]:
 
 
 @cache
+def _local_causes() -> dict[str, str]:
+    """Return LOCAL with the findings that the features declare."""
+    offline = " ".join([OFFLINE, *(check for feature in feature_classes() for check in feature.offline_findings)])
+    return {**{cause: effects.replace(OFFLINE, offline) for cause, effects in LOCAL.items()},
+            **{cause: effects for feature in feature_classes() for cause, effects in feature.causes.items()}}
+
+
+@cache
 def _can_cause(cause: str, effect: str, site_wide: bool) -> bool:
-    return any(fnmatchcase(effect, pattern) for key, effects in (SITE_WIDE if site_wide else LOCAL).items() if fnmatchcase(cause, key)
+    return any(fnmatchcase(effect, pattern) for key, effects in (SITE_WIDE if site_wide else _local_causes()).items() if fnmatchcase(cause, key)
                for pattern in effects.split())

@@ -11,7 +11,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHE
 
 from .. import run_state
 from ..deployments import Deployment
-from ..features import hooks
+from ..settings import contributions
 from ..settings.chassis import CERTIFICATES
 from ..settings.site import RoleSettings, Site
 from ..summary import journal
@@ -71,7 +71,7 @@ def verify(context: Context) -> None:
     deployment = Deployment(reports, hosts.central, set(hosts.chassis), lambda: [address for each in hosts.identities for address in each["encap_ips"]],
                             site.variables.is_set("ovn_southbound_connection"))
     # Other hosts matter only if they get a client certificate, which would replace that of a central host.
-    members = {*hosts.central, *hosts.chassis, *((*hosts.clients, *hosts.dns, *hooks.northbound_clients(site)) if site.db.tls else ())}
+    members = {*hosts.central, *hosts.chassis, *((*hosts.clients, *hosts.dns, *contributions.northbound_clients(site)) if site.db.tls else ())}
     affected = [host for host in hosts.active if host in reports and host in members]
     conflicts = {host: f"{host} serves another OVN deployment: {reason}." for host in affected if (reason := deployment.conflict(host))}
     if rejected := [host for host in conflicts if not reports[host]["force"]]:

@@ -18,6 +18,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.pool_names import pool
 from .. import run_state
 from ..features import hooks
 from ..prune import IDENTITY
+from ..settings import contributions
 from ..settings.networks import APPLIED, DELETIONS, VALIDATION, Networks
 from ..settings.nics import PRUNED
 from ..settings.scale import Scale
@@ -69,7 +70,7 @@ def validate(context: Context) -> None:
     # The end of the run verifies the expectations, so unchanged networks are traced here only if that can prevent changes to hosts.
     simulation = {**networks.simulation_arguments, "verify_unchanged": site.run.simulation == "required"} if simulates else {}
     result = context.try_module("networks", {
-        **_arguments(networks), **simulation, **hooks.network_options(site),
+        **_arguments(networks), **simulation, **contributions.network_options(site),
         "timeout": None if available else 1, "report_rows": -1 if approval.is_wanted(site) else 0,
     })
     # Errors of a database that is missing or busy are reported when the networks are applied.

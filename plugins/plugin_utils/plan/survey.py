@@ -9,7 +9,7 @@ from dataclasses import asdict, dataclass, field
 from typing import Any
 
 from .. import run_state
-from ..features.registry import SITE_TAGS
+from ..feature_classes import SITE_TAGS
 from ..settings.central import Central
 from ..settings.chassis import Chassis
 from ..settings.nics import HostNics

@@ -10,8 +10,8 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import tunnel_addresses
 
-from ..features import hooks
 from ..survey import Check, checks, without_nulls
+from . import contributions
 from .exports import exported
 from .pki import Pki
 from .run import PKI_DIR
@@ -69,7 +69,7 @@ class Chassis(RoleSettings):
             "datapath_type": site.host.datapath_type or None,
             "force": value("ovn_chassis_force"),
             "sb_connection": None if site.db.missing or self.unsigned else site.db.southbound,
-            **hooks.chassis_options(site),
+            **contributions.chassis_options(site),
             "rbac": site.db.rbac,
             **{option: self.ssl.get(option) for option in CERTIFICATES},
             "verify_host": value("ovn_verify_host"),

@@ -14,8 +14,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks import network_entries, tunnel_underlay
 
 from .. import run_state
-from ..features import hooks
 from ..prune import POOLS, VARIABLES, prune_scope, with_extra_origin
+from . import contributions
 from .nics import Nics
 from .resources import Resource
 from .site import RoleSettings
@@ -84,7 +84,7 @@ class Networks(RoleSettings):
     @cached_property
     def underlay(self) -> dict[str, Any]:
         """The options that determine the MTU."""
-        return {**tunnel_underlay(self.site.hostvars, self.site.hosts.chassis), **hooks.network_defaults(self.site)}
+        return {**tunnel_underlay(self.site.hostvars, self.site.hosts.chassis), **contributions.network_defaults(self.site)}
 
     @cached_property
     def all_uplinks(self) -> list[Resource]:
@@ -169,7 +169,7 @@ class Networks(RoleSettings):
         site, run = self.site, self.site.run
         return {
             "backup": run.undo_history, "backup_dir": run.undo_dir, "backup_keep": run.undo_keep, "backup_comment": run.author, "wait": run.wait,
-            **(hooks.network_options(site) if run.check_mode else {}),
+            **(contributions.network_options(site) if run.check_mode else {}),
         }
 
     @property

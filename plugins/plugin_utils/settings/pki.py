@@ -11,8 +11,8 @@ from functools import cached_property
 from typing import Any
 
 from .. import run_state
-from ..features import hooks
 from ..survey import Check, checks, without_nulls
+from . import contributions
 from .site import RoleSettings
 
 CA_RESULTS = "run/ca-results"
@@ -67,7 +67,7 @@ class Pki(RoleSettings):
         host, hosts = self.site.host, self.site.hosts
         identities = []
         # The northbound database grants all its clients the same rights. Name servers read the networks from it.
-        if host.name in (*hosts.central, *hosts.clients, self.variables.value("ovn_northbound_host"), *hosts.dns, *hooks.northbound_clients(self.site)):
+        if host.name in (*hosts.central, *hosts.clients, self.variables.value("ovn_northbound_host"), *hosts.dns, *contributions.northbound_clients(self.site)):
             names = [self.site.db.central["addresses"][host.name] if host.is_central else "", host.name, *self.variables.value("ovn_pki_names", [])]
             unique: dict[str, str] = {}
             for name in map(str, filter(None, names)):
@@ -75,7 +75,7 @@ class Pki(RoleSettings):
             identities.append(Identity("central", "central", host.name[:64], ["central", "chassis"], list(unique.values())))
         if host.is_chassis:
             identities.append(Identity("chassis", "chassis", host.system_id, ["central"]))
-        return [*identities, *(Identity(**each) for each in hooks.certificates(self.site))]
+        return [*identities, *(Identity(**each) for each in contributions.certificates(self.site))]
 
     def arguments(self, identity: Identity, trusted: Mapping[str, str]) -> dict[str, Any]:
         """Return the arguments of pki_certificate. Without a CA host, a certificate is used until it expires."""

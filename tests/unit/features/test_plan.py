@@ -14,12 +14,13 @@ from ansible import constants
 from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary
-from ansible_collections.overlay.ovn.plugins.plugin_utils.features import hooks, inspection, removal
+from ansible_collections.overlay.ovn.plugins.plugin_utils.feature_classes import SITE_TAGS
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features import inspection, removal
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.ipsec.feature import Ipsec
-from ansible_collections.overlay.ovn.plugins.plugin_utils.features.registry import SITE_TAGS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.health import observations
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.features import FeaturePlanner, enabled
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings import contributions
 
 from ...support.cloud import UPLINK
 from ...support.planning import Inventory, SurveyedSite, trusted
@@ -130,7 +131,7 @@ def test_the_mtu_is_raised_only_by_a_run_that_can_disable_ipsec(tag: str, stays:
     inventory = Inventory({"h0": {}}, ovn_ipsec=False)
     inventory.play["ansible_run_tags"] = ["networks", tag]
     inventory.site().stored.save_membership({"ipsec": {"enabled": True, "requested": True}})
-    assert hooks.network_defaults(inventory.site()) == {"encap_ipsec": stays}
+    assert contributions.network_defaults(inventory.site()) == {"encap_ipsec": stays}
 
 
 @pytest.mark.parametrize(("sync", "hosts"), [({"ipsec": True}, ["h0"]), ({"nb_cfg": 1}, [])])

@@ -11,8 +11,9 @@ from pathlib import Path
 import pytest
 import yaml
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils.feature_classes import FEATURES, SITE_TAGS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.base import Event
-from ansible_collections.overlay.ovn.plugins.plugin_utils.features.registry import FEATURES, SITE_TAGS, features
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.registry import features
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 
@@ -33,6 +34,12 @@ def test_shared_playbooks_roles_and_plans_name_no_feature() -> None:
     code |= {file: re.sub(r'(?s:""".*?""")|#.*', "", file.read_text())
              for package in ("plan", "settings") for file in (ROOT / "plugins/plugin_utils" / package).glob("*.py")}
     assert {str(file.relative_to(ROOT)): names for file, text in code.items() if (names := [name for name in FEATURES if name in text.lower()])} == {}
+
+
+def test_features_declare_their_own_units_and_causes() -> None:
+    for name in ("health/causes.py", "upgrade/daemons.py", "host_integration.py", "role_input.py"):
+        (file,) = ROOT.glob(f"plugins/*_utils/**/{name}")
+        assert not re.search("bgp|ipsec-|-ipsec", file.read_text(), re.IGNORECASE), name
 
 
 def test_every_event_is_raised() -> None:

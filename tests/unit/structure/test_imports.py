@@ -117,7 +117,7 @@ ALLOWED = {
     # RAFT membership, database files and backups
     "cluster": "errors finding firewall ovsdb model/marks",
     # Package installation, daemon restarts and schema conversion on a host. plugins/plugin_utils/upgrade.py plans their order.
-    "upgrade": "pinning errors ovsdb cluster pki health",
+    "upgrade": "feature_units pinning errors ovsdb cluster pki health",
     # Keys, certificates and CAs
     "pki": "errors ovsdb",
     # All certificates of a host in one module run
@@ -140,7 +140,9 @@ ALLOWED = {
     # File changes and commands on a host, with check mode and diff
     "host_changes": "errors",
     # The needrestart exemptions, and the cleanup after a component is removed
-    "host_integration": "host_changes",
+    "host_integration": "host_changes feature_units",
+    # The services that the features declare
+    "feature_units": "bgp/unit ipsec/unit",
     # The files, units and firewall of a service in one module run
     "host_config": "errors cluster/firewall host_changes host_integration",
     # Detection of chassis that ignore changes during an upgrade

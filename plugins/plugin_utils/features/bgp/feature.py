@@ -12,11 +12,12 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.bgp.settings import Speaker
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_id, told, tunnel_addresses
 
+from ...health.causes import ROUTERS
 from ...plan.step import Context, Result
 from ...summary import journal
 from ...survey import Check, checks
 from ..base import Event, Feature
-from .keys import OPTION, bgp_keys, is_speaker
+from .keys import OPTION, bgp_keys, is_speaker, without_bgp
 from .settings import speaker_settings
 from .status import status_report
 
@@ -30,6 +31,9 @@ class Bgp(Feature):
     while_evacuated = True
     events = {Event.NETWORKS_CHANGED: "refresh", Event.STATUS: "status"}
     network_results = ("bgp_routes",)
+    causes = {"bgp-service-down": f"bgp-* {ROUTERS}", "bgp-session-down": f"bgp-family-missing {ROUTERS}"}
+    offline_findings = ("bgp-session-down",)
+    core_uplink = staticmethod(without_bgp)
 
     @property
     def speakers(self) -> list[str]:

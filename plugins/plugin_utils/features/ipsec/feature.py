@@ -13,11 +13,12 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import facts_of
 
 from ... import run_state
+from ...feature_classes import SITE_TAGS
+from ...health.causes import TUNNELS
 from ...plan.step import Context, PlanError, Result
 from ...settings.exports import exported
 from ...survey import Check, checks
 from ..base import SYNC, Event, Feature
-from ..registry import SITE_TAGS
 from .plan import Run, ipsec_plan
 
 PLAN, SENDERS = "run/ipsec.plan", "run/ipsec.senders"
@@ -42,6 +43,8 @@ class Ipsec(Feature):
     coordinated = True
     depends_on = ("pki", "chassis")
     events = {Event.STATUS: "status", Event.CERTIFICATES_CHANGED: "reload", Event.RESTORED: "restored", Event.HOST_RETURNING: "return_to_service"}
+    causes = {**dict.fromkeys(("ipsec-daemon-stopped", "ipsec-not-enforced", "ipsec-peer-down"), f"ipsec-peer-down ipsec-not-receiving {TUNNELS}"),
+              "ipsec-not-receiving": f"ipsec-not-receiving {TUNNELS}"}
 
     @cached_property
     def stored(self) -> dict[str, bool]:

@@ -18,8 +18,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks imp
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.settings import IPSEC_OVERHEAD, OVERHEAD
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import name_faults, spelt
 
+from ...feature_classes import SITE_TAGS
 from ...survey import HostVars
-from ..registry import SITE_TAGS
 
 
 @dataclass(frozen=True)

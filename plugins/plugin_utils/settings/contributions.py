@@ -1,0 +1,59 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The additions of the features to the settings of the core roles."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ..feature_classes import feature_classes
+from .site import RoleSettings, Site
+
+
+class Contributor(RoleSettings):
+    """The part of a feature that the settings use. These methods are called even if the feature is off."""
+
+    def chassis_options(self) -> dict[str, Any]:
+        """Return options of the chassis module for this host."""
+        return {}
+
+    def network_defaults(self) -> dict[str, Any]:
+        """Return default options for every network."""
+        return {}
+
+    def network_options(self) -> dict[str, Any]:
+        """Return options for the runs of the networks module in check mode."""
+        return {}
+
+    def certificates(self) -> list[dict[str, Any]]:
+        """Return the additional identities for which this host needs a certificate."""
+        return []
+
+    def northbound_clients(self) -> list[str]:
+        """Return the hosts that connect to the northbound database. The site playbook includes them."""
+        return []
+
+
+def _contributors(site: Site) -> list[Contributor]:
+    return [each(site) for each in feature_classes()]
+
+
+def chassis_options(site: Site) -> dict[str, Any]:
+    return {key: value for each in _contributors(site) for key, value in each.chassis_options().items()}
+
+
+def network_defaults(site: Site) -> dict[str, Any]:
+    return {key: value for each in _contributors(site) for key, value in each.network_defaults().items()}
+
+
+def network_options(site: Site) -> dict[str, Any]:
+    return {key: value for each in _contributors(site) for key, value in each.network_options().items()}
+
+
+def certificates(site: Site) -> list[dict[str, Any]]:
+    return [identity for each in _contributors(site) for identity in each.certificates()]
+
+
+def northbound_clients(site: Site) -> list[str]:
+    return [host for each in _contributors(site) for host in each.northbound_clients()]
