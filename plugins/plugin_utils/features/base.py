@@ -90,6 +90,8 @@ class Feature(Contributor, ABC):
     coordinated: ClassVar[bool] = False
     # The role runs whenever one of these core roles has work, because that work can outdate the result of checks().
     depends_on: ClassVar[Collection[str]] = ()
+    # checks() needs only the inventory, so the validate playbook validates its arguments.
+    checks_offline: ClassVar[bool] = False
     # The module that the survey runs on delegates().
     delegate_module: ClassVar[str] = ""
     # The task file that handles each event.
@@ -121,6 +123,9 @@ class Feature(Contributor, ABC):
     def delegates(self) -> list[str]:
         """Return the hosts that the role reaches only by delegation. This is called even if the feature is off."""
         return []
+
+    def validate_offline(self) -> None:
+        """Raise InvalidInput for the errors in the settings of this host that the inventory alone shows."""
 
     def prepare_survey(self) -> None:
         """Compute once what checks() needs to know about all hosts."""

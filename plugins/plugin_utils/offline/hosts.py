@@ -29,8 +29,6 @@ from .resources import located
 
 CHASSIS_VARIABLES = {"remote": "ovn_southbound_connection", "datapath_type": "ovn_bridge_datapath_type",
                      **{name: f"ovn_{name}" for name in ("system_id", "encap_ip", "encap_type", "integration_bridge", "ovs_connection")}}
-# The features whose method for offline validation is not validate_offline().
-VALIDATORS = {"bgp": "speaker", "ipsec": "save_plan"}
 HostFaults = Iterator[tuple[str, list[Fault]]]
 
 
@@ -55,8 +53,8 @@ def feature_faults(site: Site, among: list[str]) -> HostFaults:
     for feature in features(site):
         for host in feature.hosts(among)[:1 if feature.site_wide else None]:
             own = feature.on(host)
-            yield "" if feature.site_wide else host, faults_of(getattr(own, VALIDATORS.get(own.name, "validate_offline"), lambda: None))
-            for check in (own.checks() or ()) if getattr(own, "checks_offline", False) else ():
+            yield "" if feature.site_wide else host, faults_of(own.validate_offline)
+            for check in (own.checks() or ()) if own.checks_offline else ():
                 yield host, [replace(each, about=f"role {feature.name}") for each in _module_faults(check["type"], check["args"])]
 
 

@@ -86,6 +86,9 @@ class Bgp(Feature):
     def network_options(self) -> dict[str, Any]:
         return {"return_bgp_routes": True} if self.speakers else {}
 
+    def validate_offline(self) -> None:
+        self.speaker()
+
     def checks(self) -> list[Check]:
         speaker, host = self.speaker(), self.site.host
         routes = {} if host.name in self.site.stored.evacuated else self.predicted("bgp_routes")

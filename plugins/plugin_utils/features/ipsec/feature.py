@@ -120,6 +120,9 @@ class Ipsec(Feature):
                   tags=self.run_tags, networks=site.resources.networks)
         run_state.save(PLAN, ipsec_plan(site.hostvars, run))
 
+    def validate_offline(self) -> None:
+        self.save_plan()
+
     def prepare_survey(self) -> None:
         self.save_plan()
 
