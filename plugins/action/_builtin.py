@@ -28,7 +28,7 @@ class ActionModule(ActionBase):
         if options["module"] == "gather_facts" and C.DEFAULT_GATHERING == "smart" and (task_vars or {}).get("ansible_facts", {}).get("module_setup"):
             return {"changed": False}  # like a play's own fact gathering
         subsets = (options.get("args") or {}).get("gather_subset")
-        if subsets and set(subsets) <= set(run_state.load(f"{run_state.GATHERED}-{recorder.host}", ())):
+        if subsets and set(subsets) <= set(run_state.load(run_state.GATHERED.of(recorder.host), [])):
             return {"changed": False, "ansible_facts": {}}
         task = subtask(self, f"ansible.builtin.{options['module']}", dict(options.get("args") or {}))
         result = recorder.run(lambda: run_subtask(self, task, task_vars or {}))

@@ -28,6 +28,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder impor
 
 # Other tasks read from the facts whether these are installed.
 ALWAYS_QUERIED = (*redhat.PATTERNS, "rdo-openvswitch", *pypi.PACKAGES, "openssl", "nftables")
+INSTALLED: run_state.Key[list[str]] = run_state.Key("run/packages")
 
 
 class ActionModule(ActionBase):
@@ -72,8 +73,8 @@ class ActionModule(ActionBase):
         # A chassis needs both libraries until its own packages are installed.
         unwanted = set(host.unwanted_packages if for_chassis or for_central and not host.is_chassis else ())
         # Unlike the fact, the saved list cannot come from the fact cache.
-        key = f"run/packages-{host.name}"
-        saved = set(run_state.load(key, ()))
+        key = INSTALLED.of(host.name)
+        saved = set(run_state.load(key, []))
         if not host.manages_packages or install and set(names) <= saved and not unwanted & saved and PACKAGES in host.facts:
             return {"changed": False}
         if install and (for_central or for_chassis):

@@ -25,6 +25,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import
 from ansible_collections.overlay.ovn.plugins.module_utils.normalize import Normalizer, Spec
 
 from .feature_classes import feature_classes
+from .playbook_variables import PLAYBOOK_BOOLEANS, PLAYBOOK_VARIABLES, PROVIDED_VARIABLES
 
 ROOT = Path(__file__).parents[2]
 PREFIX = "ovn_"
@@ -35,8 +36,6 @@ DECLARED_BY = {"ovn_uplinks": "uplink", "ovn_networks": "network", "ovn_instance
 GATEWAY_OPTIONS = {name: {"type": "list", "elements": "str"} for name in ("chassis", "chassis_absent")}
 # Setting one of these variables to its documented default is not the same as leaving it unset.
 UNSET_HAS_MEANING = ("ovn_ipsec", "ovn_state", "ovn_tls")
-# The boolean variables that no role declares.
-PLAYBOOK_BOOLEANS = ("ovn_gather_network_facts", "ovn_module_launcher", "ovn_teardown_central", "ovn_undo_since")
 
 
 @cache
@@ -54,11 +53,8 @@ def declared_variables() -> dict[str, Spec]:
 
 @cache
 def known_names() -> frozenset[str]:
-    """Return every ovn_* name that the roles, playbooks and inventory plugin use. Playbooks have no argument specification."""
-    patterns = ("roles/*/tasks/*.yml", "roles/*/vars/**/*.yml", "playbooks/**/*.yml", "extensions/eda/rulebooks/*.yml",
-                "plugins/module_utils/inventory/*.py", *(f"plugins/plugin_utils/{name}/**/*.py" for name in ("settings", "plan", "features")))
-    sources = (path.read_text(encoding="utf-8") for pattern in patterns for path in ROOT.glob(pattern))
-    return frozenset(declared_variables()).union(*(re.findall(r"\bovn_[a-z0-9_]*[a-z0-9]\b", source) for source in sources))
+    """Return the name of every variable that users can set."""
+    return PLAYBOOK_VARIABLES.union(declared_variables())
 
 
 @cache
@@ -157,7 +153,8 @@ def variable_warnings(variables: Mapping[str, Any], other_names: Iterable[str] =
 @cache
 def similar_name(name: str) -> str | None:
     """Return the known variable that an unknown name is probably a misspelling of, or None."""
-    if name in known_names():
+    # Users often name a variable of their own after an inventory group.
+    if name in PROVIDED_VARIABLES or not known_names().isdisjoint((name, f"{name}_group")):
         return None
     word = name[len(PREFIX):].lower()
     candidates = sorted(known.removeprefix(PREFIX) for known in known_names())

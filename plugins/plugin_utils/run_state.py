@@ -14,14 +14,36 @@ import json
 import os
 import shutil
 from pathlib import Path
-from typing import Any
+from typing import Any, Generic, TypeVar, overload
 from urllib.parse import quote
 
 from ansible import constants as C
 
-UNREACHABLE = "run/unreachable"
-# The prefix of the keys that list the fact subsets that this playbook has gathered from a host.
-GATHERED = "run/facts-gathered"
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
+
+T = TypeVar("T")
+T_co = TypeVar("T_co", covariant=True)
+
+
+class _Readable(str, Generic[T_co]):
+    """A value can be read as a wider type, but must be written as its own."""
+
+
+class Key(_Readable[T]):
+    """The name of a value of type T, in the form SCOPE/NAME."""
+
+    def of(self, *parts: str) -> Key[T]:
+        """Return the key of a separate value, for example for one host."""
+        return Key("/".join((self, *parts)))
+
+
+class Log(str, Generic[T]):
+    """The name of a list to which concurrent tasks append items of type T. Tuples are read back as lists."""
+
+
+UNREACHABLE: Log[str] = Log("run/unreachable")
+# By host: the fact subsets that this playbook has gathered.
+GATHERED: Key[list[str]] = Key("run/facts-gathered")
 
 
 def _path(key: str) -> Path:
@@ -29,8 +51,8 @@ def _path(key: str) -> Path:
     return Path(C.DEFAULT_LOCAL_TMP, "overlay.ovn", scope, quote(name, safe=""))
 
 
-def save(key: str, value: Any) -> None:
-    """Replace the value of a key of the form SCOPE/NAME atomically."""
+def save(key: Key[T], value: T) -> None:
+    """Replace the value of a key atomically."""
     path = _path(key)
     path.parent.mkdir(parents=True, exist_ok=True)
     temporary = path.with_name(f".{os.getpid()}")
@@ -38,7 +60,17 @@ def save(key: str, value: Any) -> None:
     temporary.replace(path)
 
 
-def load(key: str, default: Any = None) -> Any:
+@overload
+def load(key: _Readable[T]) -> T | None:
+    ...
+
+
+@overload
+def load(key: _Readable[T], default: T) -> T:
+    ...
+
+
+def load(key: _Readable[T], default: T | None = None) -> T | None:
     """Return the saved value of a key, or `default`."""
     try:
         return json.loads(_path(key).read_bytes())
@@ -46,7 +78,14 @@ def load(key: str, default: Any = None) -> Any:
         return default
 
 
-def append(key: str, item: Any) -> None:
+def require(key: _Readable[T]) -> T:
+    """Return a value that an earlier task has saved."""
+    if (value := load(key)) is None:
+        raise OvnError(f"The task that provides {key} did not run. Run the whole playbook or role.")
+    return value
+
+
+def append(key: Log[T], item: T) -> None:
     """Add an item to a list with a single write, so that concurrent tasks do not mix their items."""
     path = _path(key)
     path.parent.mkdir(parents=True, exist_ok=True)
@@ -54,7 +93,7 @@ def append(key: str, item: Any) -> None:
         file.write(f"{json.dumps(item, default=str)}\n".encode())
 
 
-def items(key: str) -> list[Any]:
+def items(key: Log[T]) -> list[T]:
     """Return the items that were appended to a list."""
     try:
         return [json.loads(line) for line in _path(key).read_bytes().split(b"\n")[:-1]]
@@ -62,7 +101,7 @@ def items(key: str) -> list[Any]:
         return []
 
 
-def discard(key: str) -> None:
+def discard(key: Key[Any] | Log[Any]) -> None:
     """Delete a value or list, if it exists."""
     _path(key).unlink(missing_ok=True)
 

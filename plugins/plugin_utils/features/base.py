@@ -24,9 +24,9 @@ from ..settings.variables import require_resolved
 from ..survey import Check
 
 ROLES = Path(__file__).parents[3] / "roles"
-PREDICTION = "run/features.prediction"
+PREDICTION: run_state.Key[dict[str, Any]] = run_state.Key("run/features.prediction")
 # The result of the sync_info module in the status playbook, which does not fill site.stored.
-SYNC = "run/features.sync"
+SYNC: run_state.Key[dict[str, Any]] = run_state.Key("run/features.sync")
 
 
 class Event(Enum):
@@ -126,6 +126,10 @@ class Feature(Contributor, ABC):
 
     def validate_offline(self) -> None:
         """Raise InvalidInput for the errors in the settings of this host that the inventory alone shows."""
+
+    def packages(self) -> list[str]:
+        """Return the packages that the role installs on this host. The survey verifies that they are available."""
+        return []
 
     def prepare_survey(self) -> None:
         """Compute once what checks() needs to know about all hosts."""

@@ -17,14 +17,15 @@ from .. import run_state
 from ..container_pools import VARIABLE as POOLS
 from ..plan.step import Context, Result
 from ..settings.exports import exported
+from ..settings.nics import SHARE
 from ..settings.work import Work
 from ..survey import Check, checks
 from .base import Event, Feature
 from .record import line_for
 
-ASSIGNMENT = "run/containers"
+ASSIGNMENT: run_state.Key[dict[str, list[dict[str, Any]]]] = run_state.Key("run/containers")
 # The instances of each network that has container NICs.
-NAMES = "run/containers-names"
+NAMES: run_state.Key[dict[str, list[str]]] = run_state.Key("run/containers-names")
 Assignment = dict[str, list[dict[str, Any]]]
 
 
@@ -56,7 +57,7 @@ class Containers(Feature):
     @exported
     def detached_nics(self) -> list[str]:
         """The NICs that still exist only because this is a dry run."""
-        share = run_state.load(f"run/nics-share-{self.site.host.name}", {}) if self.site.run.check_mode else {}
+        share = run_state.load(SHARE.of(self.site.host.name), {}) if self.site.run.check_mode else {}
         return [each["iface_id"] for each in (*share.get("absent", ()), *share.get("going", ()))]
 
     @exported

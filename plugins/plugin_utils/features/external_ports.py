@@ -20,7 +20,7 @@ from ..summary import journal
 from ..survey import Check, checks
 from .base import Feature
 
-ASSIGNMENT = "run/external_ports"
+ASSIGNMENT: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/external_ports")
 
 
 class ExternalPorts(Feature):
@@ -35,7 +35,7 @@ class ExternalPorts(Feature):
     @property
     def ports(self) -> dict[str, list[dict[str, Any]]]:
         """The interfaces and tunnels of this host."""
-        return run_state.load(ASSIGNMENT)["hosts"].get(self.site.host.name, {"interfaces": [], "tunnels": []})
+        return run_state.require(ASSIGNMENT)["hosts"].get(self.site.host.name, {"interfaces": [], "tunnels": []})
 
     @property
     def arguments(self) -> dict[str, Any]:
@@ -118,7 +118,7 @@ def report_unattached(context: Context) -> None:
 def _warn_unattached(results: Sequence[Result]) -> None:
     """The ports that no host attached are known only if every chassis has a result of the external_ports module."""
     attached = {port for each in results for port in each.get("attached", ())}
-    paths = dict.fromkeys(path for port, path in run_state.load(ASSIGNMENT)["ports"].items() if port not in attached)
+    paths = dict.fromkeys(path for port, path in run_state.require(ASSIGNMENT)["ports"].items() if port not in attached)
     if paths and all("attached" in each for each in results):
         journal.warn(f"No host of this inventory matches the chassis name or the local address of these external ports: {', '.join(paths)}. "
                      "Correct the option chassis or local of each port, unless another inventory manages its host.")

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Any
 
 from ansible.errors import AnsibleError
 from jinja2 import UndefinedError
@@ -15,12 +16,13 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from .. import run_state
 from ..feature_classes import BUILT_IN, FEATURES
 from ..health import observations
-from ..plan.step import Context, PlanError, Result
+from ..plan.step import Context, PlanError, Result, StepResult
 from ..settings.site import Site
 from .base import SYNC, Feature
 from .registry import feature
 
-SELECTION, FAILURES = "run/features.inspected", "run/features.failures"
+SELECTION: run_state.Key[dict[str, list[str]]] = run_state.Key("run/features.inspected")
+FAILURES: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/features.failures")
 ERRORS = (AnsibleError, OvnError, PlanError, UndefinedError)
 
 
@@ -64,6 +66,10 @@ def select_for_drift(context: Context) -> None:
     run_state.save(SELECTION, {each.name: each.hosts(context.site.hosts.selected) for each in _implementing(context.site, "drift")})
 
 
-def drift(context: Context) -> Result:
+class Drift(StepResult):
+    differences: list[str]
+
+
+def drift(context: Context) -> Drift:
     """Return the `differences` between the features of this host and the inventory."""
     return {"differences": [line for each in _selected(context.site) for line in each.drift(context)]}

@@ -19,7 +19,7 @@ from ..survey import Check, checks
 from .base import Feature
 
 # The return value published_ports of the last read of the northbound database, or None if it is unknown.
-DESIRED = "run/published-ports"
+DESIRED: run_state.Key[dict[str, list[dict[str, Any]]] | None] = run_state.Key("run/published-ports")
 
 
 class PublishedPorts(Feature):

@@ -8,8 +8,9 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
+from typing import Any
 
-from ..plan.step import Context, Result
+from ..plan.step import Context, StepResult
 from ..settings.work import Step
 from .base import Feature
 from .record import line_for, lines_of, recorded
@@ -28,15 +29,20 @@ def removal_steps(feature: Feature, records: Mapping[str, Sequence[str]], all_or
     return [step for step in steps if step.hosts]
 
 
-def plan(context: Context) -> Result:
+class Removals(StepResult):
+    steps: list[dict[str, Any]]
+    late: list[dict[str, Any]]
+
+
+def plan(context: Context) -> Removals:
     """Return the `steps` and the `late` steps of the playbook decommission or teardown, in reverse order of application."""
     site, playbook = context.site, context.options["playbook"]
     teardown = playbook == "teardown"
     removes_central = teardown and site.variables.flag("ovn_teardown_central")
-    result: Result = {"steps": [], "late": []}
+    result: Removals = {"steps": [], "late": []}
     for feature in sorted(features(site), key=lambda each: each.blocks_removal)[::-1]:
         kept = site.hosts.central if playbook in feature.central_keeps_in and not removes_central else ()
         records = {host: recorded(site, host) for host in site.hosts.active if host not in kept}
         steps = removal_steps(feature, records, all_origins=removes_central or not teardown or feature.blocks_removal)
-        result["late" if teardown and feature.outlasts_networks else "steps"] += map(asdict, steps)
+        (result["late"] if teardown and feature.outlasts_networks else result["steps"]).extend(map(asdict, steps))
     return result

@@ -10,10 +10,12 @@ from typing import Any
 
 from .. import run_state
 
+OBSERVED: run_state.Key[dict[str, Any]] = run_state.Key("run/observed")
+
 
 def load(host: str) -> dict[str, Any]:
     """Return the results of one host by name."""
-    return run_state.load(f"run/observed-{host}", {})
+    return run_state.load(OBSERVED.of(host), {})
 
 
 def load_all(hosts: Iterable[str]) -> dict[str, dict[str, Any]]:
@@ -27,4 +29,4 @@ def save(host: str, **results: Any) -> None:
 
 def reset(host: str, **results: Any) -> None:
     """Replace all results of a host."""
-    run_state.save(f"run/observed-{host}", results)
+    run_state.save(OBSERVED.of(host), results)

@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, I
 
 from ..settings.variables import Variables
 from ..summary import journal
-from .step import Context, Result
+from .step import Context, Result, StepResult
 
 DEFAULT_NAME = "OVN"
 # Earlier releases used this URL by default, although the project does not own it.
@@ -151,7 +151,14 @@ def _survey_spec(questions: list[Any]) -> Result:
     return {"name": "", "description": "", "spec": questions} if questions else {}
 
 
-def objects(context: Context) -> Result:
+class AwxObjects(StepResult):
+    templates: list[dict[str, Any]]
+    source: dict[str, Any]
+    workflow: dict[str, Any]
+    has_environment: bool
+
+
+def objects(context: Context) -> AwxObjects:
     """Return the options for the modules of awx.awx, or raise InvalidInput. The options of the step are the existing objects."""
     site = AwxSite(context.site.variables, context.options)
     if faults := list(site.faults()):

@@ -21,11 +21,11 @@ from ..settings.site import Site
 from ..summary import journal
 from ..summary.recorder import with_unreachable
 from ..template_values import template_value_errors
-from .step import Context, PlanError, Result
+from .step import Context, PlanError, Result, StepResult
 
 WRITTEN_VARIABLES = ("ovn_central_admitted", "ovn_service_user", "ovn_central_options_file", "ovn_central_options_variable")
-# Followed by a host name: the optional phases that the host needs.
-NEEDS = "run/central-needs-"
+# By host: the optional phases that the host needs.
+NEEDS: run_state.Key[dict[str, bool]] = run_state.Key("run/central-needs")
 READY_TIMEOUT = 60
 
 
@@ -63,7 +63,7 @@ def validate(context: Context) -> None:
             f"overlay.ovn.sb_connection over the Unix socket on {site.host.name}, and set the endpoint of that listener in "
             "ovn_northbound_connection or ovn_southbound_connection.")
     # Without facts, the distribution is not known until the packages are installed.
-    run_state.save(NEEDS + site.host.name, {"certificates": Pki(site).needed, "units": bool(central.unit_files) or "os_family" not in site.host.facts})
+    run_state.save(NEEDS.of(site.host.name), {"certificates": Pki(site).needed, "units": bool(central.unit_files) or "os_family" not in site.host.facts})
 
 
 def read_members(site: Site) -> list[Result]:
@@ -77,7 +77,15 @@ def read_members(site: Site) -> list[Result]:
     return members
 
 
-def plan(context: Context) -> Result:
+class ClusterWork(StepResult):
+    setup: list[str]
+    updates: list[str]
+    restarts: list[dict[str, Any]]
+    rejoins: list[dict[str, Any]]
+    listeners: dict[str, list[dict[str, Any]]]
+
+
+def plan(context: Context) -> ClusterWork:
     """Plan the changes to the clusters, and return the task files to run before and after the services are ready.
 
     The option `waited` is the wait_for option of cluster_info if the role has started services, and is otherwise empty.
@@ -96,12 +104,14 @@ def plan(context: Context) -> Result:
                              "fewer tolerates the same number of failures, so an odd number of hosts is recommended.")
     turns = {key: [{**turn, "units": [{"name": UNITS[name], "state": "restarted"} for name in turn["daemons"]]} for turn in planned[key]]
              for key in ("restarts", "rejoins")}
-    return {**_phases(site, planned), **turns, "listeners": _listeners(members, planned)}
+    phases = _phases(site, planned)
+    return {"setup": phases["setup"], "updates": phases["updates"], "restarts": turns["restarts"], "rejoins": turns["rejoins"],
+            "listeners": _listeners(members, planned)}
 
 
 def _phases(site: Site, planned: Mapping[str, Any]) -> dict[str, list[str]]:
     """All hosts get the same lists, because Ansible does not keep the order of includes that differ between hosts."""
-    needs = {name for host in site.hosts.central for name, needed in run_state.load(NEEDS + host, {}).items() if needed}
+    needs = {name for host in site.hosts.central for name, needed in run_state.load(NEEDS.of(host), {}).items() if needed}
     actions = {step["action"] for steps in planned["steps"].values() for step in steps}
     phases = {
         "setup": {
@@ -126,7 +136,7 @@ def _listeners(members: list[Result], planned: Mapping[str, Any]) -> dict[str, l
     return by_host
 
 
-def predict(context: Context) -> Result:
+def predict(context: Context) -> StepResult:
     """Report the restarts that the `files` which check mode did not write would cause."""
     central, host, files = Central(context.site), context.site.host.name, context.options["files"]
     member, new_options = central.member, central.options_file in files

@@ -17,27 +17,31 @@ from ..settings.central import UNITS, Central, Config
 from ..settings.central_files import REBUILDING
 from ..settings.exports import exported
 from .central import read_members
-from .step import Context, PlanError, Result
+from .step import Context, PlanError, Result, StepResult
 
 MARKER = f"/var/lib/ovn/{RESTORE_MARKER}"
 
 
-def select_backup(context: Context) -> Result:
+class Sources(StepResult):
+    sources: list[dict[str, Any]]
+
+
+def select_backup(context: Context) -> Sources:
     """Return the `sources` of a restore."""
     site, value = context.site, context.site.variables.value
     backups = {host: site.hostvars[host]["__central_backups"]["files"] for host in site.hosts.active if value("ovn_restore_host", host) == host}
     return _valid(cluster_rebuild(read_members(site), backups, str(value("ovn_restore_backup", value("ovn_restore", "")))))
 
 
-def select_log(context: Context) -> Result:
+def select_log(context: Context) -> Sources:
     """Return the `sources` of a recovery."""
     return _valid(cluster_rebuild(read_members(context.site)))
 
 
-def _valid(plan: Result) -> Result:
+def _valid(plan: Result) -> Sources:
     if plan["faults"]:
         raise PlanError(plan["faults"])
-    return plan
+    return {"sources": plan["sources"]}
 
 
 def confirm(context: Context) -> None:

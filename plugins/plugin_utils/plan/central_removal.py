@@ -5,22 +5,30 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from ..cluster_plans import cluster_removal
 from ..settings.central import NO_FIREWALL, NORTHD_FILE, SERVICES, Central
 from ..settings.pki import Pki
 from ..summary import journal
 from .central import read_members
 from .central_rebuild import MARKER
-from .step import Context, PlanError, Result
+from .step import Context, PlanError, StepResult
 
 
-def members(context: Context) -> Result:
+class MemberRemoval(StepResult):
+    hosts: list[str]
+    answering: list[str]
+    steps: list[dict[str, Any]]
+
+
+def members(context: Context) -> MemberRemoval:
     """Plan how the hosts in ovn_hosts leave the clusters. Fail if data or the quorum would be lost."""
     site = context.site
     removal = cluster_removal(read_members(site), site.db.central["places"], site.hosts.named)
     if removal["faults"]:
         raise PlanError(removal["faults"])
-    return removal
+    return {"hosts": removal["hosts"], "answering": removal["answering"], "steps": removal["steps"]}
 
 
 def next_steps(context: Context) -> None:
@@ -34,7 +42,11 @@ def next_steps(context: Context) -> None:
             journal.notice(context.lines[0])
 
 
-def host(context: Context) -> Result:
+class HostRemoval(StepResult):
+    config: dict[str, Any]
+
+
+def host(context: Context) -> HostRemoval:
     """Return the `config` that removes the central services. User-provided CAs, and those of ovn_pki_host, are kept."""
     site, central = context.site, Central(context.site)
     # The host may remain a chassis, and must not keep the rights of its central certificate.

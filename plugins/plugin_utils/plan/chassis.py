@@ -11,7 +11,7 @@ from typing import Any
 from .. import run_state
 from ..settings.chassis import OVS_OBJECTS
 from ..summary import journal
-from .step import Context, Result
+from .step import Context, StepResult
 
 CREATIONS = {
     "ovs_bridge": "add bridge {name}",
@@ -20,9 +20,10 @@ CREATIONS = {
     "ovs_manager": "add OVSDB manager {target}",
 }
 BRIDGE_OPTIONS = ("bridge", "peer_bridge", "parent")
+NEW_BRIDGES: run_state.Key[list[str]] = run_state.Key("run/new-bridges")
 
 
-def predict_installation(context: Context) -> Result:
+def predict_installation(context: Context) -> StepResult:
     """Report what the chassis role creates on a host without Open vSwitch."""
     host, variables = context.site.host, context.site.variables
     journal.predict(host.name, f"add bridge {variables.value('ovn_integration_bridge', 'br-int')} and register chassis {host.system_id}")
@@ -33,28 +34,33 @@ def predict_installation(context: Context) -> Result:
     return {"changed": True}
 
 
-def prepare_ports(context: Context) -> Result:
+class Ports(StepResult):
+    ovs_bond: list[dict[str, Any]]
+    ovs_patch: list[dict[str, Any]]
+
+
+def prepare_ports(context: Context) -> Ports:
     """Return the items for `ovs_bond` and `ovs_patch` that the modules can apply, and report the others.
 
     The option `bridges` contains the results of the ovs_bridge module.
     """
     site = context.site
     added = [each["item"]["name"] for each in context.options["bridges"] if each["changed"] and each["plan"]["kinds"].get("Bridge", {}).get("add")]
-    run_state.save(f"run/new-bridges-{site.host.name}", added if site.run.check_mode else [])
-    result: Result = {"changed": False, "ovs_bond": [], "ovs_patch": []}
-    for module in ("ovs_bond", "ovs_patch"):
+    run_state.save(NEW_BRIDGES.of(site.host.name), added if site.run.check_mode else [])
+    result: Ports = {"changed": False, "ovs_bond": [], "ovs_patch": []}
+    for module, applied in (("ovs_bond", result["ovs_bond"]), ("ovs_patch", result["ovs_patch"])):
         for each in site.variables.value(OVS_OBJECTS[module]) or ():
             if needs_new_bridge(context, module, {**each, "ovs_connection": site.host.ovs_connection}):
                 _predict(context, module, each)
                 result["changed"] = True
             else:
-                result[module].append(each)
+                applied.append(each)
     return result
 
 
 def needs_new_bridge(context: Context, module: str, arguments: Mapping[str, Any]) -> bool:
     """Return whether a module fails only because it refers to bridges that this dry run would create."""
-    added = run_state.load(f"run/new-bridges-{context.site.host.name}", [])
+    added = run_state.load(NEW_BRIDGES.of(context.site.host.name), [])
     options = {name for name in BRIDGE_OPTIONS if arguments.get(name) in added}
     faults = context.try_module(module, arguments).get("faults", []) if options else []
     return bool(faults) and all(fault["path"] in options for fault in faults)

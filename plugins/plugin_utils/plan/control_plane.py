@@ -24,9 +24,11 @@ from ..settings.variables import require_resolved
 from ..survey import checks
 from .step import Context, PlanError, Result
 
-KEY = "run/control-plane"
-READERS, FAILURES = "run/control-plane.readers", "run/control-plane.failures"
+KEY: run_state.Key[dict[str, Any]] = run_state.Key("run/control-plane")
+READERS: run_state.Key[dict[str, str]] = run_state.Key("run/control-plane.readers")
+FAILURES: run_state.Log[tuple[str, str]] = run_state.Log("run/control-plane.failures")
 CLUSTER_WORK = ("faults", "moves", "restarts", "rejoins", "failing", "listeners")
+HOST: run_state.Key[dict[str, Any]] = run_state.Key("run/control-plane.host")
 
 
 @dataclass(frozen=True)
@@ -73,7 +75,7 @@ def read(context: Context) -> None:
     try:
         _read(context, site if target == site.host.name else Site(site.hostvars[target]))
     except (AnsibleError, OvnError, PlanError, UndefinedError) as exc:
-        run_state.append(FAILURES, [target, str(exc)])
+        run_state.append(FAILURES, (target, str(exc)))
 
 
 def require_read(host: str) -> None:
@@ -90,7 +92,7 @@ def _read(context: Context, site: Site) -> None:
     wanted = [*checks([{"authorities_folder": site.run.ca_dir}] if site.db.tls else [], "pki_info"),
               *checks([central.info_arguments] if site.host.is_central and site.host.manages_services else [], "cluster_info")]
     reports = context.module("survey", {"checks": wanted})["checks"] if wanted else []
-    run_state.save(f"{KEY}-{site.host.name}", require_resolved({
+    run_state.save(HOST.of(site.host.name), require_resolved({
         **{report["type"]: report["result"] for report in reports if report["converged"]},
         "cluster": central.plan_arguments, "pki": pki.plan_arguments, "ca_hosts": pki.ca_hosts, "firewall": central.uses_firewall,
     }))
@@ -127,7 +129,7 @@ def _compare(site: Site, settings: Mapping[str, Any]) -> ControlPlane:
 
 
 def _saved(host: str) -> dict[str, Any]:
-    return run_state.load(f"{KEY}-{host}", {})
+    return run_state.load(HOST.of(host), {})
 
 
 def _results(hosts: Sequence[str], module: str) -> list[Result]:

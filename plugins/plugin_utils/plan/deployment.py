@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from ansible.utils.display import Display
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
@@ -24,10 +26,8 @@ REMEDY = (
     f"deployment. To continue anyway, and interrupt the other deployment's use of the host, add -e {FORCE}=true. {UNTOUCHED}"
 )
 MAX_HOSTS = 20
-
-
-def _key(site: Site, name: str) -> str:
-    return f"run/deployment-{site.db.detection_key}-{name}"
+REPORT: run_state.Key[dict[str, Any]] = run_state.Key("run/deployment.report")
+VERIFIED: run_state.Key[list[str]] = run_state.Key("run/deployment.verified")
 
 
 class Verification(RoleSettings):
@@ -36,7 +36,7 @@ class Verification(RoleSettings):
     @property
     def pending(self) -> bool:
         """Without southbound endpoints, as in a play with only the uplink role, there is no deployment to compare with."""
-        return self.site.host.name not in run_state.load(_key(self.site, "verified"), ()) and bool(self.site.db.southbound)
+        return self.site.host.name not in run_state.load(VERIFIED.of(self.site.hosts.site_id), []) and bool(self.site.db.southbound)
 
 
 def check(site: Site, backup: str | None = None) -> Check:
@@ -54,7 +54,7 @@ def check(site: Site, backup: str | None = None) -> Check:
 def record(site: Site, result: Result) -> None:
     """Save the result of a host's check."""
     report = {key: succeeded(result).get(key) for key in ("database", "chassis", "target", "backup")}
-    run_state.save(_key(site, f"host-{site.host.name}"), {**report, "force": site.variables.flag(FORCE)})
+    run_state.save(REPORT.of(site.hosts.site_id, site.host.name), {**report, "force": site.variables.flag(FORCE)})
 
 
 def inspect(context: Context) -> None:
@@ -67,7 +67,7 @@ def inspect(context: Context) -> None:
 def verify(context: Context) -> None:
     """Fail if an inspected host of this play serves another deployment, unless the user forces it."""
     site, hosts = context.site, context.site.hosts
-    reports = {host: report for host in dict.fromkeys([*hosts.certified, *hosts.active]) if (report := run_state.load(_key(site, f"host-{host}")))}
+    reports = {host: report for host in dict.fromkeys([*hosts.certified, *hosts.active]) if (report := run_state.load(REPORT.of(hosts.site_id, host)))}
     deployment = Deployment(reports, hosts.central, set(hosts.chassis), lambda: [address for each in hosts.identities for address in each["encap_ips"]],
                             site.variables.is_set("ovn_southbound_connection"))
     # Other hosts matter only if they get a client certificate, which would replace that of a central host.
@@ -80,7 +80,7 @@ def verify(context: Context) -> None:
         warning = f"{conflict} The run continues because {FORCE} is set. Delete the host from the other inventory, and decommission it there."
         Display().warning(warning)
         journal.notice(warning)
-    run_state.save(_key(site, "verified"), [*run_state.load(_key(site, "verified"), ()), *(host for host in hosts.active if host in reports)])
+    run_state.save(VERIFIED.of(hosts.site_id), [*run_state.load(VERIFIED.of(hosts.site_id), []), *(host for host in hosts.active if host in reports)])
     if site.variables.flag("common_access_optional"):
         _forget_unreachable(set(hosts.chosen) - set(hosts.central))
 

@@ -9,6 +9,7 @@ import base64
 import json
 import time
 from pathlib import Path
+from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.drift import drift
@@ -23,9 +24,11 @@ from ..health import observations
 from ..inventory_graph import inventory_graph
 from ..settings.diagnostics import OUTPUT, Diagnostics
 from .status import attempt
-from .step import Context, PlanError, Result, succeeded
+from .step import Context, PlanError, StepResult, succeeded
 
-ACL_NAMES, ACL_QUERY, TRACE = "run/acl-log-names", "run/acl-log-query", "run/explain-trace"
+ACL_NAMES: run_state.Key[dict[str, Any]] = run_state.Key("run/acl-log-names")
+ACL_QUERY: run_state.Key[dict[str, Any]] = run_state.Key("run/acl-log-query")
+TRACE: run_state.Key[dict[str, Any]] = run_state.Key("run/explain-trace")
 
 
 def select_acl_log(context: Context) -> None:
@@ -44,14 +47,15 @@ def select_acl_log(context: Context) -> None:
 def read_acl_log(context: Context) -> None:
     site = context.site
     if site.host.is_chassis:
-        observations.save(site.host.name, acl_log=attempt(context, "acl_log_info", {**run_state.load(ACL_QUERY), "path": site.variables["ovn_acl_log_path"]}))
+        query = {**run_state.require(ACL_QUERY), "path": site.variables["ovn_acl_log_path"]}
+        observations.save(site.host.name, acl_log=attempt(context, "acl_log_info", query))
 
 
-def report_acl_log(context: Context) -> Result:
+def report_acl_log(context: Context) -> StepResult:
     """Merge the entries of all chassis, and print them unless they go to a file."""
     site, path = context.site, Diagnostics(context.site).path("ovn_acl_log_file")
     results = {host: each["acl_log"] for host, each in observations.load_all(site.hosts.active).items() if "acl_log" in each}
-    report, form = acl_log_report(run_state.load(ACL_NAMES), results, run_state.load(ACL_QUERY)["limit"]), site.variables["ovn_acl_log_format"]
+    report, form = acl_log_report(run_state.require(ACL_NAMES), results, run_state.require(ACL_QUERY)["limit"]), site.variables["ovn_acl_log_format"]
     content = json.dumps(report["json"], indent=4, sort_keys=True) if form == "json" else "\n".join(report["table"])
     run_state.save(OUTPUT, {"artifacts": {"ovn_acl_log": report["json"]}, "path": path, "content": f"{content}\n", "errors": report["json"]["errors"]})
     return {} if path else {"msg": report[form], "_ansible_verbose_always": True}
@@ -67,7 +71,11 @@ def report_drift(context: Context) -> None:
         context.lines += ["Configuration drift:", *found["differences"]]
 
 
-def trace(context: Context) -> Result:
+class Trace(StepResult):
+    hosts: list[str]
+
+
+def trace(context: Context) -> Trace:
     """Trace the connection to explain, and return the `hosts` at its ends."""
     site = context.site
     question = {key: value for key in ("from", "to", "port", "protocol") if (value := site.variables.value(f"ovn_{key}", "")) != ""}
@@ -86,7 +94,7 @@ def trace(context: Context) -> Result:
 
 def report_trace(context: Context) -> None:
     site = context.site
-    context.lines += explain(run_state.load(TRACE), site.hostvars, site.hosts.system_ids, site.hosts.central)
+    context.lines += explain(run_state.require(TRACE), site.hostvars, site.hosts.system_ids, site.hosts.central)
 
 
 def draw(context: Context) -> None:

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.zones import anonymous_peers
 
@@ -12,7 +14,7 @@ from ..settings.dns_zone import DnsZone
 from ..settings.variables import require_resolved
 from ..summary import journal
 from ..template_values import template_value_errors
-from .step import Context, PlanError, Result
+from .step import Context, PlanError, StepResult
 
 KEPT = "ovn_dns_zones is not defined, so the existing DNS zones are kept but not updated. To delete them, set ovn_dns_zones: []."
 
@@ -27,7 +29,13 @@ def validate(context: Context) -> None:
         raise InvalidInput(errors)
 
 
-def plan(context: Context) -> Result:
+class ZoneWork(StepResult, total=False):
+    apply: bool
+    zones: list[dict[str, Any]]
+    obsolete: list[dict[str, str]]
+
+
+def plan(context: Context) -> ZoneWork:
     """Return whether to `apply` the `zones`, which have no keys, and which of the `existing` zone files are `obsolete`."""
     site, dns, existing = context.site, DnsZone(context.site), {each["path"] for each in context.options["existing"]}
     if existing and not dns.may_delete:

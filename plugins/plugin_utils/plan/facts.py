@@ -27,10 +27,12 @@ from ..settings.templates import COMMON, Templates, fact_subsets
 from ..settings.variables import WITHOUT_FACTS
 from ..summary import journal
 from ..survey import checks
-from .step import Context, PlanError, Result, succeeded
+from .step import Context, PlanError, Result, StepResult, succeeded
 
 # Set once a playbook has decided which facts it needs.
-DECIDED = "run/facts-decided"
+DECIDED: run_state.Key[bool] = run_state.Key("run/facts-decided")
+SHARE: run_state.Key[list[str]] = run_state.Key("run/facts-share")
+WANTED: run_state.Key[list[str]] = run_state.Key("run/facts-wanted")
 
 
 class Facts(RoleSettings):
@@ -110,7 +112,7 @@ class Share(RoleSettings):
 
     @property
     def hosts(self) -> list[str]:
-        return run_state.load(f"run/facts-share-{self.site.host.name}", [])
+        return run_state.load(SHARE.of(self.site.host.name), [])
 
 
 def assign(context: Context) -> None:
@@ -120,15 +122,15 @@ def assign(context: Context) -> None:
     shares: dict[str, list[str]] = {host: [] for host in (site.hosts.active if run_state.load(DECIDED) else [site.host.name])}
     for (host, subsets), runner in zip(needed.items(), cycle(list(shares))):
         shares[host if host in shares else runner].append(host)
-        run_state.save(f"run/facts-wanted-{host}", sorted(subsets))
+        run_state.save(WANTED.of(host), sorted(subsets))
     for runner, hosts in shares.items():
-        run_state.save(f"run/facts-share-{runner}", hosts)
+        run_state.save(SHARE.of(runner), hosts)
 
 
-def gather(context: Context) -> Result:
+def gather(context: Context) -> StepResult:
     """Return the facts of the option `host`. A failure is only recorded, because it would discard the facts of the loop's other hosts."""
     host = context.options["host"]
-    subsets = set(run_state.load(f"run/facts-wanted-{host}"))
+    subsets = set(run_state.require(WANTED.of(host)))
     if not to_bool(context.site.hostvars[host].optional("ovn_gather_network_facts", True), "ovn_gather_network_facts"):
         subsets.remove("network")
     try:
@@ -139,7 +141,7 @@ def gather(context: Context) -> Result:
         run_state.append(WITHOUT_FACTS, host)
         journal.warn(f"Cannot gather the facts of {host}, which the inventory's templates need: {exc}")
         return {}
-    run_state.save(f"{run_state.GATHERED}-{host}", ["!all", *subsets])
+    run_state.save(run_state.GATHERED.of(host), ["!all", *subsets])
     return {"ansible_facts": facts}
 
 
@@ -153,7 +155,11 @@ def verify(context: Context) -> None:
     Facts(context.site).require_evaluated()
 
 
-def identify(context: Context) -> Result:
+class Identities(StepResult):
+    system_ids: dict[str, str]
+
+
+def identify(context: Context) -> Identities:
     """Return the deployed `system_ids` of the unreachable chassis whose ovn_system_id needs facts."""
     site = context.site
     unknown = [host for host in sorted(set(run_state.items(WITHOUT_FACTS)) & set(site.hosts.chassis)) if _id_needs_facts(site, host)]

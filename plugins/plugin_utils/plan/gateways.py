@@ -17,10 +17,14 @@ from ..settings.scale import Scale
 from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
-from .step import Context, Result
+from .step import Context, StepResult
 
 
-def plan_tunnel_test(context: Context) -> Result:
+class TunnelTest(StepResult):
+    test: dict[str, Any]
+
+
+def plan_tunnel_test(context: Context) -> TunnelTest:
     """Return the tunnel `test` for hosts that become gateways of working networks. It is empty if there are none."""
     site = context.site
     run_state.save(REJECTED_GATEWAYS, [])
@@ -38,7 +42,11 @@ def _with_gateways(site: Site) -> list[dict[str, Any]]:
     return Scale(site).limited(network_entries(site.resources.networks, Networks(site).attached_gateways, {}))
 
 
-def evaluate_tunnel_test(context: Context) -> Result:
+class Admission(StepResult):
+    rejected: dict[str, str]
+
+
+def evaluate_tunnel_test(context: Context) -> Admission:
     """Return the error of each `rejected` chassis, and keep those chassis out of all networks."""
     verdict = tunnel_test_verdict(context.site.hostvars, context.options["test"])
     run_state.save(REJECTED_GATEWAYS, list(verdict["rejected"]))
@@ -63,7 +71,12 @@ def deleted_uplinks(networks: Networks) -> list[dict[str, Any]]:
     return [each for each in networks.stored_uplinks if each["name"] in networks.site.resources.absent_uplinks]
 
 
-def plan_removals(context: Context) -> Result:
+class Removals(StepResult):
+    chassis: list[dict[str, Any]]
+    uplinks: list[dict[str, Any]]
+
+
+def plan_removals(context: Context) -> Removals:
     """Return the `chassis` that leave HA chassis groups and the `uplinks` to delete."""
     networks = Networks(context.site)
     uplinks = deleted_uplinks(networks)
@@ -74,7 +87,13 @@ def plan_removals(context: Context) -> Result:
     return {"changed": bool(predicted), "chassis": leaving(networks), "uplinks": [each for each in uplinks if each not in predicted]}
 
 
-def plan_return(context: Context) -> Result:
+class ReturnToService(StepResult):
+    joins: list[str]
+    leaves: list[str]
+    evacuated: bool
+
+
+def plan_return(context: Context) -> ReturnToService:
     """Return the networks that an evacuated host `joins` again, including new ones, and those that it `leaves` with their uplink."""
     site = context.site
     attached = {uplink for uplink, chassis in Networks(site).attached_gateways.items() if site.host.system_id in chassis}

@@ -16,12 +16,13 @@ from ..survey import checks
 from .detection import require_root
 from .facts import address_facts
 from .packages import read_releases
-from .step import Context, Result
+from .step import Context, Result, StepResult
 
-UNPRIVILEGED = "run/unprivileged"
+UNPRIVILEGED: run_state.Log[str] = run_state.Log("run/unprivileged")
+PORTS: run_state.Key[dict[str, list[str]]] = run_state.Key("run/ports")
 
 
-def gather(context: Context) -> Result:
+def gather(context: Context) -> StepResult:
     """Return the facts that the site playbook needs, and record whether the host lacks root privileges."""
     host = context.site.host
     facts = context.module("_builtin", {"module": "gather_facts", "args": {"gather_subset": host.fact_subsets}}).get("ansible_facts", {})
@@ -33,7 +34,7 @@ def gather(context: Context) -> Result:
     return {"ansible_facts": {**facts, **_addresses(context)}, "_ansible_verbose_override": True}
 
 
-def prepare(context: Context) -> Result:
+def prepare(context: Context) -> StepResult:
     """Require root on a chassis, and return the address facts of a host that skips Ansible's network facts."""
     host = context.site.host
     require_root([host.name] if _lacks_root(context, host.facts) else [])
@@ -52,6 +53,6 @@ def _addresses(context: Context) -> Result:
 
 def check_ports(context: Context) -> None:
     """Warn about OVN ports that ufw or firewalld blocks."""
-    if ports := run_state.load(f"run/ports-{context.site.host.name}"):
+    if ports := run_state.load(PORTS.of(context.site.host.name)):
         for warning in context.module("survey", {"checks": checks([{"ports": ports}], "firewall")})["checks"][0]["result"].get("firewalls", ()):
             journal.notice(warning)

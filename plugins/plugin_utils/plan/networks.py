@@ -28,9 +28,9 @@ from ..summary import journal
 from ..summary.results import describe
 from . import approval, orphans, scale, stored
 from .control_plane import has_no_databases
-from .step import Context, Result, succeeded
+from .step import Context, Result, StepResult, succeeded
 
-PREDICTED_INPUT = "run/predicted-input"
+PREDICTED_INPUT: run_state.Key[str] = run_state.Key("run/predicted-input")
 LABELS = {"networks": "network", "network_address_sets": "address set", "network_acls": "ACL", "network_forwards": "forward",
           "network_load_balancers": "load balancer", "network_peers": "peer", "network_nics": "NIC"}
 
@@ -107,7 +107,11 @@ def find_pruned_nics(context: Context) -> None:
     run_state.save(PRUNED, [each for each in found if each["status"] == "deleted" and each.get("chassis") and each["lsp"] not in listed])
 
 
-def prepare(context: Context) -> Result:
+class NetworkWork(StepResult):
+    arguments: dict[str, Any]
+
+
+def prepare(context: Context) -> NetworkWork:
     """Return the `arguments` of the task that applies the networks. They are empty if the database does not exist."""
     site = context.site
     networks = Networks(site)
@@ -152,7 +156,11 @@ def must_simulate(site: Site) -> bool:
     return site.run.simulation == "required" and not (Work(site).plan and Validation.load().simulated)
 
 
-def finish(context: Context) -> Result:
+class Outcome(StepResult):
+    copies: bool
+
+
+def finish(context: Context) -> Outcome:
     """Report on the applied change, and return whether the other central hosts need `copies` of the undo history."""
     site = context.site
     networks = Networks(site)

@@ -15,12 +15,12 @@ from ansible_collections.overlay.ovn.plugins.module_utils.pool_names import pool
 from .. import run_state
 from ..features import hooks
 from ..settings.networks import Networks
-from ..settings.nics import HostNics, Nics
+from ..settings.nics import SETTLED, SHARE, HostNics, Nics
 from ..settings.work import Play, SitePlan, Work
 from ..summary import journal
 from . import stored, validation
 from .networks import has_applied_ports, must_simulate
-from .step import Context, PlanError, Result
+from .step import Context, PlanError, StepResult
 
 APPLIED = "__instance_nic_made"
 
@@ -60,7 +60,12 @@ def assign(context: Context) -> None:
     Nics(context.site).distribute()
 
 
-def prepare(context: Context) -> Result:
+class NicWork(StepResult):
+    tasks: list[str]
+    arguments: dict[str, Any]
+
+
+def prepare(context: Context) -> NicWork:
     """Validate the change, and return the `tasks` files that apply it and the `arguments` for the logical ports."""
     site = context.site
     networks = Networks(site)
@@ -92,7 +97,7 @@ def assign_ports(context: Context) -> None:
     Nics(site).distribute(site.variables[APPLIED]["network_nics"], site.run.check_mode)
 
 
-def predict(context: Context) -> Result:
+def predict(context: Context) -> StepResult:
     """Record the NICs that check mode cannot compare on a new host."""
     nics = HostNics(context.site)
     if not nics.obstacle:
@@ -105,7 +110,14 @@ def predict(context: Context) -> Result:
     return {"changed": bool(ports)}
 
 
-def settle(context: Context) -> Result:
+class RemainingWork(StepResult):
+    moving: list[dict[str, Any]]
+    left: list[dict[str, Any]]
+    report: bool
+    unfinished: bool
+
+
+def settle(context: Context) -> RemainingWork:
     """Return the ports that are `moving` or were `left` in another network, and whether any work is `unfinished`."""
     site = context.site
     work, moves = Work(site), Nics(site).moves(site.hosts.active)
@@ -113,14 +125,14 @@ def settle(context: Context) -> Result:
     busy = {port for ports in (*moves["busy"].values(), *blocked.values()) for port in ports}
     unfinished = failed = False
     for host in site.hosts.active:
-        share, attached = run_state.load(f"run/nics-share-{host}"), work.result("instance_nic", host)
+        share, attached = run_state.require(SHARE.of(host)), work.result("instance_nic", host)
         skipped = busy | {each["iface_id"] for each in attached.get("left_out", ())}
         served = [] if site.run.check_mode else [each for each in share["here"] if each["iface_id"] not in skipped]
         waits = site.run.wait != "none" and not share["waits"] and (attached.get("changed") or attached.get("down"))
         remaining = served + moves["hosts"][host] if waits or moves["hosts"][host] else []
         error = " ".join([*_errors(host, attached.get("left_out", ()), len(share["here"]), moves["busy"][host], site.run.check_mode),
                           *dict.fromkeys(blocked.get(host, {}).values())])
-        run_state.save(f"run/nics-settled-{host}", {"remaining": remaining, "error": error})
+        run_state.save(SETTLED.of(host), {"remaining": remaining, "error": error})
         unfinished, failed = unfinished or bool(remaining), failed or bool(error)
     # The site playbook reports failures after its remaining changes.
     report = failed and work.play_name != "networks"

@@ -14,6 +14,7 @@ from jinja2 import UndefinedError
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, InvalidInput, first_few
 
 from .. import run_state
+from ..features.registry import features
 from ..invocation import is_imported
 from ..settings import redhat
 from ..settings.central import Central
@@ -25,7 +26,7 @@ from ..summary import journal
 from ..survey import Check, checks
 from .step import PlanError, Result, succeeded
 
-PROBLEMS = "run/package-problems"
+PROBLEMS: run_state.Log[tuple[str, str]] = run_state.Log("run/package-problems")
 
 
 def read_releases(host: Host, survey: Callable[[list[Check]], Result], enablerepo: Sequence[str] = ()) -> None:
@@ -40,7 +41,7 @@ def needed(site: Site, hosts: Mapping[str, Collection[str]]) -> list[str]:
     """Return the packages that the task's host needs, given the hosts of each selected role."""
     roles: dict[str, Callable[[], list[str]]] = {
         "pki": lambda: ["openssl"], "central": lambda: Central(site).packages, "chassis": lambda: site.host.chassis_packages,
-        "uplink": lambda: Uplinks(site).packages,
+        "uplink": lambda: Uplinks(site).packages, **{each.name: each.packages for each in features(site)},
     }
     names = []
     for role, packages in roles.items():
@@ -87,7 +88,7 @@ def _remedies(host: Host, names: Sequence[str]) -> Iterator[str]:
 def record(host: Host, result: Mapping[str, Any]) -> None:
     """Save the problem of one host for verify()."""
     if text := problem(host, result):
-        run_state.append(PROBLEMS, [host.name, text])
+        run_state.append(PROBLEMS, (host.name, text))
 
 
 def verify(site: Site) -> None:

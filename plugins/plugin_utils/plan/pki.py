@@ -17,7 +17,7 @@ from ..settings.pki import CA_PLAN, CA_RESULTS, INSPECTED, Pki
 from ..summary import journal
 from ..summary.recorder import with_unreachable
 from ..survey import without_nulls
-from .step import Context, PlanError, Result
+from .step import Context, PlanError, Result, StepResult
 
 
 def select_ca_host(context: Context) -> None:
@@ -40,26 +40,30 @@ def select_ca_host(context: Context) -> None:
 
 def read_new_cas(context: Context) -> None:
     """Update the plan after CAs were created. The task is delegated to the CA host."""
-    pki, saved = Pki(context.site), run_state.load(CA_RESULTS)
+    pki, saved = Pki(context.site), run_state.require(CA_RESULTS)
     result = {**context.module("pki_info", {"authorities_folder": context.site.run.ca_dir}), "item": pki.plan["keeper"]}
     _plan(pki, {**saved, "results": [result if each["item"] == result["item"] else each for each in saved["results"]]})
 
 
 def _plan(pki: Pki, arguments: Mapping[str, Any]) -> dict[str, Any]:
     plan = pki_plan(missed=pki.missed, **arguments)
-    run_state.save(CA_RESULTS, arguments)
+    run_state.save(CA_RESULTS, dict(arguments))
     run_state.save(CA_PLAN, plan)
     if plan["faults"]:
         raise PlanError(plan["faults"])
     return plan
 
 
-def inspect(context: Context) -> Result:
+class Inspection(StepResult):
+    differs: bool
+
+
+def inspect(context: Context) -> Inspection:
     """Return whether a certificate of the host `differs` from the inventory, and fail if it cannot or must not be replaced."""
     site, pki = context.site, Pki(context.site)
     results = context.module("_certificates", {"certificates": pki.certificates})["certificates"] if pki.identities else {}
     _require_replaceable(pki, results)
-    run_state.save(INSPECTED + site.host.name, {each.name: {
+    run_state.save(INSPECTED.of(site.host.name), {each.name: {
         "subject": without_nulls({"common_name": each.common_name, "names": each.names, "unit": each.unit}), "issuer": each.issuer,
         "differs": results[each.name]["differs"], "usable": results[each.name]["usable"],
     } for each in pki.identities})

@@ -31,9 +31,10 @@ from ..summary.progress import Planned, provisional_artifact
 from ..summary.results import resource_phrases
 from . import approval, deployment, features, gateways, orphans, packages, stored
 from .control_plane import ControlPlane, has_no_databases
+from .hosts import PORTS
 from .networks import Validation, save_deletions
 from .nics import require_registered
-from .step import Context, PlanError, Result
+from .step import Context, PlanError, StepResult
 from .survey import HostState, Scope
 
 MAX_REASONS = 20
@@ -255,7 +256,7 @@ class Planner:
         }
 
 
-def create(context: Context) -> Result:
+def create(context: Context) -> StepResult:
     """Save the plan of the site playbook, or fail if it is unsafe or was not approved."""
     site = context.site
     deployment.verify(context)
@@ -280,11 +281,11 @@ def create(context: Context) -> Result:
         networks = planner.validation.plan.get("text", "not checked.").removeprefix("Plan: ")
         approval.enforce(context, planner.identity(), [*context.lines, *ControlPlane.load().pending, f"Networks: {networks}"])
     for host, ports in planner.ports.items():
-        run_state.save(f"run/ports-{host}", ports)
+        run_state.save(PORTS.of(host), ports)
     plan = planner.plan()
     plan.save()
     planner.intentions(plan).save()
     run_state.save(journal.UNREPORTED, True)
     # The validation assumed all changes, including those that the tags leave out.
     hooks.record_prediction(site, {})
-    return provisional_artifact() if in_awx() else {}
+    return {"ansible_stats": provisional_artifact()} if in_awx() else {}

@@ -30,9 +30,11 @@ from ..settings.diagnostics import OUTPUT, Diagnostics
 from ..settings.site import Site
 from ..settings.variables import require_resolved
 from ..survey import without_nulls
-from .step import Context, PlanError, Result
+from .step import Context, PlanError, Result, StepResult
 
-DATABASES, SENDERS, VERDICT = "run/status-databases", "run/status-senders", "run/status-verdict"
+DATABASES: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/status-databases")
+SENDERS: run_state.Key[bool] = run_state.Key("run/status-senders")
+VERDICT: run_state.Key[dict[str, Any]] = run_state.Key("run/status-verdict")
 DAEMONS = ("northd", "controller", "vswitchd", "ovsdb")
 # The least number of seconds after which a daemon counts as unresponsive.
 TIMEOUT = 10
@@ -93,7 +95,11 @@ def _without_daemons(subsets: list[str], connection: list[str] | str | None) -> 
     return {"gather": [each for each in subsets if each not in omitted], "ovs_run_folder": folder}
 
 
-def inspect_host(context: Context) -> Result:
+class Inspection(StepResult):
+    reachable: bool
+
+
+def inspect_host(context: Context) -> Inspection:
     """Inspect the host with a single module run, and return whether it is `reachable`."""
     site, host, wait = context.site, context.site.host, Diagnostics(context.site).wait
     tests = observations.load(host.name).get("tests") or {}
@@ -140,7 +146,7 @@ def send_frames(context: Context) -> None:
     if peers := _unproven_peers(host.name):
         result = attempt(context, "tunnel_info", {"peers": peers, "ovs_connection": host.ovs_connection, "wait_timeout": Diagnostics(context.site).wait})
         if result.get("running"):
-            run_state.save(f"{SENDERS}-{host.system_id}", True)
+            run_state.save(SENDERS.of(host.system_id), True)
         else:
             observations.save(host.name, frames=result)
 
@@ -149,7 +155,7 @@ def count_frames(context: Context) -> None:
     """Record from which of the sending hosts packets have arrived."""
     host = context.site.host
     health = observations.load(host.name)["health"]
-    if peers := [peer for peer in _unproven_peers(host.name) if run_state.load(f"{SENDERS}-{peer}")]:
+    if peers := [peer for peer in _unproven_peers(host.name) if run_state.load(SENDERS.of(peer))]:
         observations.save(host.name, frames=attempt(context, "tunnel_info", {
             "peers": peers, "since": health["forwarding"]["counters"], "ovs_connection": host.ovs_connection,
             "wait_timeout": Diagnostics(context.site).wait}))
@@ -171,7 +177,7 @@ def report(context: Context) -> None:
 
 def verdict(context: Context) -> None:
     """Print the findings, and fail unless all are warnings. Ansible prints the message of a failure twice, so it only has the IDs."""
-    result = run_state.load(VERDICT)
+    result = run_state.require(VERDICT)
     if result["faults"]:
         causes = dict.fromkeys(each["id"] for each in result["health"]["findings"] if not each["caused_by"])
         raise PlanError(f"The health checks found problems: {', '.join(causes)}.", problems=result["problems"], _ansible_verbose_always=True)

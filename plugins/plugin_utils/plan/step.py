@@ -7,12 +7,25 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, TypedDict
 
 from ..settings.site import Site
 from ..summary.failures import module_error
 
+# The result of a module.
 Result = dict[str, Any]
+
+
+class StepResult(TypedDict, total=False):
+    """The keys of a step's result that Ansible interprets. A step declares the keys that task files read in a subclass."""
+
+    changed: bool
+    skipped: bool
+    msg: Any
+    ansible_facts: dict[str, Any]
+    ansible_stats: dict[str, Any]
+    _ansible_verbose_always: bool
+    _ansible_verbose_override: bool
 ERROR_DETAILS = ("faults", "failures", "rc", "stdout", "stderr", "module_stdout", "module_stderr")
 
 

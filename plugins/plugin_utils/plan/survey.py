@@ -15,7 +15,7 @@ from ..settings.chassis import Chassis
 from ..settings.nics import HostNics
 from ..settings.pki import Pki
 from ..settings.uplinks import Uplinks
-from ..settings.work import REGISTERS
+from ..settings.work import REGISTERS, SCOPE, SURVEY_RESULTS
 from ..survey import host_state
 from . import approval, control_plane, deployment, features, packages, validation
 from .detection import require_root
@@ -32,6 +32,7 @@ STAGES: dict[str, tuple[Any, set[str]]] = {
     # The networks stage detaches deleted NICs.
     "instance_nic": (HostNics, {"nics", "networks"}),
 }
+HOST_STATE: run_state.Key[dict[str, Any]] = run_state.Key("run/state")
 
 
 @dataclass(frozen=True)
@@ -48,7 +49,7 @@ class Scope:
 
     @classmethod
     def load(cls) -> Scope:
-        return cls(**run_state.load("run/scope"))
+        return cls(**run_state.require(SCOPE))
 
 
 @dataclass(frozen=True)
@@ -66,7 +67,7 @@ class HostState:
 
     @classmethod
     def load(cls, host: str) -> HostState:
-        return cls(**run_state.load(f"run/state-{host}", {}))
+        return cls(**run_state.load(HOST_STATE.of(host), {}))
 
 
 def validate(context: Context) -> None:
@@ -81,7 +82,7 @@ def select(context: Context) -> None:
     if not (delegate := context.options.get("delegate")):
         _save_scope(context)
         features.prepare_survey(context.site, Scope.load().features)
-    elif run_state.load("run/scope") and Scope.load().features.get(delegate["feature"]):
+    elif run_state.load(SCOPE) and Scope.load().features.get(delegate["feature"]):
         features.read_delegate(context, delegate["feature"], delegate["host"])
 
 
@@ -99,7 +100,7 @@ def _save_scope(context: Context) -> None:
     settled, read = control.central_settled or not hosts["central"], bool(site.stored.membership and Validation.load().plan)
     worthwhile = {"pki": control.pki_settled, "central": settled}
     surveyed = [stage for stage in STAGES if worthwhile.get(stage, settled and read) and not site.run.removing]
-    run_state.save("run/scope", asdict(Scope(sorted(tags), hosts, features.enabled(site, tags), surveyed, read)))
+    run_state.save(SCOPE, asdict(Scope(sorted(tags), hosts, features.enabled(site, tags), surveyed, read)))
 
 
 def compare(context: Context) -> None:
@@ -121,10 +122,10 @@ def compare(context: Context) -> None:
         state.update(converged=state["converged"] + of_feature["converged"], reason=state["reason"] or of_feature["reason"])
     results = state.pop("results")
     state["has_firewall"] = survey.get("firewall", False)
-    run_state.save(f"run/surveyed-{host}", {
+    run_state.save(SURVEY_RESULTS.of(host), {
         REGISTERS["chassis"]: results.get("chassis", [{}])[0],
         REGISTERS["uplink"]: {"results": [each for each in results.get("uplink", ()) if "state" not in each["item"]]},
         REGISTERS["instance_nic"]: results.get("nics", [{}])[-1],
     })
     digest = approval.host_digest(site, survey["checks"]) if approval.is_wanted(site) else ""
-    run_state.save(f"run/state-{host}", asdict(HostState(**state, has_managed_bridges=bool(Uplinks(site).managed), digest=digest)))
+    run_state.save(HOST_STATE.of(host), asdict(HostState(**state, has_managed_bridges=bool(Uplinks(site).managed), digest=digest)))

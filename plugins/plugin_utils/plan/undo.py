@@ -11,10 +11,15 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHE
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks import change_keeper
 
 from ..summary import journal
-from .step import Context, PlanError, Result
+from .step import Context, PlanError, StepResult
 
 
-def select_history(context: Context) -> Result:
+class HistorySource(StepResult):
+    host: str
+    dry_run: bool
+
+
+def select_history(context: Context) -> HistorySource:
     """Return the `host` that stores the requested change, and whether the rollback is a `dry_run`."""
     site, variables = context.site, context.site.variables
     change, given = str(variables.value("ovn_undo", "")), variables.value("ovn_northbound_host")

@@ -15,7 +15,7 @@ from .. import run_state
 from ..settings.upgrade import PLAN, Upgrade
 from ..summary import journal
 from ..upgrade import upgrade_plan
-from .step import Context, PlanError, Result
+from .step import Context, PlanError, StepResult
 
 
 def validate(context: Context) -> None:
@@ -26,7 +26,7 @@ def validate(context: Context) -> None:
         raise InvalidInput([Fault("ovn_upgrade_tasks", f"the file {file} does not exist on the controller. Correct the path.")])
 
 
-def plan(context: Context) -> Result:
+def plan(context: Context) -> StepResult:
     """Print and record the remaining steps. The task is delegated to the northbound host, and the option `tasks` is the user's task file."""
     site, variables = context.site, context.site.variables
     results = {host: site.hostvars[host].value("__upgrade_host", {}) for host in site.hosts.selected}

@@ -15,7 +15,7 @@ from ..settings.work import Work
 from ..summary import journal
 from ..survey import checks
 from .chassis import needs_new_bridge
-from .step import Context, PlanError, Result
+from .step import Context, PlanError, StepResult
 
 
 def validate(context: Context) -> None:
@@ -28,7 +28,12 @@ def validate(context: Context) -> None:
             journal.notice(warning)
 
 
-def prepare(context: Context) -> Result:
+class UplinkWork(StepResult):
+    packages: list[str]
+    uplinks: list[dict[str, Any]]
+
+
+def prepare(context: Context) -> UplinkWork:
     """Return the `packages` that the host needs, and the `uplinks` to attach or detach."""
     site = context.site
     uplinks = Uplinks(site)
@@ -43,7 +48,7 @@ def prepare(context: Context) -> Result:
             journal.predict(site.host.name, change)
     applied = [] if site.host.missing else [each for each in wanted if each not in predicted]
     if predicted and not site.host.missing:
-        run_state.append(PREDICTED_UPLINKS, [site.host.system_id, [each["name"] for each in predicted]])
+        run_state.append(PREDICTED_UPLINKS, (site.host.system_id, [each["name"] for each in predicted]))
     if site.host.missing:
         context.lines.append(f"Open vSwitch is not installed on {site.host.name} yet, so this run skips its uplinks.")
     return {"changed": bool(predicted), "packages": [] if site.run.removing else uplinks.packages, "uplinks": applied}

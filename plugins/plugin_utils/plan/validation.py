@@ -27,13 +27,17 @@ from ..settings.variables import require_resolved
 from ..settings.work import NOT_PLANNED, Work
 from ..summary import journal
 from .facts import DECIDED, Facts
-from .step import Context, PlanError, Result
+from .step import Context, PlanError, StepResult
 
 CHASSIS_SETTINGS = ("ovn_system_id", "ovn_encap_ip", "ovn_encap_type", "ovn_bridge_datapath_type", "ovn_integration_bridge", "ovn_chassis_settings",
                     "ovn_ovs_connection", "ovn_ovs_ssl", *OVS_OBJECTS.values())
 
 
-def invocation(context: Context) -> Result:
+class Preparation(StepResult):
+    tasks: list[str]
+
+
+def invocation(context: Context) -> Preparation:
     """Start a playbook, validate its tags, limit and groups, and return the `tasks` files that must run next."""
     run_state.start_playbook()
     play_variables.record(context.play_variables)

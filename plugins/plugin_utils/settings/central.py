@@ -32,7 +32,7 @@ NO_FIREWALL = [{"path": path} for path in (FIREWALL_FILE, *FIREWALL_DROP_INS)]
 UNITS = {"OVN_Northbound": "ovn-ovsdb-server-nb", "OVN_Southbound": "ovn-ovsdb-server-sb", "ovn-northd": "ovn-northd"}
 # ovn-central starts and stops the other units, but does not restart one that exited.
 SERVICES: list[dict[str, Any]] = [{"name": "ovn-central", "enabled": True}, *({"name": unit} for unit in UNITS.values())]
-CLUSTER = "run/cluster"
+CLUSTER: run_state.Key[dict[str, Any]] = run_state.Key("run/cluster")
 # The option `config` of the _host_config module.
 Config = dict[str, Any]
 

@@ -78,7 +78,7 @@ class Chassis(RoleSettings):
     def checks(self) -> list[Check]:
         """Return the checks that the survey runs. The site playbook skips the role on a host that passes them."""
         host = self.site.host
-        found = checks([{"names": host.chassis_packages}], "packages") if host.manages_packages else []
+        found = checks([{"names": host.chassis_packages}], "packages", absent=host.unwanted_packages) if host.manages_packages else []
         if host.manages_services:
             found += checks([{"component": "chassis"}], "host_integration") + checks([{"units": self.services}], "services")
         if self.service_key:  # pylint: disable=using-constant-test

@@ -19,9 +19,10 @@ from .run import PKI_DIR, Run
 from .variables import Variables, require_resolved
 
 # The hosts whose listeners or client certificate only check mode predicted. They stay unusable in later playbooks of the process.
-UNUSABLE = "detected/unusable"
+UNUSABLE: run_state.Log[str] = run_state.Log("detected/unusable")
 CENTRAL_FILES = f"{PKI_DIR}/central/current/"
 CREDENTIAL_FILES = {"OVN_CA_CERT": "authority.pem", "OVN_CERTIFICATE": "cert.pem", "OVN_PRIVATE_KEY": "key.pem"}
+DETECTED: run_state.Key[dict[str, Any]] = run_state.Key("detected/site")
 
 
 class Databases:
@@ -31,9 +32,9 @@ class Databases:
         self._variables, self._hosts, self._run = variables, hosts, run
 
     @cached_property
-    def detection_key(self) -> str:
-        """The key of `detected` in the run state. One playbook may manage several sites."""
-        return f"detected/host-{''.join(self._hosts.central[:1])}"
+    def detection_key(self) -> run_state.Key[dict[str, Any]]:
+        """The key of `detected` in the run state."""
+        return DETECTED.of(self._hosts.site_id)
 
     @exported
     def detected(self) -> dict[str, Any]:

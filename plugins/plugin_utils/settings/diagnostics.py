@@ -16,7 +16,7 @@ from .. import run_state
 from .exports import exported
 from .site import RoleSettings
 
-OUTPUT = "run/diagnostics-output"
+OUTPUT: run_state.Key[dict[str, Any]] = run_state.Key("run/diagnostics-output")
 
 
 class Diagnostics(RoleSettings):

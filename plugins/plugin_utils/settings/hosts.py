@@ -16,7 +16,7 @@ from .. import run_state
 from .exports import exported
 from .variables import Variables
 
-CHOSEN = "run/chosen"
+CHOSEN: run_state.Key[list[str]] = run_state.Key("run/chosen")
 
 
 class Hosts:
@@ -69,6 +69,11 @@ class Hosts:
     def named(self) -> list[str]:
         """The hosts in the variable ovn_hosts."""
         return names(self._variables.value("ovn_hosts"))
+
+    @property
+    def site_id(self) -> str:
+        """Distinguishes the run state of several sites that one playbook manages."""
+        return "".join(self.central[:1])
 
     @property
     def chosen(self) -> list[str]:

@@ -24,12 +24,12 @@ from .work import Work
 # The resource types that the roles pass to the module as the user wrote them.
 UNMODIFIED = ("network_address_sets", "network_acls", "network_load_balancers", "network_peers")
 APPLIED = "__network_made"
-VALIDATION = "run/validation"
+VALIDATION: run_state.Key[dict[str, Any]] = run_state.Key("run/validation")
 # The labels of the resources that the run planned to prune.
-DELETIONS = "run/deletions"
-REJECTED_GATEWAYS = "run/rejected-gateways"
+DELETIONS: run_state.Key[list[str]] = run_state.Key("run/deletions")
+REJECTED_GATEWAYS: run_state.Key[list[str]] = run_state.Key("run/rejected-gateways")
 # Pairs of a chassis and the uplinks that a dry run cannot attach on it, because their parent is a new bridge.
-PREDICTED_UPLINKS = "run/predicted-uplinks"
+PREDICTED_UPLINKS: run_state.Log[tuple[str, list[str]]] = run_state.Log("run/predicted-uplinks")
 
 
 class Networks(RoleSettings):

@@ -24,7 +24,9 @@ from .variables import require_resolved
 from .work import Work
 
 Nic = dict[str, Any]
-PRUNED = "run/nics-pruned"
+PRUNED: run_state.Key[list[dict[str, Any]]] = run_state.Key("run/nics-pruned")
+SHARE: run_state.Key[dict[str, Any]] = run_state.Key("run/nics-share")
+SETTLED: run_state.Key[dict[str, Any]] = run_state.Key("run/nics-settled")
 
 
 def selected_nics(
@@ -85,7 +87,7 @@ class Nics(RoleSettings):
             # In check mode pruned NICs still exist, so the task that attaches their replacements must plan their deletion.
             share["going" if site.run.check_mode and self.any_present else "absent"] += pruned
             shares[host] = {**share, "any_present": self.any_present, "waits": stays and site.run.wait != "none"}
-            run_state.save(f"run/nics-share-{host}", require_resolved(shares[host]))
+            run_state.save(SHARE.of(host), require_resolved(shares[host]))
         return shares
 
 
@@ -94,11 +96,11 @@ class HostNics(RoleSettings):
 
     @cached_property
     def share(self) -> dict[str, Any]:
-        return run_state.load(f"run/nics-share-{self.site.host.name}")
+        return run_state.require(SHARE.of(self.site.host.name))
 
     @cached_property
     def _settled(self) -> dict[str, Any]:
-        return run_state.load(f"run/nics-settled-{self.site.host.name}", {})
+        return run_state.load(SETTLED.of(self.site.host.name), {})
 
     @exported
     def own(self) -> list[Nic]:

@@ -15,11 +15,11 @@ from ..survey import Check, checks, without_nulls
 from . import contributions
 from .site import RoleSettings
 
-CA_RESULTS = "run/ca-results"
-CA_PLAN = "run/ca-plan"
-SURVEYED = "run/pki-surveyed"
-# Followed by a host name: the subject and state of each certificate when the role inspected the host.
-INSPECTED = "run/certificates-"
+CA_RESULTS: run_state.Key[dict[str, Any]] = run_state.Key("run/ca-results")
+CA_PLAN: run_state.Key[dict[str, Any]] = run_state.Key("run/ca-plan")
+SURVEYED: run_state.Key[list[str]] = run_state.Key("run/pki-surveyed")
+# By host: the subject and state of each certificate when the role inspected the host.
+INSPECTED: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/certificates")
 
 
 @dataclass(frozen=True)
@@ -93,12 +93,12 @@ class Pki(RoleSettings):
     @property
     def current(self) -> bool:
         """Whether the pki role or the survey of the site playbook has covered this host."""
-        return run_state.load(INSPECTED + self.site.host.name) is not None or self.site.host.name in run_state.load(SURVEYED, ())
+        return run_state.load(INSPECTED.of(self.site.host.name)) is not None or self.site.host.name in run_state.load(SURVEYED, [])
 
     @property
     def unsigned(self) -> bool:
         """Whether the host lacks a certificate that only a real run would issue."""
-        return self.site.run.check_mode and not all(each["usable"] for each in run_state.load(INSPECTED + self.site.host.name, {}).values())
+        return self.site.run.check_mode and not all(each["usable"] for each in run_state.load(INSPECTED.of(self.site.host.name), {}).values())
 
     @property
     def needed(self) -> bool:
@@ -124,7 +124,7 @@ class Pki(RoleSettings):
         """The signing requests of all hosts, grouped by certificate name. A host supplies only the key, never the subject or the issuer."""
         groups: dict[str, dict[str, Any]] = {}
         for host in self.site.hosts.active:
-            inspected = run_state.load(INSPECTED + host, {})
+            inspected = run_state.load(INSPECTED.of(host), {})
             if self.variables.flag("pki_renew") or any(each["differs"] for each in inspected.values()):
                 results = self.site.hostvars[host]["__pki_requested"]["certificates"]
                 for name, each in inspected.items():

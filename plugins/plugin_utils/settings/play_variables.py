@@ -11,7 +11,7 @@ from typing import Any
 
 from .. import run_state
 
-IMPORTED = "run/play-variables"
+IMPORTED: run_state.Key[dict[str, list[int | None]]] = run_state.Key("run/play-variables")
 # No two hosts can have the same value.
 IDENTITY = re.compile(r"ovn_(system_id|encap_ip|\w+_address)")
 

@@ -12,6 +12,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable
 from dataclasses import asdict, dataclass, field
+from typing import Any
 
 from .. import run_state
 
@@ -23,6 +24,7 @@ OVS = re.compile(r"(openvswitch[\d.]*)")
 RDO = "rdo-ovn"
 # Fixed releases keep a host that is added next year equal to the others.
 DEFAULT_OVN, DEFAULT_OVS = "ovn26.03", "openvswitch3.5"
+RELEASES: run_state.Key[dict[str, Any]] = run_state.Key("run/rpm-releases")
 
 
 @dataclass(frozen=True)
@@ -34,11 +36,11 @@ class Releases:
 
     @classmethod
     def load(cls, host: str) -> Releases | None:
-        saved = run_state.load(f"run/rpm-releases-{host}")
+        saved = run_state.load(RELEASES.of(host))
         return cls(**saved) if saved else None
 
     def save(self, host: str) -> None:
-        run_state.save(f"run/rpm-releases-{host}", asdict(self))
+        run_state.save(RELEASES.of(host), asdict(self))
 
     def packages(self, component: str, on_central: Collection[str]) -> list[str]:
         """Return OVN's package of the component `central` or `host`, and Open vSwitch. `on_central` are the central hosts' packages."""

@@ -13,6 +13,10 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks impo
 from .. import run_state
 from .hosts import Hosts
 
+NETWORKS: run_state.Key[dict[str, Any]] = run_state.Key("run/stored.networks")
+MEMBERSHIP: run_state.Key[dict[str, Any]] = run_state.Key("run/stored.membership")
+EVACUATED: run_state.Key[list[str]] = run_state.Key("run/stored.evacuated")
+
 
 class Stored:
     """The stored configuration and the gateway memberships. Each value is empty if it was not read."""
@@ -23,7 +27,7 @@ class Stored:
     @cached_property
     def networks(self) -> dict[str, Any]:
         """A result of the networks_info module. It lists all NICs, so use it only in tasks that run once."""
-        return run_state.load(self._key("networks"), {})
+        return run_state.load(NETWORKS.of(self._hosts.site_id), {})
 
     @property
     def document(self) -> dict[str, Any]:
@@ -32,12 +36,12 @@ class Stored:
     @cached_property
     def membership(self) -> dict[str, Any]:
         """A result of the chassis_membership_info module."""
-        return run_state.load(self._key("membership"), {})
+        return run_state.load(MEMBERSHIP.of(self._hosts.site_id), {})
 
     @cached_property
     def evacuated(self) -> list[str]:
         """The inventory hosts that are evacuated."""
-        return run_state.load(self._key("evacuated"), [])
+        return run_state.load(EVACUATED.of(self._hosts.site_id), [])
 
     @property
     def gateway_chassis(self) -> list[str]:
@@ -45,13 +49,10 @@ class Stored:
 
     def save_networks(self, result: dict[str, Any]) -> None:
         self.networks = result
-        run_state.save(self._key("networks"), result)
+        run_state.save(NETWORKS.of(self._hosts.site_id), result)
 
     def save_membership(self, result: dict[str, Any]) -> None:
         names = result.get("evacuated")
         self.membership, self.evacuated = result, [host for host, name in self._hosts.system_ids.items() if name in names] if names else []
-        run_state.save(self._key("membership"), result)
-        run_state.save(self._key("evacuated"), self.evacuated)
-
-    def _key(self, name: str) -> str:
-        return f"run/stored-{name}-{''.join(self._hosts.central[:1])}"
+        run_state.save(MEMBERSHIP.of(self._hosts.site_id), result)
+        run_state.save(EVACUATED.of(self._hosts.site_id), self.evacuated)

@@ -13,7 +13,7 @@ from .. import run_state
 from .exports import exported
 from .site import RoleSettings
 
-PLAN = "run/upgrade"
+PLAN: run_state.Key[dict[str, Any]] = run_state.Key("run/upgrade")
 
 
 class Upgrade(RoleSettings):

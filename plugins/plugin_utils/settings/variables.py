@@ -24,7 +24,7 @@ LITERAL = frozenset({"groups", "ansible_facts", "ansible_play_hosts", "ansible_p
 ENCRYPTED = ("EncryptedString", "AnsibleVaultEncryptedUnicode")
 OMITTED = object()
 # The hosts whose facts a template needs, but could not be gathered.
-WITHOUT_FACTS = "run/without-facts"
+WITHOUT_FACTS: run_state.Log[str] = run_state.Log("run/without-facts")
 
 
 def plain(value: Any, resolve: Callable[[Any], Any] | None = None) -> Any:

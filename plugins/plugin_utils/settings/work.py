@@ -20,6 +20,10 @@ from .site import RoleSettings
 # The variable in which each role registers its main result.
 REGISTERS = {"chassis": "__chassis_registered", "uplink": "__uplink_wired", "instance_nic": "__instance_nic_attached"}
 NOT_PLANNED = Fault("--start-at-task", "the tasks that plan the changes were skipped. Run the whole playbook, which repeats no finished work.")
+SCOPE: run_state.Key[dict[str, Any]] = run_state.Key("run/scope")
+SURVEY_RESULTS: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/surveyed")
+PLAN: run_state.Key[dict[str, Any]] = run_state.Key("run/plan")
+REGISTERED: run_state.Key[bool] = run_state.Key("run/registered")
 
 
 @dataclass(frozen=True)
@@ -62,11 +66,11 @@ class SitePlan:
     stored_is_current: bool
 
     def save(self) -> None:
-        run_state.save("run/plan", asdict(self))
+        run_state.save(PLAN, asdict(self))
 
     @classmethod
     def load(cls) -> SitePlan | None:
-        if not (saved := run_state.load("run/plan")):
+        if not (saved := run_state.load(PLAN)):
             return None
         plays = {name: Play(**{**play, "steps": [Step(**step) for step in play["steps"]]}) for name, play in saved["plays"].items()}
         return cls(**{**saved, "plays": plays})
@@ -74,7 +78,7 @@ class SitePlan:
 
 def surveyed_results(host: str) -> dict[str, Any]:
     """Return the results that the survey found for the roles without work on a host, by the names in REGISTERS."""
-    return run_state.load(f"run/surveyed-{host}", {})
+    return run_state.load(SURVEY_RESULTS.of(host), {})
 
 
 def with_surveyed(hostvars: Mapping[str, Any], hosts: Iterable[str]) -> dict[str, Mapping[str, Any]]:
@@ -162,8 +166,8 @@ class Work(RoleSettings):
 
     def expect(self, register: str) -> None:
         """Note that the next task registers a variable, so that a value from an earlier playbook is not mistaken for its result."""
-        run_state.save(f"run/registered-{register}", True)
+        run_state.save(REGISTERED.of(register), True)
 
     def registered(self, register: str) -> dict[str, Any]:
         """Return a result that expect() announced in this playbook, or an empty dictionary."""
-        return self.variables.value(register, {}) if run_state.load(f"run/registered-{register}") else {}
+        return self.variables.value(register, {}) if run_state.load(REGISTERED.of(register)) else {}

@@ -17,7 +17,16 @@ from .. import run_state
 NETWORKS = ""
 GATEWAYS = "<gateways>"
 # The key that is set while one of the collection's playbooks has made changes that no summary has shown.
-UNREPORTED = "run/journal.unreported"
+UNREPORTED: run_state.Key[bool] = run_state.Key("run/journal.unreported")
+CHANGES: run_state.Log[dict[str, Any]] = run_state.Log("run/journal.changes")
+NOTICES: run_state.Log[str] = run_state.Log("run/journal.notices")
+WARNINGS: run_state.Log[tuple[str, str]] = run_state.Log("run/journal.warnings")
+FAILURES: run_state.Log[tuple[str, str]] = run_state.Log("run/journal.failures")
+NETWORKS_CHECKED: run_state.Key[bool] = run_state.Key("run/journal.networks")
+PLAN_ID: run_state.Key[str] = run_state.Key("run/journal.id")
+ORPHANS: run_state.Key[dict[str, Any]] = run_state.Key("run/journal.orphans")
+PREVIEW: run_state.Key[bool] = run_state.Key("run/journal.preview")
+CONNECTIONS: run_state.Log[tuple[str, str]] = run_state.Log("run/journal.connections")
 
 
 @dataclass
@@ -55,21 +64,21 @@ class Journal:
 def read() -> Journal:
     """Return the journal of the current playbook."""
     return Journal(
-        changes=[Change(**each) for each in run_state.items("run/journal.changes")],
-        notices=list(dict.fromkeys(run_state.items("run/journal.notices"))),
-        warnings=run_state.items("run/journal.warnings"),
-        failures=dict(run_state.items("run/journal.failures")),
+        changes=[Change(**each) for each in run_state.items(CHANGES)],
+        notices=list(dict.fromkeys(run_state.items(NOTICES))),
+        warnings=run_state.items(WARNINGS),
+        failures=dict(run_state.items(FAILURES)),
         unreachable=sorted(set(run_state.items(run_state.UNREACHABLE))),
         connection_errors=connection_errors(),
-        networks_checked=run_state.load("run/journal.networks", False),
-        plan_id=run_state.load("run/journal.id", ""),
-        **run_state.load("run/journal.orphans", {}),
+        networks_checked=run_state.load(NETWORKS_CHECKED, False),
+        plan_id=run_state.load(PLAN_ID, ""),
+        **run_state.load(ORPHANS, {}),
     )
 
 
 def add(change: Change) -> None:
     """Record a change."""
-    run_state.append("run/journal.changes", asdict(change))
+    run_state.append(CHANGES, asdict(change))
 
 
 def predict(host: str, text: str) -> None:
@@ -79,7 +88,7 @@ def predict(host: str, text: str) -> None:
 
 def notice(text: str) -> None:
     """Record a line that the operator must act on. Duplicates are dropped."""
-    run_state.append("run/journal.notices", text)
+    run_state.append(NOTICES, text)
 
 
 def warn(text: str) -> None:
@@ -90,43 +99,43 @@ def warn(text: str) -> None:
 
 def warning(host: str, text: str) -> None:
     """Record the warning of a module."""
-    run_state.append("run/journal.warnings", [host, text])
+    run_state.append(WARNINGS, (host, text))
 
 
 def connection_failed(host: str, reason: str) -> None:
     """Record why a host is unreachable."""
-    run_state.append("run/journal.connections", [host, reason])
+    run_state.append(CONNECTIONS, (host, reason))
 
 
 def connection_errors() -> dict[str, str]:
     """Return why each unreachable host could not be reached."""
-    return dict(run_state.items("run/journal.connections"))
+    return dict(run_state.items(CONNECTIONS))
 
 
 def failure(host: str, text: str) -> None:
     """Record why a task failed. The summary shows it only if the host left the run."""
-    run_state.append("run/journal.failures", [host, text])
+    run_state.append(FAILURES, (host, text))
 
 
 def networks_checked() -> None:
     """Record that the networks were compared with the inventory."""
-    run_state.save("run/journal.networks", True)
+    run_state.save(NETWORKS_CHECKED, True)
 
 
 def orphans(resources: Iterable[Mapping[str, Any]], lines: Iterable[str]) -> None:
     """Replace the resources that remain although the inventory does not list them, and the lines that explain why."""
-    run_state.save("run/journal.orphans", {"orphans": list(resources), "orphan_lines": list(lines)})
+    run_state.save(ORPHANS, {"orphans": list(resources), "orphan_lines": list(lines)})
 
 
 def start_preview() -> None:
     """Record that the playbook lacks its confirmation variable, and therefore runs its changes in check mode."""
-    run_state.save("run/journal.preview", True)
+    run_state.save(PREVIEW, True)
 
 
 def is_preview() -> bool:
-    return run_state.load("run/journal.preview", False)
+    return run_state.load(PREVIEW, False)
 
 
 def plan_id(value: str) -> None:
     """Record the ID of the plan."""
-    run_state.save("run/journal.id", value)
+    run_state.save(PLAN_ID, value)

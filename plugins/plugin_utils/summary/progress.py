@@ -13,7 +13,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 
 from .. import run_state
 
-PLANNED, STARTED = "run/progress.planned", "run/progress.started"
+PLANNED: run_state.Key[dict[str, Any]] = run_state.Key("run/progress.planned")
+STARTED: run_state.Log[tuple[str, str, str, list[str]]] = run_state.Log("run/progress.started")
 MAX_HOSTS = 20
 
 
@@ -38,7 +39,7 @@ class Planned:
 
 def start(play: str, batch: str, host: str, lost: Collection[str]) -> None:
     """Record that a host begins a play. `batch` identifies its batch, and `lost` are the hosts that have left the run so far."""
-    run_state.append(STARTED, [play, batch, host, list(lost)])
+    run_state.append(STARTED, (play, batch, host, list(lost)))
 
 
 def not_applied(lost: Collection[str], networks_applied: bool) -> list[str]:
@@ -58,11 +59,11 @@ def not_applied(lost: Collection[str], networks_applied: bool) -> list[str]:
 
 
 def provisional_artifact() -> dict[str, Any]:
-    """Return a task result that publishes the planned work as ovn_plan. The summary replaces it, unless the run ends early."""
+    """Return the custom statistics that publish the planned work as ovn_plan. The summary replaces it, unless the run ends early."""
     planned = not_applied((), networks_applied=False)
     plan = {"incomplete": True, "changed": bool(planned), "planned": planned,
             "lines": ["The end of the job output lists which of the planned changes were applied."]}
-    return {"ansible_stats": {"data": {"ovn_plan": plan}, "per_host": False, "aggregate": False}}
+    return {"data": {"ovn_plan": plan}, "per_host": False, "aggregate": False}
 
 
 def _finished(lost: Collection[str]) -> Iterator[tuple[str, str]]:

@@ -7,14 +7,18 @@ from __future__ import annotations
 
 from .. import awx_output, run_state
 from ..plan.orphans import report_interfaces
-from ..plan.step import Context, Result
+from ..plan.step import Context, Result, StepResult
 from ..settings.work import Work
 from . import journal, progress
 from .disruptions import disruptions
 from .report import summarize
 
 
-def publish(context: Context) -> Result:
+class Summary(StepResult):
+    lines: list[str]
+
+
+def publish(context: Context) -> Summary:
     """Return the summary as the custom statistic ovn_plan, which AWX stores as a job artifact, and the `lines` to print."""
     site = context.site
     hosts = [host for host in site.hosts.active if host != "localhost" or host in site.hosts.certified]
@@ -48,7 +52,7 @@ def show(context: Context) -> None:
     context.lines += context.options["lines"]
 
 
-def predict(context: Context) -> Result:
+def predict(context: Context) -> StepResult:
     """Report the option `change` as a change of the task's host."""
     journal.predict(context.site.variables["inventory_hostname"], context.options["change"])
     return {"changed": True}

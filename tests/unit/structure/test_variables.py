@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.playbook_variables import PLAYBOOK_VARIABLES, PROVIDED_VARIABLES
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import declared_variables
+from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import declared_variables, known_names, similar_name
 
 pytestmark = pytest.mark.once
 
@@ -28,7 +28,20 @@ def names_in(*patterns):
 
 
 def test_each_variable_in_the_source_is_declared():
-    groups = {name.removesuffix("_group") for name in declared_variables()}
+    groups = {name.removesuffix("_group") for name in known_names()}
     tags = {f"ovn_{role.name}" for role in ROOT.glob("roles/*")}
-    undeclared = names_in(*SOURCES) - declared_variables().keys() - PLAYBOOK_VARIABLES - PROVIDED_VARIABLES - groups - tags - NOT_VARIABLES
+    undeclared = names_in(*SOURCES) - known_names() - PROVIDED_VARIABLES - groups - tags - NOT_VARIABLES
     assert not undeclared, f"Declare {sorted(undeclared)} in a role's meta/argument_specs.yml or in playbook_variables.py."
+
+
+def test_each_playbook_variable_is_documented_and_declared_once():
+    assert not PLAYBOOK_VARIABLES - names_in("docs/docsite/rst/*.rst")
+    assert not (PLAYBOOK_VARIABLES | PROVIDED_VARIABLES) & declared_variables().keys()
+
+
+@pytest.mark.parametrize(("name", "similar"), [
+    ("ovn_planid", "ovn_plan_id"), ("ovn_module_lancher", "ovn_module_launcher"), ("ovn_backup_schedule", "ovn_central_backup_schedule"),
+    ("ovn_serial", None), ("ovn_plan", None), ("ovn_interconnect_gateways", None),
+])
+def test_only_variables_that_users_set_are_suggested(name, similar):
+    assert similar_name(name) == similar

@@ -13,7 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.bgp.settings import Sp
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_id, told, tunnel_addresses
 
 from ...health.causes import ROUTERS
-from ...plan.step import Context, Result
+from ...plan.step import Context, Result, StepResult
 from ...summary import journal
 from ...survey import Check, checks
 from ..base import Event, Feature
@@ -89,12 +89,15 @@ class Bgp(Feature):
     def validate_offline(self) -> None:
         self.speaker()
 
+    def packages(self) -> list[str]:
+        return self.setting("ovn_bgp_packages")
+
     def checks(self) -> list[Check]:
         speaker, host = self.speaker(), self.site.host
         routes = {} if host.name in self.site.stored.evacuated else self.predicted("bgp_routes")
         # Without known routes, the check fails and the role runs.
         (check,) = checks([asdict(speaker.with_passwords({}))], "bgp_speaker", routes=routes)
-        packages = [{"names": self.setting("ovn_bgp_packages")}] if host.manages_packages else []
+        packages = [{"names": self.packages()}] if host.manages_packages else []
         return [{**check, "secret_digest": speaker.password_digest()}, *checks(packages, "packages")]
 
     def health(self, context: Context) -> Result:
@@ -113,7 +116,12 @@ def validate(context: Context) -> None:
     Bgp(context.site).speaker()
 
 
-def plan_refresh(context: Context) -> Result:
+class Refresh(StepResult):
+    delegator: str
+    routes: dict[str, Any]
+
+
+def plan_refresh(context: Context) -> Refresh:
     """Return the `routes` of each gateway, and the `delegator` that sends them."""
     site, bgp = context.site, Bgp(context.site)
     hosts = bgp.step_options.get("outdated") or bgp.speakers

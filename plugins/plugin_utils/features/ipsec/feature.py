@@ -15,13 +15,15 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import
 from ... import run_state
 from ...feature_classes import SITE_TAGS
 from ...health.causes import TUNNELS
-from ...plan.step import Context, PlanError, Result
+from ...plan.step import Context, PlanError, Result, StepResult
 from ...settings.exports import exported
+from ...settings.work import SCOPE
 from ...survey import Check, checks
 from ..base import SYNC, Event, Feature
 from .plan import Run, ipsec_plan
 
-PLAN, SENDERS = "run/ipsec.plan", "run/ipsec.senders"
+PLAN: run_state.Key[dict[str, Any]] = run_state.Key("run/ipsec.plan")
+SENDERS: run_state.Key[list[str]] = run_state.Key("run/ipsec.senders")
 
 
 def _local_fact(variables: Mapping[str, Any]) -> Mapping[str, Any] | None:
@@ -54,7 +56,7 @@ class Ipsec(Feature):
     @property
     def run_tags(self) -> list[str]:
         """The tags that the site playbook selected, or else those of the command line."""
-        scope = run_state.load("run/scope", {}) if "__common_play" in self.variables else {}
+        scope = run_state.load(SCOPE, {}) if "__common_play" in self.variables else {}
         return scope.get("tags", self.site.run.tags)
 
     @property
@@ -65,7 +67,7 @@ class Ipsec(Feature):
     @cached_property
     def plan(self) -> dict[str, Any]:
         """The last result of ipsec_plan(), on which the exported properties depend."""
-        return run_state.load(PLAN)
+        return run_state.load(PLAN, {})
 
     @exported
     def wanted(self) -> bool:
@@ -126,6 +128,10 @@ class Ipsec(Feature):
     def prepare_survey(self) -> None:
         self.save_plan()
 
+    def packages(self) -> list[str]:
+        """The role's validation rejects other distributions."""
+        return self.setting("ovn_ipsec_packages") if self.switched_on and self.site.host.family == "Debian" else []
+
     def checks(self) -> list[Check] | None:
         if not self.plan:
             return None
@@ -184,7 +190,12 @@ def record_senders(context: Context) -> None:
     run_state.save(SENDERS, [probe["address"] for probe in probes if "address" in probe])
 
 
-def evaluate_tunnels(context: Context) -> Result:
+class TunnelErrors(StepResult):
+    errors: str
+    enforced: bool
+
+
+def evaluate_tunnels(context: Context) -> TunnelErrors:
     """Return the `errors` of all hosts' tunnel tests, and whether encryption was already `enforced` before this run."""
     site, errors = context.site, ""
     for host in site.hosts.active:

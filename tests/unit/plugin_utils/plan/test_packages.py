@@ -84,3 +84,8 @@ def test_the_dry_run_of_an_importing_playbook_only_warns(monkeypatch):
     monkeypatch.setattr(packages, "is_imported", lambda _directory: False)
     with pytest.raises(PlanError):
         site.plan()
+
+
+def test_the_packages_of_selected_features_are_needed():
+    site = Inventory({"h1": {}}, ovn_ipsec=True, ovn_ipsec_packages=["swan"]).site()
+    assert sorted(packages.needed(site, dict.fromkeys(("bgp", "ipsec", "interconnect"), ["h1"]))) == ["frr", "ovn-ic", "swan"]

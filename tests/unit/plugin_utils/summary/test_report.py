@@ -16,6 +16,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary, together, with_entries
 from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.networks import _predict
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import VALIDATION
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.journal import Change, Journal, read
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.report import summarize
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.results import describe
@@ -98,7 +99,7 @@ def test_the_filter_summarizes_a_role_in_the_play_of_a_user(northbound: Server, 
 def test_a_dry_run_without_a_database(monkeypatch: pytest.MonkeyPatch, tmp_path: Path, central: str, compared: bool, expected: str) -> None:
     monkeypatch.setattr(run_state.C, "DEFAULT_LOCAL_TMP", str(tmp_path))
     deletions = [("destroy", "ACL", f"ACL a{number}") for number in range(30)]
-    run_state.save("run/validation", {"plan": with_entries(summary(deletions), deletions) if compared else {}})
+    run_state.save(VALIDATION, {"plan": with_entries(summary(deletions), deletions) if compared else {}})
     resources = SimpleNamespace(canonical=lambda name: [{"name": "net1"}] if name == "ovn_networks" else [])
     site = SimpleNamespace(db=SimpleNamespace(detected={"host": central}), resources=resources)
     changed = _predict(SimpleNamespace(site=site, work=SimpleNamespace(plan=True), resources={"network_nics": []}))
