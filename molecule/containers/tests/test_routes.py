@@ -58,10 +58,6 @@ def test_short_names_with_musl(on: str) -> None:
     subprocess.run(["musl-gcc", "-static", "-o", f"/proc/{first_process(on)}/root/srv/resolve", SCENARIO / "files/resolve.c"], check=True)
     sh(f"docker cp /srv/resolve shop-{on}-1:/bin/", on)
     assert eventually(f"docker exec shop-{on}-1 resolve podman-host1", on).startswith("10.173.1.")
-    # Only the services on host2 set dns.
-    if on == "host2":
-        answers = sh(f"docker exec shop-{on}-1 sh -ec 'for attempt in $(seq 50); do resolve cache; done'", on)
-        assert {each.partition(".")[0] for each in answers.split()} == {"172"}
 
 
 @EACH_HOST

@@ -67,8 +67,8 @@ class Container:
                 domains = [*networks, *(each for each in domains if each != ".")]
             elif not any(each.startswith("ndots:") for each in settings):
                 settings.append("ndots:0")
-            # Docker forwards to the servers of --dns. musl would ask them in parallel, and accept their denial of a Docker name.
-            servers = [EMBEDDED_DNS, *(() if options.get("Dns") else servers)]
+            # Docker's server forwards nothing if this file was modified before it started, so the other servers must remain.
+            servers = [EMBEDDED_DNS, *servers]
         lines += [f"nameserver {each}" for each in dict.fromkeys(servers)]
         lines += [" ".join([key, *dict.fromkeys(words)]) for key, words in (("search", domains), ("options", settings)) if words]
         # The file is bind-mounted, so it cannot be replaced.
