@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Two private chassis that forward packets, without containers or root.
+"""Two private chassis that forward packets, without containers.
 
 Each runs ovn-controller and ovs-vswitchd on the dummy datapath, with connection tracking and a Geneve tunnel to the other one.
 Unlike ovn-trace, this shows what depends on the chassis of a sender, and what happens to replies.

@@ -14,6 +14,7 @@ from ..summary.failures import module_error
 
 # The result of a module.
 Result = dict[str, Any]
+ERROR_DETAILS = ("faults", "failures", "rc", "stdout", "stderr", "module_stdout", "module_stderr")
 
 
 class StepResult(TypedDict, total=False):
@@ -26,7 +27,6 @@ class StepResult(TypedDict, total=False):
     ansible_stats: dict[str, Any]
     _ansible_verbose_always: bool
     _ansible_verbose_override: bool
-ERROR_DETAILS = ("faults", "failures", "rc", "stdout", "stderr", "module_stdout", "module_stderr")
 
 
 class PlanError(Exception):

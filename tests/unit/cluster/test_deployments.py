@@ -155,6 +155,7 @@ OTHERS = [f"{name}.yml" for name in ("instances", "teardown", "decommission", "u
 
 
 @pytest.mark.parametrize("playbook", ["site.yml", *(pytest.param(each, marks=pytest.mark.long) for each in (ROLE, *OTHERS))])
+@pytest.mark.integration
 def test_playbooks_stop_before_any_change(hosts, short_path, schema_root, request, playbook):
     cloud = Cloud(short_path, schema_root, hosts=1, instances=1, networks=1)
     request.addfinalizer(cloud.stop)

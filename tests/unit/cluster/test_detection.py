@@ -54,6 +54,7 @@ def test_database_tasks_skip_a_new_host_that_is_listed_first():
 
 
 @pytest.mark.parametrize("tls", [False, pytest.param(True, marks=pytest.mark.long)])
+@pytest.mark.integration
 def test_roles_detect_the_transport_of_a_central_host_outside_the_limit(tmp_path, tls):
     (tmp_path / "options").write_text(options(tls))
     hosts = {"central": {"ovn_central_options_file": str(tmp_path / "options"), "ovn_central_address": "198.18.0.11"}, "chassis": {}}

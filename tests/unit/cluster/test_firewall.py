@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import os
 import subprocess
 from pathlib import Path
 
@@ -15,7 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.cluster import firewal
 
 from ...support.central import central_settings
 
-pytestmark = [pytest.mark.once, pytest.mark.skipif(os.geteuid() != 0, reason="network namespaces require root")]
+pytestmark = [pytest.mark.once, pytest.mark.root]
 
 
 @pytest.mark.parametrize("change", [

@@ -71,6 +71,7 @@ def start(work) -> int:
     return pid
 
 
+@pytest.mark.integration
 def test_a_kill_at_any_instant_leaves_all_of_the_task_or_nothing(database):
     database.topology(document(0, "1400"), owner="site")
     watch = Watch(database)

@@ -18,6 +18,7 @@ from .conftest import UPLINK, expect, inspect, run
 
 
 @pytest.mark.each_release
+@pytest.mark.root
 def test_paused_and_stopped_daemons_explain_their_symptoms(site: Deployment) -> None:
     appctl(site.folder, "ovn-northd", "pause")
     expect(site, "error northd-down central")
@@ -36,6 +37,7 @@ def test_paused_and_stopped_daemons_explain_their_symptoms(site: Deployment) -> 
 
 
 @pytest.mark.each_release
+@pytest.mark.root
 def test_flushed_flows_are_reported_even_after_later_changes(site: Deployment) -> None:
     # Changing the fail mode flushes the flows, unless ovn-controller reverts the change before ovs-vswitchd has read it.
     appctl(site.chassis[1].folder, "ovn-controller", "debug/pause")
@@ -51,6 +53,7 @@ def test_flushed_flows_are_reported_even_after_later_changes(site: Deployment) -
 
 
 @pytest.mark.each_release
+@pytest.mark.root
 def test_flow_restore_wait_is_harmless_while_ovn_controller_manages_it(short_path, schema_root) -> None:
     def vsctl(command: str) -> None:
         subprocess.run(["ovs-vsctl", f"--db={server.endpoint}", "--timeout=60", *command.split()], check=True)
@@ -75,6 +78,7 @@ def test_flow_restore_wait_is_harmless_while_ovn_controller_manages_it(short_pat
 
 
 @pytest.mark.once
+@pytest.mark.root
 def test_hung_northd(site: Deployment) -> None:
     site.northd.process.send_signal(signal.SIGSTOP)
     site.nbctl("set NB_Global . nb_cfg=5")
@@ -86,6 +90,7 @@ def test_hung_northd(site: Deployment) -> None:
 
 
 @pytest.mark.once
+@pytest.mark.root
 def test_version_skew_is_an_error_only_for_a_pinned_chassis(site: Deployment) -> None:
     site.northd.process.kill()
     site.chassis[0].vsctl("set Open_vSwitch . external_ids:ovn-match-northd-version=true")
@@ -103,6 +108,7 @@ def restrict(site: Deployment, restriction: str) -> None:
     site.nbctl("--wait=sb sync")
 
 
+@pytest.mark.root
 def test_rbac_rejection(site: Deployment) -> None:
     """A client without a certificate has no name, so the role denies every update of its chassis records."""
     restrict(site, "role=ovn-controller")
@@ -118,6 +124,7 @@ def test_read_only_connection(site: Deployment) -> None:
 
 
 @pytest.mark.once
+@pytest.mark.root
 def test_cut_underlay_takes_bfd_down(site: Deployment) -> None:
     for each in site.chassis:
         each.vsctl("add-br br-ext", "set Bridge br-ext datapath_type=dummy", "set Open_vSwitch . external_ids:ovn-bridge-mappings=UPLINK:br-ext")
@@ -135,6 +142,7 @@ def test_cut_underlay_takes_bfd_down(site: Deployment) -> None:
 
 
 @pytest.mark.once
+@pytest.mark.root
 def test_unfinished_upgrade_is_a_warning(site: Deployment) -> None:
     (site.chassis[0].folder / "upgrade.json").write_text('{"active": true}')
     expect(site, "warning upgrade-unfinished")

@@ -57,6 +57,7 @@ def _underlay() -> Iterator[None]:
 
 @pytest.mark.usefixtures("underlay")
 @pytest.mark.parametrize("peer, largest", [("198.18.0.2", 1442), ("fd42::2", 1422)])
+@pytest.mark.root
 def test_path_mtu(peer: str, largest: int) -> None:
     def check(mtu: int, users: str = "ab") -> list[str]:
         paths = probe_paths([{"chassis": "b", "type": "geneve", "local_ip": "", "remote_ip": peer}], [mtu])
@@ -75,6 +76,7 @@ def test_path_mtu(peer: str, largest: int) -> None:
 
 
 @pytest.mark.usefixtures("underlay")
+@pytest.mark.root
 def test_an_arp_probe_needs_no_address() -> None:
     ip(f"-n {NEAR} address flush dev eth0")
     assert answers_arp(["eth0"], "198.18.0.2", 7)
@@ -83,12 +85,14 @@ def test_an_arp_probe_needs_no_address() -> None:
 
 @pytest.mark.usefixtures("underlay")
 @pytest.mark.skipif(not shutil.which("ping"), reason="ping is not installed")
+@pytest.mark.integration
 def test_pings_distinguish_loss_from_local_errors() -> None:
     pings = [(NEAR, "198.18.0.2"), (NEAR, "198.18.0.3"), (NEAR, "10.0.0.1"), (f"{NEAR}x", "198.18.0.2")]
     results = send_pings([{"netns": name, "address": address} for name, address in pings])
     assert [(each["answered"], bool(each["error"])) for each in results] == [(True, False), (False, False), (False, True), (None, False)]
 
 
+@pytest.mark.root
 def test_disk_space(short_path: Path) -> None:
     def check(used_kib: int) -> list[str]:
         (short_path / "filler").write_bytes(bytes(used_kib << 10))

@@ -46,6 +46,7 @@ def failed_collectors(values: dict[str, float]) -> list[str]:
 
 
 @pytest.mark.each_release
+@pytest.mark.root
 def test_metrics_follow_the_daemons(site: Deployment, schema_root: Path) -> None:
     def both() -> dict[str, float]:
         return {**collect(site.folder, schema_root, central=True), **collect(site.chassis[0].folder, schema_root, chassis=True)}
@@ -87,6 +88,7 @@ def test_label_values_are_escaped() -> None:
 
 
 @pytest.mark.once
+@pytest.mark.root
 def test_scheduled_backups_rotate_only_after_success(site: Deployment, schema_root: Path) -> None:
     folder, places = site.folder / "backups", {"database_folder": site.folder, "run_folder": site.folder}
     old = folder / "20200101T000000Z"
@@ -104,6 +106,7 @@ def test_scheduled_backups_rotate_only_after_success(site: Deployment, schema_ro
 
 @needs_systemd
 @pytest.mark.parametrize("zone, hour", [("UTC", 12), ("CET-1", 11), ("GMT0", 12)])
+@pytest.mark.integration
 def test_schedules_use_the_time_zone_of_the_host(monkeypatch: pytest.MonkeyPatch, zone: str, hour: int) -> None:
     monkeypatch.setenv("TZ", zone)
     assert next_elapse("12:30", calendar.timegm((2026, 1, 1, 15, 0, 0))) == calendar.timegm((2026, 1, 2, hour, 30, 0))
@@ -111,6 +114,7 @@ def test_schedules_use_the_time_zone_of_the_host(monkeypatch: pytest.MonkeyPatch
 
 @needs_systemd
 @pytest.mark.parametrize("schedule, overdue", [("daily", True), ("2099-01-01", False)])
+@pytest.mark.integration
 def test_a_missed_backup_is_overdue(tmp_path: Path, schedule: str, overdue: bool) -> None:
     (tmp_path / "20200101T000000Z").mkdir()
     for file in ("ovnnb_db.db", "ovnsb_db.db"):
@@ -126,6 +130,7 @@ def test_a_missed_backup_is_overdue(tmp_path: Path, schedule: str, overdue: bool
     ("schedule", "750"), ("keep", 0), ("folder", "backups"), ("folder", __file__), ("interval", 0),
     pytest.param("schedule", "x" * 10**6, id="long schedule"), pytest.param("folder", "/" + "x" * 300, id="long folder"),
 ])
+@pytest.mark.integration
 def test_invalid_options(option: str, value: Any) -> None:
     arguments, work = (metrics.ARGUMENTS, metrics.run_metrics_timer) if option == "interval" else (backup.ARGUMENTS, backup.run_backup_timer)
     with pytest.raises(InvalidInput) as error:

@@ -101,6 +101,7 @@ def control_group(name: str):
             folder.rmdir()
 
 
+@pytest.mark.root
 def test_a_real_process_in_a_control_group_of_its_own():
     identity = uuid.uuid4().hex * 2
     with control_group(f"libpod-{identity}.scope") as group:
@@ -114,6 +115,7 @@ def test_a_real_process_in_a_control_group_of_its_own():
             process.wait()
 
 
+@pytest.mark.root
 def test_a_container_of_podman_is_found_by_its_name(tmp_path):
     name = f"t-{uuid.uuid4().hex[:10]}"
     for each in ("usr", "etc", "proc", "sys", "dev", "run"):

@@ -87,11 +87,13 @@ def preflight(path: Path, **hosts: dict) -> str:
     return subprocess.run(command, capture_output=True, text=True, check=False, env=environment).stdout
 
 
+@pytest.mark.integration
 def test_hosts_that_fit_together(tmp_path):
     told = preflight(tmp_path, host1={}, host2={"ovn_integration_bridge": "br-ovn"})
     assert "failed=0" in told and "fatal" not in told, told
 
 
+@pytest.mark.integration
 def test_one_tunnel_address_on_two_hosts(tmp_path):
     told = preflight(tmp_path, host1={"ovn_encap_ip": ["198.18.0.99", "198.18.0.98"]}, host2={"ovn_encap_ip": "198.18.0.98"})
     assert "host1 and host2 have the same ovn_encap_ip, 198.18.0.98" in told, told

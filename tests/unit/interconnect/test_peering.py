@@ -53,6 +53,7 @@ def test_only_the_peered_subnets_are_learned_and_deletion_leaves_nothing(peered:
 
 
 @pytest.mark.each_release
+@pytest.mark.root
 def test_packets_cross_sites_unless_denied_or_spoofed(sites: list[Site], short_path: Path, schema_root: Path) -> None:
     with ExitStack() as stack:
         hosts = [DummyChassis(site.number, short_path, schema_root, site.sb, stack, f"{stream}:{short_path}/wire")

@@ -12,6 +12,7 @@ import re
 import pytest
 import yaml
 
+from ansible_collections.overlay.ovn.plugins.doc_fragments.server_tls import ModuleDocFragment as SERVER_TLS
 from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
 from ansible_collections.overlay.ovn.plugins.module_utils.model.entry_schema import children_of
 from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import Ref, row
@@ -149,7 +150,7 @@ def test_the_documentation_of_topology_says_where_rows_stand(name):
 def test_every_option_is_documented_with_its_choices(name):
     found = {node.targets[0].id: node.value.value for node in ast.parse(FILES[name]).body
              if isinstance(node, ast.Assign) and isinstance(node.value, ast.Constant)}
-    documented = yaml.safe_load(found["DOCUMENTATION"])["options"]
+    documented = yaml.safe_load(SERVER_TLS.DOCUMENTATION if name == "nb_ssl" else found["DOCUMENTATION"])["options"]
     table = MODULES[name]
     parents = {parent.option for parent in table.parents if parent.option}
     spec = {option: table_arguments(table)[option] for option in {*own_arguments(table), *table.contains, *parents}}

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import getpass
 import importlib
 import os
 import subprocess
@@ -146,7 +147,7 @@ def test_elsewhere_the_module_runs_as_ever(monkeypatch, why):
 
 
 def test_to_become_the_user_one_is_changes_nothing():
-    assert "/nonexistent" in as_action("logical_switch", NOWHERE, become_user=os.environ.get("USER") or "root")["msg"]
+    assert "/nonexistent" in as_action("logical_switch", NOWHERE, become_user=getpass.getuser())["msg"]
 
 
 def test_a_library_that_only_the_module_s_python_has_is_found_there(database, monkeypatch):
@@ -199,7 +200,7 @@ def test_a_missing_library_is_not_taken_for_an_unforeseen_error(as_if):
 @pytest.mark.parametrize("member", ["_compute_environment_string", "_get_remote_user"])
 @pytest.mark.parametrize("change", ["removed", "new signature"])
 def test_the_module_runs_when_a_private_ansible_method_changes(monkeypatch, member, change):
-    plugin = make_action("logical_switch", NOWHERE, become_user=os.environ.get("USER") or "root")
+    plugin = make_action("logical_switch", NOWHERE, become_user=getpass.getuser())
     if change == "removed":
         monkeypatch.delattr(f"ansible.plugins.action.ActionBase.{member}")
     else:

@@ -48,6 +48,7 @@ def test_databases_of_others_get_no_certificates_of_ours():
         assert [fault.path for fault in distribution_faults({"h1": {**others, **told}}, ["h1"], ["h1"], ["Debian"])] == paths
 
 
+@pytest.mark.integration
 def test_a_distribution_that_is_not_known_is_refused_first(tmp_path_factory, schema_root):
     cloud = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=0, networks=1)
     run = cloud.play("site.yml", "-e", "ovn_distribution=Alpine")

@@ -107,6 +107,7 @@ def test_readme_inventory_is_the_tested_quick_start(deployment: Deployment) -> N
 
 
 @pytest.mark.parametrize("page", PAGES)
+@pytest.mark.integration
 def test_guide_examples_extend_the_tutorial_and_are_idempotent(deployment: Deployment, page: str) -> None:
     for example in (examples("tutorial")[0], *examples(page)):
         deployment.apply(example)

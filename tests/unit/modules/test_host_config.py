@@ -48,8 +48,6 @@ def test_only_new_content_changes_the_modification_time(tmp_path: Path) -> None:
 @pytest.fixture
 def rules(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[dict[str, Any]]:
     """Yield the rules file of a central host, and make nft run in a network namespace of its own."""
-    if os.geteuid():
-        pytest.skip("network namespaces require root")
     with subprocess.Popen(["unshare", "--net", "sh", "-c", "echo; cat"], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
         assert holder.stdout and holder.stdout.readline()
         (tmp_path / "nft").write_text(f'#!/bin/sh\nexec nsenter --target={holder.pid} --net {find_program("nft")} "$@"\n')
@@ -60,6 +58,7 @@ def rules(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[dict[str,
         yield {**central_settings().firewall_files[0], "path": str(tmp_path / "rules")}
 
 
+@pytest.mark.root
 def test_the_firewall_is_loaded_repaired_and_removed(rules: dict[str, Any]) -> None:
     path = Path(rules["path"])
     assert apply(firewall=[rules]) and rules_are_loaded(path)

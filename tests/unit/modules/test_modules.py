@@ -68,6 +68,7 @@ def test_what_is_missing_or_contradicts_is_said_before_anything_is_reached(run_b
     assert result["failed"] and message in result["msg"]
 
 
+@pytest.mark.integration
 def test_a_playbook_sets_the_connection_once_for_all_modules(database, tmp_path):
     """The one test that pays for Ansible itself: action group, check mode and diff as an operator sees them."""
     play = [{

@@ -30,6 +30,7 @@ def test_only_what_was_asked_for_and_can_be_used_is_named(run_module, status):
     assert not status.with_name("rpmdb").exists(), "rpm is there too, and would make one"
 
 
+@pytest.mark.integration
 def test_rpm_is_asked_where_dpkg_knows_no_package(run_module, status, tmp_path):
     spec = tmp_path / "ovn.spec"
     spec.write_text("Name: ovn25.03-host\nProvides: ovn-host = 1\nVersion: 1\nRelease: 1\nSummary: s\nLicense: l\nBuildArch: noarch\n%description\n%files\n")

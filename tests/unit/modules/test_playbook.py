@@ -110,6 +110,7 @@ FAILED = ("bad_value", "missing", "unknown", "not_a_choice", "not_a_number", "un
 THEIRS = ("ansible_job_id", "results_file", "started", "finished", "_ansible_delegated_vars")
 
 
+@pytest.mark.integration
 def test_the_same_tasks_here_and_elsewhere_have_the_same_results(play, databases, tmp_path):
     hosts = {
         name: {"ansible_connection": connection, "database": server.endpoint}
@@ -140,6 +141,7 @@ def test_the_same_tasks_here_and_elsewhere_have_the_same_results(play, databases
     assert len(by_action) == len(STEPS) + 2 - 1  # three items, and one task that is async
 
 
+@pytest.mark.integration
 def test_a_loop_of_a_hundred_items_is_one_connection(play, northbound, short_path):
     session = northbound.session()
     assert session.read(PORTS) == [[]]
@@ -154,6 +156,7 @@ def test_a_loop_of_a_hundred_items_is_one_connection(play, northbound, short_pat
     assert len(session.read(PORTS)[0]) == 100
 
 
+@pytest.mark.integration
 def test_a_long_task_says_how_far_it_is(play, northbound):
     """No ovn-northd answers here."""
     task = {"nb_connection": [northbound.endpoint], "name": "sw0"}

@@ -92,6 +92,7 @@ def test_the_example_is_foreseen_made_and_taken_away(site):
     assert "changed=0" in site.play([ROLE], ovn_state="absent")
 
 
+@pytest.mark.integration
 def test_a_check_run_foresees_the_very_rows(site):
     """An empty database, so that all that entries name is only foreseen itself."""
     foreseen, done = (site.play([ROLE], "--diff", *arguments) for arguments in (["--check"], []))
@@ -102,6 +103,7 @@ def _rows_of(output: str) -> list[str]:
     return [line for line in output.splitlines() if line.startswith(("---", "+++"))]
 
 
+@pytest.mark.integration
 def test_a_check_run_does_not_speak_to_a_database_that_is_not_there(site):
     bare = {"ansible.builtin.set_fact": {"ovn_installed_packages": [], "cacheable": True}}
     assert "so this run skips the networks" in site.play([bare, ROLE], "--check", ovn_northbound_connection=["unix:/nonexistent"])
@@ -140,6 +142,7 @@ def test_an_acl_that_speaks_of_a_peer_comes_and_goes_with_it(site):
     assert not any(site.rows().values())
 
 
+@pytest.mark.integration
 def test_the_document_is_judged_and_nothing_is_made(site):
     judge = {"ansible.builtin.import_role": {"name": "overlay.ovn.network", "tasks_from": "judge"}}
     assert "changed=0" in site.play([judge]), "it is no check run, and nothing is written"
@@ -149,6 +152,7 @@ def test_the_document_is_judged_and_nothing_is_made(site):
     assert not any(site.rows().values())
 
 
+@pytest.mark.integration
 def test_a_document_is_judged_by_itself_where_no_database_can_be_reached(site):
     judge = {"ansible.builtin.import_role": {"name": "overlay.ovn.network", "tasks_from": "judge"}}
     nowhere = {"ovn_northbound_connection": ["unix:/nonexistent"]}

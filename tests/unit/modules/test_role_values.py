@@ -99,6 +99,7 @@ def test_nobody_waits_for_a_listener_that_rows_make():
     assert not central_faults(options, "198.18.0.11") and [each["name"] for each in central_listeners(options)] == ["southbound"]
 
 
+@pytest.mark.integration
 def test_one_mistake_of_fifty_networks_is_one_line(tmp_path):
     networks = [{"name": f"n{number}", "network": "WRONG"} for number in range(50)]
     instances = [{"name": "c1", "host": "nowhere", "nics": [{"network": "none1"}]}]

@@ -240,7 +240,7 @@ def test_a_rejected_client_certificate_is_not_reported_as_a_tls_mismatch(port, a
     assert "client certificate" in message and "ovn_tls" not in message
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="switches to an unprivileged user")
+@pytest.mark.root
 def test_denied_files_and_sockets_suggest_become(port, folder, authority, connect):
     session = connect(f"ssl:127.0.0.1:{port}", tls=Tls(str(authority.cert)))
     for work in (lambda *_: session.read(SWITCHES), lambda *_: control.ask(folder / "ctl", 10, "version")):

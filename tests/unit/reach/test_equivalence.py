@@ -96,6 +96,7 @@ def test_similar_nics_need_one_connection_for_each_address_family(site, monkeypa
 
 @pytest.mark.once
 @pytest.mark.parametrize("exception", EXCEPTIONS.values(), ids=EXCEPTIONS)
+@pytest.mark.integration
 def test_exceptions_are_found(site, database, both_ways, exception):
     build(site)
     if isinstance(exception, dict):

@@ -85,6 +85,7 @@ def test_a_change_that_northd_has_not_processed_is_simulated(site, database, sho
     assert not site.networks(**CLOSED, expectations=[SERVED], unmet="warn")["expectations"][0]["met"]
 
 
+@pytest.mark.integration
 def test_nothing_of_the_shadow_remains(site, tmp_path_factory, monkeypatch):
     folder = tmp_path_factory.mktemp("r")
     monkeypatch.setattr(tempfile, "tempdir", str(folder))
@@ -93,6 +94,7 @@ def test_nothing_of_the_shadow_remains(site, tmp_path_factory, monkeypatch):
     assert subprocess.run(["pgrep", "--full", f"{folder}/"], check=False).returncode == 1
 
 
+@pytest.mark.integration
 def test_nothing_remains_of_a_task_that_is_killed(site, tmp_path_factory, monkeypatch):
     folder = tmp_path_factory.mktemp("r")
     monkeypatch.setattr(tempfile, "tempdir", str(folder))

@@ -3,7 +3,6 @@
 
 from __future__ import annotations
 
-import os
 from contextlib import ExitStack
 
 import pytest
@@ -14,7 +13,5 @@ from .world import World
 
 @pytest.fixture
 def world(northbound, fabric):
-    if os.geteuid():
-        pytest.skip("network namespaces need root")
     with ExitStack() as stack:
         yield World(Site(northbound), fabric, stack)

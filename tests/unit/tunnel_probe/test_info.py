@@ -30,6 +30,7 @@ def exchange(chassis: list[DummyChassis], seconds: int) -> list[dict[str, Any]]:
 
 
 @pytest.mark.each_release
+@pytest.mark.root
 def test_a_tunnel_that_worked_earlier_fails_when_it_is_cut(northbound: Server, short_path: Path, schema_root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     # The tunnel addresses exist only in the dummy datapath, so the machine must not ping them.
     monkeypatch.setattr(info, "answered", lambda probes: set())

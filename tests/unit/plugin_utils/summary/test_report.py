@@ -90,6 +90,7 @@ def test_warnings_are_grouped_and_are_no_change() -> None:
     assert plan["lines"][1:-1] == ["Hosts without changes: 2.", "Warning for a, b: Open it.", "Fix it."]
 
 
+@pytest.mark.integration
 def test_the_filter_summarizes_a_role_in_the_play_of_a_user(northbound: Server, tmp_path: Path) -> None:
     show = {"ansible.builtin.debug": {"msg": "{{ (hostvars | overlay.ovn.run_plan(ansible_play_hosts_all)).lines }}"}}
     assert "(add uplink UPLINK, network net1, " in Site(northbound, tmp_path).play([ROLE, show], "--check")
