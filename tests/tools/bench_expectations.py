@@ -9,6 +9,7 @@ import ctypes
 import os
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
+from functools import partial
 from typing import Any
 
 from ..support.northd import Northd
@@ -70,7 +71,7 @@ def _site(config: dict[str, Any]) -> Iterator[Callable[..., float]]:
         connections = {"nb_connection": [northbound.endpoint], "sb_connection": [northd.southbound.endpoint], "timeout": kit.TIMEOUT}
         try:
             cloud.apply(northbound, {**config, "wait": "sb", "wait_timeout": kit.TIMEOUT})
-            yield lambda module, **arguments: kit.in_fork(lambda: _cpu_seconds(module, {**connections, **arguments}))
+            yield lambda module, **arguments: kit.in_fork(partial(_cpu_seconds, module, {**connections, **arguments}))
         finally:
             northd.stop()
 

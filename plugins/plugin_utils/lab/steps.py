@@ -102,7 +102,7 @@ class Lab:
                 network.connect_uplink(self._router, self._hosts[host], substitutes.parents[uplink["name"]], uplink)
             network.add_addresses(self._hosts[host], usable([
                 *(each.get("listen_address") for each in site.resources.canonical("ovn_network_forwards") if each.get("host") == host),
-                *names(optional("ovn_bgp_source_addresses") if site.host.is_gateway else None),
+                *names(optional("ovn_bgp_source_addresses") if host in site.hosts.gateways else None),
                 *names(optional("ovn_dns_addresses") if host in site.hosts.dns else None),
             ]))
             if fixed := sorted(name for name, value in substitutes.overrides.items() if name in self.extra_vars and optional(name) != value):
