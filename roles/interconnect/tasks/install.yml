@@ -23,7 +23,7 @@
       overlay.ovn._builtin:
         module: package
         args:
-          name: "{{ __interconnect_packages[:1] + __interconnect_packages[1:] | select('match', 'openvswitch') | list + ['openssl'] }}"
+          name: "{{ [__interconnect_packages[0], 'openssl'] + __interconnect_packages[1:] | select('match', 'openvswitch') | list }}"
       vars:
         __interconnect_packages: "{{ hostvars[item].ovn_central_packages | default(__common_host.central_packages) }}"
       loop: "{{ __interconnect_settings.unprepared | rejectattr('installed') | rejectattr('apt') | map(attribute='item') }}"
