@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Validate the inventory, and start an isolated container for each of its hosts and one for the upstream router.
+# The run-once lint rule concerns the free strategy. These plays need the linear one, because all hosts share one lab.
 - name: Validate the inventory
   ansible.builtin.import_playbook: ../validate.yml
 

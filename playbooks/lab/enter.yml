@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Direct the following plays to the lab, and replace the settings that cannot work in containers.
+# The run-once lint rule concerns the free strategy. These plays need the linear one, because all hosts share one lab.
 - name: Enter the lab
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   gather_facts: false
@@ -22,6 +23,7 @@
           register: __lab_located
           run_once: true  # noqa: run-once[task]
 
+        # The variable names are templates, because they depend on the inventory.
         - name: Set the connection variables and addresses
           ansible.builtin.set_fact: &set_item
             "{{ item.key }}": "{{ item.value }}"  # noqa: var-naming[no-jinja]

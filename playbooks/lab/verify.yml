@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Fail unless the lab is healthy and meets ovn_expectations, and list what it could not test.
+# The run-once lint rule concerns the free strategy. These plays need the linear one, because all hosts share one lab.
 - name: Enter the lab
   ansible.builtin.import_playbook: enter.yml
   vars:
