@@ -178,7 +178,7 @@ plugin_routing:
     topology: {action_plugin: overlay.ovn.northbound}
     topology_graph: {action_plugin: overlay.ovn.northbound}
     topology_info: {action_plugin: overlay.ovn.northbound}
-    # The other modules only use the launcher: plugins/plugin_utils/launcher.py
+    # The other modules only use the launcher: plugins/plugin_utils/actions/launcher.py
     _certificates: {action_plugin: overlay.ovn._launcher}
     _host_config: {action_plugin: overlay.ovn._launcher}
     _pypi_libraries: {action_plugin: overlay.ovn._launcher}

@@ -58,12 +58,12 @@
 
     - name: Find the hosts that use optional features
       overlay.ovn._plan:
-        step: features.inspection.select_for_drift
+        step: plan.feature_inspection.select_for_drift
       run_once: true
 
     - name: Compare optional features with the inventory
       overlay.ovn._plan:
-        step: features.inspection.drift
+        step: plan.feature_inspection.drift
       register: __common_feature_drift
       ignore_unreachable: true
 

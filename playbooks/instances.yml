@@ -32,7 +32,7 @@
   vars: {__common_play: instances}
   hosts: >-
     {{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'settings.work:Work.pattern')
-       + lookup('overlay.ovn._settings', 'features.hooks:Hooks.refreshed_hosts') }}
+       + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts') }}
   gather_facts: false
   tasks:
     - name: Check that no host serves another deployment

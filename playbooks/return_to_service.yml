@@ -37,7 +37,7 @@
 - name: Check the deployment of the hosts
   hosts: >-
     {{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen')
-       + lookup('overlay.ovn._settings', 'features.hooks:Hooks.refreshed_hosts') }}
+       + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts') }}
   gather_facts: false
   tasks:
     - name: Check that no host serves another deployment

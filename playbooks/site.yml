@@ -35,7 +35,7 @@
   vars: {__common_play: survey}
   hosts: >-
     {{ [ovn_chassis_group | default('ovn_chassis'), ovn_central_group | default('ovn_central')]
-       + lookup('overlay.ovn._settings', 'features.hooks:Hooks.clients')
+       + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.clients')
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   tags: *stages
   gather_facts: false

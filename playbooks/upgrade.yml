@@ -19,7 +19,7 @@
 - name: Plan the upgrade
   hosts: &all >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
-       + lookup('overlay.ovn._settings', 'features.hooks:Hooks.upgraded_hosts') }}
+       + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.upgraded_hosts') }}
   gather_facts: false
   any_errors_fatal: true
   pre_tasks:

@@ -19,7 +19,7 @@ from pathlib import Path
 
 from ansible.plugins.loader import lookup_loader
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.bytecode import cached_imports
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.bytecode import cached_imports
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.aborted import print_unreported
 
 PLUGINS = "ansible_collections.overlay.ovn.plugins"
@@ -31,11 +31,12 @@ def _preload() -> None:
     for plugin in pkgutil.iter_modules(import_module(f"{PLUGINS}.filter").__path__):
         import_module(f"{PLUGINS}.filter.{plugin.name}")
     for file in (Path(__file__).parents[1] / "plugin_utils").rglob("[!_.]*.py"):
-        import_module(".".join((PLUGINS, *file.relative_to(Path(__file__).parents[1]).with_suffix("").parts)))
+        if file.parent.name != "eda":
+            import_module(".".join((PLUGINS, *file.relative_to(Path(__file__).parents[1]).with_suffix("").parts)))
     import_module(f"{PLUGINS}.action.northbound")
     lookup_loader.get("overlay.ovn._settings", class_only=True)
-    import_module(f"{PLUGINS}.plugin_utils.role_input").declared_variables()
-    import_module(f"{PLUGINS}.plugin_utils.launcher").packed_module_utils()
+    import_module(f"{PLUGINS}.plugin_utils.inventory.role_input").declared_variables()
+    import_module(f"{PLUGINS}.plugin_utils.actions.launcher").packed_module_utils()
     # Otherwise the garbage collector of every worker scans all of this code, and so copies its memory pages.
     gc.freeze()
     # A worker that packs a module parses hundreds of files, and frequent collections would take a third of that time.

@@ -11,9 +11,9 @@ from typing import Any
 from ansible import constants as C
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
-from ansible_collections.overlay.ovn.plugins.plugin_utils.awx_output import display_long_result
-from ansible_collections.overlay.ovn.plugins.plugin_utils.subtask import run_subtask, subtask
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.subtask import run_subtask, subtask
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.awx_output import display_long_result
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder, Result
 
 

@@ -12,7 +12,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.subtask import run_subtask, subtask
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.subtask import run_subtask, subtask
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
 # The items of a loop share one process, so the records pass from host to host without appearing in a task result.

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.launcher import LauncherAction
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.launcher import LauncherAction
 
 
 class ActionModule(LauncherAction):

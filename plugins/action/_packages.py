@@ -14,16 +14,16 @@ from ansible.plugins.action import ActionBase
 from ansible.vars.clean import namespace_facts
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import PACKAGES
 from ansible_collections.overlay.ovn.plugins.module_utils.system import pypi
-from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.subtask import run_subtask, subtask
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import PlanError, Result, succeeded
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import PACKAGES
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import packages
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import PlanError, Result, succeeded
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings import redhat
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.host import Host
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables, plain
-from ansible_collections.overlay.ovn.plugins.plugin_utils.subtask import run_subtask, subtask
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder
 
 # Other tasks read from the facts whether these are installed.

@@ -16,14 +16,14 @@ from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.run import failure
-from ansible_collections.overlay.ovn.plugins.plugin_utils.awx_output import display_long_result
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context, PlanError, Result
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.subtask import run_subtask, subtask
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError, Result
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.validation import require_started
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.awx_output import display_long_result
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.survey import without_nulls
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables, plain, require_resolved
-from ansible_collections.overlay.ovn.plugins.plugin_utils.subtask import run_subtask, subtask
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder
-from ansible_collections.overlay.ovn.plugins.plugin_utils.survey import without_nulls
 
 STEPS = "ansible_collections.overlay.ovn.plugins.plugin_utils"
 

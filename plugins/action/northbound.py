@@ -21,7 +21,7 @@ from typing import Any
 
 from ansible import constants as C
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.launcher import LauncherAction
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.launcher import LauncherAction
 
 try:
     from ansible.module_utils.common.json import Direction, get_module_decoder, get_module_encoder
@@ -35,10 +35,10 @@ try:
     from ansible.module_utils.errors import UnsupportedError
 
     from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, MissingLibrary, OvnError, Unforeseen
-    from ansible_collections.overlay.ovn.plugins.module_utils.normalize import normalize
+    from ansible_collections.overlay.ovn.plugins.module_utils.input.normalize import normalize
     from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.pool import Pool
-    from ansible_collections.overlay.ovn.plugins.module_utils.progress import PROGRESS
     from ansible_collections.overlay.ovn.plugins.module_utils.run import OWN_WARNINGS, Task, failure, perform
+    from ansible_collections.overlay.ovn.plugins.module_utils.runtime.progress import PROGRESS
 except ImportError:
     # These stand in other places in an ansible-core yet to come.
     HAS_ALL = False

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Documents CONNECTION in module_utils/interconnect/client.py."""
+"""Documents CONNECTION in module_utils/features/interconnect/client.py."""
 
 from __future__ import annotations
 

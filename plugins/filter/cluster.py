@@ -6,9 +6,9 @@
 
 from __future__ import annotations
 
-from ansible_collections.overlay.ovn.plugins.module_utils.pki import trust
-from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster_plans import cluster_plan, cluster_rebuild, cluster_removal, pki_plan
-from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted import text_filters
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster import trust
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.plans import cluster_plan, cluster_rebuild, cluster_removal, pki_plan
 
 
 class FilterModule:

@@ -6,8 +6,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.invocation import is_imported
-from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted import text_filters
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.invocation import is_imported
 
 
 class FilterModule:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from ansible.errors import AnsibleFilterError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ETH0, base_names, port
-from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted import text_filters
 
 
 def instance_addresses(info: dict, instance: str, name: str | None = None) -> list[str]:

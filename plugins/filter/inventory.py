@@ -11,18 +11,11 @@ from collections.abc import Iterable, Mapping
 import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory import (
-    behind,
-    central,
-    distributions,
-    faults,
-    hosts,
-    networks,
-    nics,
-    uplinks,
-    zones,
-)
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import (
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory import faults, hosts, nics
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted import text_filters
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster import closed_listeners
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory import central, distributions, networks, uplinks, zones
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import (
     host_values,
     names,
     texts_for_lists,
@@ -31,7 +24,6 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import
 )
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.nics import selected_nics
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.work import with_surveyed
-from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 def host_nics(
@@ -93,7 +85,7 @@ class FilterModule:
             "change_keeper": networks.change_keeper,
             "chassis_faults": chassis_faults,
             "chassis_identities": hosts.chassis_identities,
-            "chassis_left": behind.chassis_left,
+            "chassis_left": closed_listeners.chassis_left,
             "distribution_faults": distribution_faults,
             "extra_lists": extra_lists,
             "free_uplinks": uplinks.free_uplinks,
@@ -103,7 +95,7 @@ class FilterModule:
             "hosts_of_nics": nics.hosts_of_nics,
             "instances_on": nics.instances_on,
             "inventory_faults": inventory_faults,
-            "listeners_lost": behind.southbound_lost,
+            "listeners_lost": closed_listeners.southbound_lost,
             "names": names,
             "network_entries": networks.network_entries,
             "nic_places": nics.nic_places,

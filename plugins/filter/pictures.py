@@ -6,8 +6,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory_graph import inventory_graph
-from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted import text_filters
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.inventory_graph import inventory_graph
 
 
 class FilterModule:

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted import text_filters
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.report import summarize
-from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 def run_plan(hostvars: Mapping[str, Any], hosts: Iterable[str], networks_unchanged: bool = False) -> dict[str, Any]:

@@ -11,10 +11,10 @@ from typing import Any
 from ansible.errors import AnsibleFilterError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import to_bool
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import corrected_settings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted import text_filters
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import corrected_settings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import HostVariables
-from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
 
 
 def _bool(value: Any, variable: str) -> bool:

@@ -9,15 +9,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.drift import drift
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.explain import explain
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_ids
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status_pings
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.support import support
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health import observations
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import build_report
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.site import Result, Site
-from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import text_filters
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted import text_filters
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.drift import drift
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.explain import explain
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import observations
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.report import build_report
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Result, Site
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import status_pings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.support import support
 
 
 def site_status(info: Result, hostvars: Mapping[str, Result], central: Iterable[str], chassis: Iterable[str], clients: Iterable[str] = (), *,

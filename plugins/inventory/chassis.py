@@ -100,9 +100,9 @@ from ansible.plugins.inventory import BaseInventoryPlugin, Cacheable, Constructa
 
 from ansible_collections.overlay.ovn.plugins.module_utils.connect import Connection
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.chassis import COLUMNS, hosts
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-from ansible_collections.overlay.ovn.plugins.plugin_utils.untrusted import untrusted
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted import untrusted
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.chassis import COLUMNS, hosts
 
 CONNECTION = ("sb_connection", "ca_cert", "certificate", "private_key", "verify_host", "timeout")
 

@@ -9,10 +9,13 @@ from collections.abc import Callable, Iterable
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
 
-from . import zipped  # noqa: F401, pylint: disable=unused-import
+from .runtime import zip_imports  # noqa: F401, pylint: disable=unused-import
+
+# isort: split
 from .arguments import PREVIOUS
 from .connect import Connection
 from .errors import having_done
+from .input.table_arguments import parent_rules, table_arguments
 from .model.builder import entry_want
 from .model.entries import EntryChange
 from .model.hint import Hint
@@ -23,13 +26,12 @@ from .northd import recompute
 from .ovsdb import operations as op
 from .ovsdb.session import Session
 from .ovsdb.watch import require_library, wait_for_northbound
-from .pinning import pinning_warnings, require_working_chassis
 from .prerequisites.check import missing_prerequisites
+from .prerequisites.pinning import pinning_warnings, require_working_chassis
 from .reconcile.engine import Counter, Outcome, reconcile
 from .reconcile.state.change import Plan
 from .reconcile.summary import NOTHING, with_entries
 from .run import Task, uncollected
-from .table_arguments import parent_rules, table_arguments
 
 NB_CFG = Counter("NB_Global", "nb_cfg")
 WRITTEN = "The database change was committed."

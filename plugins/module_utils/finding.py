@@ -12,7 +12,7 @@ ERROR, UNKNOWN, WARNING = "error", "unknown", "warning"
 
 
 class Finding(NamedTuple):
-    """One problem. An empty remedy or severity selects the default of the check in plugin_utils/health/catalog.py."""
+    """One problem. An empty remedy or severity selects the default of the check in plugin_utils/reports/health/catalog.py."""
 
     id: str
     message: str

@@ -65,8 +65,8 @@ findings:
   elements: dict
 """
 
+from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.backup import ARGUMENTS, run_backup_timer
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
-from ansible_collections.overlay.ovn.plugins.module_utils.timers.backup import ARGUMENTS, run_backup_timer
 
 TASK = Task(ARGUMENTS, run_backup_timer)
 

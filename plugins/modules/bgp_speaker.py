@@ -180,7 +180,7 @@ sessions:
   sample: [{"address": "198.18.0.1", "asn": 65001, "state": "Established", "uptime": 90, "families": ["ipv4"], "prefixes_sent": 4, "last_error": ""}]
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.bgp.speaker import ARGUMENTS, RULES, run_bgp_speaker
+from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp.speaker import ARGUMENTS, RULES, run_bgp_speaker
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
 TASK = Task(ARGUMENTS, run_bgp_speaker, RULES)

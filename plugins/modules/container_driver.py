@@ -116,7 +116,7 @@ installed:
   type: bool
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.containers.task import ARGUMENTS, run_container_driver
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.task import ARGUMENTS, run_container_driver
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
 TASK = Task(ARGUMENTS, run_container_driver)

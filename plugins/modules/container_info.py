@@ -57,7 +57,7 @@ findings:
   elements: dict
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.containers.task import INFO_ARGUMENTS, run_container_info
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.task import INFO_ARGUMENTS, run_container_info
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
 TASK = Task(INFO_ARGUMENTS, run_container_info)

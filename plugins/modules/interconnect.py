@@ -145,7 +145,7 @@ enabled_gateways:
   elements: str
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.site import ARGUMENTS, RULES, run_interconnect
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect.site import ARGUMENTS, RULES, run_interconnect
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
 TASK = Task(ARGUMENTS, run_interconnect, RULES)

@@ -91,7 +91,7 @@ diff:
   elements: dict
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.daemon import ARGUMENTS, RULES, run_interconnect_daemon
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect.daemon import ARGUMENTS, RULES, run_interconnect_daemon
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
 TASK = Task(ARGUMENTS, run_interconnect_daemon, RULES)

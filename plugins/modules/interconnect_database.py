@@ -96,7 +96,7 @@ diff:
   elements: dict
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.database import ARGUMENTS, RULES, run_interconnect_database
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect.database import ARGUMENTS, RULES, run_interconnect_database
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
 TASK = Task(ARGUMENTS, run_interconnect_database, RULES)

@@ -105,7 +105,10 @@ apt:
   returned: success
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.database import INFO_ARGUMENTS, run_interconnect_database_info
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect.database import (
+    INFO_ARGUMENTS,
+    run_interconnect_database_info,
+)
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
 TASK = Task(INFO_ARGUMENTS, run_interconnect_database_info)

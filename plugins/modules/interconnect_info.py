@@ -58,7 +58,7 @@ findings:
   elements: str
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.info import ARGUMENTS, run_interconnect_info
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect.info import ARGUMENTS, run_interconnect_info
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
 TASK = Task(ARGUMENTS, run_interconnect_info)

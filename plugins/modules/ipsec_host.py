@@ -62,7 +62,7 @@ peers_to_test:
   elements: str
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.ipsec.host import ARGUMENTS, run_ipsec_host
+from ansible_collections.overlay.ovn.plugins.module_utils.features.ipsec.host import ARGUMENTS, run_ipsec_host
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
 TASK = Task(ARGUMENTS, run_ipsec_host)

@@ -92,7 +92,7 @@ lines:
   sample: [2 of 2 tunnels are encrypted and connected]
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.ipsec.info import ARGUMENTS, run_ipsec_info
+from ansible_collections.overlay.ovn.plugins.module_utils.features.ipsec.info import ARGUMENTS, run_ipsec_info
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
 TASK = Task(ARGUMENTS, run_ipsec_info)

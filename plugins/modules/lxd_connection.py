@@ -106,7 +106,7 @@ server:
   type: dict
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.lxd.connection import ARGUMENTS, RULES, run_lxd_connection
+from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.connection import ARGUMENTS, RULES, run_lxd_connection
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
 TASK = Task(ARGUMENTS, run_lxd_connection, RULES)

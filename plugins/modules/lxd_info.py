@@ -103,7 +103,7 @@ profiles:
   elements: dict
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.lxd.info import ARGUMENTS, run_lxd_info
+from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.info import ARGUMENTS, run_lxd_info
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
 TASK = Task(ARGUMENTS, run_lxd_info)

@@ -84,8 +84,8 @@ findings:
   elements: dict
 """
 
+from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.metrics import ARGUMENTS, run_metrics_timer
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
-from ansible_collections.overlay.ovn.plugins.module_utils.timers.metrics import ARGUMENTS, run_metrics_timer
 
 TASK = Task(ARGUMENTS, run_metrics_timer)
 

@@ -87,7 +87,7 @@ plan:
   type: dict
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.transit_switch import ARGUMENTS, run_transit_switch
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect.transit_switch import ARGUMENTS, run_transit_switch
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 
 TASK = Task(ARGUMENTS, run_transit_switch)

@@ -75,8 +75,8 @@ tunnels:
   sample: {host2: {receiving: true}}
 """
 
+from ansible_collections.overlay.ovn.plugins.module_utils.health.tunnel_probe import ARGUMENTS, run_tunnel_info
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
-from ansible_collections.overlay.ovn.plugins.module_utils.tunnel_probe.info import ARGUMENTS, run_tunnel_info
 
 TASK = Task(ARGUMENTS, run_tunnel_info)
 

@@ -12,7 +12,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory_sources import inventory_problem
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.inventory_sources import inventory_problem
 
 
 def test_only_the_unparsed_source_is_reported(tmp_path: Path) -> None:

@@ -14,9 +14,9 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.metrics.collect import write_metrics
-from ansible_collections.overlay.ovn.plugins.module_utils.timers.metrics import SETTINGS
-from ansible_collections.overlay.ovn.plugins.module_utils.timers.program import build_program
+from ansible_collections.overlay.ovn.plugins.module_utils.features.metrics.collect import write_metrics
+from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.metrics import SETTINGS
+from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.program import build_program
 
 from .fabric import DummyChassis
 from .northd import Northd

@@ -13,9 +13,9 @@ from ansible.vars.manager import VariableManager
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import port
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import NOTHING
-from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import control_plane, networks, site, survey
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.work import SitePlan

@@ -4,9 +4,9 @@
 """Run the steps of the status playbook in this process, on a simulated full mesh of tunnels."""
 
 from ansible_collections.overlay.ovn.plugins.module_utils.health.tunnels import reported_tunnels, with_peers
-from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import status
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
 
 from .planning import SurveyedSite
 from .role_defaults import role_defaults

@@ -40,14 +40,18 @@ import importlib, pathlib, sys
 prefix, root, name = "ansible_collections.overlay.ovn.plugins.", pathlib.Path(sys.argv.pop()), sys.argv.pop()
 module = importlib.import_module(f"{prefix}modules.{name}")
 for file, constant, value in (("host.links.boot", "UNITS", str(root / "units")), ("host.links.config_files", "ETC", root / "etc"),
-                              ("containers.records", "RECORDS", root / "etc/containers"), ("system.units", "SYSTEMCTL", "true")):
+                              ("containers.records", "RECORDS", root / "etc/containers"),
+                              ("features.containers.records", "RECORDS", root / "etc/containers"), ("system.units", "SYSTEMCTL", "true")):
     if loaded := sys.modules.get(f"{prefix}module_utils.{file}"):
         setattr(loaded, constant, value)
 module.main()
 """
 DOCKER_NETWORK = """
 import pathlib, sys
-from ansible_collections.overlay.ovn.plugins.module_utils.containers import docker_driver
+try:
+    from ansible_collections.overlay.ovn.plugins.module_utils.features.containers import docker_driver
+except ImportError:  # release 0.2.0
+    from ansible_collections.overlay.ovn.plugins.module_utils.containers import docker_driver
 root = pathlib.Path(sys.argv[1])
 docker_driver.NETWORKS = root / "networks"
 assert docker_driver.Driver(root).answer("CreateNetwork", {"NetworkID": "a", "Options": {"com.docker.network.generic": {"network": "secure"}}}) == {}
@@ -109,7 +113,7 @@ class Recorder:
         northd = Northd(server, self.work, OVN)
         stack.callback(northd.stop)
         os.environ.update(OVN_NB_DB=server.endpoint, OVN_SB_DB=northd.southbound.endpoint)
-        has_origins = (self.source / "plugins/plugin_utils/prune.py").exists()
+        has_origins = any((self.source / "plugins/plugin_utils").rglob("prune.py"))
         self.run("networks", **self.facts["document"], **({"origin": "inventory"} if has_origins else {}))
         self.run("topology", topology=self.facts["topology"], owner="topology", wait="sb")
         self.facts["before_evacuation"] = self.run("networks_info")["networks"]

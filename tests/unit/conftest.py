@@ -13,6 +13,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils import apply
 from ansible_collections.overlay.ovn.plugins.module_utils.apply import TaskOptions
+from ansible_collections.overlay.ovn.plugins.module_utils.input.table_arguments import table_arguments
 from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
 from ansible_collections.overlay.ovn.plugins.module_utils.model.builder import entry_want
 from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import Row, Want
@@ -21,7 +22,6 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.engine import reconcile
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state.have import members
 from ansible_collections.overlay.ovn.plugins.module_utils.sendable import refuse_unsendable
-from ansible_collections.overlay.ovn.plugins.module_utils.table_arguments import table_arguments
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import topology
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import ha_chassis_group
 

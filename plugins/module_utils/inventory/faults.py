@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Iterable
 
-from ..containers.records import DOCKER, RUNTIMES
 from ..errors import Fault
+from ..features.containers.records import DOCKER, RUNTIMES
 from ..host.links.names import NETNS_NAME
 from .nics import ABSENT, ETH0
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 import difflib
 
 from ..errors import Fault, InvalidInput, path_to
-from ..spelling import canonical_choice
+from ..input.spelling import canonical_choice
 from .coerce import is_nothing, items_of, key_value, kind, reference, values_of
 from .edits import Members, Merge, Replace
 from .entry_schema import EntrySchema, entry_schema, is_named, preserved

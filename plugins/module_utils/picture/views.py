@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from ..pool_names import address_count, by_pool
+from ..network.base.pool_names import address_count, by_pool
 from ..reach.survey import Survey
 from ..reach.wiring import LOCALNET, NORMAL, Door, Listener, Port, Router, Wiring
 

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..nested import perform_nested
 from ..run import Task
+from ..runtime.nested import perform_nested
 from . import identity
 
 ARGUMENTS = {"certificates": {"type": "dict", "required": True}}

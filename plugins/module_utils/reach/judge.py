@@ -9,7 +9,7 @@ import ipaddress
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from ..progress import PROGRESS
+from ..runtime.progress import PROGRESS
 from .packet import NoWay, Packet, Service, handed_on, packet
 from .paths import Path
 from .placement import Placement

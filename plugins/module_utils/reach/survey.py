@@ -15,7 +15,7 @@ from threading import Lock
 from ..connect import Connection, current_endpoints
 from ..ovsdb import operations as op
 from ..ovsdb.session import Session
-from ..progress import PROGRESS
+from ..runtime.progress import PROGRESS
 from .equivalence import COLUMNS as FLOWS
 from .equivalence import Equivalence
 from .evaluation import Evaluation, Finding

@@ -20,7 +20,7 @@ from ..model.table import Table, Tables
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.session import Session
-from ..progress import PROGRESS
+from ..runtime.progress import PROGRESS
 from .apply import emptying, operations
 from .aside import aside
 from .back import DANGLING, way_back

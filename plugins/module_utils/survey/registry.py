@@ -78,13 +78,13 @@ def _published_ports() -> dict[str, Task]:
 
 
 def _bgp() -> dict[str, Task]:
-    from ..bgp import speaker
+    from ..features.bgp import speaker
 
     return {"bgp_speaker": Task(speaker.CHECK_ARGUMENTS, speaker.run_check, speaker.RULES)}
 
 
 def _containers() -> dict[str, Task]:
-    from ..containers import task
+    from ..features.containers import task
 
     return {"container_driver": Task(task.ARGUMENTS, task.run_container_driver)}
 
@@ -96,26 +96,26 @@ def _external_ports() -> dict[str, Task]:
 
 
 def _interconnect() -> dict[str, Task]:
-    from ..interconnect import daemon, site
+    from ..features.interconnect import daemon, site
 
     return {"interconnect": Task(site.ARGUMENTS, site.run_interconnect, site.RULES),
             "interconnect_daemon": Task(daemon.ARGUMENTS, daemon.run_interconnect_daemon, daemon.RULES)}
 
 
 def _ipsec() -> dict[str, Task]:
-    from ..ipsec import host, info
+    from ..features.ipsec import host, info
 
     return {"ipsec_host": Task(host.ARGUMENTS, host.run_ipsec_host), "ipsec_info": Task(info.ARGUMENTS, info.run_ipsec_info)}
 
 
 def _lxd() -> dict[str, Task]:
-    from ..lxd import connection
+    from ..features.lxd import connection
 
     return {"lxd_connection": Task(connection.ARGUMENTS, connection.run_check, connection.RULES)}
 
 
 def _timers() -> dict[str, Task]:
-    from ..timers import backup, metrics
+    from ..features.timers import backup, metrics
 
     return {"backup_timer": Task(backup.ARGUMENTS, backup.run_backup_timer), "metrics_timer": Task(metrics.ARGUMENTS, metrics.run_metrics_timer)}
 

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from ..errors import OvnError
-from ..nested import perform_nested
+from ..runtime.nested import perform_nested
 from .registry import LOADERS
 
 # Written by roles/common/tasks/record_feature.yml.

@@ -10,8 +10,8 @@ import stat
 from pathlib import Path
 from typing import Any
 
-from .. import host_config, host_integration
 from ..run import Task
+from ..services import host_config, host_integration
 from ..system.commands import CommandError
 from ..system.units import Systemd
 from ..tasks.packages import ARGUMENTS as PACKAGE_ARGUMENTS

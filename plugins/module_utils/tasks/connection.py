@@ -12,6 +12,7 @@ from collections.abc import Callable
 from ..apply import TaskOptions, after_writing, apply_rows
 from ..arguments import PREVIOUS
 from ..connect import Connection
+from ..input.table_arguments import table_arguments
 from ..model.builder import entry_want
 from ..model.nb.server import target as spelt
 from ..model.northbound import CONNECTION
@@ -19,7 +20,6 @@ from ..model.southbound import CONNECTION as SB_CONNECTION
 from ..ovsdb import operations as op
 from ..ovsdb.session import Session
 from ..run import Task
-from ..table_arguments import table_arguments
 from .southbound import southbound_arguments, southbound_work
 
 LISTENING = ("ptcp:", "pssl:")

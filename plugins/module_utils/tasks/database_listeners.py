@@ -10,8 +10,8 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from ..nested import perform_nested
 from ..run import Task
+from ..runtime.nested import perform_nested
 from .connection import NB_TASK, SB_TASK, await_listener, write_nb_connection, write_sb_connection
 
 ARGUMENTS = {"listeners": {"type": "list", "elements": "dict", "required": True}}

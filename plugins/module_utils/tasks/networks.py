@@ -12,6 +12,7 @@ from functools import partial
 from ..apply import TaskOptions, after_writing
 from ..arguments import NORTHBOUND, STATE, WAIT, merge
 from ..errors import Fault, InvalidInput
+from ..input.normalize import normalize
 from ..model.purge import PURGE, read_purge_limits
 from ..network.document.announcements import announcements
 from ..network.document.compiler import NIC_ADDRESSES, UPLINK_ADDRESSES, Compiled, DocumentChange, Entry, compile_change
@@ -20,7 +21,6 @@ from ..network.document.orphans import DEFAULT_ORIGIN, UNKNOWN_ORIGIN, PruneScop
 from ..network.gateway.turnover import turned_back_twice
 from ..network.listener.published import published_ports
 from ..network.state.document import Observed
-from ..normalize import normalize
 from ..picture.formats import FORMATS
 from ..run import uncollected
 from . import backup, network, nic

@@ -15,10 +15,10 @@ from ..ovsdb import operations as op
 from ..picture.changes import compared
 from ..picture.formats import drawn
 from ..picture.views import logical
-from ..progress import PROGRESS
 from ..reach.evaluation import Finding
 from ..reach.shadow import Shadow
 from ..reach.survey import Survey
+from ..runtime.progress import PROGRESS
 from .reachability import sentences, told
 
 FAIL, WARN = "fail", "warn"

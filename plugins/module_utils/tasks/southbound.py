@@ -10,6 +10,7 @@ from typing import Any
 
 from ..arguments import REPLACE, SOUTHBOUND, STATE, merge
 from ..connect import Connection
+from ..input.table_arguments import own_arguments
 from ..model.edits import Merge, Replace
 from ..model.marks import OUR_KEYS
 from ..model.rows import Ref, Want, row
@@ -17,7 +18,6 @@ from ..model.southbound import SB_GLOBAL, SSL, TABLES
 from ..model.table import Table
 from ..reconcile.engine import reconcile
 from ..run import Task
-from ..table_arguments import own_arguments
 
 
 def southbound_arguments(table: Table) -> dict:

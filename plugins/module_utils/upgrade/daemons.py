@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from ..cluster.control import ask
-from ..feature_units import CHASSIS_SERVICES
+from ..features.units import CHASSIS_SERVICES
 from ..ovsdb.transport import TIMEOUTS
 from ..system.processes import uses_replaced_library
 from .system import run

@@ -10,7 +10,6 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from .. import pinning
 from ..cluster.backup import _fetch, convert_file
 from ..cluster.files import records
 from ..cluster.places import Places
@@ -18,6 +17,7 @@ from ..cluster.schema import served_version
 from ..cluster.status import ask_status, read_storage
 from ..errors import OvnError, Refused, first_few
 from ..ovsdb import operations as op
+from ..prerequisites import pinning
 from .system import run, wait_until_healthy
 
 

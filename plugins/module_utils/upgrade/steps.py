@@ -13,7 +13,6 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from .. import pinning
 from ..cluster.backup import _compact
 from ..cluster.exchange import locked
 from ..cluster.places import DATABASES, Places, places
@@ -21,6 +20,7 @@ from ..cluster.status import ask_status
 from ..errors import OvnError
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS, RpcError
+from ..prerequisites import pinning
 from ..system import flow_restore
 from ..system.files import create_directory, write_file
 from . import packages

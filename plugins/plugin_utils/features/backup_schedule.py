@@ -10,10 +10,10 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import BOOLEANS_TRUE
 
-from ..plan.step import Context, Result
+from ..contract.feature import Event, Feature
+from ..contract.step import Context, Result
+from ..runtime.survey import Check, checks
 from ..settings.exports import export, exported
-from ..survey import Check, checks
-from .base import Event, Feature
 
 
 class BackupSchedule(Feature):

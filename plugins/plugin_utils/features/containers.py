@@ -9,19 +9,19 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.containers.records import DOCKER, PODMAN, RUNTIMES
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records import DOCKER, PODMAN, RUNTIMES
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ABSENT
 
-from .. import run_state
-from ..container_pools import VARIABLE as POOLS
-from ..plan.step import Context, Result
+from ..contract.feature import Event, Feature
+from ..contract.record import line_for
+from ..contract.step import Context, Result
+from ..inventory.container_pools import VARIABLE as POOLS
+from ..runtime import run_state
+from ..runtime.survey import Check, checks
 from ..settings.exports import exported
 from ..settings.nics import SHARE
 from ..settings.work import Work
-from ..survey import Check, checks
-from .base import Event, Feature
-from .record import line_for
 
 ASSIGNMENT: run_state.Key[dict[str, list[dict[str, Any]]]] = run_state.Key("run/containers")
 # The instances of each network that has container NICs.

@@ -11,14 +11,14 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ABSENT, base_names
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import uplink_wishes
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import PREFIX, Names
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import uplink_wishes
 
-from .. import run_state
-from ..plan.step import Context, Result, succeeded
+from ..contract.feature import Feature
+from ..contract.step import Context, Result, succeeded
+from ..runtime import run_state
+from ..runtime.survey import Check, checks
 from ..summary import journal
-from ..survey import Check, checks
-from .base import Feature
 
 ASSIGNMENT: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/external_ports")
 

@@ -9,10 +9,10 @@ from collections.abc import Mapping
 
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING, Finding
 
-from ..plan.step import Context, Result
+from ..contract.feature import Feature
+from ..contract.step import Context, Result
+from ..runtime.survey import Check, checks
 from ..settings.uplinks import Uplinks
-from ..survey import Check, checks
-from .base import Feature
 
 
 class ManagedBridges(Feature):

@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from ..plan.step import Context, Result
+from ..contract.feature import Event, Feature
+from ..contract.step import Context, Result
+from ..runtime.survey import Check, checks
 from ..settings.exports import export, exported
-from ..survey import Check, checks
 from .backup_schedule import BackupSchedule
-from .base import Event, Feature
 
 
 class Metrics(Feature):

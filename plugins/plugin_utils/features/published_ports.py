@@ -12,11 +12,11 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
 
-from .. import run_state
-from ..plan.step import Context, PlanError, Result
+from ..contract.feature import Feature
+from ..contract.step import Context, PlanError, Result
+from ..runtime import run_state
+from ..runtime.survey import Check, checks
 from ..settings.resources import Resource
-from ..survey import Check, checks
-from .base import Feature
 
 # The return value published_ports of the last read of the northbound database, or None if it is unknown.
 DESIRED: run_state.Key[dict[str, list[dict[str, Any]]] | None] = run_state.Key("run/published-ports")

@@ -18,11 +18,11 @@ from typing import Any
 from ansible import constants as C
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, Refused
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import find_program, run
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
+from ..contract.step import Result
 from ..plan.facts import Facts
-from ..plan.step import Result
 from ..settings.site import Site
 from . import network, podman
 from .podman import Boot, Container

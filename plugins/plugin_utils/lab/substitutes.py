@@ -12,12 +12,12 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import NETNS_NAME
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import PORTS
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import NOT_OF_NETWORK
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import PORTS
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
+from ..contract.registry import feature
 from ..features.bgp.keys import is_speaker
-from ..features.registry import feature
 from ..settings.databases import CENTRAL_FILES, CREDENTIAL_FILES
 from ..settings.distributions import DEBIAN
 from ..settings.resources import Resource

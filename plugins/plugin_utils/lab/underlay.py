@@ -16,7 +16,7 @@ from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import reached_by
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
 from ..plan.facts import Facts
 from ..settings.site import RoleSettings, Site

@@ -12,14 +12,14 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, path_to
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import nics_to_attach
-from ansible_collections.overlay.ovn.plugins.module_utils.nested import perform_nested
+from ansible_collections.overlay.ovn.plugins.module_utils.runtime.nested import perform_nested
 from ansible_collections.overlay.ovn.plugins.module_utils.survey.registry import LOADERS
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import find_program
 
-from ..features.registry import features
-from ..lxd_import.validation import zone_errors
+from ..contract.registry import features
+from ..contract.step import Context
+from ..features.lxd.validation import zone_errors
 from ..plan import central, dns_zone
-from ..plan.step import Context
 from ..settings.chassis import Chassis
 from ..settings.site import Site
 from ..settings.uplinks import Uplinks
@@ -85,7 +85,7 @@ def _read_input(module: str, params: dict[str, Any], _check_mode: bool) -> dict[
     elif module == "uplink" and (faults := input_faults(read_uplink(params))):
         raise InvalidInput(faults)
     elif module.endswith("_timer"):
-        from ansible_collections.overlay.ovn.plugins.module_utils.timers import backup, metrics
+        from ansible_collections.overlay.ovn.plugins.module_utils.features.timers import backup, metrics
 
         if module == "metrics_timer":
             metrics.validate(params)

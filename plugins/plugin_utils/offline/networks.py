@@ -10,17 +10,17 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import PRESENT
-from ansible_collections.overlay.ovn.plugins.module_utils.nested import perform_nested
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.programs import PATIENCE, program, schemas
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.shadow import Shadow
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task
+from ansible_collections.overlay.ovn.plugins.module_utils.runtime.nested import perform_nested
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import run
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks, reachability
 
+from ..runtime.survey import without_nulls
 from ..settings.networks import Networks
 from ..settings.site import Site
 from ..summary import journal
-from ..survey import without_nulls
 from .report import Report, faults_of
 from .resources import Remaining, located
 

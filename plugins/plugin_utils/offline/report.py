@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, Fault, InvalidInput, OvnError, first_few, shorten
 
-from ..plan.step import PlanError
+from ..contract.step import PlanError
 
 
 def faults_of(check: Callable[[], object]) -> list[Fault]:

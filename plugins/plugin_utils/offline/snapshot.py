@@ -15,12 +15,12 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from jinja2 import Undefined
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault
+from ansible_collections.overlay.ovn.plugins.module_utils.input.normalize import normalize
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, reached_by
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS, with_extra
-from ansible_collections.overlay.ovn.plugins.module_utils.normalize import normalize
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTS, with_extra
 
+from ..inventory.role_input import boolean_errors, corrected_settings, declared_variables, known_names, resource_list
 from ..plan.facts import Facts
-from ..role_input import boolean_errors, corrected_settings, declared_variables, known_names, resource_list
 from ..settings.site import Site
 from ..settings.templates import FACT, Templates, fact_subsets
 from ..settings.variables import HostVariables, Variables, plain, unresolved

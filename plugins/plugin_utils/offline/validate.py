@@ -13,11 +13,11 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, I
 from ansible_collections.overlay.ovn.plugins.module_utils.run import uncollected
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import find_program
 
-from ..bytecode import cached_imports
-from ..inventory_sources import inventory_problem
+from ..contract.step import Context, PlanError
+from ..inventory.inventory_sources import inventory_problem
+from ..inventory.role_input import variable_warnings
 from ..plan import scale, validation
-from ..plan.step import Context, PlanError
-from ..role_input import variable_warnings
+from ..runtime.bytecode import cached_imports
 from ..settings.scale import Scale
 from ..summary import journal
 from . import hosts

@@ -11,13 +11,13 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS, names
 from ansible_collections.overlay.ovn.plugins.module_utils.run import VERSION
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTS, names
 
-from ..role_input import declared_variables
+from ..contract.step import Context, PlanError
+from ..inventory.role_input import declared_variables
 from ..settings.site import Site
 from ..summary import journal
-from .step import Context, PlanError
 
 VARIABLE = "ovn_plan_id"
 # These variables do not affect what the site playbook changes. AWX gives the credential files new names in every job.

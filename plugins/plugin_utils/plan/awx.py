@@ -14,9 +14,9 @@ import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 
+from ..contract.step import Context, Result, StepResult
 from ..settings.variables import Variables
 from ..summary import journal
-from .step import Context, Result, StepResult
 
 DEFAULT_NAME = "OVN"
 # Earlier releases used this URL by default, although the project does not own it.

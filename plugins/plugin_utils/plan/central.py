@@ -9,19 +9,19 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.behind import chassis_left, southbound_lost
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import central_faults
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.closed_listeners import chassis_left, southbound_lost
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import central_faults
 
-from .. import run_state
-from ..cluster_plans import cluster_plan
+from ..cluster.plans import cluster_plan
+from ..contract.step import Context, PlanError, Result, StepResult
+from ..inventory.template_values import template_value_errors
+from ..runtime import run_state
 from ..settings.central import CLUSTER, NORTHD_FILE, UNITS, Central
 from ..settings.databases import UNUSABLE
 from ..settings.pki import Pki
 from ..settings.site import Site
 from ..summary import journal
 from ..summary.recorder import with_unreachable
-from ..template_values import template_value_errors
-from .step import Context, PlanError, Result, StepResult
 
 WRITTEN_VARIABLES = ("ovn_central_admitted", "ovn_service_user", "ovn_central_options_file", "ovn_central_options_variable")
 # By host: the optional phases that the host needs.

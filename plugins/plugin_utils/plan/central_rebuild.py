@@ -12,12 +12,12 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.configuration import RESTORE_MARKER, TCP, TLS
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
 
-from ..cluster_plans import cluster_rebuild
+from ..cluster.plans import cluster_rebuild
+from ..contract.step import Context, PlanError, Result, StepResult
 from ..settings.central import UNITS, Central, Config
 from ..settings.central_files import REBUILDING
 from ..settings.exports import exported
 from .central import read_members
-from .step import Context, PlanError, Result, StepResult
 
 MARKER = f"/var/lib/ovn/{RESTORE_MARKER}"
 

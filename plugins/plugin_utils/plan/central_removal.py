@@ -7,13 +7,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..cluster_plans import cluster_removal
+from ..cluster.plans import cluster_removal
+from ..contract.step import Context, PlanError, StepResult
 from ..settings.central import NO_FIREWALL, NORTHD_FILE, SERVICES, Central
 from ..settings.pki import Pki
 from ..summary import journal
 from .central import read_members
 from .central_rebuild import MARKER
-from .step import Context, PlanError, StepResult
 
 
 class MemberRemoval(StepResult):

@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from .. import run_state
+from ..contract.step import Context, StepResult
+from ..runtime import run_state
 from ..settings.chassis import OVS_OBJECTS
 from ..summary import journal
-from .step import Context, StepResult
 
 CREATIONS = {
     "ovs_bridge": "add bridge {name}",

@@ -15,14 +15,14 @@ from jinja2 import UndefinedError
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.files import ABSENT
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 
-from .. import run_state
-from ..cluster_plans import cluster_plan, pki_plan
+from ..cluster.plans import cluster_plan, pki_plan
+from ..contract.step import Context, PlanError, Result
+from ..runtime import run_state
+from ..runtime.survey import checks
 from ..settings.central import CLUSTER, Central
 from ..settings.pki import CA_PLAN, CA_RESULTS, SURVEYED, Pki
 from ..settings.site import RoleSettings, Site
 from ..settings.variables import require_resolved
-from ..survey import checks
-from .step import Context, PlanError, Result
 
 KEY: run_state.Key[dict[str, Any]] = run_state.Key("run/control-plane")
 READERS: run_state.Key[dict[str, str]] = run_state.Key("run/control-plane.readers")

@@ -11,14 +11,14 @@ from ansible.utils.display import Display
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
 
-from .. import run_state
-from ..deployments import Deployment
+from ..cluster.deployments import Deployment
+from ..contract.step import Context, PlanError, Result, succeeded
+from ..runtime import run_state
+from ..runtime.survey import Check, checks
 from ..settings import contributions
 from ..settings.chassis import CERTIFICATES
 from ..settings.site import RoleSettings, Site
 from ..summary import journal
-from ..survey import Check, checks
-from .step import Context, PlanError, Result, succeeded
 
 FORCE = "ovn_deployment_force"
 REMEDY = (

@@ -11,10 +11,10 @@ from ansible.utils.display import Display
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
 
-from .. import run_state
-from ..site_detection import detect_site
+from ..cluster.site_detection import detect_site
+from ..contract.step import Context, PlanError
+from ..runtime import run_state
 from ..summary import journal
-from .step import Context, PlanError
 
 
 def require_root(unprivileged: Sequence[str]) -> None:

@@ -12,19 +12,19 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, Fault, InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.drift import drift
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.explain import explain
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.support import support
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import format_of
 from ansible_collections.overlay.ovn.plugins.module_utils.system.files import write_file
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.drift import drift
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.explain import explain
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.support import support
 
-from .. import awx_output, run_state
-from ..acl_log import acl_log_query, acl_log_report
-from ..health import observations
-from ..inventory_graph import inventory_graph
+from ..contract.step import Context, PlanError, StepResult, succeeded
+from ..reports.acl_log import acl_log_query, acl_log_report
+from ..reports.health import observations
+from ..reports.inventory_graph import inventory_graph
+from ..runtime import awx_output, run_state
 from ..settings.diagnostics import OUTPUT, Diagnostics
 from .status import attempt
-from .step import Context, PlanError, StepResult, succeeded
 
 ACL_NAMES: run_state.Key[dict[str, Any]] = run_state.Key("run/acl-log-names")
 ACL_QUERY: run_state.Key[dict[str, Any]] = run_state.Key("run/acl-log-query")

@@ -8,13 +8,13 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.zones import anonymous_peers
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.zones import anonymous_peers
 
+from ..contract.step import Context, PlanError, StepResult
+from ..inventory.template_values import template_value_errors
 from ..settings.dns_zone import DnsZone
 from ..settings.variables import require_resolved
 from ..summary import journal
-from ..template_values import template_value_errors
-from .step import Context, PlanError, StepResult
 
 KEPT = "ovn_dns_zones is not defined, so the existing DNS zones are kept but not updated. To delete them, set ovn_dns_zones: []."
 

@@ -15,19 +15,19 @@ from ansible import constants as C
 from ansible.errors import AnsibleError
 from jinja2 import Undefined
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import to_bool
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import central_databases
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import reached_by, tunnel_addresses
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import central_databases
 
-from .. import run_state
-from ..features.hooks import Hooks
-from ..role_input import defaulted_names, known_names
+from ..contract.hooks import Hooks
+from ..contract.step import Context, PlanError, Result, StepResult, succeeded
+from ..inventory.role_input import defaulted_names, known_names
+from ..runtime import run_state
+from ..runtime.survey import checks
 from ..settings.site import RoleSettings, Site
 from ..settings.templates import COMMON, Templates, fact_subsets
 from ..settings.variables import WITHOUT_FACTS
 from ..summary import journal
-from ..survey import checks
-from .step import Context, PlanError, Result, StepResult, succeeded
 
 # Set once a playbook has decided which facts it needs.
 DECIDED: run_state.Key[bool] = run_state.Key("run/facts-decided")

@@ -14,16 +14,16 @@ from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, first_few
 
-from ..features import registry, surveyed
-from ..features.base import ROLES, Event, Feature
-from ..features.record import line_for, lines_of
-from ..features.registry import features
-from ..features.removal import removal_steps
-from ..inventory_sources import inventory_problem
+from ..contract import registry, surveyed
+from ..contract.feature import ROLES, Event, Feature
+from ..contract.record import line_for, lines_of
+from ..contract.registry import features
+from ..contract.step import Context, Result
+from ..inventory.inventory_sources import inventory_problem
+from ..runtime.survey import Check
 from ..settings.site import Site
 from ..settings.work import Step
-from ..survey import Check
-from .step import Context, Result
+from .feature_removal import removal_steps
 
 
 def enabled(site: Site, tags: Collection[str]) -> dict[str, list[str]]:

@@ -7,17 +7,17 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks import network_entries
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import unwired_gateways
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import unwired_gateways
 
-from .. import run_state
-from ..gateway_admission import tunnel_test_plan, tunnel_test_verdict
+from ..contract.step import Context, StepResult
+from ..runtime import run_state
 from ..settings.networks import REJECTED_GATEWAYS, Networks
 from ..settings.scale import Scale
 from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
-from .step import Context, StepResult
+from .gateway_admission import tunnel_test_plan, tunnel_test_verdict
 
 
 class TunnelTest(StepResult):

@@ -10,13 +10,13 @@ from typing import Any
 
 from ansible.vars.clean import namespace_facts
 
-from .. import run_state
+from ..contract.step import Context, Result, StepResult
+from ..runtime import run_state
+from ..runtime.survey import checks
 from ..summary import journal
-from ..survey import checks
 from .detection import require_root
 from .facts import address_facts
 from .packages import read_releases
-from .step import Context, Result, StepResult
 
 UNPRIVILEGED: run_state.Log[str] = run_state.Log("run/unprivileged")
 PORTS: run_state.Key[dict[str, list[str]]] = run_state.Key("run/ports")

@@ -8,13 +8,13 @@ from __future__ import annotations
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instances_on
 
-from .. import run_state
+from ..contract.step import Context, PlanError
+from ..runtime import run_state
 from ..settings.exports import exported
 from ..settings.hosts import CHOSEN
 from ..settings.site import RoleSettings
 from ..summary import journal
 from . import stored
-from .step import Context, PlanError
 
 
 class Maintenance(RoleSettings):

@@ -10,14 +10,15 @@ from dataclasses import asdict, dataclass, field
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import manages
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import pooled_labels
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import format_of
-from ansible_collections.overlay.ovn.plugins.module_utils.pool_names import pooled_labels
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import manages
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import host_values
 
-from .. import run_state
-from ..features import hooks
-from ..prune import IDENTITY
+from ..contract import hooks
+from ..contract.step import Context, Result, StepResult, succeeded
+from ..inventory.prune import IDENTITY
+from ..runtime import run_state
 from ..settings import contributions
 from ..settings.networks import APPLIED, DELETIONS, VALIDATION, Networks
 from ..settings.nics import PRUNED
@@ -28,7 +29,6 @@ from ..summary import journal
 from ..summary.results import describe
 from . import approval, orphans, scale, stored
 from .control_plane import has_no_databases
-from .step import Context, Result, StepResult, succeeded
 
 PREDICTED_INPUT: run_state.Key[str] = run_state.Key("run/predicted-input")
 LABELS = {"networks": "network", "network_address_sets": "address set", "network_acls": "ACL", "network_forwards": "forward",

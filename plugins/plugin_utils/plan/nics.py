@@ -10,17 +10,17 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import PRESENT, hosts_of_nics
-from ansible_collections.overlay.ovn.plugins.module_utils.pool_names import pool_of
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import pool_of
 
-from .. import run_state
-from ..features import hooks
+from ..contract import hooks
+from ..contract.step import Context, PlanError, StepResult
+from ..runtime import run_state
 from ..settings.networks import Networks
 from ..settings.nics import SETTLED, SHARE, HostNics, Nics
 from ..settings.work import Play, SitePlan, Work
 from ..summary import journal
 from . import stored, validation
 from .networks import has_applied_ports, must_simulate
-from .step import Context, PlanError, StepResult
 
 APPLIED = "__instance_nic_made"
 

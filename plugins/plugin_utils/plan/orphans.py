@@ -15,9 +15,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_traces
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import base_names
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import PREFIX
-from ansible_collections.overlay.ovn.plugins.module_utils.pool_names import DEVICE_PREFIX, pooled_labels
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import DEVICE_PREFIX, pooled_labels
 
-from ..prune import POOL_NICS, POOLS
+from ..inventory.prune import POOL_NICS, POOLS
 from ..settings.networks import Networks
 from ..settings.nics import Nics
 from ..settings.site import Site

@@ -13,9 +13,11 @@ from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, InvalidInput, first_few
 
-from .. import run_state
-from ..features.registry import features
-from ..invocation import is_imported
+from ..contract.registry import features
+from ..contract.step import PlanError, Result, succeeded
+from ..inventory.invocation import is_imported
+from ..runtime import run_state
+from ..runtime.survey import Check, checks
 from ..settings import redhat
 from ..settings.central import Central
 from ..settings.distributions import LIBRARIES
@@ -23,8 +25,6 @@ from ..settings.host import Host
 from ..settings.site import Site
 from ..settings.uplinks import Uplinks
 from ..summary import journal
-from ..survey import Check, checks
-from .step import PlanError, Result, succeeded
 
 PROBLEMS: run_state.Log[tuple[str, str]] = run_state.Log("run/package-problems")
 

@@ -10,14 +10,14 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
 
-from .. import run_state
-from ..cluster_plans import pki_plan
+from ..cluster.plans import pki_plan
+from ..contract.step import Context, PlanError, Result, StepResult
+from ..runtime import run_state
+from ..runtime.survey import without_nulls
 from ..settings.databases import UNUSABLE
 from ..settings.pki import CA_PLAN, CA_RESULTS, INSPECTED, Pki
 from ..summary import journal
 from ..summary.recorder import with_unreachable
-from ..survey import without_nulls
-from .step import Context, PlanError, Result, StepResult
 
 
 def select_ca_host(context: Context) -> None:

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks import network_entries
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries
 
-from ..health.capacity import SEPARATE_SWITCHES, uplink_findings
+from ..reports.health.capacity import SEPARATE_SWITCHES, uplink_findings
 from ..settings.networks import Networks
 from ..settings.resources import Resource
 from ..settings.scale import NORTHD, Scale

@@ -15,13 +15,13 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import PRESENT
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import ROUTING_TABLES
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import ROUTING_TABLES
 
-from .. import run_state
-from ..awx_output import in_awx
-from ..features import hooks
-from ..inventory_sources import inventory_problem
-from ..required_ports import required_ports
+from ..contract import hooks
+from ..contract.step import Context, PlanError, StepResult
+from ..inventory.inventory_sources import inventory_problem
+from ..runtime import run_state
+from ..runtime.awx_output import in_awx
 from ..settings.networks import Networks
 from ..settings.scale import Scale
 from ..settings.site import Site
@@ -34,7 +34,7 @@ from .control_plane import ControlPlane, has_no_databases
 from .hosts import PORTS
 from .networks import Validation, save_deletions
 from .nics import require_registered
-from .step import Context, PlanError, StepResult
+from .required_ports import required_ports
 from .survey import HostState, Scope
 
 MAX_REASONS = 20

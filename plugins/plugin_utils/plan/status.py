@@ -17,20 +17,20 @@ from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import tunnel_addresses
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import failed_ping_expectations, status_pings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import failed_ping_expectations, status_pings
 
-from .. import run_state
-from ..features import inspection
-from ..health import observations, router_plan, tunnel_sample
-from ..health.forwarding import required_uplinks
-from ..health.report import build_report
-from ..health.site import Site as Observed
+from ..contract.step import Context, PlanError, Result, StepResult
+from ..reports.health import observations, router_plan, tunnel_sample
+from ..reports.health.forwarding import required_uplinks
+from ..reports.health.report import build_report
+from ..reports.health.site import Site as Observed
+from ..runtime import run_state
+from ..runtime.survey import without_nulls
 from ..settings.diagnostics import OUTPUT, Diagnostics
 from ..settings.site import Site
 from ..settings.variables import require_resolved
-from ..survey import without_nulls
-from .step import Context, PlanError, Result, StepResult
+from . import feature_inspection
 
 DATABASES: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/status-databases")
 SENDERS: run_state.Key[bool] = run_state.Key("run/status-senders")
@@ -76,7 +76,7 @@ def read_databases(context: Context) -> None:
         observations.reset(host, tests=host in in_service and {
             "mtus": mtus, "peers": sample.get(in_service[host]), "pings": pings.get(host, []), "routers": router_plan.arguments(known, host),
             "uplinks": [_uplink_test(each) for each in uplinks.get(in_service[host], {}).values()]})
-    inspection.select_for_status(site, _hosts(site), shared.get("sync", {}))
+    feature_inspection.select_for_status(site, _hosts(site), shared.get("sync", {}))
 
 
 def _hosts(site: Site) -> list[str]:

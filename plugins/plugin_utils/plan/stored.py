@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from .step import Context, Result, succeeded
+from ..contract.step import Context, Result, succeeded
 
 EVACUATED = "Skipping evacuated host {0}. To end its evacuation, run overlay.ovn.return_to_service with -e ovn_hosts={0}."
 

@@ -8,20 +8,20 @@ from __future__ import annotations
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
-from .. import run_state
-from ..feature_classes import SITE_TAGS
+from ..contract.step import Context
+from ..runtime import run_state
+from ..runtime.feature_classes import SITE_TAGS
+from ..runtime.survey import host_state
 from ..settings.central import Central
 from ..settings.chassis import Chassis
 from ..settings.nics import HostNics
 from ..settings.pki import Pki
 from ..settings.uplinks import Uplinks
 from ..settings.work import REGISTERS, SCOPE, SURVEY_RESULTS
-from ..survey import host_state
 from . import approval, control_plane, deployment, features, packages, validation
 from .detection import require_root
 from .hosts import UNPRIVILEGED
 from .networks import Validation
-from .step import Context
 
 # The settings of each stage, and the tags of the site playbook that select it, in the order in which the stages run.
 STAGES: dict[str, tuple[Any, set[str]]] = {

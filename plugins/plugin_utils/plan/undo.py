@@ -8,10 +8,10 @@ from __future__ import annotations
 from pathlib import PurePath
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks import change_keeper
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import change_keeper
 
+from ..contract.step import Context, PlanError, StepResult
 from ..summary import journal
-from .step import Context, PlanError, StepResult
 
 
 class HistorySource(StepResult):

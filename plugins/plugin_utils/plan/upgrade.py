@@ -9,13 +9,13 @@ import time
 from pathlib import Path
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, Fault, InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
-from .. import run_state
+from ..contract.step import Context, PlanError, StepResult
+from ..runtime import run_state
 from ..settings.upgrade import PLAN, Upgrade
 from ..summary import journal
-from ..upgrade import upgrade_plan
-from .step import Context, PlanError, StepResult
+from ..upgrade.planner import upgrade_plan
 
 
 def validate(context: Context) -> None:

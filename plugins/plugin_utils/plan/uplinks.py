@@ -8,14 +8,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from .. import run_state
+from ..contract.step import Context, PlanError, StepResult
+from ..runtime import run_state
+from ..runtime.survey import checks
 from ..settings.networks import PREDICTED_UPLINKS
 from ..settings.uplinks import Uplinks
 from ..settings.work import Work
 from ..summary import journal
-from ..survey import checks
 from .chassis import needs_new_bridge
-from .step import Context, PlanError, StepResult
 
 
 def validate(context: Context) -> None:

@@ -10,15 +10,16 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import faults
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import tls_faults
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import distribution_faults
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values, texts_for_lists
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import tls_faults
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import distribution_faults
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import host_values, texts_for_lists
 
-from .. import run_state
-from ..container_pools import host_faults
-from ..inventory_sources import awx_warnings
-from ..invocation import Invocation, invocation_error, is_imported, starts_at_task
-from ..role_input import corrected_settings, variable_warnings
+from ..contract.step import Context, PlanError, StepResult
+from ..inventory.container_pools import host_faults
+from ..inventory.inventory_sources import awx_warnings
+from ..inventory.invocation import Invocation, invocation_error, is_imported, starts_at_task
+from ..inventory.role_input import corrected_settings, variable_warnings
+from ..runtime import run_state
 from ..settings import play_variables
 from ..settings.chassis import OVS_OBJECTS
 from ..settings.distributions import DISTRIBUTIONS
@@ -27,7 +28,6 @@ from ..settings.variables import require_resolved
 from ..settings.work import NOT_PLANNED, Work
 from ..summary import journal
 from .facts import DECIDED, Facts
-from .step import Context, PlanError, StepResult
 
 CHASSIS_SETTINGS = ("ovn_system_id", "ovn_encap_ip", "ovn_encap_type", "ovn_bridge_datapath_type", "ovn_integration_bridge", "ovn_chassis_settings",
                     "ovn_ovs_connection", "ovn_ovs_ssl", *OVS_OBJECTS.values())

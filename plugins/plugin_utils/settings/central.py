@@ -14,10 +14,10 @@ from ansible import constants as C
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.configuration import NORTHD_FILE
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import DATABASES
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.plan import ALONE, FOUND, JOIN
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import PORTS, central_arguments, central_listeners
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import PORTS, central_arguments, central_listeners
 
-from .. import run_state
-from ..survey import Check, checks
+from ..runtime import run_state
+from ..runtime.survey import Check, checks
 from . import central_files as files
 from .exports import exported
 from .site import RoleSettings

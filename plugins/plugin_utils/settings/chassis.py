@@ -10,7 +10,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import tunnel_addresses
 
-from ..survey import Check, checks, without_nulls
+from ..runtime.survey import Check, checks, without_nulls
 from . import contributions
 from .exports import exported
 from .pki import Pki

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..feature_classes import feature_classes
+from ..runtime.feature_classes import feature_classes
 from .site import RoleSettings, Site
 
 

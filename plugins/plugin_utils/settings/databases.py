@@ -9,10 +9,10 @@ import os
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import central_databases, northbound_hosts
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import manages
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import central_databases, northbound_hosts
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import manages
 
-from .. import run_state
+from ..runtime import run_state
 from .exports import exported
 from .hosts import Hosts
 from .run import PKI_DIR, Run

@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
-from .. import run_state
+from ..runtime import run_state
 from .exports import exported
 from .site import RoleSettings
 

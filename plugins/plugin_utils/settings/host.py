@@ -9,8 +9,8 @@ from collections.abc import Iterable, Mapping
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import PACKAGES
 from ansible_collections.overlay.ovn.plugins.module_utils.system import pypi
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import PACKAGES
 
 from .distributions import DEBIAN, DISTRIBUTIONS, LIBRARIES, Distribution
 from .exports import exported

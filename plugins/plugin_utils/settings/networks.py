@@ -8,13 +8,13 @@ from __future__ import annotations
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory import uplinks
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names, without_key
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks import network_entries, tunnel_underlay
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory import uplinks
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names, without_key
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries, tunnel_underlay
 
-from .. import run_state
-from ..prune import POOLS, VARIABLES, prune_scope, with_extra_origin
+from ..inventory.prune import POOLS, VARIABLES, prune_scope, with_extra_origin
+from ..runtime import run_state
 from . import contributions
 from .nics import Nics
 from .resources import Resource

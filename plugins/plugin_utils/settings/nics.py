@@ -14,9 +14,9 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import nics
 
-from .. import run_state
-from ..container_pools import former_instances
-from ..survey import Check, checks
+from ..inventory.container_pools import former_instances
+from ..runtime import run_state
+from ..runtime.survey import Check, checks
 from .exports import exported
 from .resources import Resource
 from .site import RoleSettings

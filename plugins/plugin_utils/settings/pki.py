@@ -10,8 +10,8 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
-from .. import run_state
-from ..survey import Check, checks, without_nulls
+from ..runtime import run_state
+from ..runtime.survey import Check, checks, without_nulls
 from . import contributions
 from .site import RoleSettings
 

@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from .. import run_state
+from ..runtime import run_state
 
 IMPORTED: run_state.Key[dict[str, list[int | None]]] = run_state.Key("run/play-variables")
 # No two hosts can have the same value.

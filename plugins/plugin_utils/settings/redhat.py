@@ -14,7 +14,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
-from .. import run_state
+from ..runtime import run_state
 
 PATTERNS = ("*ovn*-central", "*ovn*-host", "openvswitch", "openvswitch[0-9]*")
 # Matches those of PATTERNS that are OVN packages.

@@ -9,11 +9,11 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTS
 
-from ..container_pools import VARIABLE as POOLS
-from ..container_pools import Pool, read_pools
-from ..role_input import resource_list
+from ..inventory.container_pools import VARIABLE as POOLS
+from ..inventory.container_pools import Pool, read_pools
+from ..inventory.role_input import resource_list
 from .hosts import Hosts
 from .variables import Variables
 

@@ -9,8 +9,8 @@ import os
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import to_bool
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
 from .exports import exported
 from .variables import Variables

@@ -9,9 +9,9 @@ from functools import cached_property
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import uplink_wishes
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import uplink_wishes
 
-from ..gateway_limit import GatewayLimit
+from ..inventory.gateway_limit import GatewayLimit
 from .exports import exported
 from .resources import Resource
 from .site import RoleSettings

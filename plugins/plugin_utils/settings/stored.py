@@ -8,9 +8,9 @@ from __future__ import annotations
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import gateway_members
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import gateway_members
 
-from .. import run_state
+from ..runtime import run_state
 from .hosts import Hosts
 
 NETWORKS: run_state.Key[dict[str, Any]] = run_state.Key("run/stored.networks")

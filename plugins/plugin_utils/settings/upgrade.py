@@ -9,7 +9,7 @@ import os
 from functools import cached_property
 from typing import Any
 
-from .. import run_state
+from ..runtime import run_state
 from .exports import exported
 from .site import RoleSettings
 

@@ -8,9 +8,9 @@ from __future__ import annotations
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import SHARED, uplink_lessons, uplink_wishes
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import SHARED, uplink_lessons, uplink_wishes
 
-from ..survey import Check, checks, without_nulls
+from ..runtime.survey import Check, checks, without_nulls
 from .networks import Networks
 from .site import RoleSettings
 from .work import Work

@@ -13,10 +13,10 @@ from ansible.errors import AnsibleError
 from jinja2 import StrictUndefined, Undefined, UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, first_few
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import to_bool
-from ansible_collections.overlay.ovn.plugins.module_utils.normalize import OMIT
+from ansible_collections.overlay.ovn.plugins.module_utils.input.normalize import OMIT
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
 
-from .. import run_state
+from ..runtime import run_state
 from .play_variables import PlayVariables
 
 # These variables contain no templates and grow with the site, so they are not copied.

@@ -13,7 +13,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 
-from .. import run_state
+from ..runtime import run_state
 from ..summary import progress
 from .site import RoleSettings
 

@@ -9,8 +9,8 @@ import multiprocessing
 import sys
 from dataclasses import replace
 
-from .. import run_state
-from ..awx_output import wrapped
+from ..runtime import run_state
+from ..runtime.awx_output import wrapped
 from . import journal, progress
 from .report import summarize
 

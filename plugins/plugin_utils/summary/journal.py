@@ -11,7 +11,7 @@ from typing import Any
 
 from ansible.utils.display import Display
 
-from .. import run_state
+from ..runtime import run_state
 
 # These replace the host in a change that concerns the whole site.
 NETWORKS = ""

@@ -11,7 +11,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 
-from .. import run_state
+from ..runtime import run_state
 
 PLANNED: run_state.Key[dict[str, Any]] = run_state.Key("run/progress.planned")
 STARTED: run_state.Log[tuple[str, str, str, list[str]]] = run_state.Log("run/progress.started")

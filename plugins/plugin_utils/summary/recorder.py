@@ -13,7 +13,7 @@ from typing import Any
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 
-from .. import run_state
+from ..runtime import run_state
 from . import journal
 from .failures import connection_error, module_error
 from .results import describe, phrase

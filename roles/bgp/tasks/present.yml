@@ -25,7 +25,7 @@
 
 - name: Report that the packaged FRR service would be disabled
   overlay.ovn._plan:
-    step: summary.steps.predict
+    step: plan.summary.predict
     change: disable frr.service
   when: __bgp_installs_frr and ansible_check_mode
 

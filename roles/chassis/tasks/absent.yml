@@ -8,7 +8,7 @@
 
 - name: Report that ovn-controller is left running because service management is disabled
   overlay.ovn._plan:
-    step: summary.steps.notice
+    step: plan.summary.notice
     text: ovn_manage_services is false, so ovn-controller on {{ inventory_hostname }} keeps running with its settings until you stop it.
   when: not __common_host.manages_services
 

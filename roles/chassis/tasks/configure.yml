@@ -32,7 +32,7 @@
 
 - name: Report that Open vSwitch would use the new certificate
   overlay.ovn._plan:
-    step: summary.steps.predict
+    step: plan.summary.predict
     change: configure TLS in Open vSwitch
   when: __chassis_settings.unsigned and __chassis_settings.ssl | length > 0
 

@@ -10,4 +10,4 @@
       regexp: "^{{ common_feature ~ '(@.*)?' if common_feature is defined else __common_step.options.pattern }}$"
       state: absent
     change: turn off the feature {{ common_feature | default(__common_step.options.feature) }}
-  when: common_feature is defined or __common_step.options.feature not in lookup('overlay.ovn._settings', 'features.hooks:Hooks.remaining')
+  when: common_feature is defined or __common_step.options.feature not in lookup('overlay.ovn._settings', 'contract.hooks:Hooks.remaining')

@@ -7,7 +7,7 @@
 
 - name: Select the optional features to remove from each host
   overlay.ovn._plan:
-    step: features.removal.plan
+    step: plan.feature_removal.plan
     playbook: "{{ common_playbook }}"
   register: __common_removals
   run_once: true

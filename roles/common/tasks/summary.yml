@@ -3,7 +3,7 @@
 ---
 - name: Publish the summary of changes as an AWX job artifact
   overlay.ovn._plan:
-    step: summary.steps.publish
+    step: plan.summary.publish
   register: __common_summary
   run_once: true
 

@@ -19,5 +19,5 @@
 
 - name: Check the optional features that the host uses
   overlay.ovn._plan:
-    step: features.inspection.health
+    step: plan.feature_inspection.health
   when: __diagnostics_host.reachable

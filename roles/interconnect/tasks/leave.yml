@@ -33,7 +33,7 @@
 
 - name: Warn that the interconnection databases may still trust this site
   overlay.ovn._plan:
-    step: summary.steps.notice
+    step: plan.summary.notice
     text: >-
       The inventory lists no hosts in the group ovn_interconnect, so this site's access to the interconnection databases was not revoked.
       To revoke it, set the site's name to null in ovn_interconnect_trusted_sites of a site that manages the databases.

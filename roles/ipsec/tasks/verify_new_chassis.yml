@@ -37,7 +37,7 @@
 
 - name: Warn that the tunnels of the new chassis were not tested
   overlay.ovn._plan:
-    step: summary.steps.notice
+    step: plan.summary.notice
     text: >-
       The encrypted tunnels of {{ inventory_hostname }} were not tested, because Ansible cannot connect to
       {{ __ipsec_senders.results | map(attribute='item') | join(', ') }}. The next run of the playbook overlay.ovn.site repeats the test.

@@ -14,7 +14,7 @@
 
 - name: Convert the network configuration to inventory variables
   overlay.ovn._plan:
-    step: features.lxd.convert
+    step: features.lxd.feature.convert
   register: __lxd_imported
   run_once: true
   no_log: true
@@ -51,7 +51,7 @@
 
 - name: Show the imported resources and the keys that could not be mapped
   overlay.ovn._plan:
-    step: summary.steps.show
+    step: plan.summary.show
     lines: "{{ __lxd_imported.report + ['Output directory: ' ~ __lxd_imported.directory] }}"
   run_once: true
 

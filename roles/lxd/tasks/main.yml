@@ -17,7 +17,7 @@
 
     - name: Verify that no member has failed since the validation
       overlay.ovn._plan:
-        step: features.lxd.require_cluster
+        step: features.lxd.feature.require_cluster
 
 # Includes with different loop items run one after another. With throttle, the next member would restart even after a failure.
 - name: Configure one LXD or Incus host at a time

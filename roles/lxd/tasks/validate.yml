@@ -13,4 +13,4 @@
 
 - name: Require that the LXD or Incus hosts are chassis and form one complete cluster
   overlay.ovn._plan:
-    step: features.lxd.require_cluster
+    step: features.lxd.feature.require_cluster

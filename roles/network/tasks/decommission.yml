@@ -21,7 +21,7 @@
 
 - name: Show the remaining decommissioning steps
   overlay.ovn._plan:
-    step: summary.steps.show
+    step: plan.summary.show
     lines:
       - "Logical ports assigned to {{ item.item }} (down until you move them): {{ item.ports | join(', ') | default('none', true) }}"
       - "{{ 'Nothing was changed. To decommission the host, add -e ovn_decommission_confirm=true' if __network_maintenance.dry_run

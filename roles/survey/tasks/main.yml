@@ -29,7 +29,7 @@
   overlay.ovn._plan:
     step: plan.survey.select
     delegate: "{{ __survey_delegate }}"
-  loop: "{{ [{}] + query('overlay.ovn._settings', 'features.hooks:Hooks.delegates')[0] }}"
+  loop: "{{ [{}] + query('overlay.ovn._settings', 'contract.hooks:Hooks.delegates')[0] }}"
   loop_control:
     loop_var: __survey_delegate
     label: "{{ __survey_delegate.feature | default('site') }}"

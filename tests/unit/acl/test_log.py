@@ -16,7 +16,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.run import perform
 from ansible_collections.overlay.ovn.plugins.modules.acl_log_info import TASK
-from ansible_collections.overlay.ovn.plugins.plugin_utils.acl_log import acl_log_query, acl_log_report
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.acl_log import acl_log_query, acl_log_report
 
 from ...support.frames import SYN, Segment
 from ..document.conftest import Site

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.bgp import apparmor
+from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp import apparmor
 
 pytestmark = pytest.mark.once
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from ansible.module_utils import basic
 
-from ansible_collections.overlay.ovn.plugins.module_utils.bgp.speaker import ARGUMENTS
+from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp.speaker import ARGUMENTS
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Module
 
 pytestmark = pytest.mark.once

@@ -7,14 +7,14 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.bgp.config import Config, build, changes, commands, parse, redact
-from ansible_collections.overlay.ovn.plugins.module_utils.bgp.settings import Parser
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.blank import blank
+from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp.config import Config, build, changes, commands, parse, redact
+from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp.settings import Parser
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.keys import is_speaker
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.settings import speaker_settings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.status import status_report
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import resource_list
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.redact import blank
 
 SECRET = "Zq7secret"
 PEER = {"address": "198.18.0.1", "asn": 65001, "password": SECRET, "holdtime": 30}

@@ -12,9 +12,9 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.bgp import speaker
-from ansible_collections.overlay.ovn.plugins.module_utils.bgp.daemon import Daemon
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError, Refused
+from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp import speaker
+from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp.daemon import Daemon
 from ansible_collections.overlay.ovn.plugins.module_utils.system import units
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.status import status_report
 

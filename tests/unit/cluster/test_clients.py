@@ -12,10 +12,10 @@ from threading import Timer
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.events import require_current
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Endpoint, Tls
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.session import Session
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.watch import watch_until
+from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.events import require_current
 
 from .conftest import NAME
 

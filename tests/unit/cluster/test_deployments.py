@@ -13,7 +13,7 @@ import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.configuration import RESTORE_MARKER
 from ansible_collections.overlay.ovn.plugins.module_utils.health.deployment import ARGUMENTS, run_deployment
-from ansible_collections.overlay.ovn.plugins.plugin_utils.deployments import Deployment
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.deployments import Deployment
 
 from ...support.cloud import DOWN, PLACE, Cloud
 from ...support.servers import Server

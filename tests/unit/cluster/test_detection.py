@@ -8,8 +8,8 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster import info
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import central_arguments, northbound_hosts
-from ansible_collections.overlay.ovn.plugins.plugin_utils.site_detection import detect_site
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.site_detection import detect_site
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import central_arguments, northbound_hosts
 
 from ..modules.test_role_values import play
 from .conftest import params

@@ -18,9 +18,9 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster import info
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.files import read_log, write_log
-from ansible_collections.overlay.ovn.plugins.module_utils.cluster.rebuild import recovery
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.site import Site
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.rebuild import recovery
 
 from ...support.servers import SCHEMAS
 from .conftest import NAME, ROW

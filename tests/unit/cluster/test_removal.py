@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.cluster.removal import cluster_removal
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.removal import cluster_removal
 
 pytestmark = pytest.mark.once
 HOSTS = ("host1", "host2", "host3")

@@ -14,8 +14,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.survey import run as survey
-from ansible_collections.overlay.ovn.plugins.plugin_utils.features.registry import features
-from ansible_collections.overlay.ovn.plugins.plugin_utils.features.removal import removal_steps
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.registry import features
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.feature_removal import removal_steps
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site as Settings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 

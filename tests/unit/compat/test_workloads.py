@@ -10,8 +10,8 @@ import shutil
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.containers import docker_driver, podman_plugin
-from ansible_collections.overlay.ovn.plugins.module_utils.containers.records import holding_namespace
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers import docker_driver, podman_plugin
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records import holding_namespace
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link
 
 from ...support.chassis import Vswitchd

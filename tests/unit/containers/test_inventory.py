@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.faults import inventory_faults
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status_pings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.containers import Containers
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import status_pings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 

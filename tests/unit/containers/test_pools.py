@@ -9,11 +9,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.containers.status import bypasses_ovn
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.status import bypasses_ovn
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instance_nics
-from ansible_collections.overlay.ovn.plugins.plugin_utils.container_pools import former_instances, read_pools
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory_graph import inventory_graph
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.container_pools import former_instances, read_pools
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.inventory_graph import inventory_graph
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.resources import Resources
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 

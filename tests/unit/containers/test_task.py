@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.containers.runtimes import Docker, Podman, Runtime
-from ansible_collections.overlay.ovn.plugins.module_utils.containers.task import run_container_driver
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.runtimes import Docker, Podman, Runtime
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.task import run_container_driver
 
 pytestmark = pytest.mark.once
 

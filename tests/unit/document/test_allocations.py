@@ -10,7 +10,7 @@ import re
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import status
 
 from .conftest import UPLINK, WHOLE, network
 

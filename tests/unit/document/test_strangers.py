@@ -9,8 +9,8 @@ import uuid
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.drift import drift
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.drift import drift
 
 from .conftest import WHOLE
 

@@ -14,10 +14,10 @@ import pytest
 
 import ansible_collections.overlay.ovn as collection
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.events import Watch
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Tls, parse_endpoints
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks.changed_rows import ChangedRows
+from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.changed_rows import ChangedRows
+from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.events import Watch
 
 from ...support.servers import Server
 from ..document.conftest import WHOLE, Site

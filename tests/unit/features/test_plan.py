@@ -14,12 +14,12 @@ from ansible import constants
 from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary
-from ansible_collections.overlay.ovn.plugins.plugin_utils.feature_classes import SITE_TAGS
-from ansible_collections.overlay.ovn.plugins.plugin_utils.features import inspection, removal
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.ipsec.feature import Ipsec
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health import observations
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import feature_inspection, feature_removal
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.features import FeaturePlanner, enabled
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import observations
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.feature_classes import SITE_TAGS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings import contributions
 
 from ...support.cloud import UPLINK
@@ -101,7 +101,7 @@ def test_empty_or_false_value_disables_the_feature(value: object) -> None:
 def removed(playbook: str, record: list[str], **variables: Any) -> dict[str, list[str]]:
     """Return the roles that a playbook removes from a central host."""
     site = Inventory({"h0": {"__common_recorded": {"optional_roles": record}}}, **variables).site()
-    plan = removal.plan(Context(site, lambda *_call: {}, {"playbook": playbook}))
+    plan = feature_removal.plan(Context(site, lambda *_call: {}, {"playbook": playbook}))
     return {key: [step["role"] for step in steps if step["entry"] == "absent"] for key, steps in plan.items()}
 
 
@@ -138,13 +138,13 @@ def test_the_mtu_is_raised_only_by_a_run_that_can_disable_ipsec(tag: str, stays:
 def test_status_checks_ipsec_on_every_chassis_while_the_variable_is_unset(sync: dict[str, object], hosts: list[str]) -> None:
     inventory = Inventory({"h0": {}})
     inventory.add_group("ovn_clients", ["client"])
-    inspection.select_for_status(inventory.site(), ["h0", "client"], sync)
+    feature_inspection.select_for_status(inventory.site(), ["h0", "client"], sync)
     assert Ipsec(inventory.site()).hosts(["h0", "client"]) == hosts
 
 
 def test_a_failed_health_check_does_not_hide_the_next_feature() -> None:
     site = Inventory({"h0": {}}, ovn_metrics=True, ovn_central_backup_schedule=True).site()
     results = {"backup_timer": {"failed": True, "msg": "broken"}, "metrics_timer": {"findings": []}}
-    inspection.select_for_status(site, ["h0"], {})
-    inspection.health(Context(site, lambda module, _arguments: results[module]))
+    feature_inspection.select_for_status(site, ["h0"], {})
+    feature_inspection.health(Context(site, lambda module, _arguments: results[module]))
     assert list(observations.load("h0")["features"].values()) == list(results.values())

@@ -11,9 +11,9 @@ from pathlib import Path
 import pytest
 import yaml
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.feature_classes import FEATURES, SITE_TAGS
-from ansible_collections.overlay.ovn.plugins.plugin_utils.features.base import Event
-from ansible_collections.overlay.ovn.plugins.plugin_utils.features.registry import features
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.feature import Event
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.registry import features
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.feature_classes import FEATURES, SITE_TAGS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 
@@ -32,7 +32,7 @@ def test_the_site_playbook_has_exactly_the_registered_tags() -> None:
 def test_shared_playbooks_roles_and_plans_name_no_feature() -> None:
     code = {file: re.sub(r"&stages\s+\[[^]]*\]|Run the planned roles \([^)]*\)|#.*", "", file.read_text()) for file in SHARED}
     code |= {file: re.sub(r'(?s:""".*?""")|#.*', "", file.read_text())
-             for package in ("plan", "settings") for file in (ROOT / "plugins/plugin_utils" / package).glob("*.py")}
+             for package in ("contract", "plan", "settings") for file in (ROOT / "plugins/plugin_utils" / package).glob("*.py")}
     assert {str(file.relative_to(ROOT)): names for file, text in code.items() if (names := [name for name in FEATURES if name in text.lower()])} == {}
 
 

@@ -10,10 +10,10 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary
 from ansible_collections.overlay.ovn.plugins.module_utils.survey.registry import LOADERS
-from ansible_collections.overlay.ovn.plugins.plugin_utils.features.hooks import Hooks
-from ansible_collections.overlay.ovn.plugins.plugin_utils.features.registry import feature
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.hooks import Hooks
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.registry import feature
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import features, survey
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
 from ...support.planning import SurveyedSite

@@ -14,8 +14,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import build_report
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.site import Site
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.report import build_report
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
 
 from ...support.deployment import Deployment
 from ...support.servers import Server

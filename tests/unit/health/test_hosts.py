@@ -20,7 +20,7 @@ from pyroute2 import netns
 
 from ansible_collections.overlay.ovn.plugins.module_utils.health.probes import answers_arp, send_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.health.tunnels import probe_paths
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.catalog import CHECKS
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.catalog import CHECKS
 
 from ...support.servers import Server
 from ..pki.test_pki import Pki

@@ -9,7 +9,7 @@ import subprocess
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import failed_ping_expectations, status_pings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import failed_ping_expectations, status_pings
 
 from .conftest import run, site_status, summary
 

@@ -16,9 +16,9 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.health import router_probe
 from ansible_collections.overlay.ovn.plugins.module_utils.health.capture import COOKIE, Capture
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health import router_plan
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import build_report
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.site import Site
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import router_plan
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.report import build_report
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
 
 from ...support.fabric import wait_for_chassis
 from .conftest import inspect, run, summary

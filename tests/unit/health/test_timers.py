@@ -17,10 +17,10 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.configuration import RESTORE_MARKER
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.features.metrics.exposition import render, sample
+from ansible_collections.overlay.ovn.plugins.module_utils.features.timers import backup, metrics, timer
+from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.backup_job import create_backup
 from ansible_collections.overlay.ovn.plugins.module_utils.health.storage import next_elapse
-from ansible_collections.overlay.ovn.plugins.module_utils.metrics.exposition import render, sample
-from ansible_collections.overlay.ovn.plugins.module_utils.timers import backup, metrics, timer
-from ansible_collections.overlay.ovn.plugins.module_utils.timers.backup_job import create_backup
 
 from ...support.deployment import Deployment, appctl, metrics_command, program_command
 from ..cluster.conftest import params

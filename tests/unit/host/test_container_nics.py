@@ -13,10 +13,10 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.containers import docker_driver, interfaces, podman_plugin
-from ansible_collections.overlay.ovn.plugins.module_utils.containers.records import DriverError, holding_namespace, read_nics
-from ansible_collections.overlay.ovn.plugins.module_utils.containers.routing import outgoing_interface
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers import docker_driver, interfaces, podman_plugin
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records import DriverError, holding_namespace, read_nics
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.routing import outgoing_interface
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link
 from ansible_collections.overlay.ovn.plugins.module_utils.host.nic.spec import OPTIONS
 

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.drift import drift
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.drift import drift
 
 from .conftest import ip
 from .test_nics import container, entry

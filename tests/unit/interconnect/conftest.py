@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.state import select
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect.state import select
 from ansible_collections.overlay.ovn.plugins.module_utils.run import perform
 
 from ...support.northd import Northd

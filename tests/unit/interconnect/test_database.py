@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect import database
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect import database
 
 pytestmark = pytest.mark.once
 

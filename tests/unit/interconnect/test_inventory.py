@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import IC_DATABASES
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.peering import Peering, prefixes
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect.peering import Peering, prefixes
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.interconnect.plan import (
     DatabaseHosts,
     Request,

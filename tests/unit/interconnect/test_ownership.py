@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect import daemon, database, service
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect import daemon, database, service
 
 from ...support.servers import Server
 

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, NotReached, OvnError, Unreachable
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect import changes, info
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect import changes, info
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.session import Session
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.reasons import OTHER_SITE
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.behind import chassis_left, listeners_lost
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.closed_listeners import chassis_left, listeners_lost
 
 HERE = ["198.18.0.1", "198.18.0.2", "fd42::1"]
 PLAIN, TLS = "ptcp:6642:198.18.0.1", "pssl:6642:198.18.0.1"

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.blank import GONE, blank
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.redact import GONE, blank
 
 pytestmark = pytest.mark.once
 KEY = "-----BEGIN {0}PRIVATE KEY-----\nMIIEhunter\nhunter2\n-----END {0}PRIVATE KEY-----"

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import (
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import (
     central_arguments,
     central_databases,
     central_faults,

@@ -8,8 +8,8 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import chassis_identities, system_ids
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.networks import change_keeper
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import wired_gateways
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import change_keeper
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import wired_gateways
 
 FACTS = {"ansible_facts": {"default_ipv4": {"address": "198.18.0.1"}}}
 

@@ -8,9 +8,9 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import host_values, names, with_extra, without_key
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instances_on
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import free_uplinks, gateway_members
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import host_values, names, with_extra, without_key
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import free_uplinks, gateway_members
 
 
 @pytest.mark.parametrize("given", ["a,7", " a, 7,", "a\r\n\r\n7\n", ["a ", 7, ""]])

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import unwired_gateways
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import unwired_gateways
 
 UPLINKS = [{"name": "UP", "parent": "eth1"}, {"name": "OTHER", "parent": "eth2"}, {"name": "OLD", "parent": "eth3", "state": "absent"}]
 NETWORKS = [{"name": "net1", "network": "UP"}, {"name": "net2", "network": "OTHER"}, {"name": "net3", "network": "OLD"}, {"name": "inside"}]

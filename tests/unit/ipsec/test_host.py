@@ -10,11 +10,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.host_changes import Host
-from ansible_collections.overlay.ovn.plugins.module_utils.ipsec import credentials
-from ansible_collections.overlay.ovn.plugins.module_utils.ipsec.info import Switch, switch_faults
+from ansible_collections.overlay.ovn.plugins.module_utils.features.ipsec import credentials
+from ansible_collections.overlay.ovn.plugins.module_utils.features.ipsec.info import Switch, switch_faults
 from ansible_collections.overlay.ovn.plugins.module_utils.pki import authority, identity
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import openssl
+from ansible_collections.overlay.ovn.plugins.module_utils.services.host_changes import Host
 
 pytestmark = pytest.mark.once
 

@@ -17,12 +17,12 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import HalfDone, InvalidInput, Refused, Unreachable
-from ansible_collections.overlay.ovn.plugins.module_utils.lxd import connection
-from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Json
-from ansible_collections.overlay.ovn.plugins.module_utils.lxd.connection import CONNECTION
+from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd import connection
+from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.client import Json
+from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.connection import CONNECTION
 from ansible_collections.overlay.ovn.plugins.module_utils.run import perform
 from ansible_collections.overlay.ovn.plugins.modules.lxd_connection import TASK
-from ansible_collections.overlay.ovn.plugins.plugin_utils.features.lxd import cluster_error
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.lxd.feature import cluster_error
 
 OLD, NEW = "tcp:198.18.0.99:6641", "ssl:198.18.0.11:6641"
 

@@ -16,13 +16,13 @@ import pytest
 import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd import info as lxd_info
+from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.client import Client, Json, sql_string
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instance_nics
-from ansible_collections.overlay.ovn.plugins.module_utils.lxd import info as lxd_info
-from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Client, Json, sql_string
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.keys import without_bgp
-from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_import.deployment import Deployment, unique_names
-from ansible_collections.overlay.ovn.plugins.plugin_utils.lxd_import.files import lxd_import
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.lxd.deployment import Deployment, unique_names
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.lxd.files import lxd_import
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import resource_list
 
 from ..document.conftest import Site
 

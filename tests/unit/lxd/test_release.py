@@ -17,7 +17,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Json
+from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.client import Json
 
 from ..document.conftest import Site
 from .test_import import apply, convert

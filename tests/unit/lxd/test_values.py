@@ -10,11 +10,11 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.client import Json
 from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge.dnsmasq import configuration
-from ansible_collections.overlay.ovn.plugins.module_utils.lxd.client import Json
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.forms import duration
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.managed_bridge import read_bridge
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import resource_list
 
 from ..document.conftest import Site
 

@@ -13,11 +13,11 @@ import pytest
 import yaml
 
 from ansible_collections.overlay.ovn.plugins.doc_fragments.server_tls import ModuleDocFragment as SERVER_TLS
+from ansible_collections.overlay.ovn.plugins.module_utils.input.table_arguments import own_arguments, table_arguments
 from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
 from ansible_collections.overlay.ovn.plugins.module_utils.model.entry_schema import children_of
 from ansible_collections.overlay.ovn.plugins.module_utils.model.rows import Ref, row
 from ansible_collections.overlay.ovn.plugins.module_utils.model.table import Option
-from ansible_collections.overlay.ovn.plugins.module_utils.table_arguments import own_arguments, table_arguments
 
 from ...conftest import CHECKOUT
 from ...support.servers import SCHEMAS

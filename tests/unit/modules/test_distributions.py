@@ -9,7 +9,7 @@ import importlib.util
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.distributions import distribution_faults, lacks_central
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import distribution_faults, lacks_central
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.chassis import Chassis
 
 from ...support.cloud import Cloud

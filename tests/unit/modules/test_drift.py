@@ -13,9 +13,9 @@ import subprocess
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.drift import _entry
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.drift import _altered
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import missing_chassis
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import DOCUMENT
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.drift import _altered
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import missing_chassis
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import Networks
 
 from ...support.cloud import UPLINK, Cloud, instance, network

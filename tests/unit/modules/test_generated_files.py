@@ -13,7 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.spec impor
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.reading import Reading
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.zone import read_zone
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import name_faults
-from ansible_collections.overlay.ovn.plugins.plugin_utils.template_values import template_value_errors
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.template_values import template_value_errors
 
 pytestmark = pytest.mark.once
 

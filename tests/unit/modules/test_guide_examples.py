@@ -18,7 +18,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instance_nics, nic_ports
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import DOCUMENT
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import declared_variables, resource_list
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import declared_variables, resource_list
 
 from ...support.northd import Northd
 from ...support.servers import Server

@@ -10,8 +10,8 @@ import copy
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect import peering
-from ansible_collections.overlay.ovn.plugins.module_utils.normalize import MAX_DESCRIPTION, MAX_ITEMS, MAX_NAME, MAX_STRING, normalize
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect import peering
+from ansible_collections.overlay.ovn.plugins.module_utils.input.normalize import MAX_DESCRIPTION, MAX_ITEMS, MAX_NAME, MAX_STRING, normalize
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import DOCUMENT, ENTRIES
 from ansible_collections.overlay.ovn.plugins.modules import logical_switch_port, nic, ovs_bond
 

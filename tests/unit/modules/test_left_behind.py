@@ -10,7 +10,7 @@ import json
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.cluster.listeners import OWNER
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.listeners import OWNER
 
 from ...support.cloud import Cloud
 from .test_status import attend

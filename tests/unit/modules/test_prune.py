@@ -13,7 +13,7 @@ from ...support.cloud import UPLINK, Cloud, instance
 from ..document.conftest import Site
 
 pytest.importorskip("ansible.cli")
-prune = pytest.importorskip("ansible_collections.overlay.ovn.plugins.plugin_utils.prune")
+prune = pytest.importorskip("ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.prune")
 pytestmark = pytest.mark.once
 HOSTS = ["h0", "h1"]
 RUN = {"requested": True, "ignore": [], "only": [], "tags": ["all"], "host": "h0", "chassis": {"h0": "id0", "h1": "id1"}, "known": ["id0", "id1"],

@@ -11,8 +11,8 @@ import re
 import pytest
 import yaml
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import LISTS
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import (
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTS
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import (
     corrected_settings,
     resource_list,
     similar_name,

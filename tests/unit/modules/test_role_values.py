@@ -16,9 +16,9 @@ import pytest
 from jinja2 import UndefinedError
 
 import ansible_collections.overlay.ovn as collection
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import central_faults, central_listeners
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import central_faults, central_listeners
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import gateways, undo
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import Networks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.nics import HostNics
 

@@ -11,8 +11,8 @@ import subprocess
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import status, status_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import status, status_pings
 
 from ...support.cloud import DOWN, Cloud
 from ...support.servers import SCHEMAS

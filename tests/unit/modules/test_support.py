@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.support import support
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.support import support
 
 from ...support.cloud import PLACE, Cloud
 from ...support.servers import Server

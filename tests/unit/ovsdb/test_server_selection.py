@@ -13,7 +13,6 @@ import pytest
 from ovs.db.idl import SchemaHelper
 from ovsdbapp.backend.ovs_idl.connection import OvsdbIdl
 
-from ansible_collections.overlay.ovn.plugins.module_utils import events, heartbeat
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, NotReached, OutcomeUnknown, Unreachable
 from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
@@ -22,6 +21,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import 
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.replica import await_change
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.server_state import RelayDisconnected
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.watch import watch_until
+from ansible_collections.overlay.ovn.plugins.plugin_utils.eda import events, heartbeat
 
 from ...support.cluster import DATABASE, Cluster
 from ...support.servers import SCHEMAS

@@ -13,9 +13,9 @@ from xml.etree import ElementTree
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.picture import inventory
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.mermaid import mermaid
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks, topology_graph
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports import inventory_view
 
 UPLINK = {"name": "UPLINK", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.109"]}
 SITE = {
@@ -69,7 +69,7 @@ def test_an_inventory_has_the_routers_peers_and_networks_of_its_database(draw):
         return {(titles[one], line, titles[other]) for one, line, other in re.findall(r"(\w+) (---|-\.-) (\w+)", chart)}
 
     gone = {"name": "old", "network": "UPLINK", "state": "absent"}
-    meant = mermaid(inventory.logical({"ovn_networks": [*SITE["networks"], gone], "ovn_network_peers": SITE["network_peers"]}))
+    meant = mermaid(inventory_view.logical({"ovn_networks": [*SITE["networks"], gone], "ovn_network_peers": SITE["network_peers"]}))
     assert shape(meant) == shape(draw("mermaid")) and len(shape(meant)) == 6
 
 

@@ -14,13 +14,14 @@ import time
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
-from ansible_collections.overlay.ovn.plugins.module_utils.pki import info, trust
+from ansible_collections.overlay.ovn.plugins.module_utils.pki import info
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import ARGUMENTS as AUTHORITY
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import in_use, run_pki_authority
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.generations import KEY
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.identity import ARGUMENTS as CERTIFICATE
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.identity import run_pki_certificate
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import openssl
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster import trust
 
 pytestmark = pytest.mark.once
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.pki.trust import pki_plan
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.trust import pki_plan
 
 pytestmark = pytest.mark.once
 NAMES = ("central", "chassis")

@@ -11,7 +11,7 @@ import subprocess
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.explain import explain
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.explain import explain
 
 from .conftest import Site
 

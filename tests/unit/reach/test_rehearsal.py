@@ -16,8 +16,8 @@ from xml.etree import ElementTree
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.progress import PROGRESS
 from ansible_collections.overlay.ovn.plugins.module_utils.reach import tracer
+from ansible_collections.overlay.ovn.plugins.module_utils.runtime.progress import PROGRESS
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import rehearsal
 
 from .conftest import SITE

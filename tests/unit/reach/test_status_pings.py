@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.status import failed_ping_expectations, status_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks_info, reachability
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import failed_ping_expectations, status_pings
 
 from ..health.conftest import site_status
 from .conftest import params

@@ -11,11 +11,11 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.cluster.listeners import OWNER
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.database_listeners import run_listeners
-from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.listeners import OWNER
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError, Result
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import central, pki
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context, PlanError, Result
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.pki import CA_PLAN, Pki
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 

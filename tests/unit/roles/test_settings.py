@@ -10,7 +10,7 @@ import json
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.booleans import is_enabled, to_bool
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import is_enabled, to_bool
 
 from ...support.cloud import Cloud
 from ..modules.test_instances import ports

@@ -22,7 +22,7 @@ UTILS = Path(__file__).parents[3] / "plugins" / "module_utils"
         "system/files.py", "system/commands.py",
         "cluster/files.py", "pki/authority.py",  # files in temporary directories
         "host/links/links.py",  # kernel settings
-        "containers/docker_state.py",  # files that are bind-mounted into containers
+        "features/containers/docker_state.py",  # files that are bind-mounted into containers
     }, id="writes"),
 ])
 def test_only_the_system_package_operates_on_the_host(pattern: str, allowed: set[str]) -> None:

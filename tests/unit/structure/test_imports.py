@@ -26,27 +26,27 @@ ALLOWED = {
     # The result type of health checks
     "finding": "",
     # The names of the NICs of container pools
-    "pool_names": "",
+    "network/base/pool_names": "",
     # Memory-efficient data classes
     "slotted": "",
     # Progress messages of long tasks
-    "progress": "",
+    "runtime/progress": "",
     # Detection of blocked ports, and the commands that open them
     "firewall": "errors",
     # Detection of strings that OVSDB cannot store
     "sendable": "errors",
     # Equivalent spellings of MAC addresses, choices and option names
-    "spelling": "",
+    "input/spelling": "",
     # Read-only fields, unsupported keys and special values of LXD and Incus
-    "lxd_keys": "",
+    "input/lxd_keys": "",
     # Input normalization and size limits
-    "normalize": "errors lxd_keys spelling",
+    "input/normalize": "errors input/lxd_keys input/spelling",
     # Size limits of module results
     "report": "errors",
     # The OVSDB client
-    "ovsdb": "errors firewall/ports progress",
+    "ovsdb": "errors firewall/ports runtime/progress",
     # Table declarations and value validation
-    "model": "spelling errors slotted ovsdb",
+    "model": "input/spelling errors slotted ovsdb",
     # Data types for current rows, planned changes and row ownership, and the row counts above which reads are done in bulk
     "reconcile/state": "errors slotted ovsdb model",
     # Reading of the current rows
@@ -56,34 +56,30 @@ ALLOWED = {
     # Validation of planned rows
     "reconcile/checking": "errors ovsdb model reconcile/state",
     # The reconciliation engine
-    "reconcile": "errors progress ovsdb model reconcile/state reconcile/reading reconcile/planning reconcile/checking",
-    # Database monitoring for Event-Driven Ansible
-    "events": "ovsdb",
-    # Chassis liveness checks
-    "heartbeat": "ovsdb",
+    "reconcile": "errors runtime/progress ovsdb model reconcile/state reconcile/reading reconcile/planning reconcile/checking",
     # Workarounds for ovn-northd bugs
     "northd": "ovsdb reconcile",
     # Shared module options
     "arguments": "model",
     # Module options generated from a table declaration
-    "table_arguments": "model arguments",
+    "input/table_arguments": "model arguments",
     # Database connections configured by task options
     "connect": "ovsdb",
     # Formatting of drift reports
     "drift": "",
     # Faster imports from Ansible's module archive
-    "zipped": "",
+    "runtime/zip_imports": "",
     # The common module entry point and error handling
-    "run": "normalize errors sendable report zipped",
+    "run": "input/normalize errors sendable report runtime/zip_imports",
     # Execution of one module inside another
-    "nested": "errors normalize run",
+    "runtime/nested": "errors input/normalize run",
     # Execution of many read-only host checks in one module run
-    "survey": "containers bgp interconnect ipsec lxd timers "
-              "nested host_config host_integration errors firewall normalize run cluster health pki tasks tasks/host",
+    "survey": "features/containers features/bgp features/interconnect features/ipsec features/lxd features/timers runtime/nested "
+              "services/host_config services/host_integration errors firewall input/normalize run cluster health pki tasks",
     # Validation of planned changes against the OVN release, the RBAC permissions and the OVN template variables
     "prerequisites": "errors ovsdb model reconcile connect",
     # Code that writes the desired rows to the northbound database
-    "apply": "pinning prerequisites errors ovsdb model reconcile northd arguments table_arguments connect run zipped",
+    "apply": "prerequisites errors ovsdb model reconcile northd arguments input/table_arguments connect run runtime/zip_imports",
     # Helpers for addresses, names, external_ids keys and option parsing
     "network/base": "errors sendable model",
     # Data classes for parsed resources
@@ -99,7 +95,7 @@ ALLOWED = {
     # Networks, uplinks and peers
     "network/network": "errors model network/base network/state network/acl network/listener network/gateway network/nic",
     # The compiler that translates resources into rows
-    "network/document": "pool_names errors model network",
+    "network/document": "errors model network",
     # Kernel network interfaces and reversible changes to them
     "host/links": "errors",
     # The Open vSwitch database of a host
@@ -109,66 +105,68 @@ ALLOWED = {
     # Managed uplink bridges with their forwarding settings, nftables rules and dnsmasq service
     "host/bridge": "errors firewall model network/base network/state host/links",
     # NICs on a host
-    "host/nic": "pool_names reconcile/summary containers/records containers/interfaces errors ovsdb model host/links host/ovs",
+    "host/nic": "network/base/pool_names reconcile/summary features/containers/records features/containers/interfaces errors ovsdb model "
+                "host/links host/ovs",
     # External interfaces and tunnels on a host
     "host/external": "errors ovsdb model host/links host/ovs host/nic",
     # Chassis configuration
     "host/chassis": "errors ovsdb model reconcile connect host/links host/ovs host/nic",
     # RAFT membership, database files and backups
     "cluster": "errors finding firewall ovsdb model/marks",
-    # Package installation, daemon restarts and schema conversion on a host. plugins/plugin_utils/upgrade.py plans their order.
-    "upgrade": "feature_units pinning errors ovsdb cluster pki health",
+    # Package installation, daemon restarts and schema conversion on a host. plugins/plugin_utils/upgrade/planner.py plans their order.
+    "upgrade": "features/units prerequisites/pinning errors ovsdb cluster pki health",
     # Keys, certificates and CAs
     "pki": "errors ovsdb",
     # All certificates of a host in one module run
-    "pki/batch": "nested run pki",
+    "pki/batch": "runtime/nested run pki",
     # The interconnection databases, ovn-ic, and peerings between sites
-    "interconnect": "errors firewall ovsdb model reconcile arguments table_arguments connect cluster pki network/base "
-                    "network/state network/gateway host_changes host_integration",
+    "features/interconnect": "errors firewall ovsdb model reconcile arguments input/table_arguments connect cluster pki network/base "
+                             "network/state network/gateway services/host_changes services/host_integration",
     # The client for the API of LXD and Incus, and the modules that use it
-    "lxd": "errors ovsdb arguments connect host/ovs",
+    "features/lxd": "errors ovsdb arguments connect host/ovs",
     # The BGP daemon of a gateway host
-    "bgp": "errors reconcile host/links",
+    "features/bgp": "errors reconcile host/links",
     # Tunnel encryption on a chassis
-    "ipsec": "errors firewall ovsdb model arguments connect pki host/ovs host_changes",
+    "features/ipsec": "errors firewall ovsdb model arguments connect pki host/ovs services/host_changes",
     # Measurements for the health checks, which plugins/plugin_utils/health evaluates
     "health": "errors ovsdb model arguments connect cluster host/ovs",
     # Test packets through the tunnels of a chassis
-    "tunnel_probe": "errors firewall ovsdb arguments connect health ipsec/xfrm",
+    "health/tunnel_probe": "errors firewall ovsdb arguments connect health features/ipsec/xfrm",
     # The collector of Prometheus metrics, which runs on hosts without Ansible
-    "metrics": "errors ovsdb cluster pki health",
+    "features/metrics": "errors ovsdb cluster pki health",
     # File changes and commands on a host, with check mode and diff
-    "host_changes": "errors",
+    "services/host_changes": "errors",
     # The needrestart exemptions, and the cleanup after a component is removed
-    "host_integration": "host_changes feature_units",
+    "services/host_integration": "services/host_changes features/units",
     # The services that the features declare
-    "feature_units": "bgp/unit ipsec/unit",
+    "features/units": "features/bgp/unit features/ipsec/unit",
     # The files, units and firewall of a service in one module run
-    "host_config": "errors cluster/firewall host_changes host_integration",
+    "services/host_config": "errors cluster/firewall services/host_changes services/host_integration",
     # Detection of chassis that ignore changes during an upgrade
-    "pinning": "errors ovsdb connect",
+    "prerequisites/pinning": "errors ovsdb connect",
     # The systemd timers for metrics and backups, and the packaging of their programs
-    "timers": "errors finding host_changes cluster pki health metrics",
+    "features/timers": "errors finding services/host_changes cluster pki health features/metrics",
     # The network drivers for Docker and Podman, and their installation
-    "containers": "pool_names errors finding host/links/names host_changes timers/program timers/timer",
+    "features/containers": "network/base/pool_names errors finding host/links/names services/host_changes features/timers/program "
+                           "features/timers/timer",
     # Reachability checks with ovn-trace, and simulation on database copies
-    "reach": "errors progress ovsdb model/marks connect network/base",
+    "reach": "errors runtime/progress ovsdb model/marks connect network/base",
     # Topology diagrams
-    "picture": "pool_names reach network/base",
-    # Inventory processing for filters
-    "inventory": "pool_names containers/records errors finding drift host/links network/base cluster",
+    "picture": "reach network/base",
+    # NIC lists and their validation. Only the controller uses them; new code belongs in plugin_utils/inventory.
+    "inventory": "features/containers/records errors host/links network/base",
     # Argument specifications of the resource types
     "tasks/options": "errors model arguments network",
     # Code that loads the network configuration, translates it into rows and writes the rows
-    "tasks/document": "errors ovsdb model connect run apply network progress reconcile/state prerequisites tasks/options",
+    "tasks/document": "errors ovsdb model connect run apply network runtime/progress reconcile/state prerequisites tasks/options",
     # Modules that manage which chassis act as gateways for each network
-    "tasks/gateway": "errors ovsdb model reconcile arguments connect progress apply network tasks/options",
+    "tasks/gateway": "errors ovsdb model reconcile arguments connect runtime/progress apply network tasks/options",
     # Modules that configure a host
-    "tasks/host": "firewall normalize errors ovsdb model reconcile arguments connect run host network/base network/state "
+    "tasks/host": "firewall input/normalize errors ovsdb model reconcile arguments connect run host network/base network/state "
                   "health/daemons tasks/options",
     # The remaining modules that manage more than one table
-    "tasks": "nested normalize errors ovsdb model reconcile arguments table_arguments connect run progress report apply drift "
-             "network host/links reach picture tasks/options tasks/document tasks/gateway",
+    "tasks": "runtime/nested input/normalize errors ovsdb model reconcile arguments input/table_arguments connect run runtime/progress "
+             "report apply drift network host/links reach picture tasks/options tasks/document tasks/gateway",
 }
 WITHOUT_IO = ("errors", "model", "network")
 RULES = {place: allowed.split() + ([] if place.startswith(WITHOUT_IO) else ["system"]) for place, allowed in ALLOWED.items()}

@@ -21,8 +21,8 @@ METHODS = {node.name: node for node in ast.walk(ast.parse((ROOT / "plugins/plugi
 def feature_roles():
     """Return the roles in each list of FeatureWork. The common role records which features a host uses."""
     settings = import_module(f"{PACKAGE}.settings.site")
-    features = import_module(f"{PACKAGE}.features.registry").features(settings.Site(settings.Variables({})))
-    refresh = import_module(f"{PACKAGE}.features.base").Event.NETWORKS_CHANGED
+    features = import_module(f"{PACKAGE}.contract.registry").features(settings.Site(settings.Variables({})))
+    refresh = import_module(f"{PACKAGE}.contract.feature").Event.NETWORKS_CHANGED
     return {"self.features.validate": [each.name for each in features if (ROOT / f"roles/{each.name}/tasks/validate.yml").exists()],
             "self.features.early": ["common", *(each.name for each in features if each.early)],
             "self.features.late": ["common", *(each.name for each in features if not each.early or refresh in each.events)]}

@@ -14,7 +14,7 @@ pytest.importorskip("ansible.cli")
 pytestmark = pytest.mark.once
 ROOT = Path(__file__).parents[3]
 # These steps pass on the result of a module or of a larger planner.
-UNDECLARED = {"plan.networks.compare", "features.lxd.convert", "features.interconnect.feature.plan_changes"}
+UNDECLARED = {"plan.networks.compare", "features.lxd.feature.convert", "features.interconnect.feature.plan_changes"}
 
 
 def test_registered_results_have_the_keys_that_tasks_read():

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.playbook_variables import PLAYBOOK_VARIABLES, PROVIDED_VARIABLES
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import declared_variables, known_names, similar_name
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.playbook_variables import PLAYBOOK_VARIABLES, PROVIDED_VARIABLES
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import declared_variables, known_names, similar_name
 
 pytestmark = pytest.mark.once
 

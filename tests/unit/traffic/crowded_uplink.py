@@ -13,9 +13,9 @@ from ipaddress import ip_address
 
 from ansible_collections.overlay.ovn.plugins.module_utils.health.packets import ARP_REQUEST
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health import router_plan
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.report import build_report
-from ansible_collections.overlay.ovn.plugins.plugin_utils.health.site import Site
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import router_plan
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.report import build_report
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
 
 from ...support.fabric import TIMEOUT, wait_for_chassis
 from ...support.lan import ROUTER, Lan

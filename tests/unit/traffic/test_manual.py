@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instance_nics, nic_ports
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import DOCUMENT
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import resource_list
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import resource_list
 
 from ...support.fabric import GATEWAY, OUTSIDE
 from ...support.long import rounds

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.tunnel_probe import info
+from ansible_collections.overlay.ovn.plugins.module_utils.health import tunnel_probe
 
 from ...support.fabric import DummyChassis
 from ...support.northd import Northd
@@ -19,7 +19,7 @@ from ...support.servers import Server
 
 
 def probe(endpoint: str, wait_timeout: int, since: dict[str, int] | None = None) -> dict[str, Any]:
-    return info.run_tunnel_info({"ovs_connection": [endpoint], "timeout": 30, "peers": ["hv0", "hv1"], "since": since, "wait_timeout": wait_timeout}, False)
+    return tunnel_probe.run_tunnel_info({"ovs_connection": [endpoint], "timeout": 30, "peers": ["hv0", "hv1"], "since": since, "wait_timeout": wait_timeout}, False)
 
 
 def exchange(chassis: list[DummyChassis], seconds: int) -> list[dict[str, Any]]:
@@ -33,7 +33,7 @@ def exchange(chassis: list[DummyChassis], seconds: int) -> list[dict[str, Any]]:
 @pytest.mark.root
 def test_a_tunnel_that_worked_earlier_fails_when_it_is_cut(northbound: Server, short_path: Path, schema_root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     # The tunnel addresses exist only in the dummy datapath, so the machine must not ping them.
-    monkeypatch.setattr(info, "answered", lambda probes: set())
+    monkeypatch.setattr(tunnel_probe, "answered", lambda probes: set())
     with ExitStack() as stack:
         northd = Northd(northbound, short_path, schema_root)
         stack.callback(northd.stop)

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.system import Progress
-from ansible_collections.overlay.ovn.plugins.plugin_utils.upgrade import PIN, WAIT_BEFORE_CLEAR, Options, Planner, supports_rolling
+from ansible_collections.overlay.ovn.plugins.plugin_utils.upgrade.planner import PIN, WAIT_BEFORE_CLEAR, Options, Planner, supports_rolling
 
 pytestmark = pytest.mark.once
 

@@ -87,10 +87,10 @@ EXAMPLES = r"""
 sys.path.append(str(Path(os.path.abspath(__file__)).parents[7]))
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError  # noqa: E402
-from ansible_collections.overlay.ovn.plugins.module_utils.events import Watch, require_current  # noqa: E402
-from ansible_collections.overlay.ovn.plugins.module_utils.heartbeat import Answers, Questions  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Endpoint, Tls, parse_endpoints  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.transport import RpcError  # noqa: E402
+from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.events import Watch, require_current  # noqa: E402
+from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.heartbeat import Answers, Questions  # noqa: E402
 
 NORTHBOUND, SOUTHBOUND = "OVN_Northbound", "OVN_Southbound"
 # Seconds between checks for cancellation, and before reconnecting.
@@ -112,7 +112,7 @@ async def main(queue: asyncio.Queue, args: dict[str, Any]) -> None:
                     (partial(Questions, period), NORTHBOUND, _endpoints(args["nb_connection"], "nb_connection"))]
     if args.get("nb_connection"):
         # Imported here because it needs more of ansible-core than the other event types do.
-        from ansible_collections.overlay.ovn.plugins.module_utils.tasks.changed_rows import ChangedRows
+        from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.changed_rows import ChangedRows
         watches.append((ChangedRows, NORTHBOUND, _endpoints(args["nb_connection"], "nb_connection")))
     await asyncio.gather(*(follow(queue, kind, database, endpoints, tls) for kind, database, endpoints in watches))
 

@@ -11,8 +11,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
-from ...containers.records import POOL_NAMESPACE, RUNTIMES, ContainerNic, holding_namespace, read_nics, record_files
-from ...pool_names import DEVICE_PREFIX, address_count
+from ...features.containers.records import POOL_NAMESPACE, RUNTIMES, ContainerNic, holding_namespace, read_nics, record_files
+from ...network.base.pool_names import DEVICE_PREFIX, address_count
 from ...reconcile.summary import summary
 from ..links.actions import AddNetns, DeleteNetns, Step
 from ..links.boot import Unit, unit_steps

@@ -10,8 +10,8 @@ import pwd
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
-from ...containers.records import POOL_NAMESPACE, RUNTIMES, ContainerNic, holding_namespace
 from ...errors import Fault, InvalidInput
+from ...features.containers.records import POOL_NAMESPACE, RUNTIMES, ContainerNic, holding_namespace
 from ...model.values import unicast_mac
 from ..links.boot import Unit
 from ..links.names import NETNS_NAME, link_faults, nic_alias, nic_link, short

@@ -9,8 +9,8 @@ import json
 from collections.abc import Callable, Iterator, Mapping
 
 from ...model.entries import EntryChange
-from ...pool_names import by_pool, pooled_labels
 from ..base.memory import Remembered, given
+from ..base.pool_names import by_pool, pooled_labels
 from ..base.reading import Reading
 from ..base.uses import Address
 from .kinds import KINDS

@@ -15,7 +15,7 @@ from ...host.chassis.release import installed_version
 from ...host.chassis.southbound import Bound, Registered, registered
 from ...host.chassis.spec import chassis_want, completed, read_chassis
 from ...host.ovs.apply import host_database, reconcile_host
-from ...normalize import normalize
+from ...input.normalize import normalize
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 from .chassis import WISHES, host_row

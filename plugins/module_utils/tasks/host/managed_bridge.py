@@ -22,9 +22,9 @@ from ...host.uplink.native import native_wire
 from ...host.uplink.parent import UplinkParent
 from ...host.uplink.rows import CurrentWiring, WiringPlan
 from ...host.uplink.spec import AUTO, NATIVE, OVS, read_uplink
+from ...input.normalize import normalize
 from ...network.base.reading import Reading
 from ...network.state import uplink as definition
-from ...normalize import normalize
 from ...ovsdb.session import Session
 from ...system.commands import find_program
 from ..options.uplink import OPTIONS

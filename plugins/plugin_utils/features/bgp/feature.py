@@ -9,14 +9,14 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.bgp.settings import Speaker
+from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp.settings import Speaker
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_id, told, tunnel_addresses
 
-from ...health.causes import ROUTERS
-from ...plan.step import Context, Result, StepResult
+from ...contract.feature import Event, Feature
+from ...contract.step import Context, Result, StepResult
+from ...reports.health.causes import ROUTERS
+from ...runtime.survey import Check, checks
 from ...summary import journal
-from ...survey import Check, checks
-from ..base import Event, Feature
 from .keys import OPTION, bgp_keys, is_speaker, without_bgp
 from .settings import speaker_settings
 from .status import status_report

@@ -11,14 +11,14 @@ from contextlib import suppress
 from ipaddress import ip_network
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.bgp.settings import Parser, Speaker
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.uplinks import uplink_wishes
-from ansible_collections.overlay.ovn.plugins.module_utils.normalize import OMIT, PLAIN
-from ansible_collections.overlay.ovn.plugins.module_utils.spelling import fold
+from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp.settings import Parser, Speaker
+from ansible_collections.overlay.ovn.plugins.module_utils.input.normalize import OMIT, PLAIN
+from ansible_collections.overlay.ovn.plugins.module_utils.input.spelling import fold
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import uplink_wishes
 
-from ...role_input import resource_list
+from ...inventory.role_input import resource_list
 from .keys import NEXT_HOPS, OPTION, bgp_keys
 
 PEER_OPTIONS = ("name", "address", "asn", "password", "holdtime")

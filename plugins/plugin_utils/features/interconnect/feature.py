@@ -11,12 +11,12 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 
-from ...plan.step import Context, PlanError, Result
+from ...contract import surveyed
+from ...contract.feature import Event, Feature
+from ...contract.step import Context, PlanError, Result
+from ...runtime.survey import Check, checks
 from ...settings.exports import exported
 from ...summary.recorder import with_unreachable
-from ...survey import Check, checks
-from .. import surveyed
-from ..base import Event, Feature
 from .plan import GROUP, PEERS, SITE, DatabaseHosts, Request, plan_databases, validate_inventory
 from .status import interconnect_status
 

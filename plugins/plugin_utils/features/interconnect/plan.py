@@ -18,15 +18,15 @@ from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.plan import ALONE, JOIN, host_steps
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.site import Site, looks_of, sites
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect import peering
-from ansible_collections.overlay.ovn.plugins.module_utils.interconnect.service import UNMANAGED
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.central import bracketed, central_databases
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect import peering
+from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect.service import UNMANAGED
+from ansible_collections.overlay.ovn.plugins.module_utils.input.normalize import normalize
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.lists import names as split_list
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.addresses import Prefix
-from ansible_collections.overlay.ovn.plugins.module_utils.normalize import normalize
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import certificates
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.checked import Checker
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import bracketed, central_databases
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names as split_list
 
 GROUP, SITE, PEERS = "ovn_interconnect", "ovn_interconnect_site", "ovn_interconnect_peers"
 HostVars = Mapping[str, Mapping[str, Any]]

@@ -12,14 +12,14 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import facts_of
 
-from ... import run_state
-from ...feature_classes import SITE_TAGS
-from ...health.causes import TUNNELS
-from ...plan.step import Context, PlanError, Result, StepResult
+from ...contract.feature import SYNC, Event, Feature
+from ...contract.step import Context, PlanError, Result, StepResult
+from ...reports.health.causes import TUNNELS
+from ...runtime import run_state
+from ...runtime.feature_classes import SITE_TAGS
+from ...runtime.survey import Check, checks
 from ...settings.exports import exported
 from ...settings.work import SCOPE
-from ...survey import Check, checks
-from ..base import SYNC, Event, Feature
 from .plan import Run, ipsec_plan
 
 PLAN: run_state.Key[dict[str, Any]] = run_state.Key("run/ipsec.plan")

@@ -9,9 +9,9 @@ import pytest
 
 pytest.importorskip("ansible.cli")
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import declared_variables  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.lab.substitutes import INSTALLATION, Substitutes  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.lab.underlay import Underlay  # noqa: E402
-from ansible_collections.overlay.ovn.plugins.plugin_utils.role_input import declared_variables  # noqa: E402
 
 from ....support.example import HOSTS, example_site, example_variables  # noqa: E402
 from ..offline.test_validate import errors  # noqa: E402

@@ -11,8 +11,8 @@ import pytest
 
 pytest.importorskip("ansible.cli")
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.offline import validate  # noqa: E402
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context, PlanError  # noqa: E402
 
 from ....support.example import example_site, example_variables  # noqa: E402
 

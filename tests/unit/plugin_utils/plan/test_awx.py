@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory_sources import awx_warnings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.inventory_sources import awx_warnings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.awx import PLACEHOLDER_URL, STRICT_PARSING, AwxSite
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 

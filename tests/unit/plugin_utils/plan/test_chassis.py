@@ -9,11 +9,11 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.run import failure
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import chassis, uplinks
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.survey import without_nulls
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import Networks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
-from ansible_collections.overlay.ovn.plugins.plugin_utils.survey import without_nulls
 
 from ....support.planning import Inventory
 from ...host import conftest

@@ -5,8 +5,8 @@
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import control_plane
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context
 
 from ....support.planning import Inventory
 

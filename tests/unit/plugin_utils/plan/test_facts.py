@@ -8,9 +8,10 @@ from __future__ import annotations
 import pytest
 from jinja2 import UndefinedError
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils import inventory_sources, run_state
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory import inventory_sources
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import facts, validation
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import Context
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings import play_variables
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import WITHOUT_FACTS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal

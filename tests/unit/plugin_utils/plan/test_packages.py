@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import PlanError
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import packages
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import PlanError
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.redhat import Releases
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 

@@ -8,8 +8,8 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import PlanError
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.orphans import report_interfaces
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import PlanError
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import Networks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.work import Work
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal

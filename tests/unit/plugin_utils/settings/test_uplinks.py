@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import APPLIED, VALIDATION
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.uplinks import Uplinks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.work import Work

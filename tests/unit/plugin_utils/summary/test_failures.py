@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.step import PlanError, succeeded
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import PlanError, succeeded
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.failures import connection_error
 
 

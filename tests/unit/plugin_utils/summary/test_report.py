@@ -14,8 +14,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary, together, with_entries
-from ansible_collections.overlay.ovn.plugins.plugin_utils import run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.networks import _predict
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import VALIDATION
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.journal import Change, Journal, read
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.report import summarize

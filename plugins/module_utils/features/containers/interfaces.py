@@ -1,0 +1,100 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Lend a NIC to a container as a macvlan interface in passthru mode, of which the kernel allows one per parent.
+
+The veth pair below it stays bound to its logical port, so starting a container involves neither Open vSwitch nor the OVN databases.
+This file runs iproute2, because the Podman plugin starts once per container and importing pyroute2 would take longer than the rest.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import time
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import Any
+
+from ...system.commands import CommandError, run
+from .records import ContainerNic, DriverError, NicInUse
+
+# The kernel deletes the interfaces of an exited container asynchronously.
+RELEASE_SECONDS = 2
+METRIC = 100
+
+
+def ip(netns: str, *arguments: str, stdin: str = "") -> str:
+    """Run ip in the namespace with this path. Raise CommandError."""
+    return run("nsenter", f"--net={netns}", "ip", *arguments, stdin=stdin)
+
+
+def _holding_path(nic: ContainerNic) -> str:
+    return f"/run/netns/{nic.netns}"
+
+
+def own_namespace() -> str:
+    """Return the path of this process's network namespace."""
+    return f"/proc/{os.getpid()}/ns/net"
+
+
+def read_interfaces(netns: str) -> dict[str, dict[str, Any]]:
+    """Return what `ip address` reports for the interfaces of a namespace that are up, by MAC address. Raise CommandError."""
+    return {each.get("address"): each for each in json.loads(ip(netns, "-json", "-details", "address", "show", "up"))}
+
+
+def read_parents(nics: Sequence[ContainerNic]) -> list[tuple[ContainerNic, dict[str, Any]]]:
+    """Return each NIC with its interface in its holding namespace, which is empty if it is missing or down."""
+    namespaces = {}
+    for path in set(map(_holding_path, nics)):
+        with suppress(CommandError):
+            namespaces[path] = read_interfaces(path)
+    return [(nic, namespaces.get(_holding_path(nic), {}).get(nic.hwaddr, {})) for nic in nics]
+
+
+def read_interface(nic: ContainerNic) -> dict[str, Any]:
+    """Return the result of read_parents() for one NIC."""
+    return read_parents([nic])[0][1]
+
+
+def is_in_use(nic: ContainerNic) -> bool:
+    """Return whether a container has the NIC. A passthru macvlan makes its parent promiscuous."""
+    return bool(read_interface(nic).get("promiscuity"))
+
+
+def create_interface(nic: ContainerNic, name: str, netns: str, wait: bool = True) -> None:
+    """Create the container's interface, which inherits the NIC's MAC address and MTU. Raise DriverError."""
+    deadline = time.monotonic() + RELEASE_SECONDS
+    while True:
+        try:
+            ip(_holding_path(nic), "link", "add", "link", nic.parent, "name", name, "netns", netns, "type", "macvlan", "mode", "passthru")
+            return
+        except CommandError as exc:
+            if not read_interface(nic):
+                raise DriverError(f"{nic} has no interface on this host ({exc.output or exc}). Run the overlay.ovn.site playbook to repair it.") from exc
+            if "Invalid argument" not in exc.output:
+                raise DriverError(f"cannot create a macvlan interface for {nic}: {exc}") from exc
+            if not wait or time.monotonic() > deadline:
+                raise NicInUse(f"{nic} is already in use. Stop the other container, or declare a separate instance for this one.") from exc
+        time.sleep(0.1)
+
+
+def configure_interface(nic: ContainerNic, name: str, netns: str) -> None:
+    """Bring the interface up with the NIC's addresses and routes. An isolated network gets no default route."""
+    if nic.address(6):
+        run("nsenter", f"--net={netns}", "sysctl", "-w", f"net/ipv6/conf/{name}/accept_ra=0", f"net/ipv6/conf/{name}/disable_ipv6=0")
+    metric, routes = METRIC + nic.order, nic.specific_routes if nic.isolated else nic.routes
+    ip(netns, "-batch", "-", stdin="".join([
+        f"link set dev {name} up\n",
+        *(f"address replace {each} dev {name}{' nodad' if ':' in each else ''}\n" for each in nic.addresses),
+        *(f"route append {to}{f' via {via}' if via else ''} dev {name} metric {metric}\n" for to, via in routes),
+    ]))
+
+
+def delete_interface(name: str, netns: str) -> None:
+    """Delete the container's interface, unless it has disappeared with its namespace."""
+    try:
+        ip(netns, "link", "delete", "dev", name)
+    except CommandError as exc:
+        if os.path.exists(netns) and not any(text in exc.output for text in ("Cannot find device", "No such device")):
+            raise

@@ -1,0 +1,211 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Query Docker and Podman, and install their network drivers."""
+
+from __future__ import annotations
+
+import json
+import re
+from abc import ABC, abstractmethod
+from collections.abc import Callable
+from functools import cached_property
+from pathlib import Path
+from typing import Any
+
+from ...services.host_changes import Host
+from ...system.commands import run
+from ...system.files import create_directory, remove_empty_directories, write_file
+from ...system.units import UNITS
+from ..timers.program import build_program
+from ..timers.timer import HEADER, PROGRAMS, interpreter
+from . import docker_driver, podman_plugin
+from .records import DOCKER, DRIVER, PODMAN
+
+# An item of the option pools of the container_driver module.
+Pool = dict[str, Any]
+LAYOUT_LABEL = "overlay.ovn.addresses"
+MAIN = "from {module} import {function}\n\n{function}()\n"
+SOCKET = HEADER + f"""\
+[Unit]
+Description=Socket of the OVN network driver for Docker
+Before=docker.service
+
+[Socket]
+ListenStream=/run/docker/plugins/{DRIVER}.sock
+SocketMode=0600
+DirectoryMode=0700
+RemoveOnStop=yes
+
+[Install]
+WantedBy=sockets.target
+"""
+# Under SELinux, only a service that starts through the interpreter may run ip.
+SERVICE = HEADER + """\
+[Unit]
+Description=OVN network driver for Docker
+Requires={socket}
+Before=docker.service
+
+[Service]
+ExecStart="{python}" -I -S {program} {root}
+NoNewPrivileges=yes
+"""
+
+
+class Runtime(ABC):
+    """A container runtime on this host. Queries raise CommandError."""
+
+    name: str
+    program: Path
+
+    def __init__(self, host: Host) -> None:
+        self.host = host
+
+    def query(self, *arguments: str, check: bool = True) -> str:
+        """Return the output of a read-only command of the runtime."""
+        return run(self.name, *arguments, timeout=self.host.timeout, check=check)
+
+    @cached_property
+    def info(self) -> dict[str, Any]:
+        """The runtime's version and configuration."""
+        return json.loads(self.query("info", "--format", "{{json .}}"))
+
+    @cached_property
+    def networks(self) -> dict[str, str]:
+        """The driver of each network, before any change."""
+        return {name: driver for driver, name in (line.split(" ", 1) for line in self.query("network", "ls", "--format", "{{.Driver}} {{.Name}}").splitlines())}
+
+    def containers(self) -> list[dict[str, Any]]:
+        """Return the details of all containers. A container may be deleted between the two commands."""
+        ids = self.query("ps", "--all", "--quiet").split()
+        return json.loads(self.query("container", "inspect", *ids, check=False)) if ids else []
+
+    def members(self, network: str) -> list[str]:
+        """Return the names of a network's containers, whether they run or not."""
+        return self.query("ps", "--all", "--filter", f"network={network}", "--format", "{{.Names}}").split()
+
+    def is_outdated(self, name: str, pool: Pool | None) -> bool:
+        """Return whether a network exists with other addresses, and must be created again."""
+        return False
+
+    def delete_network(self, name: str) -> None:
+        """Delete a network, but not its containers."""
+        for container in self.members(name):
+            if self.host.announce(f"Disconnect the {self.name.title()} container {container} from network {name}."):
+                # Members of a pod cannot be disconnected. If a container does remain, the next command names it.
+                self.host.run(self.name, "network", "disconnect", "--force", name, container, check=False)
+        if self.host.announce(f"Delete the {self.name.title()} network {name}."):
+            self.host.run(self.name, "network", "rm", name)
+
+    def create_network(self, name: str, pool: Pool | None) -> None:
+        """Create a network that uses the driver."""
+        if self.host.announce(f"Create the {self.name.title()} network {name}."):
+            self.host.run(self.name, "network", "create", "--driver", DRIVER, *self._network_options(name, pool), name)
+
+    def _network_options(self, name: str, pool: Pool | None) -> list[str]:
+        return []
+
+    def _write_program(self, main: Callable[[], None]) -> bool:
+        """Install the driver's executable, and return whether it changes."""
+        content = f"#!{interpreter()} -IS\n".encode() + build_program(main, MAIN)
+        if self.program.exists() and self.program.read_bytes() == content:
+            return False
+        if self.host.announce(f"Install the {self.name.title()} network driver {self.program}."):
+            create_directory(self.program.parent)
+            write_file(self.program, content, 0o755)
+        return True
+
+    @abstractmethod
+    def unmet_requirement(self) -> str:
+        """Return why this runtime cannot use the driver, or an empty string."""
+
+    @abstractmethod
+    def install_driver(self) -> None:
+        """Install or repair the driver."""
+
+    def driver_is_ready(self) -> bool:
+        """Return whether the runtime can call the driver."""
+        return self.program.exists()
+
+    def remove_driver(self) -> None:
+        """Delete the driver. The caller announces this change."""
+        self.program.unlink(missing_ok=True)
+        remove_empty_directories(self.program.parent)
+
+
+class Docker(Runtime):
+    """Docker, which calls a socket-activated service."""
+
+    name, program = DOCKER, PROGRAMS / "docker-driver"
+    socket, service = UNITS / "overlay-ovn-docker.socket", UNITS / "overlay-ovn-docker.service"
+
+    def _network_options(self, name: str, pool: Pool | None) -> list[str]:
+        if not pool:
+            return ["--ipam-driver", "null", "--opt", f"network={name}"]
+        return ["--subnet", pool["subnet"], "--ip-range", pool["ip_range"], "--gateway", pool["gateway"], "--label", f"{LAYOUT_LABEL}={_layout(pool)}",
+                "--opt", f"network={name}", "--opt", "pool=true"]
+
+    @cached_property
+    def _own_networks(self) -> list[list[str]]:
+        """The ID, layout and name of each network of the driver."""
+        columns = '{{.ID}} {{.Label "' + LAYOUT_LABEL + '"}} {{.Name}}'
+        return [line.split(" ", 2) for line in self.query("network", "ls", "--no-trunc", "--filter", f"driver={DRIVER}", "--format", columns).splitlines()]
+
+    def is_outdated(self, name: str, pool: Pool | None) -> bool:
+        return name in self.networks and any(each == name and layout != _layout(pool) for _identifier, layout, each in self._own_networks)
+
+    def unmet_requirement(self) -> str:
+        if "ServerVersion" not in self.info:
+            return "the docker command on this host is an alias of Podman. Use NICs of type podman."
+        return _too_old("Docker", self.info["ServerVersion"], (20, 10))
+
+    def driver_is_ready(self) -> bool:
+        state = self.host.systemd.state(self.socket.name)
+        return super().driver_is_ready() and state.active and state.enabled
+
+    def install_driver(self) -> None:
+        root = json.dumps(self.info["DockerRootDir"], ensure_ascii=False).replace("%", "%%").replace("$", "$$")
+        changed = [self._write_program(docker_driver.main), self.host.write(self.socket, SOCKET),
+                   self.host.write(self.service, SERVICE.format(socket=self.socket.name, python=interpreter(), program=self.program, root=root))]
+        if (any(changed) or not self.driver_is_ready()) and self.host.announce(f"Enable and start {self.socket.name}."):
+            self.host.systemd.enable(self.socket.name)
+            self.host.systemd.stop(self.service.name)
+            self.host.systemd.restart(self.socket.name)
+        for identifier, _addresses, name in self._own_networks:
+            self.host.write(docker_driver.NETWORKS / identifier, name)
+
+    def remove_driver(self) -> None:
+        self.host.systemd.remove(self.socket, self.service)
+        for path in docker_driver.NETWORKS.glob("*"):
+            path.unlink()
+        remove_empty_directories(docker_driver.NETWORKS)
+        super().remove_driver()
+
+
+class Podman(Runtime):
+    """Podman, whose network backend netavark runs a plugin."""
+
+    name, program = PODMAN, Path("/usr/local/libexec/netavark", DRIVER)
+
+    def unmet_requirement(self) -> str:
+        if reason := _too_old("Podman", self.info["version"]["Version"], (4, 5)):
+            return reason
+        if (backend := self.info["host"]["networkBackend"]) != "netavark":
+            return f"Podman uses the network backend {backend}, but the driver requires netavark. Set network_backend in containers.conf."
+        return _too_old("netavark", self.info["host"].get("networkBackendInfo", {}).get("version", ""), (1, 6))
+
+    def install_driver(self) -> None:
+        self._write_program(podman_plugin.main)
+
+
+def _layout(pool: Pool | None) -> str:
+    return ":".join(pool[key] for key in ("subnet", "ip_range", "gateway")) if pool else ""
+
+
+def _too_old(program: str, version: str, minimum: tuple[int, int]) -> str:
+    match = re.search(r"(\d+)\.(\d+)\S*", version)
+    if not match or (int(match[1]), int(match[2])) >= minimum:
+        return ""
+    return (f"{program} {match[0]} is too old for the network driver, which requires {minimum[0]}.{minimum[1]}. "
+            "Upgrade it, or use a NIC of type veth with configure_netns.")

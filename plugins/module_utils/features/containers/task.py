@@ -1,0 +1,128 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The container_driver and container_info modules."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any, Optional
+
+from ...errors import Fault, InvalidInput, first_few
+from ...finding import UNKNOWN, Finding
+from ...host.links.names import nic_link
+from ...services.host_changes import Host
+from ...system.commands import CommandError, find_program
+from .interfaces import read_parents
+from .records import DOCKER, DRIVER, PODMAN, RUNTIMES, holding_namespace, read_nics
+from .runtimes import Docker, Podman, Pool, Runtime
+from .status import Inspection, driver_findings
+
+INFO_ARGUMENTS = {"timeout": {"type": "int", "default": 120}}
+ARGUMENTS = {
+    **INFO_ARGUMENTS,
+    **{f"{runtime}_networks": {"type": "list", "elements": "str", "default": []} for runtime in RUNTIMES},
+    "pools": {"type": "list", "elements": "dict", "default": [], "options": {
+        **{name: {"type": "str", "required": True} for name in ("name", "network", "subnet", "ip_range", "gateway")},
+        "runtime": {"type": "str", "choices": list(RUNTIMES), "required": True},
+        "addresses": {"type": "dict", "required": True},
+    }},
+    "detached_nics": {"type": "list", "elements": "str", "default": []},
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+}
+# The networks of a runtime by name, each with its pool, or with None if its NICs are matched by name.
+Networks = dict[str, Optional[Pool]]
+NETWORK_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
+# The values of --network that select a mode instead of a network.
+MODES = {DOCKER: {"bridge", "container", "default", "host", "none"},
+         PODMAN: {"bridge", "container", "default", "host", "none", "ns", "pasta", "private", "slirp4netns"}}
+
+
+def run_container_driver(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
+    """Run the container_driver module and return its result."""
+    host = Host(check_mode, params["timeout"])
+    wanted = {runtime: _wanted_networks(runtime.name, params) for runtime in (Docker(host), Podman(host))}
+    faults = [Fault(f"{runtime.name}_networks", text) for runtime, (names, _kept) in wanted.items() if names for text in _errors(runtime, names)]
+    if faults := faults or list(_lent_address_faults(params.get("pools", []) if params["state"] == "present" else [])):
+        raise InvalidInput(faults)
+    for runtime, (names, kept) in wanted.items():
+        if names or runtime.program.exists():
+            _apply(runtime, names, kept)
+    return {**host.result(), "installed": any(map(any, wanted.values()))}
+
+
+def _wanted_networks(runtime: str, params: dict[str, Any]) -> tuple[Networks, set[str]]:
+    """Return the networks to create, and those to keep because they still have NICs."""
+    if params["state"] == "absent":
+        return {}, set()
+    detached = {name for link in map(nic_link, params["detached_nics"]) for name in (link, holding_namespace(link))}
+    pools = {each["name"]: each for each in params.get("pools", ())}
+    nics = [nic for nic in read_nics(runtime) if detached.isdisjoint((nic.netns, nic.parent)) and nic.pool not in pools]
+    networks: Networks = dict.fromkeys(sorted({*params[f"{runtime}_networks"], *(nic.network for nic in nics if not nic.pool)}))
+    return {**networks, **{each["network"]: each for each in pools.values() if each["runtime"] == runtime}}, {nic.network for nic in nics}
+
+
+def _lent_address_faults(pools: list[Pool]) -> Iterator[Fault]:
+    """Yield the changes that would take an address from a running container."""
+    nics = [nic for runtime in RUNTIMES for nic in read_nics(runtime)] if pools else []
+    for pool in pools:
+        leaving = [nic for nic in nics if nic.pool == pool["name"]
+                   and (nic.runtime, nic.network, nic.ipv4) != (pool["runtime"], pool["network"], pool["addresses"].get(nic.instance))]
+        if lent := [nic for nic, parent in read_parents(leaving) if parent.get("promiscuity")]:
+            yield Fault("pools", f"this change to pool {pool['name']} would disconnect the containers with {first_few(nic.ipv4 for nic in lent)}. "
+                                 f"Stop them first (see {lent[0].runtime} network inspect {lent[0].network}), or keep these addresses.")
+
+
+def _errors(runtime: Runtime, names: Networks) -> Iterator[str]:
+    title = runtime.name.title()
+    try:
+        existing, reason = runtime.networks, runtime.unmet_requirement()
+    except CommandError as exc:
+        yield f"NICs of type {runtime.name} need a working {title}. {exc.reason} Install and start {title}, or change the type of the NICs."
+        return
+    if reason:
+        yield reason
+    for name, pool in names.items():
+        rename = f"set another runtime_network for pool {pool['name']}" if pool else "rename the OVN network"
+        if name in MODES[runtime.name] or not NETWORK_NAME.fullmatch(name):
+            yield f"{name!r} is reserved or invalid as the name of a {title} network. To use {title}, {rename}."
+        elif existing.get(name, DRIVER) != DRIVER:
+            yield f"{title} already has a network {name} with the driver {existing[name]}. Delete that network, or {rename}."
+        elif runtime.is_outdated(name, pool) and (members := runtime.members(name)):
+            yield (f"{title} cannot change the subnet or ipv4_range of network {name} while it has containers: {first_few(members)}. "
+                   "Delete them first, or add a second pool.")
+
+
+def _apply(runtime: Runtime, names: Networks, kept: set[str]) -> None:
+    existing = {name for name, driver in runtime.networks.items() if driver == DRIVER} if find_program(runtime.name) else set()
+    if names or existing and not runtime.driver_is_ready():
+        runtime.install_driver()
+    outdated = {name for name, pool in names.items() if runtime.is_outdated(name, pool)}
+    for name in sorted(existing.difference(names, kept) | outdated):
+        runtime.delete_network(name)
+    for name in sorted(set(names) - existing | outdated):
+        runtime.create_network(name, names[name])
+    if not (names or kept) and runtime.host.announce(f"Delete the {runtime.name.title()} network driver."):
+        runtime.remove_driver()
+
+
+def run_container_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
+    """Run the container_info module and return its result."""
+    host = Host(True, params["timeout"])
+    nics: list[dict[str, Any]] = []
+    findings: list[Finding] = []
+    for runtime in (Docker(host), Podman(host)):
+        if not (networks := sorted({nic.network for nic in read_nics(runtime.name)})):
+            continue
+        try:
+            findings += driver_findings(runtime, networks)
+            inspection = Inspection(runtime)
+            findings += inspection.findings()
+            states = [(nic, state, inspection.private_names(nic)) for nic, state in inspection.states]
+        except CommandError as exc:
+            findings.append(Finding("container-nic", f"cannot check the containers: {exc.reason}", f"Start {runtime.name.title()}.", UNKNOWN))
+            states = [(nic, "unknown", []) for nic in read_nics(runtime.name)]
+        nics += [{"runtime": nic.runtime, "instance": nic.instance, "network": nic.network, "state": state, "private_names": names,
+                  **({"pool": nic.pool, "dynamic": nic.is_dynamic} if nic.pool else {})} for nic, state, names in states]
+    return {"changed": False, "nics": nics, "findings": [each._asdict() for each in findings]}

@@ -1,0 +1,62 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The backup_timer module."""
+
+from __future__ import annotations
+
+import time
+from typing import Any
+
+from ...cluster.backup import BACKUP
+from ...errors import Fault, InvalidInput
+from ...finding import ERROR, Finding
+from ...health.storage import backup_deadline, next_elapse
+from ...services.host_changes import Host
+from .backup_job import create_backup
+from .timer import Timer, folder_faults
+
+SETTINGS = {name: spec for name, spec in BACKUP.items() if name not in ("name", "compact", "interconnect")}
+ARGUMENTS = {
+    **SETTINGS,
+    "schedule": {"type": "str", "default": "daily"},
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+}
+# A server answers no other request while it sends a backup, so the members of a cluster should not all start in the same second.
+SPREAD_SECONDS = 60
+# A failed backup is repeated, because a missed backup runs at boot, when the cluster may not have a leader yet.
+RETRY_SECONDS = 300
+
+
+def run_backup_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
+    """Run the module and return its result."""
+    run_limit = 3 * params["timeout"]
+    host = Host(check_mode, run_limit)
+    timer = Timer("backup", "Back up the OVN databases", host)
+    findings: list[Finding] = []
+    if params["state"] == "absent":
+        timer.remove()
+    else:
+        schedule = " ".join(params["schedule"].split())
+        validate(params, schedule)
+        findings += timer.findings()
+        if backup_deadline(params["folder"], schedule) < time.time():
+            findings.append(Finding("backup-age", f"the scheduled backup ({schedule}) in {params['folder']} is overdue", timer.remedy, ERROR))
+        timer.install(create_backup, {name: params[name] for name in SETTINGS},
+                      [f"OnCalendar={schedule}", "Persistent=yes", f"RandomizedDelaySec={SPREAD_SECONDS}"],
+                      [f"TimeoutStartSec={run_limit}", "Restart=on-failure", f"RestartSec={RETRY_SECONDS}"])
+        if findings:
+            timer.run_now()
+    return {**host.result(), "findings": [each._asdict() for each in findings]}
+
+
+def validate(params: dict[str, Any], schedule: str) -> None:
+    faults = folder_faults(params)
+    try:
+        next_elapse(schedule, time.time())
+    except ValueError as exc:
+        faults.append(Fault("schedule", f"{exc}. Use a backup schedule such as daily, hourly or '*-*-* 02:30', in quotes."))
+    if params["keep"] < 1:
+        faults.append(Fault("keep", f"keeping {params['keep']} backups would delete every backup. Use 1 or more."))
+    if faults:
+        raise InvalidInput(faults)

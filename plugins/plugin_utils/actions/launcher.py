@@ -1,0 +1,73 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Send the collection's modules to hosts through the module _launcher, so that Ansible packs only one module per run."""
+
+from __future__ import annotations
+
+import base64
+import io
+import zipfile
+import zlib
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from ansible.errors import AnsibleActionFail
+from ansible.plugins.action import normal
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.run import OWN_WARNINGS
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
+
+from ..runtime.awx_output import display_long_result
+from ..summary.recorder import Recorder, Result
+
+PLUGINS = Path(__file__).parents[2]
+SWITCH = "ovn_module_launcher"
+
+
+@cache
+def packed_module_utils() -> str:
+    """Return module_utils as a zip archive, compressed as a whole and encoded in Base64."""
+    data = io.BytesIO()
+    with zipfile.ZipFile(data, "w") as archive:
+        for file in (PLUGINS / "module_utils").rglob("[!.]*.py"):
+            archive.writestr(zipfile.ZipInfo(file.relative_to(PLUGINS).as_posix()), file.read_bytes())
+    return base64.b64encode(zlib.compress(data.getvalue(), 4)).decode()
+
+
+class LauncherAction(normal.ActionModule):
+    """Runs a module like Ansible's default action, but with the launcher as its payload."""
+
+    _is_recorded = False
+
+    def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
+        recorder = Recorder(self._task, task_vars)
+        self._is_recorded = recorder.active
+        result = recorder.run(lambda: self._perform(tmp, task_vars))
+        recorder.module_finished(result, result.pop(OWN_WARNINGS, []))
+        # A user's playbook may read the diff of a registered result.
+        display_long_result(self._task, recorder.host, result, keep_diff=not recorder.active and bool(self._task.register))
+        return result
+
+    def _perform(self, tmp: str | None, task_vars: dict[str, Any] | None) -> Result:
+        """Run the module and return its result."""
+        return super().run(tmp, task_vars)
+
+    def _configure_module(self, module_name: str, module_args: dict[str, Any], task_vars: dict[str, Any], **options: Any) -> Any:
+        """Replace the payload. If a later ansible-core stops calling this private method, it packs the module itself."""
+        name = module_name.removeprefix("overlay.ovn.")
+        file = PLUGINS / "modules" / f"{name}.py"
+        if self._is_recorded and file.is_file():
+            module_args = {**module_args, OWN_WARNINGS: True}
+        if name != "_launcher" and file.is_file() and self._uses_launcher(task_vars):
+            sources = {"name": name, "module": file.read_text(encoding="utf-8"), "module_utils": packed_module_utils()}
+            module_name, module_args = "overlay.ovn._launcher", {**module_args, "_ovn_sources": sources}
+        return super()._configure_module(module_name=module_name, module_args=module_args, task_vars=task_vars, **options)
+
+    def _uses_launcher(self, task_vars: dict[str, Any]) -> bool:
+        try:
+            return to_bool(self._templar.template(task_vars.get(SWITCH, True)), SWITCH)
+        except InvalidInput as exc:
+            raise AnsibleActionFail(exc.reason) from None

@@ -1,0 +1,60 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Detect an inventory that differs from its sources: files that Ansible could not parse, and variables that AWX may have kept."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from typing import Any
+
+from ansible import constants as C
+from ansible.inventory import manager
+from ansible.utils.path import unfrackpath
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+
+from ..runtime.awx_output import in_awx
+from ..runtime.survey import HostVars
+from ..summary import journal
+
+UNSUPPORTED = ("This version of ansible-core does not show whether it parsed all inventory files, so a broken file can cause deletions. "
+               "Set any_unparsed_is_failed = true in the section [inventory] of ansible.cfg.")
+
+
+def inventory_problem(hostvars: HostVars) -> str:
+    """Describe the inventory sources that Ansible skipped with a mere warning, or return an empty string."""
+    inventory = _manager(hostvars)
+    parsed = getattr(getattr(inventory, "_inventory", None), "processed_sources", None)
+    if parsed is None or not hasattr(inventory, "_sources") or not hasattr(manager, "IGNORED"):
+        if not C.INVENTORY_ANY_UNPARSED_IS_FAILED:
+            journal.warn(UNSUPPORTED)
+        return ""
+    if not parsed:
+        return ""
+    paths = [unfrackpath(source, follow=False) for source in getattr(inventory, "_sources", ()) if source and "," not in source]
+    unparsed = [file for path in paths for file in _inventory_files(path) if file not in parsed]
+    return f"Ansible could not parse the inventory source {first_few(unparsed)}" if unparsed else ""
+
+
+def awx_warnings(hostvars: HostVars) -> Iterator[str]:
+    """Yield a warning if an AWX job takes settings from the group all, whose variables a synchronization only merges."""
+    group = getattr(_manager(hostvars), "groups", {}).get("all") if in_awx() else None
+    if group and (names := sorted(name for name in group.vars if str(name).startswith("ovn_"))):
+        yield (f"The group all sets {', '.join(names)}. AWX keeps variables of that group after you delete them from the repository. "
+               "Move them to a parent group of the OVN groups, and delete them from the Variables field of the inventory in AWX.")
+
+
+def _manager(hostvars: HostVars) -> Any:
+    """Return Ansible's InventoryManager, for which there is no public interface, or None."""
+    return getattr(getattr(hostvars, "source", hostvars), "_inventory", None)
+
+
+def _inventory_files(path: str) -> Iterator[str]:
+    if os.path.isdir(path):
+        for name in sorted(os.listdir(path)):
+            if not manager.IGNORED.search(os.fsencode(name) if isinstance(manager.IGNORED.pattern, bytes) else name):
+                yield from _inventory_files(os.path.join(path, name))
+    elif path != "/etc/ansible/hosts" or os.path.exists(path):
+        yield path

@@ -1,0 +1,64 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The planning steps that write to the journal and publish the summary."""
+
+from __future__ import annotations
+
+from ..contract.step import Context, Result, StepResult
+from ..runtime import awx_output, run_state
+from ..settings.work import Work
+from ..summary import journal, progress
+from ..summary.disruptions import disruptions
+from ..summary.report import summarize
+from .orphans import report_interfaces
+
+
+class Summary(StepResult):
+    lines: list[str]
+
+
+def publish(context: Context) -> Summary:
+    """Return the summary as the custom statistic ovn_plan, which AWX stores as a job artifact, and the `lines` to print."""
+    site = context.site
+    hosts = [host for host in site.hosts.active if host != "localhost" or host in site.hosts.certified]
+    if Work(site).plan:
+        report_interfaces(site)
+    recorded, lost = journal.read(), set(site.hosts.lost) & set(site.hosts.selected)
+    remaining = progress.not_applied(lost, recorded.networks_checked or site.db.missing) if lost else []
+    plan = summarize(recorded, hosts, lost, site.run.check_mode or journal.is_preview(), remaining)
+    run_state.discard(journal.UNREPORTED)
+    approval = {"ovn_plan_id": plan["id"]} if "id" in plan and site.run.publishes_plan_id else {}
+    lines = plan["lines"]
+    if awx_output.in_awx():
+        plan["disruptions"] = disruptions(recorded.changes)
+        lines = _display_for_approval(plan)
+    return {"ansible_stats": {"data": {"ovn_plan": plan, **approval}, "per_host": False, "aggregate": False}, "lines": lines}
+
+
+def _display_for_approval(plan: Result) -> list[str]:
+    """Put deletions and restarts first, print the summary if it needs several events, and return the lines that remain to print."""
+    lines = plan["lines"]
+    if plan["disruptions"]:
+        lines = ["Deletions and restarts:", *(f"  {each}" for each in plan["disruptions"]), "All changes:", *(f"  {each}" for each in lines)]
+    if not awx_output.is_truncated(lines):
+        return lines
+    awx_output.display(lines)
+    return ["The summary is printed above, and stored in the job artifact ovn_plan."]
+
+
+def show(context: Context) -> None:
+    """Print the option `lines`. Unlike the output of the debug module, AWX does not truncate them."""
+    context.lines += context.options["lines"]
+
+
+def predict(context: Context) -> StepResult:
+    """Report the option `change` as a change of the task's host."""
+    journal.predict(context.site.variables["inventory_hostname"], context.options["change"])
+    return {"changed": True}
+
+
+def notice(context: Context) -> None:
+    """Print the option `text` now, and again in the summary."""
+    context.lines.append(context.options["text"])
+    journal.notice(context.options["text"])

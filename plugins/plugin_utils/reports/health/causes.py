@@ -1,0 +1,124 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Decide which findings are probable consequences of another one."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from fnmatch import fnmatchcase
+from functools import cache
+
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING, Finding
+
+from ...runtime.feature_classes import feature_classes
+from .site import Site
+
+TRAFFIC = "host-traffic backend-offline ping-failed"
+ROUTERS = "router-*"
+TUNNELS = f"tunnel-* gateway-missing {TRAFFIC}"
+CHASSIS = f"chassis-* flows-missing port-binding nic-down {ROUTERS} {TUNNELS}"
+# The underlay can be an Open vSwitch bridge, and then the host loses all of its connections.
+OFFLINE = f"host-address host-network raft-member database-unreadable northd-down controller-down feature-status {CHASSIS}"
+DATABASE = "database-down raft-member timer-failed backup-age"
+CLIENTS = "database-unreadable northd-* controller-down feature-status"
+# What a finding can cause at its own location, which is a host, a network or a NIC. All IDs are glob patterns.
+LOCAL = {
+    "disk-full": f"disk-* database-storage metrics-stale {DATABASE}",
+    "certificate-expired": OFFLINE,
+    "certificate-missing": OFFLINE,
+    "host-unreachable": "*",
+    "database-storage": DATABASE,
+    "database-down": f"northd-down {DATABASE}",
+    "ovsdb-down": f"vswitchd-down {OFFLINE}",
+    "vswitchd-down": OFFLINE,
+    "flow-restore-wait": OFFLINE,
+    "chassis-unconfigured": f"uplink-* bridge-drift {OFFLINE}",
+    "host-address": OFFLINE,
+    "chassis-database": f"host-network controller-down *-rejected version-* {CHASSIS}",
+    "chassis-identity": f"*-rejected {CHASSIS}",
+    "chassis-duplicate": f"host-network *-rejected {CHASSIS}",
+    "host-network": OFFLINE,
+    "raft-member": "raft-member timer-failed",
+    "controller-down": CHASSIS,
+    "version-pinned": CHASSIS,
+    "*-rejected": f"chassis-* nic-down gateway-missing {ROUTERS}",
+    "chassis-unregistered": CHASSIS,
+    "conntrack-full": f"{ROUTERS} {TRAFFIC}",
+    "chassis-lag": f"nic-down {ROUTERS}",
+    "flows-missing": f"chassis-lag {TRAFFIC}",
+    "uplink-down": f"gateway-missing bridge-drift {ROUTERS} {TRAFFIC}",
+    "uplink-gateway": f"ping-failed {ROUTERS}",
+    "timer-failed": "metrics-stale backup-age",
+    "tunnel-bridge": TUNNELS,
+    "tunnel-down": f"tunnel-mtu gateway-missing {ROUTERS} {TRAFFIC}",
+    "tunnel-mtu": "tunnel-mtu",
+    "gateway-missing": "ping-failed",
+    "unmanaged-drop": f"unmanaged-rule {ROUTERS} ping-failed",
+    "address-conflict": "ping-failed",
+    "gateway-mac": "ping-failed",
+    "router-address": "router-path* ping-failed",
+    "router-path": "uplink-gateway ping-failed",
+    "port-*": f"nic-down {TRAFFIC}",
+    "host-traffic": TRAFFIC,
+    "nic-down": TRAFFIC,
+    "ping-failed": "ping-failed",
+}
+# What a finding can cause anywhere in the site, if it concerns a central host or no particular host.
+SITE_WIDE = {
+    "raft-quorum": f"{DATABASE} {CLIENTS} {ROUTERS}",
+    "host-unreachable": "database-unreadable",
+    "database-down": "database-unreadable",
+    "database-unreadable": CLIENTS,
+    "northd-down": "northd-stalled",
+    "configuration-drift": f"gateway-missing expectation-unmet {ROUTERS} {TRAFFIC}",
+    "host-address": "database-unreadable",
+}
+ADDRESS = re.compile(r"\d+(?:\.\d+){3}|\b[0-9a-f]{1,4}(?::[0-9a-f]{0,4}){1,6}:[0-9a-f]{1,4}\b")
+
+
+def root_causes(findings: Sequence[Finding], site: Site) -> list[int]:
+    """Return the index of each finding's root cause, which may be the finding itself. Only an earlier finding can be a cause."""
+    roots: list[int] = []
+    # The first finding of each check at each location. None stands for the whole site.
+    causes: dict[str | None, dict[str, int]] = {}
+    for index, finding in enumerate(findings):
+        locations = _locations(finding, site)
+        candidates = [roots[earlier] for location in (*locations, None) for check, earlier in causes.get(location, {}).items()
+                      if _can_cause(check, finding.id, location is None)]
+        roots.append(min(candidates, default=index))
+        if finding.severity == WARNING:
+            continue
+        # A consequence on another host, such as a lost RAFT connection, is no problem of that host.
+        if locations and (not candidates or not finding.host):
+            causes.setdefault(locations[0], {}).setdefault(finding.id, index)
+        if not finding.host or finding.host in site.central:
+            causes.setdefault(None, {}).setdefault(finding.id, index)
+    return roots
+
+
+@cache
+def is_symptom(check: str) -> bool:
+    """Return whether another check of the same feature can cause this one, which must then be reported after it."""
+    return any(other != check and other.split("-")[0] == check.split("-")[0] and _can_cause(other, check, False) for other in _local_causes())
+
+
+def _locations(finding: Finding, site: Site) -> list[str]:
+    """Return the location of a finding, followed by those that it depends on. These include the hosts whose addresses it mentions."""
+    names = [name for name in (*finding.related, *(each for each in ADDRESS.findall(finding.message) if each in site.aliases)) if name]
+    return [*filter(None, [finding.host]), *(site.aliases.get(name, name) for name in names)]
+
+
+@cache
+def _local_causes() -> dict[str, str]:
+    """Return LOCAL with the findings that the features declare."""
+    offline = " ".join([OFFLINE, *(check for feature in feature_classes() for check in feature.offline_findings)])
+    return {**{cause: effects.replace(OFFLINE, offline) for cause, effects in LOCAL.items()},
+            **{cause: effects for feature in feature_classes() for cause, effects in feature.causes.items()}}
+
+
+@cache
+def _can_cause(cause: str, effect: str, site_wide: bool) -> bool:
+    return any(fnmatchcase(effect, pattern) for key, effects in (SITE_WIDE if site_wide else _local_causes()).items() if fnmatchcase(cause, key)
+               for pattern in effects.split())

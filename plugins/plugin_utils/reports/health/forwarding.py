@@ -1,0 +1,119 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Health checks of the flows and interfaces of each chassis."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from shlex import quote
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import disabled_nics, reattach
+
+from .site import Result, Site
+
+ETHERNET_MTU = 1500
+# Entries expire all the time, so a full connection table is rarely exactly at its limit.
+FULL_SHARE, MIN_CONNECTIONS = 0.98, 262144
+STATES = {"down": "is down", "missing": "does not exist", "no carrier": "has no carrier"}
+
+
+def required_uplinks(info: Result) -> dict[str, dict[str, Result]]:
+    """Return the stored options of the uplinks for which each chassis is a gateway. `mtu` is the largest that a network needs."""
+    document = info.get("document", {})
+    stored = {each["name"]: each for each in document.get("uplinks", ())}
+    by_network = {each["name"]: stored.get(each.get("network")) for each in document.get("networks", ())}
+    required: dict[str, dict[str, Result]] = {}
+    for network in sorted(info.get("networks", ()), key=lambda each: each["mtu"] or 0):
+        if uplink := by_network.get(network["name"]):
+            mtu = min(network["mtu"] or 0, uplink.get("mtu") or ETHERNET_MTU)
+            for gateway in network["chassis"]:
+                required.setdefault(gateway["name"], {})[uplink["name"]] = {**uplink, "mtu": mtu}
+    return required
+
+
+def flows(site: Site) -> Iterator[Finding]:
+    """Yield the chassis that drop packets although their daemons run and their ports are up."""
+    for host, state in site.subsets("forwarding").items():
+        if state["flow_restore_wait"]:
+            yield Finding("flow-restore-wait", f"host {host}: Open vSwitch forwards no new connections, because flow-restore-wait is still set", host=host)
+        if not state["has_flows"]:
+            yield Finding("flows-missing", f"host {host}: the bridge {state['bridge']} does not have the flows of ovn-controller", host=host)
+
+
+def conntrack(site: Site) -> Iterator[Finding]:
+    """Yield the hosts that cannot track new connections, which NAT and stateful ACLs then drop."""
+    for host, state in site.subsets("forwarding").items():
+        if (table := state["conntrack"]) and table["count"] >= FULL_SHARE * table["limit"]:
+            kind, limit = table["datapath"], max(2 * table["count"], MIN_CONNECTIONS)
+            command = f"sysctl net.netfilter.nf_conntrack_max={limit}" if kind == "system" else f"ovs-appctl dpctl/ct-set-maxconns {kind}@ovs-{kind} {limit}"
+            yield Finding("conntrack-full", f"host {host}: the connection tracking table is full, with {table['count']} of {table['limit']} entries",
+                          f"To raise the limit until the next restart, run '{command}' on {host}.", host=host)
+
+
+def nics(site: Site) -> Iterator[Finding]:
+    """Yield the NICs that are up in the database but not on their host. An instance may be stopped on purpose, and then has no carrier."""
+    down = {(site.system_ids[host], port): link for host, state in site.subsets("forwarding").items() for port, link in state["nics_down"].items()}
+    disabled = disabled_nics(site.info)
+    for nic in site.info.get("nics", ()):
+        if nic["up"] and (link := down.get((nic["chassis"], nic["lsp"]))) and (nic["network"], nic["instance"], nic["name"]) not in disabled:
+            host = site.aliases[nic["chassis"]]
+            yield Finding("nic-down", f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: on {host}, {_describe(link)}",
+                          _remedy(link, host, "Start the instance, or set its interface up.") or reattach(nic),
+                          WARNING if link["state"] == "no carrier" else ERROR, related=(f"port {nic['lsp']}", nic["chassis"]))
+
+
+def uplinks(site: Site) -> Iterator[Finding]:
+    """Yield the gateways, active or not, that cannot use an uplink. OVN does not fail over because of an uplink."""
+    required = required_uplinks(site.info)
+    answers: dict[str, dict[str, bool]] = {}
+    for host, state in site.subsets("forwarding").items():
+        for name, uplink in state["uplinks"].items():
+            subject = f"host {host}: uplink {name}"
+            if outage := _outage(uplink, host):
+                yield Finding("uplink-down", f"{subject} does not work: {outage[0]}", outage[1], host=host)
+                continue
+            mtu = required[site.system_ids[host]][name]["mtu"]
+            if all(0 < (link["mtu"] or 0) < mtu for link in uplink["interfaces"]):
+                link = uplink["interfaces"][0]
+                yield Finding("uplink-mtu", f"{subject} drops large packets: {link['name']} has the MTU {link['mtu']}, but a network has {mtu}",
+                              f"Run 'ip link set {quote(link['name'])} mtu {max(mtu, ETHERNET_MTU)}' on {host}, or lower bridge_mtu of the network.", host=host)
+            if uplink["gateway_answers"] is not None:
+                answers.setdefault(name, {})[host] = uplink["gateway_answers"]
+    for name, by_host in answers.items():
+        yield from _silent_router(name, by_host)
+
+
+def _outage(uplink: Result | None, host: str) -> tuple[str, str] | None:
+    """Return why an uplink cannot work and the remedy, which is empty for the default."""
+    if not uplink:
+        return "it is not mapped to an existing bridge", ""
+    bridge, links = uplink["bridge"], uplink["interfaces"]
+    if not links:
+        return f"the bridge {bridge} has no interface to the external network", ""
+    if all(link["state"] != "up" for link in links):
+        return _describe(links[0]), _remedy(links[0], host, "Check the cable and the switch port.")
+    if not uplink["has_flows"]:
+        return f"the bridge {bridge} has no flows", f"Run 'ovs-ofctl add-flow {quote(bridge)} priority=0,actions=NORMAL' on {host}."
+    return None
+
+
+def _silent_router(uplink: str, answers: dict[str, bool]) -> Iterator[Finding]:
+    """A router may ignore ARP probes, so silence is an error only if another host gets an answer."""
+    if answered := [host for host, answer in answers.items() if answer]:
+        for host in sorted(answers.keys() - answered):
+            yield Finding("uplink-gateway", f"host {host}: the router of uplink {uplink} does not answer, although it answers {first_few(answered)}", host=host)
+    else:
+        yield Finding("uplink-gateway", f"the router of uplink {uplink} answers no ARP probe from {first_few(list(answers))}",
+                      "Check the router and ipv4_gateway. If the router ignores such probes, add uplink-gateway to ovn_status_ignore.", WARNING,
+                      related=tuple(answers))
+
+
+def _describe(link: Result) -> str:
+    return f"the interface {link['name']} {STATES[link['state']]}"
+
+
+def _remedy(link: Result, host: str, no_carrier: str) -> str:
+    return {"down": f"Run 'ip link set {quote(link['name'])} up' on {host}.", "no carrier": no_carrier}.get(link["state"], "")

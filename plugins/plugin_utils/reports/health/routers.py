@@ -1,0 +1,165 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Evaluate the packets that the gateways sent through their routers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from ipaddress import ip_address, ip_network
+from typing import NamedTuple
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import Finding
+from ansible_collections.overlay.ovn.plugins.module_utils.health.router_probe import Stage
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import Names, shared_switch_name
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import table
+
+from . import rules
+from .catalog import SITE
+from .site import Result, Site
+
+DEAD, UNCONFIRMED = "router-path", "router-path-unconfirmed"
+PROGRESS = {
+    Stage.NOT_SENT: "not tested, because the flows of this OVN pipeline were not recognized",
+    Stage.ENTERED: "the packet entered the router, but was not routed",
+    Stage.ROUTED: "the packet was routed, but a router policy dropped it",
+    Stage.DIVERTED: "the packet was routed away from the uplink",
+    Stage.ALLOWED: "the packet passed the router's policies, but did not reach the uplink",
+    Stage.SENT: "the packet reached the uplink, but no reply came back",
+    Stage.RETURNED: "the reply came back from the uplink, but the router did not accept or translate it",
+    Stage.TRANSLATED: "the reply entered the router, but was not routed",
+    Stage.REPLY_ROUTED: "the reply was routed, but a router policy dropped it",
+    Stage.ANSWERED: "answered",
+}
+# The kind of rule, other than a policy, that can stop a packet after each stage. Such ACLs are those of the external switch.
+OBSTACLES = {Stage.ENTERED: "static_routes", Stage.DIVERTED: "static_routes", Stage.TRANSLATED: "static_routes", Stage.ALLOWED: "acls", Stage.RETURNED: "acls"}
+
+
+class Verdict(NamedTuple):
+    """The check that a probe fails, if any, and what is known beyond its stage."""
+
+    check: str = ""
+    detail: str = ""
+    remedy: str = ""
+
+
+class Routers:
+    """The probes of a site with their results."""
+
+    def __init__(self, site: Site) -> None:
+        self._site = site
+        self._probes = [{**probe, **probe["path"], **result, "stage": Stage[result["stage"]]} for host, results in site.subsets("routers").items()
+                        for probe, result in zip((each for each in site.probes if each.get("host") == host), results)]
+        self._answering = {(each["uplink"], each["gateway"]) for each in self._probes if each["stage"] > Stage.SENT}
+        self._verdicts = [(each, self._verdict(each)) for each in sorted(self._probes, key=_label)]
+
+    def lines(self) -> list[str]:
+        rows = [(each["network"], each["host"], each["gateway"], _text(each, verdict)) for each, verdict in self._verdicts]
+        return table("Paths to the uplink's gateway", ("network", "host", "gateway", "result"), rows) if rows else []
+
+    def not_checked(self) -> Iterator[str]:
+        reasons = {_label(each): each.get("omitted", "the active gateway was not inspected") for each in self._site.probes}
+        for each, verdict in self._verdicts:
+            is_open = each["stage"] == Stage.NOT_SENT or (each["stage"] != Stage.ANSWERED and not verdict.check)
+            reasons[_label(each)] = _text(each, verdict) if is_open else ""
+        for reason in filter(None, dict.fromkeys(reasons.values())):
+            yield f"path to the uplink's gateway of {first_few(label for label, text in reasons.items() if text == reason)}: {reason}"
+
+    def findings(self) -> Iterator[Finding]:
+        """Yield one finding for the networks of a host that fail in the same way."""
+        yield from self._unanswered()
+        groups: dict[tuple[str, str, Verdict], list[Result]] = {}
+        for each, verdict in self._verdicts:
+            if verdict.check:
+                groups.setdefault((each["host"], _text(each, verdict), verdict), []).append(each)
+        for (host, text, verdict), probes in groups.items():
+            blockers = [rule for each in probes if (rule := self._policy(each))]
+            yield from (rules.blocking(self._site, rule) for rule in blockers)
+            yield Finding(verdict.check, f"host {host}: path from {first_few(map(_label, probes))} to the uplink's gateway: {text}",
+                          verdict.remedy.replace("{bindings}", " ".join(map(self._binding, probes))), host=host, related=tuple(map(rules.location, blockers)))
+
+    def _unanswered(self) -> Iterator[Finding]:
+        groups: dict[tuple[str, str], list[str]] = {}
+        for each, verdict in self._verdicts:
+            # A declared ACL that stops the probe can stop ARP too.
+            for address in each.get("unanswered", ()) if verdict.check or each["stage"] != Stage.RETURNED else ():
+                groups.setdefault((each["host"], each["uplink"]), []).append(f"{address} ({each['network']})")
+        for (host, uplink), addresses in groups.items():
+            yield Finding("router-address", f"host {host}: {len(addresses)} address(es) on uplink {uplink} do not answer ARP or NDP: {first_few(addresses)}",
+                          host=host)
+
+    def _verdict(self, probe: Result) -> Verdict:
+        if probe["stage"] == Stage.ANSWERED:
+            return Verdict()
+        if probe["stage"] == Stage.NOT_SENT:
+            return Verdict(UNCONFIRMED, remedy="Test the connection from an instance. To turn this check off, set ovn_status_probe_routers to false.")
+        if rule := self._policy(probe):
+            return Verdict(detail=f"The declared {rules.describe(rule)} applies") if rule["declared"] else Verdict(DEAD, f"See {rules.describe(rule)}")
+        if probe["nat"] and probe.get("sent_from") in (probe["ping_source"], probe["tcp_source"]):
+            return Verdict(DEAD, "The router did not translate its source address")
+        if verdict := self._neighbor_problem(probe):
+            return verdict
+        if probe["stage"] == Stage.SENT:
+            return self._silence(probe)
+        if rule := min(self._suspects(probe), key=lambda each: each["declared"], default=None):
+            return Verdict("" if rule["declared"] else DEAD, f"The {'declared' if rule['declared'] else 'unmanaged'} {rules.describe(rule)} may apply")
+        return Verdict(DEAD)
+
+    def _neighbor_problem(self, probe: Result) -> Verdict | None:
+        gateway, macs, used = probe["gateway"], probe.get("gateway_macs"), probe.get("sent_to")
+        if probe.get("conflicts"):
+            return Verdict("address-conflict", f"The device {first_few(probe['conflicts'])} also has the router's address {probe['address']}")
+        if macs and used and used not in macs and (probe["static_mac"] or self._binding(probe)):
+            return Verdict("gateway-mac", f"The router sends to {used}, but {gateway} has the MAC address {first_few(macs)}",
+                           f"Correct {probe['family'].lower()}_gateway_hwaddr of the uplink and run {SITE}." if probe["static_mac"] else
+                           f"Run 'ovn-sbctl --no-leader-only --if-exists destroy MAC_Binding {{bindings}}' on {self._site.database_host}.")
+        if macs == [] and not probe["static_mac"]:
+            return Verdict(DEAD, f"{gateway} does not answer {'NDP' if ':' in gateway else 'ARP'} either",
+                           f"Check the upstream router, its connection to {{host}}, and the gateway address of uplink {probe['uplink']}.")
+        return None
+
+    def _silence(self, probe: Result) -> Verdict:
+        """Evaluate a packet that was sent correctly to a gateway that is up."""
+        if not probe["expects_reply"]:
+            return Verdict(detail="The gateway may have no route to the test address")
+        skip = "add the network to ovn_status_skip."
+        if (probe["uplink"], probe["gateway"]) not in self._answering:
+            return Verdict(UNCONFIRMED, "The gateway may ignore pings", f"Allow pings to the gateway, or add {UNCONFIRMED} to ovn_status_ignore.")
+        cause = "The cause is unknown." if probe["nat"] else "The network has no NAT, so the gateway needs a route to its subnet."
+        return Verdict(DEAD, "The gateway answers other networks", f"{cause} If the gateway ignores this network on purpose, {skip}")
+
+    def _policy(self, probe: Result) -> Result | None:
+        """Return the policy that dropped or rerouted a packet, unless it is a generated one."""
+        rule = rules.behind_flow(self._site, probe["network"], self._site.diagnostics["policy_flows"].get(probe.get("policy")))
+        return rule if rule and (probe["stage"] in (Stage.ROUTED, Stage.REPLY_ROUTED) or rule["columns"]["action"] == "reroute") else None
+
+    def _suspects(self, probe: Result) -> Iterator[Result]:
+        for rule in rules.of_network(self._site, probe["network"]):
+            row = rule["columns"]
+            filters = rule["parent"] in (self._names(probe).external_switch, shared_switch_name(probe["uplink"])) and row.get("action") in ("drop", "reject")
+            routes = any(_covers(row.get("ip_prefix", ""), probe[end]) for end in ("gateway", "tcp_source"))
+            if rule["column"] == OBSTACLES.get(probe["stage"]) and (filters or routes):
+                yield rule
+
+    def _binding(self, probe: Result) -> str:
+        """Return the UUID of the MAC binding that a packet used, or an empty string."""
+        return str(self._site.diagnostics["mac_bindings"].get(f"{self._names(probe).external_router_port} {probe['gateway']} {probe.get('sent_to')}", ""))
+
+    def _names(self, probe: Result) -> Names:
+        return Names(self._site.networks[probe["network"]]["base_name"])
+
+
+def _covers(prefix: str, address: str) -> bool:
+    try:
+        return ip_address(address) in ip_network(prefix, strict=False)
+    except ValueError:
+        return False
+
+
+def _label(probe: Result) -> str:
+    return f"{probe['network']} ({probe['family']})"
+
+
+def _text(probe: Result, verdict: Verdict) -> str:
+    return ". ".join(filter(None, [PROGRESS[probe["stage"]], verdict.detail]))

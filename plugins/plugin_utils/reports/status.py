@@ -1,0 +1,220 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Build the report of the overlay.ovn.status playbook: tables, problems and test pings. No I/O."""
+
+from __future__ import annotations
+
+import ipaddress
+from collections.abc import Iterable, Iterator, Mapping
+from shlex import quote
+
+from ...module_utils.features.containers.records import RUNTIMES
+from ...module_utils.finding import Finding
+from ...module_utils.inventory.nics import PRESENT
+from ...module_utils.network.base.pool_names import address_count, by_pool
+
+# The limit of pings per host. More would take longer and rarely show anything new.
+MOST_PINGS = 20
+
+
+def status_pings(info: dict, instances: Iterable[dict], outside: Iterable[str] = ()) -> dict[str, list[dict]]:
+    """Return the pings for each host: from each NIC in a network namespace to the next NIC of its network, and to C(outside) addresses."""
+    spaces = {(nic["network"], each["name"], nic.get("name", "eth0")): (each["host"], nic["netns"])
+              for each in instances if each.get("state", PRESENT) == PRESENT for nic in each.get("nics") or () if nic.get("netns")}
+    uplinks = {each["name"]: [each["uplink_ipv4_address"], each["uplink_ipv6_address"]] for each in info.get("networks", ())}
+    disabled, outside = disabled_nics(info), list(outside)
+    # The port of a stopped Docker or Podman container is up, but does not answer.
+    disabled |= {(nic["network"], each["name"], nic.get("name", "eth0"))
+                 for each in instances for nic in each.get("nics") or () if nic.get("type") in RUNTIMES}
+    found: dict[str, list[dict]] = {}
+    for network, nics in _by_network(nic for nic in info.get("nics", ()) if _identity(nic) not in disabled).items():
+        # A host name cannot be traced, so "outside" represents it.
+        external = [("outside", address, address if _family(address) else "outside") for address in outside
+                    if network not in uplinks or _can_send(uplinks[network], address)]
+        for nic, other in zip(nics, [*nics[1:], nics[0]]):
+            if _identity(nic) not in spaces:
+                continue
+            host, netns = spaces[_identity(nic)]
+            internal = [(other["instance"], address, _endpoint(other)) for address in other["addresses"] if other is not nic]
+            found.setdefault(host, []).extend(
+                {"from": nic["instance"], "netns": netns, "to": name, "address": address, "expectation": {"from": [_endpoint(nic)], "to": [target]}}
+                for name, address, target in (*internal, *external) if _can_send(nic["addresses"], address))
+    return {host: pings[:MOST_PINGS] for host, pings in found.items()}
+
+
+def _endpoint(nic: dict) -> str:
+    return f"port {nic['lsp']}" if "lsp" in nic else f"instance {nic['instance']}"
+
+
+def _family(address: str) -> int | None:
+    """Return the IP version of an address, or None for a host name."""
+    try:
+        return ipaddress.ip_address(address).version
+    except ValueError:
+        return None
+
+
+def _can_send(sources: Iterable[str | None], target: str) -> bool:
+    return any(_family(target) in (None, _family(source)) for source in sources if source)
+
+
+def disabled_nics(info: dict) -> set[tuple[str, str, str]]:
+    return {_identity({"name": "eth0", **each}) for each in info.get("document", {}).get("network_nics", ())
+            if False in (each.get("enabled"), each.get("connected"))}
+
+
+def failed_ping_expectations(pings: Iterable[dict]) -> list[dict]:
+    """Return a reachability expectation for each ping that was sent and got no reply."""
+    return [each["expectation"] for each in pings if _is_lost(each)]
+
+
+def _is_lost(ping: dict) -> bool:
+    return not ping["answered"] and not ping["error"]
+
+
+def _diagnosis(address: str, trace: Mapping) -> dict:
+    """Return whether policy blocks a ping, and the reason that the trace gives. The trace may cover both address families."""
+    connections = [each for each in trace["connections"] if each["to"].endswith(f"({address})")] or trace["connections"]
+    return {"blocked": bool(connections) and all(each["blocked_by_policy"] for each in connections),
+            "flows": [each.get("blocking_flow") for each in connections], "reason": next((each["reason"] for each in connections), "")}
+
+
+def traced_pings(pings: Iterable[dict], traces: Mapping) -> list[dict]:
+    """Return the ping results, with the diagnosis from C(traces) added to each unanswered ping."""
+    traced = [dict(each) for each in pings]
+    for ping, trace in zip(filter(_is_lost, traced), traces.get("expectations", ())):
+        ping.update(_diagnosis(ping["address"], trace))
+    return traced
+
+
+def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[str, list]:
+    """Return the report's C(lines), C(findings) and their messages as C(faults). C(chassis) are the expected chassis, and C(pings) the pings to list."""
+    chassis, pings = list(chassis), list(pings)
+    lines = [
+        *table("Chassis", ("name", "host", "tunnels"), [(each["name"], each["hostname"], " ".join(each["tunnels"])) for each in info["chassis"]]),
+        # Unknown chassis are not an error, because they may belong to another inventory.
+        *(f"  {line}" for line in unknown_chassis(info, chassis)),
+        *table("Networks", ("name", "subnets", "uplink addresses", "active gateway"), map(_network, info["networks"])),
+        *table("NICs", ("instance", "network", "addresses", "chassis"), map(_nic, _pooled(info["nics"]))),
+        *table("Allocated addresses", ("address", "type", "used by", "network or uplink", "NAT"), _allocations(info.get("allocations", ()))),
+        *table("Address ranges", ("owner", "option", "range", "used", "free"), map(_address_range, info.get("address_ranges", ()))),
+        *table("Pings", ("from", "to", "address", "reply"), [(each["from"], each["to"], each["address"], _answer(each)) for each in pings]),
+    ]
+    absent = sorted(set(chassis) - {each["name"] for each in info["chassis"]})
+    findings = [*(Finding("chassis-unregistered", text, related=(name,)) for name in absent for text in missing_chassis(info, [name])),
+                *_wrong(info)]
+    return {"lines": lines, "findings": findings, "faults": [each.message for each in findings]}
+
+
+def _by_network(nics: Iterable[dict]) -> dict[str, list[dict]]:
+    found: dict[str, list[dict]] = {}
+    for nic in sorted(nics, key=_identity):
+        found.setdefault(nic["network"], []).append(nic)
+    return found
+
+
+def _identity(nic: dict) -> tuple[str, str, str]:
+    return nic["network"], nic["instance"], nic["name"]
+
+
+def _network(network: dict) -> tuple:
+    inside, outside = ([network[f"{side}ipv{version}_address"] for version in (4, 6)] for side in ("", "uplink_"))
+    return network["name"], _listed(inside), _listed(outside), network["active_chassis"] or "none"
+
+
+def _pooled(nics: Iterable[dict]) -> Iterator[dict]:
+    """Yield the NICs, with one item for the dynamic addresses of a pool that have the same state."""
+    for pool, members in by_pool(nics, lambda nic: f"{nic['instance']} {nic['name']}", lambda nic: (nic["network"], nic["up"], nic_locations(nic)[1])):
+        yield {**members[0], "instance": "pool", "name": pool, "pool": pool, "addresses": [address_count(len(members))]} if pool else members[0]
+
+
+def _allocations(allocations: Iterable[dict]) -> Iterator[tuple]:
+    for pool, members in by_pool(allocations, lambda each: each["used_by"], lambda each: (each["network"], each["nat"])):
+        yield _allocation({**members[0], "address": address_count(len(members)), "used_by": f"pool {pool}"} if pool else members[0])
+
+
+def _nic(nic: dict) -> tuple:
+    migration = " (migration from {from} to {to}: {state})".format(**nic["migration"]) if "migration" in nic else ""
+    return f"{nic['instance']} {nic['name']}", nic["network"], _listed(nic["addresses"]), ((nic["up"] and nic["chassis"]) or "down") + migration
+
+
+def _allocation(each: dict) -> tuple:
+    return each["address"], each["type"], each["used_by"], each["network"] or each["uplink"] or "none", "yes" if each["nat"] else "no"
+
+
+def _address_range(each: dict) -> tuple:
+    return f"{each['type']} {each['name']}", each["option"], each["range"], str(each["used"]), str(each["free"])
+
+
+def _listed(texts: Iterable[str | None]) -> str:
+    return " ".join(filter(None, texts)) or "none"
+
+
+def _answer(ping: dict) -> str:
+    if ping.get("blocked"):
+        return f"blocked by policy: {ping['reason']}"
+    return "yes" if ping["answered"] else "no"
+
+
+def table(title: str, head: tuple, body: Iterable[tuple]) -> list[str]:
+    rows = [head, *body]
+    if len(rows) == 1:
+        return [f"{title}: none"]
+    widths = [max(len(row[column]) for row in rows) for column in range(len(head))]
+    return [f"{title}:", *("  " + "  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip() for row in rows)]
+
+
+def unknown_chassis(info: dict, chassis: list[str]) -> Iterator[str]:
+    yield from (f"{each['name']} is not in this inventory. If the host is permanently gone, run overlay.ovn.decommission "
+                f"with -e ovn_hosts={each['name']}." for each in info["chassis"] if each["name"] not in chassis)
+
+
+def missing_chassis(info: dict, chassis: Iterable[str]) -> Iterator[str]:
+    """Yield the chassis that are not registered, except evacuated ones, which may have been shut down on purpose."""
+    there = {*info["evacuated"], *(each["name"] for each in info["chassis"])}
+    yield from (f"chassis {name} is not registered in the southbound database. Check ovn-controller on that host." for name in chassis if name not in there)
+
+
+def _wrong(info: dict) -> Iterator[Finding]:
+    yield from (Finding("configuration-invalid", text) for text in info["findings"])
+    if info["drift"]:
+        rows = ", ".join(each["after_header"] for each in info["drift"][:5])
+        yield Finding("configuration-drift", f"{len(info['drift'])} database row(s) differ from the stored configuration ({rows}).")
+    for network in info["networks"]:
+        if (network["uplink_ipv4_address"] or network["uplink_ipv6_address"]) and not network["active_chassis"]:
+            yield Finding("gateway-missing", f"network {network['name']} has no gateway: no chassis in its HA chassis group is up.",
+                          related=network_locations(network))
+    disabled = disabled_nics(info)
+    for nic in _pooled(info["nics"]):
+        if not nic["up"] and _identity(nic) not in disabled:
+            yield Finding("nic-down", f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: "
+                                      "nothing is attached to its port, or its host is offline.", reattach(nic), related=nic_locations(nic))
+        migration = nic.get("migration", {})
+        if migration.get("state") == "arrived":
+            yield Finding("migration-unfinished", f"NIC {nic['instance']} {nic['name']} has migrated to {migration['to']}, "
+                                                  f"but its traffic is still copied to {migration['from']}.")
+        elif migration.get("state") == "unprepared" and _identity(nic) not in disabled:
+            yield Finding("migration-unprepared", f"NIC {nic['instance']} {nic['name']} is not attached on {migration['to']}, "
+                                                  "the destination of its migration.")
+    locations = {nic["lsp"]: nic_locations(nic) for nic in info["nics"]}
+    for check in info["health"]:
+        if check["status"] != "online":
+            yield Finding("backend-offline", f"load balancer backend {check['ip']} port {check['port']} is {check['status']}.",
+                          related=locations.get(check["logical_port"], ()))
+
+
+def reattach(nic: dict) -> str:
+    """Return the remedy for a NIC without an interface."""
+    if "pool" in nic:
+        return "Run the overlay.ovn.site playbook, then restart the containers of the pool."
+    return ("Start the instance, or list it with state: absent if it no longer exists. "
+            f"Then run the overlay.ovn.instances playbook with -e {quote('ovn_only=' + nic['instance'])}.")
+
+
+def nic_locations(nic: dict) -> tuple[str, ...]:
+    return _endpoint(nic), nic["chassis"] or nic.get("host") or ""
+
+
+def network_locations(network: dict) -> tuple[str, ...]:
+    return (f"network {network['name']}", *([network["active_chassis"]] if network["active_chassis"] else (each["name"] for each in network["chassis"])))
