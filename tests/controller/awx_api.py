@@ -5,7 +5,7 @@
 
 Its routes are a subset of those in awx/api/urls of AWX 24.6.1, and any other URL returns 404. It stores objects and links, and applies
 the rules that the awx playbook depends on, each of which names its counterpart in AWX's source. It has no authentication, clones no
-repositories and runs no jobs. tests/unit/modules/test_awx_output.py covers the truncation of job events.
+repositories and runs no jobs. tests/unit/playbooks/test_awx_output.py covers the truncation of job events.
 """
 
 from __future__ import annotations

@@ -17,7 +17,7 @@ import pytest
 import yaml
 
 from ..support.cloud import PLACE
-from ..unit.modules.test_awx import DATA, TEMPLATES
+from ..unit.playbooks.test_awx import DATA, TEMPLATES
 from .awx_api import Awx
 
 VARIABLES = {"ovn_awx_image": "registry.example/ovn", "ovn_awx_inventory_url": "https://git.example/site.git",

@@ -18,7 +18,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 
 from ..support.cloud import PLACE, Cloud
 from ..unit.document.conftest import WHOLE, Site
-from ..unit.events.test_event_source import GATEWAY, HOSTS, fill, write
+from ..unit.plugin_utils.eda.test_event_source import GATEWAY, HOSTS, fill, write
 
 RULEBOOKS = PLACE / "extensions" / "eda" / "rulebooks"
 # Seconds for the source to see what is so at its start, which is no event.

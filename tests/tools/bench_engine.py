@@ -11,7 +11,7 @@ import time
 
 from . import bench_kit as kit
 
-SECTIONS = ("topology", "growth", "single", "loop", "leader", "networks", "entries", "shared", "documents", "questions")
+SECTIONS = ("topology", "growth", "single", "loop", "leader", "networks", "entries", "shared", "documents", "reachability")
 # These start the OVN daemons, and run only when they are named.
 OF_OVN = ("sizing", "acl_flows", "acl_updates", "expectations", "recomputes", "metrics")
 

@@ -28,7 +28,7 @@ from pyroute2 import netns
 from ..support.chassis import Vswitchd
 from ..support.northd import Northd
 from ..support.servers import Server
-from ..unit.interconnect.conftest import Site, eventually
+from ..unit.features.interconnect.conftest import Site, eventually
 
 ROOT = Path(__file__).resolve().parents[2]
 OVN = ROOT / ".cache/ovn/bookworm"

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 
 from ..network.base.pool_names import address_count, by_pool
 from ..reach.survey import Survey
-from ..reach.wiring import LOCALNET, NORMAL, Door, Listener, Port, Router, Wiring
+from ..reach.topology import LOCALNET, NORMAL, Door, Listener, Port, Router, Wiring
 
 UP, DOWN, PLAIN = "up", "down", ""
 ADD, CHANGE, DESTROY = "add", "change", "destroy"

@@ -14,10 +14,10 @@ from functools import lru_cache
 from itertools import product
 
 from ..network.base.addresses import Address
+from .endpoints import ANYWHERE, Spot
 from .packet import CLIENT_PORT, HIGHEST_PORT, ICMP, Service
 from .paths import Path, mentioned_addresses, other_addresses
-from .places import ANYWHERE, Spot
-from .wiring import Port, Wiring
+from .topology import Port, Wiring
 
 BROADCAST_MAC = "ff:ff:ff:ff:ff:ff"
 # The limited broadcast address, the all-hosts groups, and a group with a wider scope for each family.

@@ -11,9 +11,9 @@ from functools import cached_property
 from heapq import merge
 from itertools import islice, product
 
-from .judge import Pair
+from .endpoints import Spot
 from .packet import Service
-from .places import Spot
+from .verdicts import Pair
 
 
 @dataclass(frozen=True)

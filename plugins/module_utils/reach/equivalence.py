@@ -19,7 +19,7 @@ from .paths import mentioned_addresses, prefix_samples
 from .placement import Placement
 from .reasons import OFFSET, REFUSED
 from .signatures import STRING, Signatures
-from .wiring import NORMAL, Port, Wiring
+from .topology import NORMAL, Port, Wiring
 
 # The southbound columns that affect a trace, by table.
 COLUMNS = {

@@ -11,11 +11,11 @@ from functools import cached_property
 
 from .bypasses import bypasses, spoofed
 from .connections import Block, first_connections, last_connections
+from .endpoints import Spot
 from .expectations import Expectation, in_words
-from .judge import Pair, Verdict
 from .paths import indirect_paths, published_services
-from .places import Spot
-from .wiring import Wiring
+from .topology import Wiring
+from .verdicts import Pair, Verdict
 
 # Forwarded ports of one target that are traced for a warning. A port range can have thousands.
 MAX_PUBLISHED = 8

@@ -10,10 +10,10 @@ from dataclasses import dataclass, replace
 
 from ..errors import Fault, InvalidInput
 from .connections import Connections
-from .judge import Verdict
+from .endpoints import Places, Spot
 from .packet import HIGHEST_PORT, ICMP, Service
-from .places import Places, Spot
 from .reasons import UNDECIDED
+from .verdicts import Verdict
 
 MAX_NAMED_PATHS = 5
 

@@ -9,9 +9,9 @@ import ipaddress
 from dataclasses import dataclass
 
 from ..network.base.addresses import Address
-from .places import Spot
+from .endpoints import Spot
+from .topology import Door, Port, Wiring
 from .trace import Question
-from .wiring import Door, Port, Wiring
 
 ICMP = "icmp"
 PROTOCOLS = ("tcp", "udp", "sctp", ICMP)

@@ -16,9 +16,9 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 
 from ..network.base.addresses import Address, Prefix
+from .endpoints import ANYWHERE, Spot
 from .packet import Service
-from .places import ANYWHERE, Spot
-from .wiring import Door, Listener, Port, Wiring
+from .topology import Door, Listener, Port, Wiring
 
 ADDRESS_LIKE = re.compile(r"[\da-fA-F]*[.:][\da-fA-F.:]+")
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from .reasons import OUTAGE, Obstacle
-from .wiring import Door, Port
+from .topology import Door, Port
 
 # The southbound columns to read, by table.
 COLUMNS = {

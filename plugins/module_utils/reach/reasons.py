@@ -12,9 +12,9 @@ from functools import cached_property
 from typing import NamedTuple
 
 from ..model.marks import ACL_MARK, NIC_MARK
-from .places import Spot
+from .endpoints import Spot
+from .topology import LOCALNET, REMOTE, Wiring
 from .trace import Flow, Trace
-from .wiring import LOCALNET, REMOTE, Wiring
 
 # ovn-northd adds this offset to an ACL's priority in logical flows (OVN_ACL_PRI_OFFSET).
 OFFSET = 1000

@@ -11,13 +11,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
+from .endpoints import Spot
 from .packet import ICMP, Packet, Service, packet
-from .places import Spot
 from .reasons import UNDECIDED, Obstacle, Reasons
+from .topology import NORMAL, Wiring, address_and_port
 from .trace import Trace
 from .tracer import ANSWER, FIRST
 from .tracers import Tracers
-from .wiring import NORMAL, Wiring, address_and_port
 
 USE_ALLOW = "Use the action allow instead of allow-stateless, or allow both directions of the connection with allow-stateless."
 

@@ -16,19 +16,19 @@ from ..connect import Connection, current_endpoints
 from ..ovsdb import operations as op
 from ..ovsdb.session import Session
 from ..runtime.progress import PROGRESS
+from .endpoints import Places
 from .equivalence import COLUMNS as FLOWS
 from .equivalence import Equivalence
 from .evaluation import Evaluation, Finding
 from .expectations import Expectation, read_expectations
-from .judge import Judge, Pair, Verdict
 from .placement import COLUMNS as SOUTHBOUND
 from .placement import Placement, placement
-from .places import Places
 from .reasons import Reasons
+from .topology import COLUMNS as NORTHBOUND
+from .topology import Wiring, wiring
 from .tracer import STATES
 from .tracers import TraceLog, Tracers
-from .wiring import COLUMNS as NORTHBOUND
-from .wiring import Wiring, wiring
+from .verdicts import Judge, Pair, Verdict
 
 ACLS = {"ACL": ["priority", "match", "action", "name", "external_ids"]}
 # Each ovn-trace process loads all flows. The number of connections that justifies another process, and the process limit.

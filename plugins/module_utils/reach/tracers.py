@@ -12,11 +12,11 @@ from functools import cached_property, lru_cache
 from ..ovsdb import operations as op
 from ..ovsdb.endpoint import Endpoint, Tls
 from ..ovsdb.session import Session
+from .database_copies import Shadow
 from .packet import Packet
-from .shadow import Shadow
+from .topology import NORMAL, Wiring, address_and_port
 from .trace import Flow, Trace
 from .tracer import ANSWER, FIRST, LeadUsedUp, Tracer
-from .wiring import NORMAL, Wiring, address_and_port
 
 # All targets in a network share the traces of one sender's broadcast and multicast packets.
 CACHED_PACKETS = 256

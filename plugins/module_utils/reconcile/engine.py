@@ -22,17 +22,17 @@ from ..ovsdb.database import Database
 from ..ovsdb.session import Session
 from ..runtime.progress import PROGRESS
 from .apply import emptying, operations
-from .aside import aside
-from .back import DANGLING, way_back
 from .checking.check import check_plan
 from .checking.names import Names
 from .checking.taken import Taken
+from .implicit_changes import aside
 from .planning.holes import mend
 from .planning.plan import make_plan
 from .planning.proof import MOST_PROVEN
 from .reading.prefetch import Prefetch
 from .reading.read import read, with_full_rows
 from .result import diff, told
+from .rollback import DANGLING, way_back
 from .state.change import Plan, RowChange
 from .state.have import Have
 from .summary import with_entries

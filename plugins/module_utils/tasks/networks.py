@@ -18,7 +18,7 @@ from ..network.document.announcements import announcements
 from ..network.document.compiler import NIC_ADDRESSES, UPLINK_ADDRESSES, Compiled, DocumentChange, Entry, compile_change
 from ..network.document.kinds import KINDS
 from ..network.document.orphans import DEFAULT_ORIGIN, UNKNOWN_ORIGIN, PruneScope
-from ..network.gateway.turnover import turned_back_twice
+from ..network.gateway.member_changes import turned_back_twice
 from ..network.listener.published import published_ports
 from ..network.state.document import Observed
 from ..picture.formats import FORMATS
@@ -31,7 +31,7 @@ from .gateway_moves import gateway_moves
 from .options.checked import Checker
 from .options.entries import DOCUMENT, ENTRIES
 from .reachability import EXPECTATIONS
-from .rehearsal import FAIL, WARN, rehearsed
+from .simulation import FAIL, WARN, rehearsed
 
 ARGUMENTS = merge(
     {kind: {"type": "list", "elements": "dict"} for kind in ENTRIES},

@@ -34,8 +34,8 @@ from .document.recollection import read_memory, read_whole, unsupported_keys
 from .format_updates import split_plan
 from .gateway.chassis_membership import read_membership
 from .mac_bindings import wrong_mac_bindings
-from .strangers import strangers
-from .whose import origins
+from .row_owner import origins
+from .unmanaged_rows import strangers
 
 ARGUMENTS = merge(
     {

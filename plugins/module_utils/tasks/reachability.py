@@ -12,10 +12,10 @@ from ..arguments import CONNECTION, endpoints, merge
 from ..connect import Connection, read_only
 from ..reach.evaluation import Finding
 from ..reach.expectations import in_words
-from ..reach.judge import Verdict
 from ..reach.packet import PROTOCOLS
 from ..reach.survey import Survey
-from ..reach.wiring import Door, Port
+from ..reach.topology import Door, Port
+from ..reach.verdicts import Verdict
 from ..run import uncollected
 
 ENDS = {"type": "list", "elements": "str", "required": True}

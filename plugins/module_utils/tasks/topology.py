@@ -24,8 +24,8 @@ from ..model.table import Table
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.schema import Schema
-from ..reconcile.back import DANGLING
 from ..reconcile.engine import Outcome
+from ..reconcile.rollback import DANGLING
 from ..run import uncollected
 from . import backup
 from .backup import is_wanted, recalled, require_folder, way_back

@@ -10,8 +10,8 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import PRESENT
+from ansible_collections.overlay.ovn.plugins.module_utils.reach.database_copies import Shadow
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.programs import PATIENCE, program, schemas
-from ansible_collections.overlay.ovn.plugins.module_utils.reach.shadow import Shadow
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task
 from ansible_collections.overlay.ovn.plugins.module_utils.runtime.nested import perform_nested
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import run

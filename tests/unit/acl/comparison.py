@@ -10,11 +10,11 @@ from dataclasses import dataclass, replace
 from ipaddress import ip_address, ip_network
 
 from ansible_collections.overlay.ovn.plugins.module_utils.connect import Connection
-from ansible_collections.overlay.ovn.plugins.module_utils.reach.judge import Pair
+from ansible_collections.overlay.ovn.plugins.module_utils.reach.endpoints import Spot
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.packet import Service
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.paths import Path
-from ansible_collections.overlay.ovn.plugins.module_utils.reach.places import Spot
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.survey import Survey
+from ansible_collections.overlay.ovn.plugins.module_utils.reach.verdicts import Pair
 
 from ...support.fabric import TIMEOUT, Fabric
 from ...support.frames import ACK, RST, SYN, Segment

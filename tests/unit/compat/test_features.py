@@ -20,7 +20,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import S
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 
 from ...support.servers import Server
-from ..interconnect.conftest import Site, column, eventually
+from ..features.interconnect.conftest import Site, column, eventually
 from .conftest import WITH_FEATURES, Release
 
 pytestmark = [pytest.mark.once, pytest.mark.parametrize("release", WITH_FEATURES, indirect=True)]

@@ -17,7 +17,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import features, 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
 from ...support.planning import SurveyedSite
-from ..interconnect.test_inventory import EAST, state
+from .interconnect.test_inventory import EAST, state
 
 pytestmark = pytest.mark.once
 SERVER = {"product": "incus", "name": "h0", "fingerprint": "a"}

@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input i
 
 from ...support.fabric import GATEWAY, OUTSIDE
 from ...support.long import rounds
-from ..modules.test_guide_examples import examples
+from ..docs.test_guide_examples import examples
 from .model import REMOTE, Model, Request, numbers
 from .world import PORTS, World
 

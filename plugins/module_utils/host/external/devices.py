@@ -15,7 +15,7 @@ from ..links.actions import AddFloodDestination, AddTunnel, AddVlan
 from ..links.links import Link, Links
 from ..links.names import LONGEST_OWNER, MARK, short
 from ..ovs.bridges import require
-from ..ovs.cards import card_faults
+from ..ovs.host_interfaces import card_faults
 from .spec import Interface, Port, Tunnel, invalid
 
 # The bytes that VXLAN adds over IPv4 and over IPv6.

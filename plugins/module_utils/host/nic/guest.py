@@ -23,8 +23,8 @@ from ..links.ip_config import METRIC, IpConfig, Route, ip_steps, read_ip_config
 from ..links.links import Links, named_netns, read_sysctl
 from ..links.names import nic_link
 from ..links.programs import Run, disable_checksum_offload
-from .lasting import has_processes
 from .links import LinkPlan
+from .persistent_namespaces import has_processes
 from .spec import Nic, unit_name
 from .state import State, View
 

@@ -15,7 +15,7 @@ from ..links.actions import Netns
 from ..links.links import OVS_LINK, HostError, Link, Links, named_netns, read_sysctl
 from ..links.names import NIC_LINK, nic_link, nic_traces, read_nic_alias
 from .instances import Instances
-from .lasting import joined_links
+from .persistent_namespaces import joined_links
 from .representors import find_representor
 from .rows import Attached, read_attached
 from .spec import LINK, REPRESENTOR, VETH, Nic

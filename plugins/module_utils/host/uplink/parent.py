@@ -13,7 +13,7 @@ from ...ovsdb.session import Session
 from ..links.links import OVS_LINK, Link, Links
 from ..links.names import link_faults
 from ..ovs.bridges import bridge_faults, bridge_with, bridges, external_ids, fake_bridge_faults, require
-from ..ovs.cards import shared
+from ..ovs.host_interfaces import shared
 from .spec import AUTO, NATIVE, OVS, PHYSICAL, Uplink
 
 # What ovs-vswitchd makes for its datapaths.

@@ -25,7 +25,7 @@ from ..base.addresses import Address as IpAddress
 from ..base.memory import Remembered, text
 from ..base.reading import Reading
 from ..base.uses import Address, use_mark
-from ..gateway.turnover import turned_back
+from ..gateway.member_changes import turned_back
 from ..listener.rows import holders
 from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
@@ -43,7 +43,6 @@ from .damage import damage
 from .destinations import NewRoute, RouterCheck
 from .guards import Guards
 from .kinds import INSIDE, KINDS, marked_for, references_of
-from .made import Made
 from .orphans import (
     DEFAULT_ORIGIN,
     DELETED,
@@ -56,6 +55,7 @@ from .orphans import (
     origins_in_scope,
     stored_origin,
 )
+from .parse_cache import Made
 from .renaming import OPTION as RENAMED_FROM
 from .renaming import default_base, names_to_change, renamed
 from .takeover import take_over

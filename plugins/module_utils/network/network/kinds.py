@@ -9,7 +9,7 @@ from collections.abc import Hashable, Mapping
 
 from ...model import northbound as nb
 from ...model.rows import Guard
-from ..acl.followers import network_followers, peering_followers
+from ..acl.dependents import network_followers, peering_followers
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.kinds import LISTENERS

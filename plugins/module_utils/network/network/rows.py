@@ -17,8 +17,8 @@ from ..acl.rows import acl_network_scopes, layout_mark, network_acl_rows
 from ..base.addresses import Prefix
 from ..base.names import Names, base_name
 from ..base.refs import NETWORK_TABLES, Refs, network_marks, refs_of
+from ..gateway.member_changes import turnover
 from ..gateway.priorities import priorities, standby_priorities
-from ..gateway.turnover import turnover
 from ..listener.addresses import reserved
 from ..listener.port_addresses import port_address_rows
 from ..listener.published import publishing_hosts

@@ -9,7 +9,7 @@ from collections.abc import Callable, Hashable, Mapping
 from typing import Any
 
 from ...model import northbound as nb
-from ..acl.followers import member_followers, migration_followers, usage_followers
+from ..acl.dependents import member_followers, migration_followers, usage_followers
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.addresses import listen_address

@@ -13,7 +13,7 @@ from ...model.marks import ADDRESSES_MARK, CONFIG_MARK, KIND_MARK, NIC_MARK
 from ...model.rows import Ref, Row, Scope, row
 from ...model.table import Table
 from ...model.values import spelt
-from ..acl.followers import relisted_rows, relisted_scopes
+from ..acl.dependents import relisted_rows, relisted_scopes
 from ..acl.rows import nic_default_rows, nic_group_rows
 from ..base.addresses import Prefix
 from ..base.refs import NIC_TABLES, Refs, nic_marks, refs_of

@@ -16,9 +16,9 @@ from ..state.have import Have
 from .after import After
 from .doubles import note_doubles
 from .edited import check_edited
-from .emptied import check_emptied
 from .names import Names
 from .relations import check_relations
+from .required_children import check_emptied
 from .rivals import check_rivals
 from .rules import check_rules, doubts
 from .taken import Taken

@@ -15,8 +15,8 @@ from ...ovsdb.database import Database
 from ...ovsdb.session import PIECE
 from ..state.have import Existing, Have
 from ..state.size import Size, is_many, sizes_of, total_of
-from .early import Early, what_hangs
 from .fetch import marked_by
+from .read_ahead import Early, what_hangs
 from .unchanged import Sieve
 
 # The approximate number of parent columns sampled to detect whether the task has run before.

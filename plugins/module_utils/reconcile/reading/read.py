@@ -14,14 +14,14 @@ from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ..state.have import Have, mentioned
 from ..state.size import is_large_task
-from .early import Early
+from .by_uuid import Sift
 from .fetch import Rows
 from .find import Finder
-from .genuine import require_genuine
-from .gone import without_gone
-from .joined import joined_columns, read_joined
 from .leftovers import Leftovers
-from .sift import Sift
+from .read_ahead import Early
+from .rollback_rows import without_gone
+from .schema_check import require_genuine
+from .set_members import joined_columns, read_joined
 from .unchanged import is_borne_out
 
 

@@ -16,14 +16,14 @@ from ...model import northbound as nb
 from ...model.marks import MARKED
 from ...network.document.compiler import Compiled, DocumentChange, Entry
 from ...network.document.damage import damage
-from ...network.gateway.turnover import kept
+from ...network.gateway.member_changes import kept
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...run import uncollected
 from .alone import judge_alone
-from .foreseen import foreseen, is_foreseeable
-from .occupied import occupied_networks
+from .assumed_resources import foreseen, is_foreseeable
 from .other_routes import check_other_routes, report_site_peerings
+from .prune_protection import occupied_networks
 from .recollection import compiled
 from .replaced_switches import check_replaced_switches
 from .staging import STAGED, StagingNeeded, can_stage, stage, staging_rows

@@ -39,7 +39,7 @@ from ...network.base.reading import Reading
 from ...network.base.uses import Address, use_mark
 from ...network.document.compiler import Compiled, DocumentChange, compile_change
 from ...network.document.kinds import KINDS, place
-from ...network.document.made import Made
+from ...network.document.parse_cache import Made
 from ...network.document.takeover import adopted
 from ...network.listener.kinds import LISTENERS
 from ...network.network.options import uplink_of

@@ -11,7 +11,7 @@ from ...host.links.links import Links
 from ...host.links.names import link_faults
 from ...host.ovs.apply import apply_host, host_database, require_interface
 from ...host.ovs.bridges import bridges, fake_bridge_faults, ports_of, read_port, require
-from ...host.ovs.cards import card_faults, up_steps
+from ...host.ovs.host_interfaces import card_faults, up_steps
 from ...model import open_vswitch as model
 from ...model.edits import Merge
 from ...model.rows import Want

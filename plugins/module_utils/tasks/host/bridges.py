@@ -23,7 +23,7 @@ from ...host.ovs.bridges import (
     require,
     taken,
 )
-from ...host.ovs.cards import card_faults, up_steps
+from ...host.ovs.host_interfaces import card_faults, up_steps
 from ...model import open_vswitch as model
 from ...model.edits import Merge, Replace
 from ...model.marks import OUR_KEYS

@@ -12,7 +12,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.awx import PLACEH
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 
 from ....support.planning import Inventory
-from ...modules.test_awx import DATA
+from ...playbooks.test_awx import DATA
 
 URL = "https://git.example/site.git"
 EXISTING = {

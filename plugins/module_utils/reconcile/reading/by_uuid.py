@@ -9,7 +9,7 @@ from ...model.rows import Row, Want
 from ...ovsdb import operations as op
 from ..state.have import Have
 from ..state.size import MANY
-from .early import Early
+from .read_ahead import Early
 from .unchanged import Sieve
 
 

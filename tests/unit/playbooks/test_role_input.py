@@ -20,8 +20,8 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input i
 )
 
 from ...support.cloud import PLACE, Cloud
-from .test_instances import ports
-from .test_role_values import play
+from ..modules.test_instances import ports
+from ..modules.test_role_values import play
 
 pytestmark = pytest.mark.once
 

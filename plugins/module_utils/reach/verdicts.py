@@ -10,16 +10,16 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 
 from ..runtime.progress import PROGRESS
+from .endpoints import ANYWHERE, Spot
 from .packet import NoWay, Packet, Service, handed_on, packet
 from .paths import Path
 from .placement import Placement
-from .places import ANYWHERE, Spot
 from .reasons import NO_WAY, ONE_WAY, OTHER_SITE, OUTAGE, UNDECIDED, Obstacle, Reasons
 from .replies import ReplyCheck
+from .topology import LOCALNET, NORMAL, Door, Listener, Port, Wiring, address_and_port
 from .trace import Flow, Question, Trace
 from .tracer import ANSWER, FIRST
 from .tracers import TraceLog, Tracers
-from .wiring import LOCALNET, NORMAL, Door, Listener, Port, Wiring, address_and_port
 
 NOT_DELIVERED = Obstacle("the packet is not delivered to the target", NO_WAY)
 

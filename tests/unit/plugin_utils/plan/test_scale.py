@@ -11,9 +11,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.gateway_limit import GatewayLimit
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
-from ...support.cloud import UPLINK
-from ...support.planning import SurveyedSite
-from ..health.conftest import run
+from ....support.cloud import UPLINK
+from ....support.planning import SurveyedSite
+from ...health.conftest import run
 
 HOSTS = [f"h{number}" for number in range(8)]
 TUNED = {"ovn_northd_probe_interval": 60000, "ovn_chassis_settings": {"remote_probe_interval": 60000}}

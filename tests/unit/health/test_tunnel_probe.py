@@ -19,7 +19,8 @@ from ...support.servers import Server
 
 
 def probe(endpoint: str, wait_timeout: int, since: dict[str, int] | None = None) -> dict[str, Any]:
-    return tunnel_probe.run_tunnel_info({"ovs_connection": [endpoint], "timeout": 30, "peers": ["hv0", "hv1"], "since": since, "wait_timeout": wait_timeout}, False)
+    options = {"ovs_connection": [endpoint], "timeout": 30, "peers": ["hv0", "hv1"], "since": since, "wait_timeout": wait_timeout}
+    return tunnel_probe.run_tunnel_info(options, False)
 
 
 def exchange(chassis: list[DummyChassis], seconds: int) -> list[dict[str, Any]]:

@@ -18,7 +18,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.reach import tracer
 from ansible_collections.overlay.ovn.plugins.module_utils.runtime.progress import PROGRESS
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks import rehearsal
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks import simulation
 
 from .conftest import SITE
 
@@ -68,7 +68,7 @@ def test_a_check_run_says_that_it_writes_to_copies(site, monkeypatch):
 
 
 def test_a_task_without_changes_copies_nothing_and_traces_only_on_request(site, monkeypatch):
-    monkeypatch.delattr(rehearsal, "Shadow")
+    monkeypatch.delattr(simulation, "Shadow")
     unmet = {**SERVED, "port": 22}
     assert [each["met"] for each in site.networks(**SITE, expectations=[SERVED, unmet], unmet="warn")["expectations"]] == [True, False]
     monkeypatch.delattr(tracer.Tracer, "follow")

@@ -19,9 +19,9 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect.state import select
 from ansible_collections.overlay.ovn.plugins.module_utils.run import perform
 
-from ...support.northd import Northd
-from ...support.servers import Server
-from ...support.tasks import MODULES
+from ....support.northd import Northd
+from ....support.servers import Server
+from ....support.tasks import MODULES
 
 UPLINK = {"name": "UPLINK", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.120"]}
 

@@ -15,8 +15,8 @@ from ..ovsdb import operations as op
 from ..picture.changes import compared
 from ..picture.formats import drawn
 from ..picture.views import logical
+from ..reach.database_copies import Shadow
 from ..reach.evaluation import Finding
-from ..reach.shadow import Shadow
 from ..reach.survey import Survey
 from ..runtime.progress import PROGRESS
 from .reachability import sentences, told

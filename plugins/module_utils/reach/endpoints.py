@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from ..network.base.addresses import Address
-from .wiring import NORMAL, Port, Wiring
+from .topology import NORMAL, Port, Wiring
 
 OUTSIDE = "outside"
 # Documentation addresses (RFC 5737, RFC 3849) that represent any destination beyond the uplinks.

@@ -24,7 +24,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.features.lxd.deploymen
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.lxd.files import lxd_import
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import resource_list
 
-from ..document.conftest import Site
+from ...document.conftest import Site
 
 pytestmark = pytest.mark.once
 BLUE, UPLINK, NETWORK = range(3)

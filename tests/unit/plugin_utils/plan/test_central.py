@@ -19,7 +19,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_sta
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.pki import CA_PLAN, Pki
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
-from ...support.central import central_settings, central_site
+from ....support.central import central_settings, central_site
 
 pytestmark = pytest.mark.once
 # The SHA-256 prefixes of the files on a host that release f515c0d5 configured.

@@ -10,7 +10,7 @@ import importlib.util
 import pytest
 
 from ...support.cloud import Cloud
-from .test_instances import ROWS, ports
+from ..modules.test_instances import ROWS, ports
 
 pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
 HOSTS_TASKS = {"chassis", "uplink", "nics"}

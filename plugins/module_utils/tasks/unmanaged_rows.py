@@ -11,7 +11,7 @@ from ..model.marks import ENTRY_MARKS, OWNER_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.session import Session
 from ..reconcile.state.have import LABEL_COLUMNS, Existing
-from .whose import whose
+from .row_owner import whose
 
 PLACES = (nb.LOGICAL_SWITCH, nb.LOGICAL_ROUTER, nb.PORT_GROUP)
 

@@ -17,7 +17,7 @@ import pytest
 import ansible_collections.overlay.ovn as collection
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
-from ...support.servers import Server
+from ....support.servers import Server
 
 pytestmark = pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="inventories are Ansible's")
 HOME = Path(next(iter(collection.__path__))).parents[2]

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ...support.tasks import as_module
+from ....support.tasks import as_module
 
 pytestmark = pytest.mark.once
 

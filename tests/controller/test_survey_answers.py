@@ -10,8 +10,8 @@ import json
 import pytest
 
 from ..support.cloud import Cloud
-from ..unit.modules.test_awx import TEMPLATES
-from ..unit.modules.test_status import attend
+from ..unit.playbooks.test_awx import TEMPLATES
+from ..unit.playbooks.test_status import attend
 from ..unit.upgrade.test_plan import site
 
 TYPED = {

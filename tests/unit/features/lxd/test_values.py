@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.base.forms imp
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.managed_bridge import read_bridge
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import resource_list
 
-from ..document.conftest import Site
+from ...document.conftest import Site
 
 pytestmark = pytest.mark.once
 BRIDGE = {"ipv4.address": "198.18.1.1/24", "ipv4.ovn.ranges": "198.18.1.100-198.18.1.199", "ipv4.dhcp.ranges": "198.18.1.10-198.18.1.99",

@@ -18,9 +18,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect 
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.session import Session
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.reasons import OTHER_SITE
 
-from ...support.fabric import DummyChassis, wait_for_chassis
-from ...support.frames import Segment
-from ...support.steps import four_steps
+from ....support.fabric import DummyChassis, wait_for_chassis
+from ....support.frames import Segment
+from ....support.steps import four_steps
 from .conftest import Site, column, eventually
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from ...support.cloud import Cloud
+from ....support.cloud import Cloud
 from .conftest import Site, column
 
 

@@ -15,7 +15,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect import daemon, database, service
 
-from ...support.servers import Server
+from ....support.servers import Server
 
 pytestmark = pytest.mark.once
 

@@ -19,9 +19,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.changed_rows import ChangedRows
 from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.events import Watch
 
-from ...support.servers import Server
-from ..document.conftest import WHOLE, Site
-from ..ovsdb.test_tls import Authority, serve
+from ....support.servers import Server
+from ...document.conftest import WHOLE, Site
+from ...ovsdb.test_tls import Authority, serve
 
 FILE = Path(next(iter(collection.__path__)), "extensions", "eda", "plugins", "event_source", "ovn.py")
 HOSTS = {name: f"00000000-0000-4000-8000-00000000000{number}" for number, name in enumerate(("host1", "host2"))}

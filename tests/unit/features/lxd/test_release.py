@@ -19,7 +19,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.client import Json
 
-from ..document.conftest import Site
+from ...document.conftest import Site
 from .test_import import apply, convert
 
 pytestmark = pytest.mark.once
