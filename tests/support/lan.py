@@ -30,7 +30,7 @@ CLIENT, CLIENT_MAC = {4: "198.18.16.2", 6: "fd42:18:16::2"}, 0x02000000FE02
 class Lan:
     def __init__(self, gateways, stack):
         self.mac = bytes.fromhex("02000000fe01")
-        # The chassis behind each MAC address, the MAC addresses and chassis that answered for each address, and the times of its echo replies.
+        # The chassis behind each MAC address, the MAC addresses and chassis that answered for each address, and the numbers of its echo replies.
         self.ports, self.answers, self.replies = {}, {}, {}
         self.cables, self.unplugged, self._lock, self._done = {}, set(), threading.Lock(), threading.Event()
         for each in gateways:
@@ -57,8 +57,8 @@ class Lan:
             idle = 0 if any(each in self.answers for each in missing) else idle + 1
         return dict(self.answers)
 
-    def ping(self, address, mac):
-        self.send(Request(ROUTER[4], address, 1).frame(int.from_bytes(self.mac, "big"), int(mac.replace(":", ""), 16)))
+    def ping(self, address, mac, number):
+        self.send(Request(ROUTER[4], address, number).frame(int.from_bytes(self.mac, "big"), int(mac.replace(":", ""), 16)))
 
     def replace_router(self):
         """Change the router's MAC address, and announce it."""
@@ -99,7 +99,7 @@ class Lan:
             sender = str(ip_address(frame[26:30]))
             if frame[34] == 8:
                 return _ip_packet(ROUTER[4], sender, 1, bytes(2), frame[38:])
-            self.replies.setdefault(sender, []).append(time.monotonic())
+            self.replies.setdefault(sender, []).append(int.from_bytes(frame[38:42], "big"))
         if frame[12:14] == b"\x86\xdd" and frame[20] == 58:
             sender = str(ip_address(frame[22:38]))
             if frame[54] == 135 and frame[62:78] == six:

@@ -10,6 +10,7 @@ import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
 from ipaddress import ip_address
+from itertools import pairwise
 
 from ansible_collections.overlay.ovn.plugins.module_utils.health.packets import ARP_REQUEST
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
@@ -102,22 +103,24 @@ class CrowdedUplink:
                 {address for each in results for address in each.get("unanswered", ())})
 
     def switch(self, shared):
-        """Change the layout while three routers are pinged, and return the longest time without a reply in seconds."""
+        """Change the layout while three routers are pinged, and return for how many seconds one of them lost its pings at most."""
         targets = {each["uplink_ipv4_address"]: each["hwaddr"] for each in list(self.networks.values())[:3]}
+        sent = []
 
         def change():
-            self.lan.replies = {}
             until(lambda: len(self.lan.replies) == len(targets))
             run("networks", uplinks=[{**UPLINK, "shared_switch": shared}], wait="sb", wait_timeout=TIMEOUT, **self.both)
             self.settle()
-            end = time.monotonic() + 0.9
-            until(lambda: all(times[-1] > end for times in self.lan.replies.values()))
+            end = len(sent)
+            until(lambda: all(numbers[-1] > end for numbers in self.lan.replies.values()))
 
+        self.lan.replies = {}
         with ThreadPoolExecutor(1) as pool:
             changed = pool.submit(change)
             while not changed.done():
                 for target in targets.items():
-                    self.lan.ping(*target)
+                    self.lan.ping(*target, len(sent))
+                sent.append(time.monotonic())
                 time.sleep(0.05)
             changed.result()
-        return max(later - earlier for times in self.lan.replies.values() for earlier, later in zip(times, times[1:]))
+        return max(sum(sent[later] - sent[earlier + 1] for earlier, later in pairwise(sorted(set(numbers)))) for numbers in self.lan.replies.values())

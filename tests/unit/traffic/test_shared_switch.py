@@ -69,7 +69,7 @@ def test_changing_the_layout_keeps_the_gateways(fabric, stack):
     uplink.deploy(NETWORKS or 10)
     active = uplink.active()
     for shared in (True, False):
-        print(f"shared_switch={shared}: {uplink.switch(shared):.2f} s without a reply")
+        print(f"shared_switch={shared}: {uplink.switch(shared):.2f} s of lost pings")
         assert uplink.active() == active
         check(uplink)
 
