@@ -42,7 +42,7 @@ def nics_that_moved(every: list[dict], hostvars: Mapping[str, Mapping], running:
 
 def wired_gateways(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict[str, list[str]]:  # pylint: disable=redefined-outer-name
     variables = with_surveyed(hostvars, hosts)
-    return uplinks.wired_gateways(variables, variables)
+    return uplinks.attached_gateways(variables, variables)
 
 
 def told(found: list[faults.Fault]) -> str:
@@ -82,7 +82,7 @@ class FilterModule:
             "central_databases": central.central_databases,
             "central_faults": central.central_faults,
             "central_listeners": central.central_listeners,
-            "change_keeper": networks.change_keeper,
+            "change_keeper": networks.rollback_host,
             "chassis_faults": chassis_faults,
             "chassis_identities": hosts.chassis_identities,
             "chassis_left": closed_listeners.chassis_left,
@@ -106,9 +106,9 @@ class FilterModule:
             "system_ids": hosts.system_ids,
             "texts_for_lists": texts_for_lists,
             "tunnel_underlay": networks.tunnel_underlay,
-            "unwired_gateways": uplinks.unwired_gateways,
-            "uplink_lessons": uplinks.uplink_lessons,
-            "uplink_wishes": uplinks.uplink_wishes,
+            "unwired_gateways": uplinks.detached_gateways,
+            "uplink_lessons": uplinks.warm_up_pings,
+            "uplink_wishes": uplinks.host_uplinks,
             "wired_gateways": wired_gateways,
             "without_key": without_key,
         }, returning_templates=("extra_lists",))

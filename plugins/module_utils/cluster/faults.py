@@ -31,7 +31,7 @@ def _faults(site: Site) -> Iterator[str]:
     yield from _of_clusters(site)
     yield from _of_beginnings(site)
     yield from _of_tls(site)
-    if not site.founder and not site.leader and site.joining and all(look["running"] for look in site.members.values()):
+    if not site.bootstrap_host and not site.leader and site.joining and all(look["running"] for look in site.members.values()):
         yield (
             f"{_and(site.joining)} cannot join: the cluster of {_and(site.members)} has no leader, because too few members are connected "
             "for a quorum. Start the other members and check the network between them. "
@@ -40,10 +40,10 @@ def _faults(site: Site) -> Iterator[str]:
 
 
 def _of_files(site: Site) -> Iterator[str]:
-    spoilt = [host for host, look in site.members.items() if look.get("spoilt")]
-    if 2 * len(spoilt) >= len(site.looks):
+    corrupt = [host for host, look in site.members.items() if look.get("spoilt")]
+    if 2 * len(corrupt) >= len(site.looks):
         yield (
-            f"the RAFT logs on {_and(spoilt)} are corrupt, and the other members are too few for a quorum. "
+            f"the RAFT logs on {_and(corrupt)} are corrupt, and the other members are too few for a quorum. "
             "Run the overlay.ovn.central_recover playbook to rebuild the cluster from the remaining data. The most recent changes may be lost."
         )
     for host, look in site.seen.items():
@@ -90,7 +90,7 @@ def _of_clusters(site: Site) -> Iterator[str]:
 
 
 def _of_beginnings(site: Site) -> Iterator[str]:
-    if not site.founder:
+    if not site.bootstrap_host:
         return
     unseen = [host for host, look in site.looks.items() if not look]
     fileless = [host for host, look in site.seen.items() if look["status"] and look["model"] == ABSENT]
@@ -106,8 +106,8 @@ def _of_beginnings(site: Site) -> Iterator[str]:
         )
     elif unseen:
         yield f"{_and(unseen)} cannot be reached and may hold existing databases. All central hosts must be reachable to bootstrap a cluster."
-    elif site.founder not in site.running:
-        yield f"there is no cluster yet. It must be bootstrapped on {site.founder}, which this run excludes. Run the playbook without --limit."
+    elif site.bootstrap_host not in site.running:
+        yield f"there is no cluster yet. It must be bootstrapped on {site.bootstrap_host}, which this run excludes. Run the playbook without --limit."
 
 
 def _of_tls(site: Site) -> Iterator[str]:

@@ -33,9 +33,9 @@ def host_steps(site: Site, host: str) -> Iterator[dict]:
 
 def _steps(site: Site, host: str) -> Iterator[dict]:
     ghosts = site.ghosts(host) if host in site.running and host in site.seen else []
-    remotes = [look["address"] for _host, look in sorted(site.members.items())] or [site.addresses[site.founder]]
+    remotes = [look["address"] for _host, look in sorted(site.members.items())] or [site.addresses[site.bootstrap_host]]
     step = {"name": site.name, "action": "", "address": site.addresses[host], "remotes": [], "ghosts": ghosts, "member": site.teller}
-    if host == site.founder:
+    if host == site.bootstrap_host:
         yield {**step, "action": FOUND, "discard": site.discarded(host)}
     elif host in site.joining:
         # Members that all speak plain TCP have no keys yet. Who joins them does as they do, and changes with them.

@@ -60,13 +60,13 @@ class Site:
         return [host for host, look in self.seen.items() if look["model"] == STANDALONE and look["has_rows"]]
 
     @property
-    def founder(self) -> str:
+    def bootstrap_host(self) -> str:
         """Return the host that bootstraps the cluster, or an empty string if a cluster exists."""
         return "" if self.members else (self.filled or sorted(self.looks))[0]
 
     @property
     def joining(self) -> list[str]:
-        return [host for host in self.seen if host not in self.members and host != self.founder and host in self.running]
+        return [host for host in self.seen if host not in self.members and host != self.bootstrap_host and host in self.running]
 
     @property
     def switching(self) -> list[str]:

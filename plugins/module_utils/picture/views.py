@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 
 from ..network.base.pool_names import address_count, by_pool
 from ..reach.survey import Survey
-from ..reach.topology import LOCALNET, NORMAL, Door, Listener, Port, Router, Wiring
+from ..reach.topology import LOCALNET, NORMAL, Door, Listener, Port, Router, Topology
 
 UP, DOWN, PLAIN = "up", "down", ""
 ADD, CHANGE, DESTROY = "add", "change", "destroy"
@@ -82,21 +82,21 @@ class View:
 
 def logical(survey: Survey) -> View:
     """Return the view of uplinks, routers and networks."""
-    wiring = survey.wiring
+    topology = survey.topology
     uplinks: dict[str, list[Group]] = {}
-    left = {switch for switch, ports in wiring.members.items() if not _is_joint(ports)}
-    switches = {port.name: switch for switch, ports in wiring.gateways.items() for port in ports}
-    doors, joined = {door.beside.name: door for door in wiring.doors}, _joined(wiring)
+    left = {switch for switch, ports in topology.members.items() if not _is_joint(ports)}
+    switches = {port.name: switch for switch, ports in topology.gateways.items() for port in ports}
+    doors, joined = {door.beside.name: door for door in topology.doors}, _joined(topology)
     # Place peered routers next to each other.
-    for router in sorted(wiring.routers, key=lambda each: (min([each.name, *joined[each.name]]), each.name)):
+    for router in sorted(topology.routers, key=lambda each: (min([each.name, *joined[each.name]]), each.name)):
         below = left & {switches[port.name] for port in router.ports if port.name in switches}
         left -= below
         own = [doors[port.name] for port in router.ports if port.name in doors]
-        group = Group(_router(router, own, joined[router.name], survey), tuple(_network(switch, wiring) for switch in sorted(below)))
+        group = Group(_router(router, own, joined[router.name], survey), tuple(_network(switch, topology) for switch in sorted(below)))
         uplinks.setdefault(min((door.port.network for door in own), default=""), []).append(group)
     for switch in sorted(left):
-        title = min((port.network for port in wiring.members[switch] if port.kind == LOCALNET), default="")
-        uplinks.setdefault(title, []).append(Group(None, (_network(switch, wiring),)))
+        title = min((port.network for port in topology.members[switch] if port.kind == LOCALNET), default="")
+        uplinks.setdefault(title, []).append(Group(None, (_network(switch, topology),)))
     # Place the section without an uplink last.
     titles = sorted(uplinks, key=lambda title: (not title, title))
     links = sorted((f"router {one}", f"router {other}") for one, others in joined.items() for other in others if one < other)
@@ -105,13 +105,13 @@ def logical(survey: Survey) -> View:
 
 def physical(survey: Survey) -> View:
     """Return the view of chassis with their NICs and gateways."""
-    wiring, placement = survey.wiring, survey.placement
+    topology, placement = survey.topology, survey.placement
     entries: dict = {host: [] for host in (*placement.chassis, None)}
-    for door in wiring.doors:
+    for door in topology.doors:
         if door.name in placement.bindings:
             entries[placement.host(door)].append(Entry(f"gateway of {door.router.name}", ""))
-    for pool, ports in by_pool((port for _name, port in sorted(wiring.ports.items()) if port.kind == NORMAL), str, placement.host):
-        entries[placement.host(ports[0])].append(_nic(pool, ports, ports[0].network, wiring))
+    for pool, ports in by_pool((port for _name, port in sorted(topology.ports.items()) if port.kind == NORMAL), str, placement.host):
+        entries[placement.host(ports[0])].append(_nic(pool, ports, ports[0].network, topology))
     boxes = [Box(f"host {host.name}", host.name, tuple(map(" ".join, host.encaps)), tuple(entries[host])) for host in placement.chassis]
     boxes += [Box("host", "not bound to a chassis", (), tuple(entries[None]))] if entries[None] else []
     return View("Hosts", (Section("", tuple(Group(None, (box,)) for box in boxes)),))
@@ -126,7 +126,7 @@ def _is_joint(ports: list[Port]) -> bool:
 def _router(router: Router, doors: list[Door], joined: list[str], survey: Survey) -> Box:
     """Return a router's box, with its forwards, load balancers and DNAT rules."""
     addresses = [str(interface.ip) for door in doors for interface in door.beside.interfaces
-                 if interface.network.num_addresses > 1 or interface.ip not in survey.wiring.listen_addresses]
+                 if interface.network.num_addresses > 1 or interface.ip not in survey.topology.listen_addresses]
     details = [f"uplink address {addresses[0]}", *addresses[1:]] if addresses else []
     details += [f"active gateway {host.name}" for door in doors if (host := survey.placement.host(door))]
     details += [f"peered with {name}" for name in joined]
@@ -146,23 +146,23 @@ def acl_note(names: Iterable[str]) -> str:
     return listed and f"ACL {listed}"
 
 
-def _network(switch: str, wiring: Wiring) -> Box:
-    name = wiring.switches[switch]
-    subnets = tuple(str(interface) for port in wiring.gateways.get(switch, []) for interface in port.interfaces)
-    groups = by_pool((port for port in wiring.members[switch] if port.kind == NORMAL), str, lambda port: port.requested_chassis)
-    nics = [_nic(pool, ports, address_count(len(ports)) if pool else " ".join(map(str, ports[0].addresses)), wiring) for pool, ports in groups]
-    return Box(f"network {name}", name, subnets or ("no router",), tuple(nics), wiring.intents.get(f"network {name}", ""))
+def _network(switch: str, topology: Topology) -> Box:
+    name = topology.switches[switch]
+    subnets = tuple(str(interface) for port in topology.gateways.get(switch, []) for interface in port.interfaces)
+    groups = by_pool((port for port in topology.members[switch] if port.kind == NORMAL), str, lambda port: port.requested_chassis)
+    nics = [_nic(pool, ports, address_count(len(ports)) if pool else " ".join(map(str, ports[0].addresses)), topology) for pool, ports in groups]
+    return Box(f"network {name}", name, subnets or ("no router",), tuple(nics), topology.intents.get(f"network {name}", ""))
 
 
-def _nic(pool: str, ports: list[Port], detail: str, wiring: Wiring) -> Entry:
+def _nic(pool: str, ports: list[Port], detail: str, topology: Topology) -> Entry:
     """Return the entry of a pool or of a single NIC. A change to one of its ACLs counts as a change to the entry."""
     port = ports[0]
-    intent = "".join(sorted(each.intent for each in ports)) + "".join(wiring.intents[f"ACL {acl}"] for acl in sorted(port.acls))
+    intent = "".join(sorted(each.intent for each in ports)) + "".join(topology.intents[f"ACL {acl}"] for acl in sorted(port.acls))
     text = f"pool {pool} on {port.requested_chassis}" if pool else str(port)
     return Entry(text, detail, UP if all(each.is_up for each in ports) else DOWN, intent, note=acl_note(port.acls))
 
 
-def _joined(wiring: Wiring) -> dict[str, list[str]]:
+def _joined(topology: Topology) -> dict[str, list[str]]:
     """Return the peers of each router, by name."""
-    owners = {port.name: router.name for router in wiring.routers for port in router.ports}
-    return {router.name: sorted({owners[port.peer] for port in router.ports if port.peer in owners}) for router in wiring.routers}
+    owners = {port.name: router.name for router in topology.routers for port in router.ports}
+    return {router.name: sorted({owners[port.peer] for port in router.ports if port.peer in owners}) for router in topology.routers}

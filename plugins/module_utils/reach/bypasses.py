@@ -17,7 +17,7 @@ from ..network.base.addresses import Address
 from .endpoints import ANYWHERE, Spot
 from .packet import CLIENT_PORT, HIGHEST_PORT, ICMP, Service
 from .paths import Path, mentioned_addresses, other_addresses
-from .topology import Port, Wiring
+from .topology import Port, Topology
 
 BROADCAST_MAC = "ff:ff:ff:ff:ff:ff"
 # The limited broadcast address, the all-hosts groups, and a group with a wider scope for each family.
@@ -26,13 +26,13 @@ MAX_SPOOFED = 16
 PORT_RANGE = re.compile(r"(\d+)(?:-(\d+))?")
 
 
-def bypasses(source: Spot, target: Spot, service: Service, indirect: list[Path], wiring: Wiring) -> Iterator[Path]:
+def bypasses(source: Spot, target: Spot, service: Service, indirect: list[Path], topology: Topology) -> Iterator[Path]:
     """Yield the bypasses of a connection and its C(indirect) paths. A NIC uses only addresses that port security would permit."""
     usual = [Path("", target.address, service), *indirect]
-    unusual = list(_by_address(source, target, usual, wiring))
+    unusual = list(_by_address(source, target, usual, topology))
     yield from unusual
     acls = {acl for end in (source, target) if end.port for acl in end.port.acls}
-    ports = {port for acl in acls for port in _source_ports(wiring.intents[f"ACL {acl}"], service.protocol)}
+    ports = {port for acl in acls for port in _source_ports(topology.intents[f"ACL {acl}"], service.protocol)}
     for port, path in product(sorted(ports), (*usual, *unusual)):
         yield replace(path, label=" and ".join(filter(None, [path.label, f"source port {port}"])), service=replace(path.service, client_port=port),
                       source=path.source or source.address)
@@ -52,66 +52,66 @@ def _source_ports(intent: str, protocol: str) -> set[int]:
     return {port for port in found if 0 < port <= HIGHEST_PORT}
 
 
-def _by_address(source: Spot, target: Spot, usual: list[Path], wiring: Wiring) -> Iterator[Path]:
+def _by_address(source: Spot, target: Spot, usual: list[Path], topology: Topology) -> Iterator[Path]:
     sender, receiver = source.port, target.port
     if not sender:
-        yield from _from_uplink(source.address, usual, wiring)
+        yield from _from_uplink(source.address, usual, topology)
         return
-    sources = [source.address, *other_addresses(source, [sender, receiver], wiring)]
+    sources = [source.address, *other_addresses(source, [sender, receiver], topology)]
     # The IPv6 connection covers the link-local addresses, if the two NICs have one.
     is_dual_stack = receiver and all(any(each.version == 6 for each in port.addresses) for port in (sender, receiver))
     if sender.link_local and (source.address.version == 6 or not is_dual_stack):
         sources.append(sender.link_local)
-    unusual = list(_on_link(source, receiver, usual, wiring)) if receiver and receiver.switch == sender.switch else []
+    unusual = list(_on_link(source, receiver, usual, topology)) if receiver and receiver.switch == sender.switch else []
     if not receiver:
         unusual += [replace(usual[0], label=f"MAC address {port.mac}", hop=port.mac)
-                    for port in wiring.routed_ports(target.address) if port.switch == sender.switch]
+                    for port in topology.routed_ports(target.address) if port.switch == sender.switch]
     for address, path in (*product(sources, unusual), *product(sources[1:], usual)):
         if address.version == path.address.version:
             label = path.label if address == source.address else " with ".join(filter(None, [path.label, f"source address {address}"]))
             yield replace(path, label=label, source=address)
 
 
-def spoofed(source: Spot, target: Spot, service: Service, wiring: Wiring) -> list[Path]:
+def spoofed(source: Spot, target: Spot, service: Service, topology: Topology) -> list[Path]:
     """Return paths from addresses that the sender does not own: a foreign one, an unused one, its neighbors' and those in the ACLs."""
     sender = source.port
     if not sender or sender.security or not (sender.acls or (target.port and target.port.acls)):
         return []
-    neighbors = {port.acls: port for port in wiring.members[sender.switch] if port.instance and port not in (sender, target.port)}
+    neighbors = {port.acls: port for port in topology.members[sender.switch] if port.instance and port not in (sender, target.port)}
     candidates = [
-        *(each.network[-2] for router in wiring.gateways.get(sender.switch, ()) for each in router.interfaces if each.network.num_addresses > 2),
+        *(each.network[-2] for router in topology.gateways.get(sender.switch, ()) for each in router.interfaces if each.network.num_addresses > 2),
         ANYWHERE[source.address.version] + 1,
         *(address for port in neighbors.values() for address in port.addresses),
-        *mentioned_addresses([sender, target.port], wiring),
+        *mentioned_addresses([sender, target.port], topology),
     ]
     addresses = [each for each in dict.fromkeys(candidates) if each.version == source.address.version and each not in (source.address, target.address)]
-    routers = wiring.gateways.get(sender.switch, []) if target.port and target.port.switch == sender.switch else []
+    routers = topology.gateways.get(sender.switch, []) if target.port and target.port.switch == sender.switch else []
     paths = [Path(f"source address {address}", target.address, service, source=address) for address in addresses[:MAX_SPOOFED]]
     return [*paths, *(replace(path, label=f"the router with {path.label}", hop=router.mac) for path in paths for router in routers)]
 
 
-def _from_uplink(source: Address, usual: list[Path], wiring: Wiring) -> Iterator[Path]:
+def _from_uplink(source: Address, usual: list[Path], topology: Topology) -> Iterator[Path]:
     """A host on the uplink can use a router as its next hop for internal addresses, even if they are behind SNAT or in a peer network."""
-    for door, path in product([door for door in wiring.doors if door.beside.is_on_link(source)], usual):
+    for door, path in product([door for door in topology.doors if door.beside.is_on_link(source)], usual):
         has_route = door.has_inside(path.address) or any(prefix.prefixlen and path.address in prefix for prefix, _hop in door.router.routes)
-        if has_route and door not in wiring.doors_to(path.address):
+        if has_route and door not in topology.doors_to(path.address):
             yield replace(path, label=f"a route to {path.address} via router {door.router.name}", hop=door, source=source)
 
 
-def _on_link(source: Spot, receiver: Port, usual: list[Path], wiring: Wiring) -> Iterator[Path]:
+def _on_link(source: Spot, receiver: Port, usual: list[Path], topology: Topology) -> Iterator[Path]:
     """Yield the additional paths to a NIC in the sender's network."""
-    service, routers = usual[0].service, wiring.gateways.get(receiver.switch, [])
+    service, routers = usual[0].service, topology.gateways.get(receiver.switch, [])
     unicast = [path for path in usual if not (path.is_translated or path.hop)]
     if receiver.link_local:
         unicast.append(Path(f"link-local address {receiver.link_local}", receiver.link_local, service))
         yield unicast[-1]
     hops = {receiver.mac or "": f"MAC address {receiver.mac}", **{router.mac: "the router" for router in routers}}
     for path, hop in product(unicast, hops):
-        if hop != wiring.next_hop(receiver, source.address, path.address, receiver):
+        if hop != topology.next_hop(receiver, source.address, path.address, receiver):
             yield replace(path, label=" via ".join(filter(None, [path.label, hops[hop]])), hop=hop)
     if service.protocol in ("udp", ICMP):
         subnets = [each.network for router in routers for each in router.interfaces if each.version == 4 and each.network.num_addresses > 2]
-        mentioned = [each for each in mentioned_addresses([source.port, receiver], wiring) if each.is_multicast]
+        mentioned = [each for each in mentioned_addresses([source.port, receiver], topology) if each.is_multicast]
         for address in dict.fromkeys([*GROUPS, *(each.broadcast_address for each in subnets), *mentioned]):
             label = f"{'multicast' if address.is_multicast else 'broadcast'} address {address}"
             yield Path(label, address, service, hop=_group_mac(address))

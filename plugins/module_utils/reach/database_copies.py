@@ -21,7 +21,7 @@ DATABASES = ("OVN_Northbound", "OVN_Southbound")
 LOOK = 0.02
 
 
-class Shadow:
+class DatabaseCopies:
     """A context manager that starts the copies and deletes them on exit.
 
     The real databases are only read. No chassis connects to the copies, so changes to them affect no host. Without northbound
@@ -31,39 +31,39 @@ class Shadow:
     def __init__(self, northbound: list[Endpoint], southbound: list[Endpoint], tls: Tls):
         self._sources = {database: source for database, source in zip(DATABASES, (northbound, southbound)) if source}
         self._tls = tls
-        self._folder = Path()
+        self._directory = Path()
         self._sweeper: Sweeper
         self._processes: list[subprocess.Popen] = []
 
     @classmethod
-    def empty(cls) -> Shadow:
+    def empty(cls) -> DatabaseCopies:
         """Return a context manager for new databases instead of copies."""
-        shadow = cls([], [], Tls())
-        shadow._sources = {database: [] for database in DATABASES}
-        return shadow
+        copies = cls([], [], Tls())
+        copies._sources = {database: [] for database in DATABASES}
+        return copies
 
     @property
     def endpoint(self) -> str:
         """The socket that serves both database copies."""
-        return f"unix:{self._folder / 'db.sock'}"
+        return f"unix:{self._directory / 'db.sock'}"
 
-    def __enter__(self) -> Shadow:
+    def __enter__(self) -> DatabaseCopies:
         programs = {name: program(name) for name in ("ovsdb-client", "ovsdb-server")}
-        self._folder = Path(tempfile.mkdtemp(prefix="ovn-shadow."))
-        self._sweeper = Sweeper("rm", "-rf", str(self._folder))
+        self._directory = Path(tempfile.mkdtemp(prefix="ovn-shadow."))
+        self._sweeper = Sweeper("rm", "-rf", str(self._directory))
         try:
             for database, source in self._sources.items():
                 if not source:
-                    run(program("ovsdb-tool"), "create", self._folder / database, schemas()[DATABASES.index(database)], timeout=PATIENCE)
+                    run(program("ovsdb-tool"), "create", self._directory / database, schemas()[DATABASES.index(database)], timeout=PATIENCE)
                     continue
                 copied = [programs["ovsdb-client"], "--no-leader-only", *credentials(source, self._tls), "backup", remote(source), database]
-                run(*copied, stdout=self._folder / database, timeout=PATIENCE, left=UNTOUCHED)
-            self._start(programs["ovsdb-server"], f"--remote=p{self.endpoint}", f"--unixctl={self._folder}/db.ctl",
-                        *(str(self._folder / database) for database in self._sources))
+                run(*copied, stdout=self._directory / database, timeout=PATIENCE, left=UNTOUCHED)
+            self._start(programs["ovsdb-server"], f"--remote=p{self.endpoint}", f"--unixctl={self._directory}/db.ctl",
+                        *(str(self._directory / database) for database in self._sources))
             self._await_server()
             if DATABASES[0] in self._sources:
                 self._start(program("ovn-northd"), f"--ovnnb-db={self.endpoint}", f"--ovnsb-db={self.endpoint}",
-                            f"--unixctl={self._folder}/northd.ctl")
+                            f"--unixctl={self._directory}/northd.ctl")
         except BaseException:
             self.__exit__()
             raise
@@ -73,7 +73,7 @@ class Shadow:
         for process in self._processes:
             process.kill()
             process.communicate()
-        shutil.rmtree(self._folder)
+        shutil.rmtree(self._directory)
         self._sweeper.dismiss()
 
     def _start(self, *command: str) -> None:
@@ -86,7 +86,7 @@ class Shadow:
         deadline = time.monotonic() + PATIENCE
         while True:
             try:
-                Transport(Endpoint("unix", str(self._folder / "db.sock")), Tls(), deadline).close()
+                Transport(Endpoint("unix", str(self._directory / "db.sock")), Tls(), deadline).close()
                 return
             except OSError:
                 if self._processes[0].poll() is not None or time.monotonic() > deadline:

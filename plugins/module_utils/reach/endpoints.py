@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from ..network.base.addresses import Address
-from .topology import NORMAL, Port, Wiring
+from .topology import NORMAL, Port, Topology
 
 OUTSIDE = "outside"
 # Documentation addresses (RFC 5737, RFC 3849) that represent any destination beyond the uplinks.
@@ -31,12 +31,12 @@ class Spot:
         return OUTSIDE if self.address in ANYWHERE.values() else str(self.address)
 
 
-class Places:
+class EndpointResolver:
     """Resolves names to endpoints."""
 
-    def __init__(self, wiring: Wiring):
-        self.ports = [port for _name, port in sorted(wiring.ports.items()) if port.kind == NORMAL]
-        self.wiring = wiring
+    def __init__(self, topology: Topology):
+        self.ports = [port for _name, port in sorted(topology.ports.items()) if port.kind == NORMAL]
+        self.topology = topology
         self._named: dict[str, dict[str, list[Port]]] = {"instance": {}, "network": {}, "acl": {}, "port": {}}
         for port in self.ports:
             if port.instance:
@@ -45,9 +45,10 @@ class Places:
             self._note("port", port.name, port)
             for acl in port.acls:
                 self._note("acl", acl, port)
-        self._named["group"] = {name: [wiring.ports[each] for each in ports if wiring.ports[each].kind == NORMAL] for name, ports in wiring.groups.items()}
+        self._named["group"] = {name: [topology.ports[each] for each in ports if topology.ports[each].kind == NORMAL]
+                                for name, ports in topology.groups.items()}
         # Networks and ACLs are valid names even if they have no NICs.
-        for kind, names in (("network", wiring.switches.values()), ("acl", wiring.acls.values())):
+        for kind, names in (("network", topology.switches.values()), ("acl", topology.acls.values())):
             for name in names:
                 self._named[kind].setdefault(name, [])
 
@@ -66,8 +67,8 @@ class Places:
             address = ipaddress.ip_address(word)
         except ValueError:
             return self._addressed(word)
-        ports = self.wiring.holders.get(address, [])
-        if not ports and (owners := self._unlisted.get(address) or (self.wiring.routed_ports(address) if is_source else [])):
+        ports = self.topology.holders.get(address, [])
+        if not ports and (owners := self._unlisted.get(address) or (self.topology.routed_ports(address) if is_source else [])):
             return [Spot(address, port) for port in owners]
         if len(ports) > 1:
             raise ValueError(
@@ -79,7 +80,7 @@ class Places:
     def _unlisted(self) -> dict[Address, list[Port]]:
         found: dict[Address, list[Port]] = {}
         for port in self.ports:
-            for address in self.wiring.unlisted(port):
+            for address in self.topology.unlisted(port):
                 found.setdefault(address, []).append(port)
         return found
 
@@ -97,10 +98,10 @@ class Places:
     def has_uplink(self, source: Spot, target: Spot) -> bool:
         """Return false if one endpoint is the outside and the other has no uplink in that address family."""
         inside = [one.port for one, other in ((source, target), (target, source)) if one.port and other.address in ANYWHERE.values()]
-        return all(source.address.version in self.wiring.uplink_families(port) for port in inside)
+        return all(source.address.version in self.topology.uplink_families(port) for port in inside)
 
     def _ports(self, word: str) -> list[Port]:
-        kind, _blank, name = word.partition(" ")
+        kind, _space, name = word.partition(" ")
         if name and kind in self._named:
             meant = {kind: self._named[kind][name]} if name in self._named[kind] else {}
         else:

@@ -19,7 +19,7 @@ from .paths import mentioned_addresses, prefix_samples
 from .placement import Placement
 from .reasons import OFFSET, REFUSED
 from .signatures import STRING, Signatures
-from .topology import NORMAL, Port, Wiring
+from .topology import NORMAL, Port, Topology
 
 # The southbound columns that affect a trace, by table.
 COLUMNS = {
@@ -48,7 +48,7 @@ class Equivalence:
 
     tables: Mapping[str, list[dict]]
     acls: list[dict]
-    wiring: Wiring
+    topology: Topology
     placement: Placement
 
     def scope(self, ports: Iterable[str]) -> set[str]:
@@ -67,8 +67,8 @@ class Equivalence:
     def classes(self, scope: set[str]) -> dict[str, int]:
         """Return a number for each instance port in the datapaths. Ports with the same number are equivalent for traces within them."""
         bindings = [row for row in self._bindings.values() if row["datapath"] in scope]
-        ports = [port for row in bindings if (port := self.wiring.ports.get(row["logical_port"])) and port.kind == NORMAL]
-        signatures = Signatures({port.name: [str(each) for each in (port.mac, *port.addresses, port.link_local, *self.wiring.slaac(port)) if each]
+        ports = [port for row in bindings if (port := self.topology.ports.get(row["logical_port"])) and port.kind == NORMAL]
+        signatures = Signatures({port.name: [str(each) for each in (port.mac, *port.addresses, port.link_local, *self.topology.slaac(port)) if each]
                                  for port in ports})
         signatures.distinguish(port.name for port in ports if port.shared)
         self._add_flows(signatures, scope)
@@ -85,11 +85,11 @@ class Equivalence:
         return {row["logical_port"]: row for row in self.tables["Port_Binding"]}
 
     def _add_flows(self, signatures: Signatures, scope: set[str]) -> None:
-        places = scope | {row["_uuid"] for row in self.tables["Logical_DP_Group"] if not scope.isdisjoint(row["datapaths"])}
+        datapaths = scope | {row["_uuid"] for row in self.tables["Logical_DP_Group"] if not scope.isdisjoint(row["datapaths"])}
         used_sets = set()
         for index, row in enumerate(self.tables["Logical_Flow"]):
-            if (place := row["logical_datapath"] or row["logical_dp_group"]) in places:
-                context = place, row["pipeline"], row["table_id"], row["priority"], index if self._may_tie(row) else None
+            if (flow_datapath := row["logical_datapath"] or row["logical_dp_group"]) in datapaths:
+                context = flow_datapath, row["pipeline"], row["table_id"], row["priority"], index if self._may_tie(row) else None
                 match, actions = (SOLICITED_NODE.sub("", row[column]) for column in ("match", "actions"))
                 signatures.add_flow(context, match, IRRELEVANT_ARGUMENTS.sub(r"\1", actions))
                 used_sets.update(SET_NAME.findall(row["match"]))
@@ -124,17 +124,17 @@ class Equivalence:
 
     def _northbound_records(self, ports: list[Port]) -> Iterator[tuple[Hashable, str]]:
         """Yield every address in the topology that is used to build packets or to interpret traces."""
-        wiring = self.wiring
-        for index, router in enumerate(wiring.routers):
-            yield from (((index, "route"), _words(prefix, hop, *prefix_samples(prefix, [], wiring))) for prefix, hop in router.routes)
+        topology = self.topology
+        for index, router in enumerate(topology.routers):
+            yield from (((index, "route"), _words(prefix, hop, *prefix_samples(prefix, [], topology))) for prefix, hop in router.routes)
             yield from (((index, "SNAT"), _words(*each)) for each in router.snats)
             yield from (((index, "address"), str(each)) for each in (*router.answers, *(each.network for port in router.ports for each in port.interfaces)))
             yield from (((index, "hidden"), str(each)) for each in router.hidden)
-        for index, listener in enumerate((*wiring.listeners, *wiring.published.values())):
+        for index, listener in enumerate((*topology.listeners, *topology.published.values())):
             yield (index, "listener"), _words(listener.address, *(address for address, _port in listener.backends))
         yield from (("security", ", ".join([json.dumps(port.name), *port.security])) for port in ports)
-        in_acls = mentioned_addresses(list({port.acls: port for port in ports}.values()), wiring)
-        yield "other", _words(PREDEFINED, *wiring.sharers, *wiring.listen_addresses, *in_acls)
+        in_acls = mentioned_addresses(list({port.acls: port for port in ports}.values()), topology)
+        yield "other", _words(PREDEFINED, *topology.sharers, *topology.listen_addresses, *in_acls)
 
     def _attributes(self, port: Port) -> Hashable:
         """Return what a verdict can depend on besides names and addresses. For the chassis itself, see TraceLog."""

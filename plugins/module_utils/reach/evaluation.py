@@ -14,7 +14,7 @@ from .connections import Block, first_connections, last_connections
 from .endpoints import Spot
 from .expectations import Expectation, in_words
 from .paths import indirect_paths, published_services
-from .topology import Wiring
+from .topology import Topology
 from .verdicts import Pair, Verdict
 
 # Forwarded ports of one target that are traced for a warning. A port range can have thousands.
@@ -67,7 +67,7 @@ class Evaluation:
     """
 
     expectation: Expectation
-    wiring: Wiring
+    topology: Topology
     classes: Mapping[str, int]
     verdicts: Mapping[Pair, Verdict]
     before: Outcomes | None = None
@@ -106,20 +106,20 @@ class Evaluation:
         return block.connections.is_forbidden and not self.expectation.options.get("direct")
 
     def _other_paths(self, chosen: Mapping[Pair, Block]) -> tuple[Pair, ...]:
-        return _indirect([pair for pair, block in chosen.items() if self._forbids_all_paths(block)], self.wiring, with_bypasses=True)
+        return _indirect([pair for pair, block in chosen.items() if self._forbids_all_paths(block)], self.topology, with_bypasses=True)
 
     @cached_property
     def _published(self) -> tuple[Pair, ...]:
         """The connections to forwarded ports, which an expectation without a protocol does not cover."""
         if self.expectation.options.get("protocol") or self.expectation.wanted.service.port:
             return ()
-        return _indirect(_published([block.first for block in self._blocks if self._forbids_all_paths(block)], self.wiring), self.wiring)
+        return _indirect(_published([block.first for block in self._blocks if self._forbids_all_paths(block)], self.topology), self.topology)
 
     @cached_property
     def _spoofed(self) -> tuple[Pair, ...]:
         """Forbidden connections from addresses that the sender does not own. The samples do not depend on the classes."""
         blocks = list(filter(self._forbids_all_paths, self._blocks))
-        return _spoofed([*(block.first for block in blocks), *last_connections(blocks)], self.wiring)
+        return _spoofed([*(block.first for block in blocks), *last_connections(blocks)], self.topology)
 
     def _combined(self, chosen: Mapping[Pair, Block]) -> dict[Pair, Verdict]:
         """Return the verdict of each connection, over all paths that the expectation covers."""
@@ -175,29 +175,29 @@ class Evaluation:
                    "Enable port_security on the sender's NIC or network.")
 
 
-def _indirect(pairs: list[Pair], wiring: Wiring, *, with_bypasses: bool = False) -> tuple[Pair, ...]:
+def _indirect(pairs: list[Pair], topology: Topology, *, with_bypasses: bool = False) -> tuple[Pair, ...]:
     """Return a copy of each connection for every indirect path to its target."""
-    paths = {key: indirect_paths(*key, wiring) for key in {(pair.target, pair.service) for pair in pairs}}
+    paths = {key: indirect_paths(*key, topology) for key in {(pair.target, pair.service) for pair in pairs}}
     found = []
     for pair in pairs:
         usual = paths[pair.target, pair.service]
-        unusual = bypasses(pair.source, pair.target, pair.service, usual, wiring) if with_bypasses else ()
+        unusual = bypasses(pair.source, pair.target, pair.service, usual, topology) if with_bypasses else ()
         found += [replace(pair, via=path) for path in (*usual, *unusual)]
     return tuple(found)
 
 
-def _spoofed(pairs: list[Pair], wiring: Wiring) -> tuple[Pair, ...]:
+def _spoofed(pairs: list[Pair], topology: Topology) -> tuple[Pair, ...]:
     """Return copies with spoofed source addresses, for one connection of each combination of networks and ACLs."""
     def profile(end: Spot) -> tuple[object, ...]:
         return (end.port.switch, end.port.acls, bool(end.port.security), end.address.version) if end.port else (end.address,)
 
     samples = {(profile(pair.source), profile(pair.target)): pair for pair in pairs}
-    return tuple(replace(pair, via=path) for pair in samples.values() for path in spoofed(pair.source, pair.target, pair.service, wiring))
+    return tuple(replace(pair, via=path) for pair in samples.values() for path in spoofed(pair.source, pair.target, pair.service, topology))
 
 
-def _published(pairs: list[Pair], wiring: Wiring) -> list[Pair]:
+def _published(pairs: list[Pair], topology: Topology) -> list[Pair]:
     """Return a copy of each connection for the first few forwarded ports of its target."""
-    services = {target: published_services(target, wiring)[:MAX_PUBLISHED] for target in {pair.target for pair in pairs}}
+    services = {target: published_services(target, topology)[:MAX_PUBLISHED] for target in {pair.target for pair in pairs}}
     return [replace(pair, service=service) for pair in pairs for service in services[pair.target]]
 
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 
 from ..errors import Fault, InvalidInput
 from .connections import Connections
-from .endpoints import Places, Spot
+from .endpoints import EndpointResolver, Spot
 from .packet import HIGHEST_PORT, ICMP, Service
 from .reasons import UNDECIDED
 from .verdicts import Verdict
@@ -33,29 +33,29 @@ class Expectation:
     lack: str = ""
 
 
-def read_expectations(entries: Iterable[dict], places: Places, *, partly: bool = False) -> list[Expectation]:
+def read_expectations(entries: Iterable[dict], resolver: EndpointResolver, *, partly: bool = False) -> list[Expectation]:
     """Resolve each expectation. Raises InvalidInput with all errors; C(partly) skips unknown names instead."""
     faults: list[Fault] = []
-    found = [_read(entry, f"expectations[{index}]", places, faults, [] if partly else faults) for index, entry in enumerate(entries)]
+    found = [_read(entry, f"expectations[{index}]", resolver, faults, [] if partly else faults) for index, entry in enumerate(entries)]
     if faults:
         raise InvalidInput(faults)
     return found
 
 
-def _read(entry: dict, path: str, places: Places, faults: list[Fault], unknown: list[Fault]) -> Expectation:
+def _read(entry: dict, path: str, resolver: EndpointResolver, faults: list[Fault], unknown: list[Fault]) -> Expectation:
     service = _service(entry, path, faults)
-    sources, targets = (_ends(entry[option], f"{path}.{option}", places, unknown) for option in ("from", "to"))
+    sources, targets = (_ends(entry[option], f"{path}.{option}", resolver, unknown) for option in ("from", "to"))
     is_negative = entry.get("reachable") is False
-    wanted = Connections(sources, targets, service, places.may_speak, is_negative)
+    wanted = Connections(sources, targets, service, resolver.may_speak, is_negative)
     if not is_negative:  # the outside only has to be reachable in the address families of the uplink
-        wanted = replace(wanted, accepts=lambda *ends: places.may_speak(*ends) and places.has_uplink(*ends)) or wanted
+        wanted = replace(wanted, accepts=lambda *ends: resolver.may_speak(*ends) and resolver.has_uplink(*ends)) or wanted
     if sources and targets and not wanted:
         unknown.append(Fault(path, (
             "the source and the target are the same, or have no address family in common. Change the 'from' or 'to' option."
         )))
     named = {end.port for end in (*sources, *targets)}
-    everybody = [Spot(address, port) for port in places.ports if port.instance for address in port.addresses] if entry.get("only") else []
-    others = Connections([end for end in dict.fromkeys(everybody) if end.port not in named], targets, service, places.may_speak, is_forbidden=True, rank=1)
+    everybody = [Spot(address, port) for port in resolver.ports if port.instance for address in port.addresses] if entry.get("only") else []
+    others = Connections([end for end in dict.fromkeys(everybody) if end.port not in named], targets, service, resolver.may_speak, is_forbidden=True, rank=1)
     empty = ", ".join(entry["to" if sources else "from"])
     lack = f"there is no NIC in {empty}" if not is_negative and not (sources and targets) else ""
     return Expectation(_text(entry, service), entry, wanted, others, lack)
@@ -73,11 +73,11 @@ def _service(entry: dict, path: str, faults: list[Fault]) -> Service:
     return Service(protocol, port)
 
 
-def _ends(words: list[str], path: str, places: Places, faults: list[Fault]) -> list[Spot]:
+def _ends(words: list[str], path: str, resolver: EndpointResolver, faults: list[Fault]) -> list[Spot]:
     found: list[Spot] = []
     for index, word in enumerate(words):
         try:
-            found += places.find(word, is_source=path.endswith(".from"))
+            found += resolver.find(word, is_source=path.endswith(".from"))
         except ValueError as exc:
             faults.append(Fault(f"{path}[{index}]" if len(words) > 1 else path, str(exc)))
     return list(dict.fromkeys(found))

@@ -10,8 +10,8 @@ from dataclasses import dataclass
 
 from ..network.base.addresses import Address
 from .endpoints import Spot
-from .topology import Door, Port, Wiring
-from .trace import Question
+from .topology import Door, Port, Topology
+from .trace import Solicitation
 
 ICMP = "icmp"
 PROTOCOLS = ("tcp", "udp", "sctp", ICMP)
@@ -19,12 +19,12 @@ PROTOCOLS = ("tcp", "udp", "sctp", ICMP)
 CLIENT_PORT = 49152
 HIGHEST_PORT = 65535
 # A locally administered MAC address that represents an external host.
-STRANGER = "02:00:00:00:00:01"
+EXTERNAL_MAC = "02:00:00:00:00:01"
 # The ICMP types of echo request and echo reply, by IP version.
 ECHO = {4: (8, 0), 6: (128, 129)}
 
 
-class NoWay(Exception):
+class Unsendable(Exception):
     """The packet cannot be sent at all. The message gives the reason."""
 
 
@@ -74,38 +74,38 @@ class Packet:
         )
 
 
-def packet(sender: Spot, receiver: Spot, service: Service, wiring: Wiring, *, is_answer: bool = False, hop: Door | str | None = None) -> Packet:
-    """Return a first packet or reply. C(hop) selects the gateway for an outside sender, or the destination MAC address for a NIC. Raises NoWay."""
+def packet(sender: Spot, receiver: Spot, service: Service, topology: Topology, *, is_answer: bool = False, hop: Door | str | None = None) -> Packet:
+    """Return a first packet or reply. C(hop) selects the gateway for an outside sender, or the destination MAC address for a NIC. Raises Unsendable."""
     door, mac = (hop, None) if isinstance(hop, Door) else (None, hop)
-    if not (sender.port or door) and (transit := wiring.transit_between(sender.address, receiver.address)):
+    if not (sender.port or door) and (transit := topology.transit_between(sender.address, receiver.address)):
         return Packet(transit.port.name, transit.port.mac, transit.beside.mac, sender.address, receiver.address, service, is_answer)
-    inport, source_mac, target_mac = _from_port(sender.port, sender, receiver, wiring, mac) if sender.port else _from_outside(receiver, wiring, door)
+    inport, source_mac, target_mac = _from_port(sender.port, sender, receiver, topology, mac) if sender.port else _from_outside(receiver, topology, door)
     return Packet(inport, source_mac, target_mac, sender.address, receiver.address, service, is_answer)
 
 
-def handed_on(question: Question, sender: Spot, receiver: Spot, service: Service, wiring: Wiring, *, is_answer: bool) -> list[Packet]:
+def resolved_packets(solicitation: Solicitation, sender: Spot, receiver: Spot, service: Service, topology: Topology, *, is_answer: bool) -> list[Packet]:
     """Return the packet that leaves the router after ARP or ND resolution, for each NIC that may reply."""
-    if question.port not in wiring.entrances:
+    if solicitation.port not in topology.entrances:
         return []
-    entrance, router = wiring.entrances[question.port]
-    hop = ipaddress.ip_address(question.so_far.next_hop or receiver.address)
+    entrance, router = topology.entrances[solicitation.port]
+    hop = ipaddress.ip_address(solicitation.so_far.next_hop or receiver.address)
     hop = receiver.address if hop.is_unspecified else hop
     owner = receiver.port
-    nics = [owner] if owner and hop in wiring.unlisted(owner) else [*wiring.holders.get(hop, ()), *wiring.sharers.get(hop, ())]
+    nics = [owner] if owner and hop in topology.unlisted(owner) else [*topology.holders.get(hop, ()), *topology.sharers.get(hop, ())]
     return [Packet(entrance.name, router.mac, nic.mac, sender.address, receiver.address, service, is_answer) for nic in nics if nic.switch == entrance.switch]
 
 
-def _from_port(port: Port, sender: Spot, receiver: Spot, wiring: Wiring, mac: str | None) -> tuple[str, str | None, str]:
-    hop = mac or wiring.next_hop(port, sender.address, receiver.address, receiver.port)
-    if hop is None and not wiring.localnet(port):
-        raise NoWay(f"{receiver} is not in network {port.network}, which has no router")
-    return port.name, port.mac, hop or STRANGER
+def _from_port(port: Port, sender: Spot, receiver: Spot, topology: Topology, mac: str | None) -> tuple[str, str | None, str]:
+    hop = mac or topology.next_hop(port, sender.address, receiver.address, receiver.port)
+    if hop is None and not topology.localnet(port):
+        raise Unsendable(f"{receiver} is not in network {port.network}, which has no router")
+    return port.name, port.mac, hop or EXTERNAL_MAC
 
 
-def _from_outside(target: Spot, wiring: Wiring, door: Door | None) -> tuple[str, str, str | None]:
-    if target.port and target.address in target.port.addresses and (localnet := wiring.localnet(target.port)):
-        return localnet.name, STRANGER, target.port.mac
-    door = door or next(iter(wiring.doors_to(target.address)), None)
+def _from_outside(target: Spot, topology: Topology, door: Door | None) -> tuple[str, str, str | None]:
+    if target.port and target.address in target.port.addresses and (localnet := topology.localnet(target.port)):
+        return localnet.name, EXTERNAL_MAC, target.port.mac
+    door = door or next(iter(topology.doors_to(target.address)), None)
     if door is None:
-        raise NoWay(f"no router exposes {target.address} on an uplink")
-    return door.port.name, STRANGER, door.beside.mac
+        raise Unsendable(f"no router exposes {target.address} on an uplink")
+    return door.port.name, EXTERNAL_MAC, door.beside.mac

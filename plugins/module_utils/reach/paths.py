@@ -18,7 +18,7 @@ from functools import lru_cache
 from ..network.base.addresses import Address, Prefix
 from .endpoints import ANYWHERE, Spot
 from .packet import Service
-from .topology import Door, Listener, Port, Wiring
+from .topology import Door, Listener, Port, Topology
 
 ADDRESS_LIKE = re.compile(r"[\da-fA-F]*[.:][\da-fA-F.:]+")
 
@@ -39,38 +39,38 @@ class Path:
     source: Address | None = None
 
 
-def indirect_paths(target: Spot, service: Service, wiring: Wiring) -> list[Path]:
+def indirect_paths(target: Spot, service: Service, topology: Topology) -> list[Path]:
     """Return the paths that may deliver a connection to C(service) on the target, other than the direct one."""
-    paths = [Path(label, address, service) for address, label in other_addresses(target, [target.port], wiring).items()]
+    paths = [Path(label, address, service) for address, label in other_addresses(target, [target.port], topology).items()]
     if target.port:
         own = [ipaddress.ip_network(each) for each in (target.address, *target.port.shared) if each.version == target.address.version]
-        paths += _translated_paths([*own, *_routed_prefixes(target, wiring)], service, wiring)
+        paths += _translated_paths([*own, *_routed_prefixes(target, topology)], service, topology)
     other_gateways = [
         replace(path, label=f"{path.label} on router {door.router.name}", hop=door)
-        for path in (Path(str(target.address), target.address, service), *paths) for door in wiring.doors_to(path.address)[1:]
+        for path in (Path(str(target.address), target.address, service), *paths) for door in topology.doors_to(path.address)[1:]
     ]
     return [*paths, *other_gateways]
 
 
-def published_services(target: Spot, wiring: Wiring) -> list[Service]:
+def published_services(target: Spot, topology: Topology) -> list[Service]:
     """Return the target's ports that are backends of a forward or load balancer."""
-    return list(dict.fromkeys(Service(each.protocol, port or each.port) for each in wiring.listeners if each.port
+    return list(dict.fromkeys(Service(each.protocol, port or each.port) for each in topology.listeners if each.port
                               for address, port in each.backends if address == target.address))
 
 
-def other_addresses(end: Spot, ports: list[Port | None], wiring: Wiring) -> dict[Address, str]:
+def other_addresses(end: Spot, ports: list[Port | None], topology: Topology) -> dict[Address, str]:
     """Return a label for each shared or SLAAC address of a NIC and for samples of its routed prefixes, chosen with the ACLs of C(ports)."""
     if not end.port:
         return {}
-    labels = {address: f"routed prefix {prefix}" for prefix in _routed_prefixes(end, wiring) for address in prefix_samples(prefix, ports, wiring)}
+    labels = {address: f"routed prefix {prefix}" for prefix in _routed_prefixes(end, topology) for address in prefix_samples(prefix, ports, topology)}
     labels.update({address: f"shared address {address}" for address in end.port.shared})
-    labels.update({address: f"SLAAC address {address}" for address in wiring.slaac(end.port)})
+    labels.update({address: f"SLAAC address {address}" for address in topology.slaac(end.port)})
     return {address: label for address, label in labels.items() if address.version == end.address.version and address != end.address}
 
 
-def mentioned_addresses(ports: list[Port | None], wiring: Wiring) -> list[Address]:
+def mentioned_addresses(ports: list[Port | None], topology: Topology) -> list[Address]:
     """Return the addresses in the ACLs of the ports, and the first address of each subnet in them."""
-    return [address for port in ports if port for acl in sorted(port.acls) for address in _addresses_in(wiring.intents[f"ACL {acl}"])]
+    return [address for port in ports if port for acl in sorted(port.acls) for address in _addresses_in(topology.intents[f"ACL {acl}"])]
 
 
 @lru_cache
@@ -82,25 +82,25 @@ def _addresses_in(text: str) -> list[Address]:
     return found
 
 
-def _routed_prefixes(target: Spot, wiring: Wiring) -> list[Prefix]:
+def _routed_prefixes(target: Spot, topology: Topology) -> list[Prefix]:
     own = ipaddress.ip_network(target.address)
-    return [prefix for prefix in wiring.routed.get(target.address, ()) if target.port and prefix != own and prefix.version == own.version]
+    return [prefix for prefix in topology.routed.get(target.address, ()) if target.port and prefix != own and prefix.version == own.version]
 
 
-def prefix_samples(prefix: Prefix, ports: list[Port | None], wiring: Wiring) -> list[Address]:
+def prefix_samples(prefix: Prefix, ports: list[Port | None], topology: Topology) -> list[Address]:
     """Return the addresses that represent a prefix: its first and last host, and those that the ports' ACLs mention."""
     if not prefix.prefixlen:
         return [ANYWHERE[prefix.version]]
     found: list[Address] = [prefix[1], prefix[-2]] if prefix.num_addresses > 2 else [prefix[0], prefix[-1]]
-    return [address for address in dict.fromkeys([*found, *mentioned_addresses(ports, wiring)]) if address in prefix]
+    return [address for address in dict.fromkeys([*found, *mentioned_addresses(ports, topology)]) if address in prefix]
 
 
-def _translated_paths(prefixes: list[Prefix], service: Service, wiring: Wiring) -> Iterator[Path]:
+def _translated_paths(prefixes: list[Prefix], service: Service, topology: Topology) -> Iterator[Path]:
     """Follow DNAT backwards from the prefixes, including chains such as a floating IP in front of a load balancer."""
     pending, seen = [(prefix, service) for prefix in prefixes], set()
     while pending:
         prefix, inner = pending.pop()
-        for listener in (*wiring.listeners, *wiring.published.values()):
+        for listener in (*topology.listeners, *topology.published.values()):
             outer = _listen_service(listener, prefix, inner)
             if outer and (listener.address, outer) not in seen:
                 seen.add((listener.address, outer))

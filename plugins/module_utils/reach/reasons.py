@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from ..model.marks import ACL_MARK, NIC_MARK
 from .endpoints import Spot
-from .topology import LOCALNET, REMOTE, Wiring
+from .topology import LOCALNET, REMOTE, Topology
 from .trace import Flow, Trace
 
 # ovn-northd adds this offset to an ACL's priority in logical flows (OVN_ACL_PRI_OFFSET).
@@ -33,7 +33,7 @@ STAGES = {
                                 "Check that a forward or a load balancer listens on the destination address and port."),
 }
 NO_WAY = "Peer the networks, or expose the target with a forward or a load balancer."
-UNFORESEEN = "Run the drift playbook to check for manual changes to the database."
+DRIFT_REMEDY = "Run the drift playbook to check for manual changes to the database."
 ONE_WAY, OUTAGE, UNDECIDED = "packets are delivered in one direction", "only an outage blocks the path", "the trace cannot decide"
 
 
@@ -58,7 +58,7 @@ OTHER_SITE = Obstacle("this site allows the connection, but the ACLs and ports o
 class Reasons:
     """Derives obstacles from traces. C(read_acls) reads the ACL table, and is called only when needed."""
 
-    wiring: Wiring
+    topology: Topology
     read_acls: Callable[[], list[dict]]
 
     @cached_property
@@ -77,11 +77,11 @@ class Reasons:
         if trace.last is None:
             return Obstacle("no logical flow matches the packet", "Check that ovn-northd is running, for example with the status playbook.",
                             caveat=UNDECIDED)
-        if trace.question:  # the last flows belong to the router's flooded ARP or ND request, not to the traced packet
+        if trace.solicitation:  # the last flows belong to the router's flooded ARP or ND request, not to the traced packet
             return Obstacle(*NOBODY)
         if "_acl" in trace.last.stage and trace.acl:
             return self._refused(trace.acl)._replace(is_policy=True, flow=trace.acl)
-        said, remedy = next((words for ends, words in STAGES.items() if trace.last.stage.endswith(ends)), ("the packet is dropped", UNFORESEEN))
+        said, remedy = next((words for ends, words in STAGES.items() if trace.last.stage.endswith(ends)), ("the packet is dropped", DRIFT_REMEDY))
         is_policy = trace.last.stage == "lr_in_policy"
         return Obstacle(f"{said} (in {trace.last.stage}, {trace.last.match})", remedy, is_policy, flow=trace.last if is_policy else None)
 
@@ -94,21 +94,21 @@ class Reasons:
     def _astray(self, outputs: Iterable[tuple[str, str]], target: Spot) -> Obstacle:
         left = [port for port, kind in outputs if kind == LOCALNET]
         if left:
-            uplink = self.wiring.ports.get(left[0])
+            uplink = self.topology.ports.get(left[0])
             return Obstacle(f"the packet leaves through uplink {uplink.network if uplink else left[0]}: OVN has no internal route to {target}", NO_WAY)
-        names = [str(self.wiring.ports.get(port, port)) for port, _kind in outputs]
+        names = [str(self.topology.ports.get(port, port)) for port, _kind in outputs]
         return Obstacle(f"the packet is delivered to {', '.join(names)} instead", "Check for a duplicate address or a conflicting route.")
 
     def _refused(self, flow: Flow) -> Obstacle:
         row = next((row for row in self._acls.get(flow.priority, ()) if row["match"] in flow.match), None)
         if row is None:
-            return Obstacle(f"an ACL blocks the packet ({flow.match})", UNFORESEEN)
+            return Obstacle(f"an ACL blocks the packet ({flow.match})", DRIFT_REMEDY)
         does, marks = REFUSED.get(row["action"], "blocks"), row["external_ids"]
         if NIC_MARK in marks:
-            owner, direction = self.wiring.ports.get(marks[NIC_MARK]) or marks[NIC_MARK], "egress" if "inport" in row["match"] else "ingress"
+            owner, direction = self.topology.ports.get(marks[NIC_MARK]) or marks[NIC_MARK], "egress" if "inport" in row["match"] else "ingress"
             return Obstacle(f"no ACL rule of {owner} allows the packet, so the default action {does} it",
                             f"Add an {direction} allow rule to an ACL of {owner}.")
-        if marks.get(ACL_MARK) in self.wiring.acls:
-            return Obstacle(f"ACL {self.wiring.acls[marks[ACL_MARK]]} {does} the packet: {row['match']}",
+        if marks.get(ACL_MARK) in self.topology.acls:
+            return Obstacle(f"ACL {self.topology.acls[marks[ACL_MARK]]} {does} the packet: {row['match']}",
                             "Make the blocking ACL rule more specific, because it takes precedence over the allow rules.")
         return Obstacle(f"an ACL {does} the packet: {row['name'] or row['match']}", "Change the blocking ACL, or add an allow rule with a higher priority.")

@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 from .endpoints import Spot
 from .packet import ICMP, Packet, Service, packet
 from .reasons import UNDECIDED, Obstacle, Reasons
-from .topology import NORMAL, Wiring, address_and_port
+from .topology import NORMAL, Topology, address_and_port
 from .trace import Trace
 from .tracer import ANSWER, FIRST
 from .tracers import Tracers
@@ -27,7 +27,7 @@ class ReplyCheck:
     """Checks the reply to a delivered C(request) in the networks of its receiver and its sender."""
 
     request: Trace
-    wiring: Wiring
+    topology: Topology
     reasons: Reasons
     tracers: Tracers
 
@@ -38,14 +38,14 @@ class ReplyCheck:
 
     def _captured(self, target: Spot, service: Service) -> Obstacle | None:
         """Detect a load balancer on the request's NAT address that takes the reply for a new connection."""
-        doors = self.wiring.doors_on(tuple(self.wiring.names.get(each, each) for each in self.request.path))
+        doors = self.topology.doors_on(tuple(self.topology.names.get(each, each) for each in self.request.path))
         if not (doors and self.request.source):
             return None
         outer = address_and_port(self.request.source)[0]
         listener = next((each for each in doors[0].router.listeners if each.address == outer and each.port in (None, service.client_port)), None)
 
         def reply(to: Service) -> Trace:
-            return self.tracers.follow(packet(Spot(target.address), Spot(outer), to, self.wiring, is_answer=True, hop=doors[0]), FIRST)[0]
+            return self.tracers.follow(packet(Spot(target.address), Spot(outer), to, self.topology, is_answer=True, hop=doors[0]), FIRST)[0]
 
         if not listener or not reply(service).skips_unsnat or reply(Service(ICMP)).has_common_zone:
             return None
@@ -54,20 +54,20 @@ class ReplyCheck:
 
     def _replies(self, source: Spot, target: Spot, service: Service) -> Iterator[Packet]:
         """Yield the reply as the receiving NIC sends it, and as the router passes it to the sending NIC."""
-        request, wiring, sender = self.request, self.wiring, source.port
-        receiver = target.port or next((wiring.ports.get(port) for port, kind in request.outputs if kind == NORMAL), None)
+        request, topology, sender = self.request, self.topology, source.port
+        receiver = target.port or next((topology.ports.get(port) for port, kind in request.outputs if kind == NORMAL), None)
         if receiver == sender:  # a hairpin connection, or a ping that a router answered
             return
         if receiver:
-            backends = (each for each in map(address_and_port, request.targets) if wiring.serves(receiver, each[0]))
+            backends = (each for each in map(address_and_port, request.targets) if topology.serves(receiver, each[0]))
             address, port = next(backends, (target.address, None))
             client = Spot(address_and_port(request.source)[0]) if request.source else source
-            reply = packet(Spot(address, receiver), client, replace(service, port=port or service.port), wiring, is_answer=True)
+            reply = packet(Spot(address, receiver), client, replace(service, port=port or service.port), topology, is_answer=True)
             yield reply
             if sender and reply.target_mac == sender.mac:
                 return
-        if sender and (router := request.pipelines[1].port) in wiring.router_macs:
-            yield Packet(router, wiring.router_macs[router], sender.mac, target.address, source.address, service, is_answer=True)
+        if sender and (router := request.pipelines[1].port) in topology.router_macs:
+            yield Packet(router, topology.router_macs[router], sender.mac, target.address, source.address, service, is_answer=True)
 
     def _check(self, reply: Packet, source: Spot) -> Obstacle | None:
         """Return what stops the reply in the first switch. ACLs treat an untracked packet like the first packet of a connection."""
@@ -79,7 +79,7 @@ class ReplyCheck:
         pipelines = (self.tracers.follow(reply, ANSWER)[0] if blocked_at == 0 else unknown).pipelines[:2]
         is_established = False
         for index, pipeline in enumerate(pipelines):
-            port = self.wiring.ports.get(pipeline.port, pipeline.port)
+            port = self.topology.ports.get(pipeline.port, pipeline.port)
             if pipeline.is_tracked:
                 is_established = pipeline.port in committed
                 if not is_established and reply.service.protocol != "udp":

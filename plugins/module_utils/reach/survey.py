@@ -16,7 +16,7 @@ from ..connect import Connection, current_endpoints
 from ..ovsdb import operations as op
 from ..ovsdb.session import Session
 from ..runtime.progress import PROGRESS
-from .endpoints import Places
+from .endpoints import EndpointResolver
 from .equivalence import COLUMNS as FLOWS
 from .equivalence import Equivalence
 from .evaluation import Evaluation, Finding
@@ -25,10 +25,10 @@ from .placement import COLUMNS as SOUTHBOUND
 from .placement import Placement, placement
 from .reasons import Reasons
 from .topology import COLUMNS as NORTHBOUND
-from .topology import Wiring, wiring
+from .topology import Topology, read_topology
 from .tracer import STATES
 from .tracers import TraceLog, Tracers
-from .verdicts import Judge, Pair, Verdict
+from .verdicts import Pair, Verdict, VerdictEvaluator
 
 ACLS = {"ACL": ["priority", "match", "action", "name", "external_ids"]}
 # Each ovn-trace process loads all flows. The number of connections that justifies another process, and the process limit.
@@ -46,20 +46,20 @@ class Survey:
     """A snapshot of the logical topology and the port bindings."""
 
     connection: Connection
-    wiring: Wiring
+    topology: Topology
     placement: Placement
 
     @classmethod
     def of(cls, connection: Connection) -> Survey:
         """Read a snapshot. Without a southbound connection it has no chassis or bindings."""
-        wires = wiring(_read(connection.northbound, NORTHBOUND))
-        return cls(connection, wires, placement(_read(connection.southbound, SOUTHBOUND)) if connection.sb else Placement())
+        topology = read_topology(_read(connection.northbound, NORTHBOUND))
+        return cls(connection, topology, placement(_read(connection.southbound, SOUTHBOUND)) if connection.sb else Placement())
 
     def resolve(self, given: list[dict], *, partly: bool = False) -> list[Expectation]:
         """Resolve the names in expectations. Raises InvalidInput for unknown ones, unless C(partly) is set."""
-        return read_expectations(given, Places(self.wiring), partly=partly) if given else []
+        return read_expectations(given, EndpointResolver(self.topology), partly=partly) if given else []
 
-    def judge(self, given: list[dict], *, ignore_down: bool = False, partly: bool = False, before: Sequence[Finding] = ()) -> list[Finding]:
+    def evaluate(self, given: list[dict], *, ignore_down: bool = False, partly: bool = False, before: Sequence[Finding] = ()) -> list[Finding]:
         """Resolve and evaluate expectations. C(before) has earlier results to compare with.
 
         Equivalent ports share their traces. If the traces depend on something that the classes ignored, the classes are divided further.
@@ -74,15 +74,15 @@ class Survey:
                 verdicts.update(self.verdicts(missing, ignore_down=ignore_down, log=log))
 
         while True:
-            evaluations = [Evaluation(each, self.wiring, classes, verdicts, before[index].outcomes if before else None)
+            evaluations = [Evaluation(each, self.topology, classes, verdicts, before[index].outcomes if before else None)
                            for index, each in enumerate(expectations)]
             trace(pair for each in evaluations for pair in each.representatives())
             trace(pair for each in evaluations for pair in each.examples())
             if equivalence and (entered := equivalence.scope(log.inports) - scope):
                 scope |= entered
                 classes = equivalence.classes(scope)
-            elif doubtful := {classes[port] for port in log.located.union(*(each.misclassified() for each in evaluations)) if port in classes}:
-                classes = {port: number for port, number in classes.items() if number not in doubtful}
+            elif unreliable := {classes[port] for port in log.located.union(*(each.misclassified() for each in evaluations)) if port in classes}:
+                classes = {port: number for port, number in classes.items() if number not in unreliable}
             else:
                 return [each.finding() for each in evaluations]
 
@@ -92,26 +92,26 @@ class Survey:
         if all(len(group.sources) * len(group.targets) <= MAX_EXHAUSTIVE for group in groups):
             return None, set()
         PROGRESS.begin("finding equivalent ports")
-        found = Equivalence(_read(self.connection.southbound, FLOWS), _read(self.connection.northbound, ACLS)["ACL"], self.wiring, self.placement)
+        found = Equivalence(_read(self.connection.southbound, FLOWS), _read(self.connection.northbound, ACLS)["ACL"], self.topology, self.placement)
         return found, found.scope(end.port.name for group in groups for end in (*group.sources, *group.targets) if end.port)
 
     def verdicts(self, pairs: list[Pair], *, ignore_down: bool = False, log: TraceLog | None = None) -> dict[Pair, Verdict]:
         """Trace the connections, using several ovn-trace processes if there are many."""
         with READING, self.connection.northbound() as session:
             (stateless,) = session.read([op.select("ACL", [["action", "==", "allow-stateless"]], ["action"])])
-        reasons = Reasons(self.wiring, lambda: _read(self.connection.northbound, ACLS)["ACL"])
+        reasons = Reasons(self.topology, lambda: _read(self.connection.northbound, ACLS)["ACL"])
         log = log or TraceLog()
-        judge = Judge(self.wiring, reasons, self.placement, ignore_down, bool(stateless), log)
-        tracers = partial(Tracers, current_endpoints(self.connection.southbound()), self.connection.tls, self.wiring, log, self._lead(pairs))
+        evaluator = VerdictEvaluator(self.topology, reasons, self.placement, ignore_down, bool(stateless), log)
+        tracers = partial(Tracers, current_endpoints(self.connection.southbound()), self.connection.tls, self.topology, log, self._lead(pairs))
         parts = min(1 + len(pairs) // SHARE, os.cpu_count() or 1, MOST_TRACERS)
         PROGRESS.begin("tracing connections", len(pairs))
         with ThreadPoolExecutor(parts) as several:
-            judged = several.map(lambda part: judge.judge(pairs[part::parts], tracers), range(parts))
-            return {verdict.pair: verdict for some in judged for verdict in some}
+            batches = several.map(lambda part: evaluator.evaluate(pairs[part::parts], tracers), range(parts))
+            return {verdict.pair: verdict for some in batches for verdict in some}
 
     def _lead(self, pairs: list[Pair]) -> int:
         """Return the leading states of a Tracer. They pay off if loading the flows dominates, and no packet is flooded to all ports."""
-        if len(pairs) * PORTS_PER_CONNECTION > len(self.wiring.ports) or any(pair.via and pair.via.address.is_multicast for pair in pairs):
+        if len(pairs) * PORTS_PER_CONNECTION > len(self.topology.ports) or any(pair.via and pair.via.address.is_multicast for pair in pairs):
             return 0
         return min(LEAD + LEAD_PER_CONNECTION * len(pairs), STATES)
 

@@ -157,7 +157,7 @@ class Door:
 
 
 @dataclass
-class Wiring:
+class Topology:
     """The logical topology, indexed by name."""
 
     ports: dict[str, Port]
@@ -348,8 +348,8 @@ class Wiring:
         return next((each.mac for each in routers if each.is_on_link(source)), routers[0].mac if routers else None)
 
 
-def wiring(tables: Mapping[str, list[dict]]) -> Wiring:
-    """Build a Wiring from the rows of the tables in COLUMNS."""
+def read_topology(tables: Mapping[str, list[dict]]) -> Topology:
+    """Build a Topology from the rows of the tables in COLUMNS."""
     router_ports = {row["name"]: RouterPort(row["name"], row["mac"], tuple(_read(ipaddress.ip_interface, sorted(row["networks"]))), row["peer"])
                     for row in tables["Logical_Router_Port"]}
     switch_ports = {row["_uuid"]: row for row in tables["Logical_Switch_Port"]}
@@ -358,7 +358,7 @@ def wiring(tables: Mapping[str, list[dict]]) -> Wiring:
     members = _members(tables["Port_Group"], acls)
     balancers = _balancers(tables)
     routers = _routers(tables, {row["_uuid"]: router_ports[row["name"]] for row in tables["Logical_Router_Port"]}, balancers)
-    found = Wiring({}, {}, {}, routers, acls=acls)
+    found = Topology({}, {}, {}, routers, acls=acls)
     found.names.update({row["_uuid"]: f"router {row['name']}" for row in tables["Logical_Router"]})
     for row in tables["Port_Group"]:
         found.groups[row["name"]] = sorted(switch_ports[each]["name"] for each in row["ports"] if each in switch_ports)

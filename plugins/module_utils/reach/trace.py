@@ -16,10 +16,10 @@ DETAILS, SUMMARY = "# Detailed trace.\n", "# Summary trace.\n"
 # Port types that lead to the next logical switch or router.
 BETWEEN = ("patch", "l3gateway")
 # Packets that OVN generates itself: ARP and ND requests, their replies, and reject responses.
-QUESTIONS = frozenset(("arp", "nd_ns"))
+SOLICITATIONS = frozenset(("arp", "nd_ns"))
 REFUSALS = frozenset(("icmp4", "icmp6", "tcp_reset", "sctp_abort"))
 REFUSAL = re.compile(rf"\n *(?:{'|'.join(REFUSALS)})\n")
-ASIDE = QUESTIONS | REFUSALS | {"nd_na"}
+GENERATED = SOLICITATIONS | REFUSALS | {"nd_na"}
 OUTPUT = re.compile(r'/\* output to "(?P<port>.*)", type "(?P<kind>\w*)" \*/')
 # " 6. ls_out_acl_eval (northd.c:7027): reg0[7] == 1 && (tcp), priority 1300, uuid a58ff6a5", or with "no match (implicit drop)".
 FLOW = re.compile(r"^ *\d+\. (?P<stage>\w+)(?: \(\S+\))?: (?P<match>.*?)(?:, priority (?P<priority>\d+), uuid \w+)?$", re.MULTILINE)
@@ -62,7 +62,7 @@ class Pipeline:
 
 
 @dataclass(frozen=True)
-class Question:
+class Solicitation:
     """An ARP or ND request that a router sends on C(port). C(so_far) is the trace up to the request."""
 
     port: str
@@ -87,14 +87,14 @@ class Trace:
     targets: tuple[str, ...] = ()
     path: tuple[str, ...] = ()
     flows: tuple[Flow, ...] = ()
-    question: Question | None = None
+    solicitation: Solicitation | None = None
     next_hop: str = ""
     resolved: str = ""
     # Only the ARP or ND request was traced to the uplink, so the trace does not show SNAT.
     ends_before_snat: bool = False
     pipelines: tuple[Pipeline, ...] = ()
     # The last ARP or ND request that was not needed, because the router has learned the MAC address.
-    learned: Question | None = None
+    learned: Solicitation | None = None
     # A load balancer on a NAT source address kept a router from reversing SNAT.
     skips_unsnat: bool = False
     # SNAT and DNAT share a conntrack zone, as they do by default before OVN 23.06.
@@ -121,11 +121,11 @@ def read_trace(text: str) -> Trace:
     details = REFUSAL.split(details, 1)[0]  # the rest of the trace follows the reject response
     # In OVN 23.03 the trace ends where ovn-controller buffers the packet to resolve the next hop's MAC address.
     delivered = tuple(_outputs(summary))
-    outputs = delivered or tuple((port, kind) for port, kind in _outputs(summary, QUESTIONS) if kind == LOCALNET)
+    outputs = delivered or tuple((port, kind) for port, kind in _outputs(summary, SOLICITATIONS) if kind == LOCALNET)
     asking = None if outputs else ASKING.search(details)
-    question = Question(asking["port"], _way(details[:asking.start()])) if asking else None
-    learned = [Question(each["port"], _way(details[:each.start()])) for each in LEARNED.finditer(details)]
-    return replace(_way(details), outputs=outputs, question=question, learned=learned[-1] if learned else None,
+    solicitation = Solicitation(asking["port"], _way(details[:asking.start()])) if asking else None
+    learned = [Solicitation(each["port"], _way(details[:each.start()])) for each in LEARNED.finditer(details)]
+    return replace(_way(details), outputs=outputs, solicitation=solicitation, learned=learned[-1] if learned else None,
                    ends_before_snat=bool(outputs) and not delivered)
 
 
@@ -148,12 +148,12 @@ def _way(details: str) -> Trace:
 
 def _outputs(summary: str, followed: frozenset[str] = frozenset()) -> Iterator[tuple[str, str]]:
     """Yield the packet's output ports and their types. Packets that OVN generates are skipped unless their action is in C(followed)."""
-    aside = None
+    skipped_depth = None
     for line in summary.splitlines():
         depth = len(line) - len(line.lstrip())
-        if aside is not None and depth > aside:
+        if skipped_depth is not None and depth > skipped_depth:
             continue
-        aside = depth if line.endswith("{") and line.split()[0] in ASIDE - followed else None
+        skipped_depth = depth if line.endswith("{") and line.split()[0] in GENERATED - followed else None
         found = OUTPUT.search(line)
         if found and found["kind"] not in BETWEEN:
             yield found["port"], found["kind"]

@@ -12,9 +12,9 @@ from functools import cached_property, lru_cache
 from ..ovsdb import operations as op
 from ..ovsdb.endpoint import Endpoint, Tls
 from ..ovsdb.session import Session
-from .database_copies import Shadow
+from .database_copies import DatabaseCopies
 from .packet import Packet
-from .topology import NORMAL, Wiring, address_and_port
+from .topology import NORMAL, Topology, address_and_port
 from .trace import Flow, Trace
 from .tracer import ANSWER, FIRST, LeadUsedUp, Tracer
 
@@ -34,9 +34,9 @@ class TraceLog:
 class Tracers(ExitStack):
     """A context manager for the ovn-trace daemons of one thread. Each starts when it is first needed."""
 
-    def __init__(self, endpoints: list[Endpoint], tls: Tls, wiring: Wiring, log: TraceLog, lead: int) -> None:
+    def __init__(self, endpoints: list[Endpoint], tls: Tls, topology: Topology, log: TraceLog, lead: int) -> None:
         super().__init__()
-        self._endpoints, self._tls, self._wiring, self._log = endpoints, tls, wiring, log
+        self._endpoints, self._tls, self._wiring, self._log = endpoints, tls, topology, log
         self._lead = lead
         self._running: dict[tuple[str, bool], Tracer] = {}
         self.follow = lru_cache(CACHED_PACKETS)(self._follow)
@@ -73,7 +73,7 @@ class Tracers(ExitStack):
         stage = trace.last.stage if trace.last and not trace.outputs else ""
         if stage == INPUT_CHECK:
             return packet.is_hairpin or self._wiring.ports[packet.inport].permits(packet.source)
-        return stage == OUTPUT_CHECK and not trace.question and self._is_accepted(packet, trace)
+        return stage == OUTPUT_CHECK and not trace.solicitation and self._is_accepted(packet, trace)
 
     def _is_accepted(self, packet: Packet, trace: Trace) -> bool:
         """Return whether the port security of the last port accepts the destination address."""
@@ -94,8 +94,8 @@ class Tracers(ExitStack):
 
     @cached_property
     def _unsecured_copy(self) -> list[Endpoint]:
-        shadow = self.enter_context(Shadow([], self._endpoints, self._tls))
-        endpoints = [Endpoint("unix", shadow.endpoint.removeprefix("unix:"))]
+        copies = self.enter_context(DatabaseCopies([], self._endpoints, self._tls))
+        endpoints = [Endpoint("unix", copies.endpoint.removeprefix("unix:"))]
         with Session("OVN_Southbound", endpoints, option="sb_connection") as session:
             session.commit([op.update("Port_Binding", [], {"port_security": ["set", []]}), op.update("Load_Balancer", [], {"vips": ["map", []]})])
         return endpoints

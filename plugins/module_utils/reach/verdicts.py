@@ -11,13 +11,13 @@ from dataclasses import dataclass, replace
 
 from ..runtime.progress import PROGRESS
 from .endpoints import ANYWHERE, Spot
-from .packet import NoWay, Packet, Service, handed_on, packet
+from .packet import Packet, Service, Unsendable, packet, resolved_packets
 from .paths import Path
 from .placement import Placement
 from .reasons import NO_WAY, ONE_WAY, OTHER_SITE, OUTAGE, UNDECIDED, Obstacle, Reasons
 from .replies import ReplyCheck
-from .topology import LOCALNET, NORMAL, Door, Listener, Port, Wiring, address_and_port
-from .trace import Flow, Question, Trace
+from .topology import LOCALNET, NORMAL, Door, Listener, Port, Topology, address_and_port
+from .trace import Flow, Solicitation, Trace
 from .tracer import ANSWER, FIRST
 from .tracers import TraceLog, Tracers
 
@@ -87,17 +87,17 @@ class Verdict:
 
 
 @dataclass(frozen=True)
-class Judge:
+class VerdictEvaluator:
     """Turns traces into verdicts. C(ignore_down) assumes that all ports are up and all chassis are connected."""
 
-    wiring: Wiring
+    topology: Topology
     reasons: Reasons
     placement: Placement
     ignore_down: bool
     has_stateless_acls: bool
     log: TraceLog
 
-    def judge(self, pairs: Iterable[Pair], tracers: Callable[[], Tracers]) -> list[Verdict]:
+    def evaluate(self, pairs: Iterable[Pair], tracers: Callable[[], Tracers]) -> list[Verdict]:
         """Return a verdict for each pair. A daemon cannot alternate between conntrack states, so all first packets are traced first."""
         with tracers() as tracer:
             verdicts = [self._arrives(pair, tracer) for pair in PROGRESS.counted(pairs)]
@@ -107,8 +107,8 @@ class Judge:
     def _arrives(self, pair: Pair, tracer: Tracers) -> Verdict:
         """Return the verdict for the first packet."""
         sent = pair.as_sent
-        published = self.wiring.published.get((sent.target.address, sent.service.protocol, sent.service.port))
-        if published and (pair.via or not pair.target.port) and (doors := self.wiring.doors_to(published.backends[0][0])):
+        published = self.topology.published.get((sent.target.address, sent.service.protocol, sent.service.port))
+        if published and (pair.via or not pair.target.port) and (doors := self.topology.doors_to(published.backends[0][0])):
             return replace(self._through_host(pair, published, doors[0], tracer), pair=pair, to_be_answered=False)
         return self._traced(pair, tracer)
 
@@ -141,7 +141,7 @@ class Judge:
         try:
             traces = list(self._first_packets(pair.as_sent, tracer))
             verdicts = [self._with_untracked_reply(self._verdict(pair, trace), trace, tracer) for trace in traces]
-        except NoWay as exc:
+        except Unsendable as exc:
             return Verdict(pair, Obstacle(str(exc), NO_WAY), stops=tuple(end.port for end in (pair.source, pair.target) if end.port))
         arrived, stopped = [each for each in verdicts if each.is_reached], [each for each in verdicts if each.obstacle]
         if not arrived:
@@ -157,7 +157,7 @@ class Judge:
         nic, service = pair.source.port, pair.service
         if not nic:
             return None
-        mapped, default = ({address for address, _port in self.wiring.switch_backends(nic.switch, pair.target.address, service.protocol, port)}
+        mapped, default = ({address for address, _port in self.topology.switch_backends(nic.switch, pair.target.address, service.protocol, port)}
                            for port in (service.port, None))
         if not default or pair.source.address not in mapped - default:
             return None
@@ -167,14 +167,14 @@ class Judge:
     def _has_unknown_sender(self, pair: Pair) -> bool:
         """Return whether the source is a neighbor of the target without a port, so that a trace from the uplink would prove nothing."""
         nic = pair.target.port
-        if not nic or pair.source.port or pair.via or pair.source.address in ANYWHERE.values() or self.wiring.localnet(nic):
+        if not nic or pair.source.port or pair.via or pair.source.address in ANYWHERE.values() or self.topology.localnet(nic):
             return False
-        return any(router.is_on_link(pair.source.address) for router in self.wiring.gateways.get(nic.switch, ()))
+        return any(router.is_on_link(pair.source.address) for router in self.topology.gateways.get(nic.switch, ()))
 
     def _verdict(self, pair: Pair, trace: Trace) -> Verdict:
-        path = tuple(self.wiring.names.get(each, each) for each in trace.path)
-        doors = self.wiring.doors_on(path)
-        last = pair.target.port or next((self.wiring.ports.get(port) for port, kind in trace.outputs if kind == NORMAL), None)
+        path = tuple(self.topology.names.get(each, each) for each in trace.path)
+        doors = self.topology.doors_on(path)
+        last = pair.target.port or next((self.topology.ports.get(port) for port, kind in trace.outputs if kind == NORMAL), None)
         met: list[Port | Door | None] = [pair.source.port, *doors, last]
         stops = tuple(each for each in met if each)
         if self._is_there(trace, pair.target):
@@ -196,7 +196,7 @@ class Judge:
         if verdict.obstacle or verdict.pair.is_bypass or (verdict.to_be_answered and not self.has_stateless_acls):
             return verdict
         sent = verdict.pair.as_sent
-        obstacle = ReplyCheck(trace, self.wiring, self.reasons, tracer).obstacle(sent.source, sent.target, sent.service)
+        obstacle = ReplyCheck(trace, self.topology, self.reasons, tracer).obstacle(sent.source, sent.target, sent.service)
         return replace(verdict, obstacle=_lost_reply(obstacle), to_be_answered=False) if obstacle else verdict
 
     def _remote_sender(self, pair: Pair, trace: Trace) -> Obstacle | None:
@@ -207,7 +207,7 @@ class Judge:
         address = pair.as_sent.source.address
         if self.reasons.names_port(acl, sender.name) or (address in sender.addresses and f"|| ip{address.version}.src == $" in acl.match):
             return None  # the ACL also matches the sender by name or by address
-        if sender.switch == receiver.switch and trace.pipelines[1].port not in self.wiring.router_macs:
+        if sender.switch == receiver.switch and trace.pipelines[1].port not in self.topology.router_macs:
             self.log.located.update((sender.name, receiver.name))
         if trace.pipelines[1].port != receiver.name or self.placement.place(sender) == self.placement.place(receiver):
             return None
@@ -219,10 +219,10 @@ class Judge:
         sent, nic = pair.as_sent, pair.target.port
         balanced = [trace for trace in traces if any(flow.stage in ("ls_in_lb", "lr_in_dnat") for flow in trace.flows)]
         online = {address_and_port(each)[0] for trace in balanced for each in trace.targets}
-        for each in self.wiring.listeners if balanced else ():
+        for each in self.topology.listeners if balanced else ():
             if each.has_health_check and (each.address, each.protocol, each.port) == (sent.target.address, sent.service.protocol, sent.service.port):
                 for address, _port in each.backends:
-                    if address not in online and (not nic or self.wiring.serves(nic, address)):
+                    if address not in online and (not nic or self.topology.serves(nic, address)):
                         return Obstacle(f"backend {address} of {each.kind} {each.address} fails its health check",
                                         "Start the service on the backend.", caveat=UNDECIDED)
         return None
@@ -230,7 +230,7 @@ class Judge:
     def _missing_snat(self, source: Spot, trace: Trace, door: Door) -> Obstacle | None:
         """Detect a packet that leaves a NAT network with its internal source address."""
         version = source.address.version
-        if trace.source or door.router.hides(source.address) or not (source.port and self.wiring.expects_snat(source.port, version)):
+        if trace.source or door.router.hides(source.address) or not (source.port and self.topology.expects_snat(source.port, version)):
             return None
         return Obstacle(f"the packet leaves through uplink {door.port.network} with the untranslated source address {source.address}: network "
                         f"{source.port.network} has ipv{version}_nat enabled, but the SNAT rule on router {door.router.name} is missing",
@@ -239,7 +239,7 @@ class Judge:
     def _past_the_gateway(self, pair: Pair, trace: Trace, stops: tuple[Port | Door, ...]) -> Obstacle | None:
         """Detect DNAT that applies only on the gateway chassis. ovn-trace treats every chassis as the gateway; internal traffic bypasses it."""
         for match in (flow.match for flow in trace.flows if flow.stage == "lr_in_dnat"):
-            door = next((door for door in self.wiring.doors if f'is_chassis_resident("{door.name}")' in match), None)
+            door = next((door for door in self.topology.doors if f'is_chassis_resident("{door.name}")' in match), None)
             if door is None or door in stops or not door.has_inside(pair.target.address):
                 continue
             self.log.located.update(stop.name for stop in stops)
@@ -256,7 +256,7 @@ class Judge:
         try:
             traces = list(self._follow(tracer, Pair(sent.target, sent.source, sent.service), is_answer=True))
             obstacles = [self.reasons.of(trace, sent.source) for trace in traces if not self._is_there(trace, sent.source)]
-        except NoWay as exc:
+        except Unsendable as exc:
             traces, obstacles = [], [Obstacle(str(exc), NO_WAY)]
         if not obstacles:
             return verdict
@@ -268,7 +268,7 @@ class Judge:
         """Trace a packet to its end. One that leaves through an uplink re-enters at the router that exposes its destination."""
         for trace in self._leg(tracer, pair, is_answer):
             has_left = any(kind == LOCALNET for _port, kind in trace.outputs) and not self._is_there(trace, pair.target)
-            if has_left and (self.wiring.doors_to(pair.target.address) or self.wiring.is_bridged(pair.target.address, pair.target.port)):
+            if has_left and (self.topology.doors_to(pair.target.address) or self.topology.is_bridged(pair.target.address, pair.target.port)):
                 yield from map(trace.then, self._leg(tracer, replace(pair, source=_as_seen(pair.source, trace)), is_answer))
             else:
                 yield trace
@@ -276,38 +276,39 @@ class Judge:
     def _leg(self, tracer: Tracers, pair: Pair, is_answer: bool) -> Iterator[Trace]:
         """Trace a packet until it leaves OVN. Where a router sends an ARP or ND request, as with l3only, assume that the NIC replies."""
         state = ANSWER if is_answer else FIRST
-        sent = packet(pair.source, pair.target, pair.service, self.wiring, is_answer=is_answer, hop=pair.via.hop if pair.via else None)
+        sent = packet(pair.source, pair.target, pair.service, self.topology, is_answer=is_answer, hop=pair.via.hop if pair.via else None)
         traces = [self._toward_neighbor_router(trace, pair.target) for trace in tracer.follow(sent, state)]
-        resolved = {trace.resolved for trace in traces if not trace.question}
+        resolved = {trace.resolved for trace in traces if not trace.solicitation}
         for trace in traces:
-            question = None if sent.is_flooded else trace.question or self._learned_shared_address(trace, pair.target)
-            if not question:
+            solicitation = None if sent.is_flooded else trace.solicitation or self._learned_shared_address(trace, pair.target)
+            if not solicitation:
                 yield self._with_snat(trace, pair.source) if trace.ends_before_snat else trace
                 continue
-            so_far = question.so_far
+            so_far = solicitation.so_far
             # ovn-trace does not print which backend it picked, so continue with each one that no other branch accounts for.
             targets = [address_and_port(each) for each in so_far.targets or (str(pair.target.address),)]
             for address, port in [each for each in targets if str(each[0]) not in resolved] or targets:
                 service = replace(pair.service, port=port or pair.service.port)
-                packets = handed_on(question, _as_seen(pair.source, so_far), Spot(address, pair.target.port), service, self.wiring, is_answer=is_answer)
+                packets = resolved_packets(solicitation, _as_seen(pair.source, so_far), Spot(address, pair.target.port), service,
+                                           self.topology, is_answer=is_answer)
                 yield from [replace(so_far, resolved=str(address)).then(rest) for each in packets for rest in tracer.follow(each, state)] or [trace]
 
     def _toward_neighbor_router(self, trace: Trace, target: Spot) -> Trace:
         """Let a packet leave through the uplink if its trace ends because a shared switch answered ARP or ND for another router."""
-        asked = trace.question
-        door = next((each for each in self.wiring.doors if each.beside.name == asked.port), None) if asked else None
-        if door and any(each.port == door.port and each != door and each.shows(target.address) for each in self.wiring.doors):
-            return replace(trace, question=None, outputs=((door.port.name, LOCALNET),), ends_before_snat=True)
+        asked = trace.solicitation
+        door = next((each for each in self.topology.doors if each.beside.name == asked.port), None) if asked else None
+        if door and any(each.port == door.port and each != door and each.shows(target.address) for each in self.topology.doors):
+            return replace(trace, solicitation=None, outputs=((door.port.name, LOCALNET),), ends_before_snat=True)
         return trace
 
-    def _learned_shared_address(self, trace: Trace, target: Spot) -> Question | None:
+    def _learned_shared_address(self, trace: Trace, target: Spot) -> Solicitation | None:
         """Ignore which NIC a router has learned for a shared address, because another NIC can take it over at any time."""
         addresses = [address_and_port(each)[0] for each in trace.targets] or [target.address]
-        return trace.learned if any(each in self.wiring.sharers for each in addresses) else None
+        return trace.learned if any(each in self.topology.sharers for each in addresses) else None
 
     def _with_snat(self, trace: Trace, sender: Spot) -> Trace:
         """Apply the gateway's SNAT rules to a trace that ended before them, as it does in OVN 23.03."""
-        doors = self.wiring.doors_on(tuple(self.wiring.names.get(each, each) for each in trace.path))
+        doors = self.topology.doors_on(tuple(self.topology.names.get(each, each) for each in trace.path))
         source = doors[0].router.snat_address(sender.address) if doors else sender.address
         return trace if source == sender.address else replace(trace, source=str(source), is_changed=True)
 
@@ -317,7 +318,7 @@ class Judge:
         if not nic:
             yield from self._follow(tracer, pair)
             return
-        backends = self.wiring.switch_backends(nic.switch, pair.target.address, service.protocol, service.port)
+        backends = self.topology.switch_backends(nic.switch, pair.target.address, service.protocol, service.port)
         traces = list(self._follow(tracer, pair))
         if any(flow.stage == "ls_in_lb" for trace in traces for flow in trace.flows):  # the flow lists only healthy backends
             backends = tuple(each for each in backends if any(each in map(address_and_port, trace.targets) for trace in traces))
@@ -332,8 +333,8 @@ class Judge:
         """Return whether the packet was delivered: to the target's port, to a port that serves its address, or to the outside."""
         if end.port:
             return any(port == end.port.name for port, _kind in trace.outputs)
-        wanted, ports = NORMAL if self.wiring.is_answered(end.address) else LOCALNET, self.wiring.ports
-        return any(kind == wanted or (port in ports and self.wiring.is_routed_to(end.address, ports[port])) for port, kind in trace.outputs)
+        wanted, ports = NORMAL if self.topology.is_answered(end.address) else LOCALNET, self.topology.ports
+        return any(kind == wanted or (port in ports and self.topology.is_routed_to(end.address, ports[port])) for port, kind in trace.outputs)
 
 
 def _lost_reply(obstacle: Obstacle) -> Obstacle:

@@ -25,14 +25,14 @@ from .apply import emptying, operations
 from .checking.check import check_plan
 from .checking.names import Names
 from .checking.taken import Taken
-from .implicit_changes import aside
+from .implicit_changes import implicit_changes
 from .planning.holes import mend
 from .planning.plan import make_plan
 from .planning.proof import MOST_PROVEN
 from .reading.prefetch import Prefetch
 from .reading.read import read, with_full_rows
 from .result import diff, told
-from .rollback import DANGLING, way_back
+from .rollback import DANGLING, rollback_topology
 from .state.change import Plan, RowChange
 from .state.have import Have
 from .summary import with_entries
@@ -74,7 +74,7 @@ class Outcome:
 
     def back(self) -> dict:
         """The topology that takes it back."""
-        return {**way_back(self.plan, self.have, self.aside), **({DANGLING: self.dangling} if self.dangling else {})}
+        return {**rollback_topology(self.plan, self.have, self.aside), **({DANGLING: self.dangling} if self.dangling else {})}
 
     def result(self) -> dict:
         """The keys that every task returns."""
@@ -194,7 +194,7 @@ class _Run:
         plan.doubts += self.review(plan, want.closed)
         doubts = check_plan(plan, want, left, have, database, owner=self.owner, strict=self.strict)
         mend(plan, want, have, database)
-        lost = aside(plan, have, database) if self.keeps else []
+        lost = implicit_changes(plan, have, database) if self.keeps else []
         dangling = Taken(Names(plan, have, database), want).dangling() if self.keeps else {}
         return Outcome(plan, have, doubts, entries=want.entries, aside=lost, most_rows=self.most_rows, dangling=dangling)
 

@@ -16,12 +16,12 @@ from .state.owner import foreign_sign
 from .state.size import PASSES
 
 
-def aside(plan: Plan, have: Have, database: Database) -> list[RowChange]:
+def implicit_changes(plan: Plan, have: Have, database: Database) -> list[RowChange]:
     """Return the weak references that the server will clear and the rows that it may garbage-collect."""
-    return [*_let_go(plan, have, database), *_described(plan.changes, have, database)]
+    return [*_cleared_references(plan, have, database), *_inline_deletions(plan.changes, have, database)]
 
 
-def _let_go(plan: Plan, have: Have, database: Database) -> Iterator[RowChange]:
+def _cleared_references(plan: Plan, have: Have, database: Database) -> Iterator[RowChange]:
     """Yield an update for each remaining row that references a deleted row, except rows of other systems."""
     going = {change.uuid: change for change in plan.changes if change.action == "delete"}
     weak = {name: weak_columns(have.schema, name) for name in have.schema.tables}
@@ -44,12 +44,12 @@ def _without(held: object, going: Iterable[str]) -> ColumnChange:
     return ColumnChange(held, held.difference(going) if isinstance(held, frozenset) else None)
 
 
-def _described(changes: Iterable[RowChange], have: Have, database: Database) -> Iterator[RowChange]:
+def _inline_deletions(changes: Iterable[RowChange], have: Have, database: Database) -> Iterator[RowChange]:
     """Yield a deletion for each inline row that loses a reference. Only the server knows whether it was the last one."""
-    places = {each.old: option.refers for change in changes for option in have.tables[change.table].options
+    inline_tables = {each.old: option.refers for change in changes for option in have.tables[change.table].options
               if option.inline and (each := change.columns.get(option.target)) and each.old}
-    queries = [op.select(table, [op.by_uuid(uuid)], [*have.schema[table].columns]) for uuid, table in places.items()]
-    for (uuid, table), rows in zip(places.items(), database.read_in_pieces(queries)):
+    queries = [op.select(table, [op.by_uuid(uuid)], [*have.schema[table].columns]) for uuid, table in inline_tables.items()]
+    for (uuid, table), rows in zip(inline_tables.items(), database.read_in_pieces(queries)):
         for row in rows:
             defaults = have.schema[table].defaults
             columns = {name: ColumnChange(value, defaults[name]) for name, value in row.items() if value != defaults[name]}

@@ -16,30 +16,30 @@ from .state.have import Have
 DANGLING = "dangling_references"
 
 
-def way_back(plan: Plan, have: Have, beyond: list[RowChange]) -> dict[str, list[dict]]:
-    """Return the rollback topology for C(plan) and the server's implicit changes (C(beyond)).
+def rollback_topology(plan: Plan, have: Have, implicit: list[RowChange]) -> dict[str, list[dict]]:
+    """Return the rollback topology for C(plan) and the server's implicit changes (C(implicit)).
 
     Created rows are deleted by UUID, updated rows list only the changed values, and deleted rows are recreated under their parents.
     """
-    return _Back(plan, have, beyond).topology()
+    return _Rollback(plan, have, implicit).topology()
 
 
-class _Back:
-    def __init__(self, plan: Plan, have: Have, beyond: list[RowChange]):
+class _Rollback:
+    def __init__(self, plan: Plan, have: Have, implicit: list[RowChange]):
         self.changes = plan.changes
-        self.beyond = beyond
+        self.implicit = implicit
         self.have = have
         self.gone = {change.uuid: change for change in plan.changes if change.action == "delete"}
         self.made = {change.uuid for change in plan.changes if change.action == "create" and not self._table(change).is_only_row}
-        self.described = {change.uuid: change for change in beyond if change.action == "delete"}
+        self.described = {change.uuid: change for change in implicit if change.action == "delete"}
         # Children of deleted rows, which are restored together with their parents.
-        self.hung = {uuid for holder in self.gone for uuids in have.held.get(holder, {}).values() for uuid in uuids}
+        self.children = {uuid for holder in self.gone for uuids in have.held.get(holder, {}).values() for uuid in uuids}
         self.result: dict[str, list[dict]] = {}
         # The rollback entries of existing rows, by UUID.
         self.entries: dict[str, dict] = {}
 
     def topology(self) -> dict[str, list[dict]]:
-        for change in (*self.beyond, *self.changes):
+        for change in (*self.implicit, *self.changes):
             if change.uuid in self.described:
                 continue  # the row is recreated from the configuration that described it
             if change.action == "delete":
@@ -76,7 +76,7 @@ class _Back:
         table = self._table(change)
         if self.have.schema[change.table].is_root:
             self.result.setdefault(table.plural, []).append(self._whole(change))
-        elif change.holder and change.uuid not in self.hung:
+        elif change.holder and change.uuid not in self.children:
             holder, uuid, column = change.holder
             entry = self._entry(holder, uuid)
             if table.key:
@@ -94,9 +94,9 @@ class _Back:
             # A row that had no owner is restored without one.
             entry["external_ids"] = {OWNER_MARK: None, **entry.get("external_ids", {})}
         for column, uuids in self.have.held.get(change.uuid, {}).items():
-            hung = [self._whole(self.gone[uuid]) for uuid in sorted(uuids) if uuid in self.gone]
-            if hung:
-                entry[column] = hung if entry_schema(table).children[column][0].key else hung[0]
+            children = [self._whole(self.gone[uuid]) for uuid in sorted(uuids) if uuid in self.gone]
+            if children:
+                entry[column] = children if entry_schema(table).children[column][0].key else children[0]
         return entry
 
     def _values(self, change: RowChange) -> dict:

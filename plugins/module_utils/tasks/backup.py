@@ -29,7 +29,7 @@ LAST = "last"
 FORM = "%Y-%m-%dT%H-%M-%S-%fZ"
 
 
-def require_folder(params: dict) -> None:
+def require_backup_dir(params: dict) -> None:
     """Validate C(backup_keep) and create the history directory, before the database is changed."""
     if params["backup_keep"] < 1:
         raise InvalidInput([Fault("backup_keep", (
@@ -46,27 +46,27 @@ def is_wanted(params: dict) -> bool:
     return params["backup"] or params["return_previous"]
 
 
-def way_back(params: dict, back: dict[str, list[dict]], kind: str = "") -> dict:
+def record_rollback(params: dict, rollback: dict[str, list[dict]], kind: str = "") -> dict:
     """Save the rollback data if requested, and return the result keys C(backup_file) and C(previous) as applicable."""
-    kept = {"backup_file": _keep(params, back, kind)} if params["backup"] else {}
-    return {**kept, "previous": back} if params["return_previous"] else kept
+    kept = {"backup_file": _save(params, rollback, kind)} if params["backup"] else {}
+    return {**kept, "previous": rollback} if params["return_previous"] else kept
 
 
-def _keep(params: dict, back: dict[str, list[dict]], kind: str) -> str:
+def _save(params: dict, rollback: dict[str, list[dict]], kind: str) -> str:
     """Write rollback data, delete the oldest files beyond C(backup_keep), and return the path of the new file."""
-    folder = Path(params["backup_dir"])
-    path = folder / f"{kind}{datetime.now(timezone.utc).strftime(FORM)}.json"
-    kept = {"comment": params["backup_comment"], "owner": params["owner"], "document": back}
+    directory = Path(params["backup_dir"])
+    path = directory / f"{kind}{datetime.now(timezone.utc).strftime(FORM)}.json"
+    kept = {"comment": params["backup_comment"], "owner": params["owner"], "document": rollback}
     try:
         write_file(path, json.dumps(kept, indent=1, sort_keys=True) + "\n")
-        for old in history_files(folder, kind)[params["backup_keep"]:]:
+        for old in history_files(directory, kind)[params["backup_keep"]:]:
             old.unlink()
     except OSError as exc:
         raise Refused(f"{path} cannot be written: {exc.strerror}.", "The change was applied, but its rollback data was not saved.") from None
     return str(path)
 
 
-def recalled(params: dict, kind: str = "") -> list[dict]:
+def rollback_records(params: dict, kind: str = "") -> list[dict]:
     """Return the rollback records to apply, newest first, each with C(owner) and C(document).
 
     Raises InvalidInput, listing the history, if the requested change is not in it.
@@ -85,8 +85,8 @@ def recalled(params: dict, kind: str = "") -> list[dict]:
     return [_read(path) for each, path in files.items() if each == name or each > name and params.get("restore_since")]
 
 
-def history_files(folder: Path, kind: str) -> list[Path]:
-    return sorted(folder.glob(f"{kind}[0-9]*.json"), reverse=True)
+def history_files(directory: Path, kind: str) -> list[Path]:
+    return sorted(directory.glob(f"{kind}[0-9]*.json"), reverse=True)
 
 
 def _read(path: Path) -> dict:

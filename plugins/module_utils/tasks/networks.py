@@ -18,20 +18,20 @@ from ..network.document.announcements import announcements
 from ..network.document.compiler import NIC_ADDRESSES, UPLINK_ADDRESSES, Compiled, DocumentChange, Entry, compile_change
 from ..network.document.kinds import KINDS
 from ..network.document.orphans import DEFAULT_ORIGIN, UNKNOWN_ORIGIN, PruneScope
-from ..network.gateway.member_changes import turned_back_twice
+from ..network.gateway.member_changes import combine_undo_options
 from ..network.listener.published import published_ports
 from ..network.state.document import Observed
 from ..picture.formats import FORMATS
 from ..run import uncollected
 from . import backup, network, nic
-from .backup import is_wanted, recalled, require_folder, way_back
+from .backup import is_wanted, record_rollback, require_backup_dir, rollback_records
 from .document.change import run_change
 from .document.stale_udp import flush_arguments
 from .gateway_moves import gateway_moves
 from .options.checked import Checker
 from .options.entries import DOCUMENT, ENTRIES
 from .reachability import EXPECTATIONS
-from .simulation import FAIL, WARN, rehearsed
+from .simulation import FAIL, WARN, simulate
 
 ARGUMENTS = merge(
     {kind: {"type": "list", "elements": "dict"} for kind in ENTRIES},
@@ -72,11 +72,11 @@ def run_networks(params: dict, check_mode: bool) -> dict:
     params = _taking_back(params) if params["restore"] else params
     kept: dict = {}
     if params["backup"] and not check_mode:
-        require_folder(params)
+        require_backup_dir(params)
 
     def landed(compiled: Compiled) -> None:
         if is_wanted(params):
-            kept.update(way_back(params, compiled.back()))
+            kept.update(record_rollback(params, compiled.back()))
 
     whole = bool(params.get("return_bgp_routes") or params.get("return_published_ports"))
     run = partial(run_change, change=_change(params), adopt=params["adopt"], whole=whole)
@@ -85,7 +85,7 @@ def run_networks(params: dict, check_mode: bool) -> dict:
     live = replace(options, check_pinning=bool(options.connection.sb) and params["state"] == "present")
     simulates = bool(params["expectations"] or params["graph"])
     result, compiled = run(replace(options, check_mode=True) if simulates and not check_mode else live, landed=landed)
-    foreseen = rehearsed(options, lambda copies: run(copies)[0], result, params) if simulates else {}
+    foreseen = simulate(options, lambda copies: run(copies)[0], result, params) if simulates else {}
     if simulates and not check_mode:
         result, compiled = run(live, landed=landed)
     warnings = [*result.get("warnings", ()), *foreseen.get("warnings", ())]
@@ -113,7 +113,7 @@ def compile_networks(params: dict, _check_mode: bool) -> dict:
 
 def _taking_back(params: dict) -> dict:
     """The parameters of the task that takes changes back: each entry becomes what it was before the first of them."""
-    kept = recalled(params)
+    kept = rollback_records(params)
     owners = sorted({each["owner"] for each in kept})
     if len(owners) > 1:
         raise InvalidInput([Fault("rollback_since", (
@@ -137,7 +137,7 @@ def _earliest(kind: str, kept: list[dict]) -> list[dict]:
     found: dict[tuple, dict] = {}
     for entry in (entry for each in kept for entry in each["document"].get(kind, ())):
         identity = KINDS[kind].identity({"name": "eth0", **entry})
-        found[identity] = {**entry, **turned_back_twice(found.get(identity, {}), entry)}
+        found[identity] = {**entry, **combine_undo_options(found.get(identity, {}), entry)}
     return list(found.values())
 
 

@@ -35,7 +35,7 @@ from .format_updates import split_plan
 from .gateway.chassis_membership import read_membership
 from .mac_bindings import wrong_mac_bindings
 from .row_owner import origins
-from .unmanaged_rows import strangers
+from .unmanaged_rows import unmanaged_rows
 
 ARGUMENTS = merge(
     {
@@ -119,7 +119,7 @@ def _drift(params: dict, connection: Connection, program: Callable[[Session], Wa
     """What applying the document would change, or why it cannot be applied: rows that somebody renamed, say. And what others have hung into
     the networks, where that is asked."""
     with connection.northbound() as session:
-        others = strangers(session) if params["strangers"] else []
+        others = unmanaged_rows(session) if params["strangers"] else []
         try:
             outcome = reconcile(session, TABLES, program, owner=params["owner"] or "", check_mode=True)
         except InvalidInput as exc:

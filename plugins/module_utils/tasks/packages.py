@@ -39,4 +39,4 @@ def _installed(query: tuple[str, ...], requested: list[str], timeout: int) -> li
     except CommandError as exc:
         raise Refused(f"{query[0]} could not list the installed packages: {' '.join((exc.output or exc.reason).split())}.") from exc
     states = (line.partition(" ") for line in output.splitlines())
-    return [name for name, _blank, state in states if state in INSTALLED or state == "provided" and name in requested]
+    return [name for name, _space, state in states if state in INSTALLED or state == "provided" and name in requested]

@@ -45,7 +45,7 @@ ARGUMENTS = merge(
 def run_reachability(params: dict, connection: Connection) -> dict:
     """Evaluate the expectations and return the module result."""
     survey = Survey.of(connection)
-    findings = survey.judge(params["expectations"], ignore_down=params["ignore_down"])
+    findings = survey.evaluate(params["expectations"], ignore_down=params["ignore_down"])
     results = [told(each, survey, details=params["details"]) for each in findings]
     warnings = [each.warning for each in findings if each.warning]
     unmet = [f"- {each['expectation']}: {'; '.join(each['broken'])}." for each in results if not each["met"]]
@@ -84,7 +84,7 @@ def _connection(verdict: Verdict, survey: Survey) -> dict:
 def _details(verdict: Verdict, survey: Survey) -> dict:
     nics = [stop for stop in verdict.stops if isinstance(stop, Port)]
     named = [*verdict.path, *(f"ACL {acl}" for nic in nics for acl in sorted(nic.acls))]
-    intents = {**{f"NIC {nic}": nic.intent for nic in nics}, **{name: survey.wiring.intents.get(name) for name in named}}
+    intents = {**{f"NIC {nic}": nic.intent for nic in nics}, **{name: survey.topology.intents.get(name) for name in named}}
     return {
         "entries": {name: json.loads(text) for name, text in intents.items() if text},
         "ports": [_stop(stop, survey) for stop in verdict.stops],

@@ -13,31 +13,31 @@ from ..reconcile.state.owner import foreign_sign
 
 SHOWN = {OWNER_MARK, *ENTRY_MARKS}
 # The names of other management systems, by a substring of the evidence that foreign_sign() returns.
-MAKERS = {
+OTHER_SYSTEMS = {
     "neutron": "OpenStack", "k8s": "OVN-Kubernetes", "namespace": "Kubernetes", "vendor": "Kube-OVN", "lxd": "LXD", "incus": "Incus",
     "ic-learned": "OVN's interconnection",
 }
 
 
-def whose(row: Existing) -> str:
+def describe_owner(row: Existing) -> str:
     """Return the row's owner and resource, and any other system that has tagged it, or an empty string."""
     marks = row.columns.get("external_ids") or {}
     ours = [f"{key.partition('_')[2].replace('_', ' ')} {value}" for key, value in sorted(marks.items()) if key in SHOWN and value]
     others = {key: value for key, value in marks.items() if not key.startswith(OUR_KEYS)}
     sign = foreign_sign(Existing(row.table, row.uuid, {"external_ids": others, "name": None if SHOWN & marks.keys() else row.columns.get("name")}))
-    return ", ".join([*ours, *([f"{_maker(sign)} ({sign})"] if sign else [])])
+    return ", ".join([*ours, *([f"{_system_name(sign)} ({sign})"] if sign else [])])
 
 
-def _maker(sign: str) -> str:
-    return next(maker for word, maker in MAKERS.items() if word in sign)
+def _system_name(sign: str) -> str:
+    return next(system for word, system in OTHER_SYSTEMS.items() if word in sign)
 
 
 def origins(outcome: Outcome) -> dict[str, str]:
     """Return the owner description of each row that a plan changes, by its label in the diff."""
     found = {row.uuid: row for rows in outcome.have.found.values() for row in rows}
     found.update((row.uuid, row) for row in outcome.have.scoped)
-    return {change.label: whose(found.get(change.uuid) or _coming(change)) for change in outcome.plan.changes}
+    return {change.label: describe_owner(found.get(change.uuid) or _planned_row(change)) for change in outcome.plan.changes}
 
 
-def _coming(change: RowChange) -> Existing:
+def _planned_row(change: RowChange) -> Existing:
     return Existing(change.table, change.uuid, {name: each.new for name, each in change.columns.items()})

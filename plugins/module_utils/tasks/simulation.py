@@ -15,7 +15,7 @@ from ..ovsdb import operations as op
 from ..picture.changes import compared
 from ..picture.formats import drawn
 from ..picture.views import logical
-from ..reach.database_copies import Shadow
+from ..reach.database_copies import DatabaseCopies
 from ..reach.evaluation import Finding
 from ..reach.survey import Survey
 from ..runtime.progress import PROGRESS
@@ -26,7 +26,7 @@ FAIL, WARN = "fail", "warn"
 SOUTHBOUND = "unix:/var/run/ovn/ovnsb_db.sock"
 
 
-def rehearsed(options: TaskOptions, make: Callable[[TaskOptions], dict], planned: dict, params: dict) -> dict:
+def simulate(options: TaskOptions, make: Callable[[TaskOptions], dict], planned: dict, params: dict) -> dict:
     """Return the result keys for the options C(expectations) and C(graph). The databases are copied only if their flows would change.
 
     C(make) applies the change with the given options, and C(planned) is its result in check mode. Raises InvalidInput.
@@ -37,17 +37,17 @@ def rehearsed(options: TaskOptions, make: Callable[[TaskOptions], dict], planned
         Survey.of(replace(here, sb=())).resolve(expectations)
         return {}
     if planned["changed"] or _is_northd_behind(here):
-        with Shadow(current_endpoints(here.northbound()), current_endpoints(here.southbound()), here.tls) as shadow:
-            there = Connection(nb=(shadow.endpoint,), sb=(shadow.endpoint,), timeout=here.timeout)
+        with DatabaseCopies(current_endpoints(here.northbound()), current_endpoints(here.southbound()), here.tls) as copies:
+            there = Connection(nb=(copies.endpoint,), sb=(copies.endpoint,), timeout=here.timeout)
             now = Survey.of(here)
             _make(make, options, there)
             then = Survey.of(there)
             then.resolve(expectations)
-            before = now.judge(expectations, ignore_down=True, partly=True) if planned["changed"] else []
-            after = then.judge(expectations, ignore_down=True, before=before)
+            before = now.evaluate(expectations, ignore_down=True, partly=True) if planned["changed"] else []
+            after = then.evaluate(expectations, ignore_down=True, before=before)
     else:
         now = then = Survey.of(here)
-        before, after = [], now.judge(expectations, ignore_down=True)
+        before, after = [], now.evaluate(expectations, ignore_down=True)
     before = before or after
     results = [{**told(each, then), "changes": sentences(each.changed, each.changed_count, with_service=True)} for each in after]
     faults = [Fault(f"expectations[{index}]", f"{each['expectation']}: {'; '.join(each['broken'])}. {_without(before[index])}")

@@ -40,10 +40,10 @@ def southbound_work(table: Table) -> Callable[[dict, bool], dict]:
 
 def _columns(table: Table, params: dict) -> dict:
     given = {option.target: (option.type, params[option.name]) for option in table.options if params.get(option.name) is not None}
-    return {column: _wish(kind, value, params["replace"]) for column, (kind, value) in given.items() if column not in table.key}
+    return {column: _desired_value(kind, value, params["replace"]) for column, (kind, value) in given.items() if column not in table.key}
 
 
-def _wish(kind: str, value: Any, replace: bool) -> object:
+def _desired_value(kind: str, value: Any, replace: bool) -> object:
     if kind != "dict":
         return value
     return Replace(value, OUR_KEYS) if replace else Merge(value)

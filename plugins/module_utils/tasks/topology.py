@@ -28,7 +28,7 @@ from ..reconcile.engine import Outcome
 from ..reconcile.rollback import DANGLING
 from ..run import uncollected
 from . import backup
-from .backup import is_wanted, recalled, require_folder, way_back
+from .backup import is_wanted, record_rollback, require_backup_dir, rollback_records
 
 ARGUMENTS = merge(
     {
@@ -62,10 +62,10 @@ def run_topology(params: dict, check_mode: bool) -> dict:
     keeps = is_wanted(params) and not check_mode
     kept: dict = {}
     if keeps and params["backup"]:
-        require_folder(params)
+        require_backup_dir(params)
 
     def landed(outcome: Outcome) -> None:
-        kept.update(way_back(params, outcome.back(), KIND))
+        kept.update(record_rollback(params, outcome.back(), KIND))
 
     # Rows that may go are read whole, which an outline does not know how to do.
     hints = outline(params["topology"]) if params["state"] == "merged" else None
@@ -76,7 +76,7 @@ def run_topology(params: dict, check_mode: bool) -> dict:
 
 def _taking_back(params: dict) -> dict:
     """The parameters of the task that takes a change back."""
-    (kept,) = recalled(params, KIND)
+    (kept,) = rollback_records(params, KIND)
     return {**params, "owner": kept["owner"], "topology": kept["document"], "state": "merged", "adopt": False}
 
 

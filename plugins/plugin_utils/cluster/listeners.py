@@ -26,7 +26,7 @@ def wanted(database: str, places: Collection[str], rbac: bool = True) -> dict[st
 
 def changes(site: Site, tls: bool, probe: int, rbac: bool = True) -> Iterator[dict]:
     """Yield options for nb_connection or sb_connection, with the C(host) to run on. Deletions come first, to free their ports."""
-    host = site.teller or site.founder or min(site.members)
+    host = site.teller or site.bootstrap_host or min(site.members)
     there = {each["target"]: each for each in site.seen.get(host, {}).get("connections", ())}
     targets = wanted(site.name, [place_of(each) for each in site.addresses.values()], rbac) if tls else {}
     step = {"name": site.name, "host": host, "owner": OWNER, "inactivity_probe": probe}

@@ -27,18 +27,18 @@ def cluster_removal(
     staying = {host: look for host, look in looks.items() if host not in leaving}
     found = sites(staying, addresses, [])
     servers = {site.name: [each for each in site.counted if place_of(each["address"]) in places] for site in found}
-    faults = list(_of_words(asked, addresses, {place_of(each["address"]) for site in found for each in site.counted}))
+    faults = list(_unknown_host_errors(asked, addresses, {place_of(each["address"]) for site in found for each in site.counted}))
     if not faults and not staying:
         faults = [Fault(PATH, (
             "no central host would remain, and all data would be lost. "
             "To delete the whole site, run the overlay.ovn.teardown playbook with -e ovn_teardown_central=true."
         ))]
     faults = faults or [Fault(site.name, text) for site in found for text in (
-        *_of_site(site, servers[site.name]), *_of_strangers(site, {host: looks[host] for host in leaving}))]
+        *_quorum_errors(site, servers[site.name]), *_unreplicated_data_errors(site, {host: looks[host] for host in leaving}))]
     return faults, leaving, [step for site in found for step in _steps(site, servers[site.name])]
 
 
-def _of_words(asked: list[str], addresses: dict[str, str], counted: set[str]) -> Iterator[Fault]:
+def _unknown_host_errors(asked: list[str], addresses: dict[str, str], counted: set[str]) -> Iterator[Fault]:
     if not asked:
         yield Fault(PATH, f"no host was selected. Use -e ovn_hosts=HOST[,HOST]. The central hosts are {', '.join(addresses)}.")
     for each in asked:
@@ -54,7 +54,7 @@ def _of_words(asked: list[str], addresses: dict[str, str], counted: set[str]) ->
             ))
 
 
-def _of_site(site: Site, going: list[dict]) -> Iterator[str]:
+def _quorum_errors(site: Site, going: list[dict]) -> Iterator[str]:
     """Yield errors unless the cluster has a quorum both before and after the removal."""
     if not site.leader:
         yield (
@@ -74,7 +74,7 @@ def _of_site(site: Site, going: list[dict]) -> Iterator[str]:
         )
 
 
-def _of_strangers(site: Site, leaving: dict[str, dict | None]) -> Iterator[str]:
+def _unreplicated_data_errors(site: Site, leaving: dict[str, dict | None]) -> Iterator[str]:
     """Yield errors for departing hosts whose databases hold data that exists nowhere else."""
     for host, look in leaving.items():
         own = next((each for each in look["databases"] if each["name"] == site.name), None) if look else None

@@ -24,35 +24,35 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
     # A host that missed a rotation may still trust or store retired CAs.
     retired = {each for look in asked for each in look["retired"]}
     before = {name: sorted({each for look in asked for each in look["trusted"][name]} - retired) for name in NAMES}
-    keeper = named or _keeper({host: look for host, look in seen.items() if not _is_retired(look, retired)} or seen, dead)
-    kept = seen[keeper]["authorities"] if keeper in seen else {}
+    ca_host = named or _select_ca_host({host: look for host, look in seen.items() if not _is_retired(look, retired)} or seen, dead)
+    kept = seen[ca_host]["authorities"] if ca_host in seen else {}
     signing = {name: certificates(kept[name]["certificate"]) if name in kept else [] for name in NAMES}
     trusted = {name: certificates(*before[name], *signing[name]) for name in NAMES}
-    missing = keeper in seen and not all(signing.values())
+    missing = ca_host in seen and not all(signing.values())
     is_new = any(before.values()) and (missing or any(set(signing[name]) - set(before[name]) for name in NAMES))
     faults = list(_faults(trusted, dead if not kept and not any(before.values()) else []))
-    if keeper in seen and _is_retired(seen[keeper], retired):
+    if ca_host in seen and _is_retired(seen[ca_host], retired):
         faults.append(Fault("", (
-            f"The CAs stored on {keeper} were retired by a CA rotation and must not be trusted again. "
+            f"The CAs stored on {ca_host} were retired by a CA rotation and must not be trusted again. "
             "Delete the CA directory (ovn_pki_folder) on that host."
         )))
     if is_new and (unaware := [host for host in missed if not force or host in central]):
         faults.append(Fault("", (
-            f"The trusted CAs were lost or replaced, so every host must receive the new CA certificates from {keeper}. "
+            f"The trusted CAs were lost or replaced, so every host must receive the new CA certificates from {ca_host}. "
             f"This run does not reach {first_few(unaware)}. Run the overlay.ovn.site playbook without --limit when all hosts are reachable. "
             "To leave unreachable chassis disconnected until a later run, add -e ovn_central_force=true. "
             "If a host is permanently lost, remove it with overlay.ovn.central_remove (for a central host) and overlay.ovn.decommission "
             "(for a chassis), then delete it from the inventory."
         )))
     return faults, {
-        "keeper": keeper if keeper in seen else "", "missing": missing, "dead": dead, "given": [name for name in kept if kept[name]["given"]],
+        "keeper": ca_host if ca_host in seen else "", "missing": missing, "dead": dead, "given": [name for name in kept if kept[name]["given"]],
         "signing": {name: "".join(signing[name]) for name in NAMES},
         "trusted": {name: "".join(trusted[name]) for name in NAMES},
-        "former_keepers": [host for host, look in seen.items() if host != keeper and _is_ours(look["authorities"])],
+        "former_keepers": [host for host, look in seen.items() if host != ca_host and _is_generated(look["authorities"])],
     }
 
 
-def _keeper(seen: dict[str, dict], dead: list[str]) -> str:
+def _select_ca_host(seen: dict[str, dict], dead: list[str]) -> str:
     """Return the host with user-provided CAs, otherwise with the newest ones. Select no new CA host while a candidate is unreachable."""
     written = {host: max((each["given"], each["written"]) for each in look["authorities"].values())
                for host, look in seen.items() if look["authorities"]}
@@ -63,7 +63,7 @@ def _is_retired(look: dict, retired: set[str]) -> bool:
     return any(retired.intersection(certificates(each["certificate"])) for each in look["authorities"].values())
 
 
-def _is_ours(authorities: dict[str, dict]) -> bool:
+def _is_generated(authorities: dict[str, dict]) -> bool:
     return bool(authorities) and not any(each["given"] for each in authorities.values())
 
 

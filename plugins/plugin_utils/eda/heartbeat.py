@@ -54,7 +54,7 @@ class Periodic:
         return results
 
 
-class Questions(Periodic):
+class HeartbeatSender(Periodic):
     """Increments nb_cfg in the northbound database."""
 
     def _beat(self) -> list[dict]:
@@ -62,7 +62,7 @@ class Questions(Periodic):
         return []
 
 
-class Answers(Periodic):
+class HeartbeatMonitor(Periodic):
     """Reports the chassis that have not copied the previous period's nb_cfg, and those that have recovered."""
 
     _asked: int | None = None

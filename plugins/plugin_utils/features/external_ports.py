@@ -12,7 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, I
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ABSENT, base_names
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import PREFIX, Names
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import uplink_wishes
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import host_uplinks
 
 from ..contract.feature import Feature
 from ..contract.step import Context, Result, succeeded
@@ -55,7 +55,7 @@ class ExternalPorts(Feature):
     def reject_uplink_parents(self) -> None:
         """Raise InvalidInput if an uplink uses one of this host's external interfaces."""
         host = self.site.host
-        uplinks = uplink_wishes(self.site.resources.uplinks, host.uplink_parents, all_go=False) if host.is_gateway else []
+        uplinks = host_uplinks(self.site.resources.uplinks, host.uplink_parents, all_go=False) if host.is_gateway else []
         for each in self.ports["interfaces"]:
             if any(uplink.get("parent") == each["name"] for uplink in uplinks):
                 raise InvalidInput([Fault(f"{each['label']}.name", (

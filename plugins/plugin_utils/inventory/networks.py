@@ -12,7 +12,7 @@ from ...module_utils.inventory.hosts import facts_of, tunnel_addresses
 
 
 def network_entries(networks: Iterable[dict], wired: Mapping[str, list[str]], underlay: Mapping, rejected: Collection[str] = ()) -> list[dict]:
-    """Return the input of the networks module. `wired` and `underlay` come from wired_gateways() and tunnel_underlay().
+    """Return the input of the networks module. `wired` and `underlay` come from attached_gateways() and tunnel_underlay().
 
     The `rejected` chassis join no network, even one that lists them.
     """
@@ -51,7 +51,7 @@ def _mtu(facts: Mapping, address: str) -> int:
     return 0
 
 
-def change_keeper(hostvars: Mapping[str, Mapping], hosts: Iterable[str], asked: str) -> str | None:
+def rollback_host(hostvars: Mapping[str, Mapping], hosts: Iterable[str], asked: str) -> str | None:
     """Return the host that stores the rollback data of the change `asked` (a name, or last), or None."""
     histories = {host: sorted((PurePath(file["path"]).stem for file in (hostvars[host].get("__network_kept") or {}).get("files", [])), reverse=True)
                  for host in hosts}

@@ -20,38 +20,38 @@ ROUTING_TABLES = frozenset({
 })
 
 
-def uplink_wishes(uplinks: Iterable[dict], parents: Mapping[str, str | Mapping] | None, all_go: bool) -> list[dict]:
+def host_uplinks(uplinks: Iterable[dict], parents: Mapping[str, str | Mapping] | None, all_go: bool) -> list[dict]:
     """Return the uplinks of one host: the shared options, overridden by its ovn_uplink_parents.
 
     Uplinks with state: absent are deleted at the end of a run, so they are only included during teardown (`all_go`).
     """
     parents = {str(name): parent for name, parent in (parents or {}).items()}
-    found = [_wish(each, parents.get(each["name"], {})) for each in uplinks if all_go or each.get("state") != ABSENT]
+    found = [_host_uplink(each, parents.get(each["name"], {})) for each in uplinks if all_go or each.get("state") != ABSENT]
     return [each for each in found if each.get("parent") != "none"]
 
 
-def unwired_gateways(
+def detached_gateways(
     hostvars: Mapping[str, Mapping], hosts: Iterable[str], uplinks: list[dict], networks: Iterable[dict], gateways: Iterable[dict],
 ) -> dict[str, list[str]]:
     """Return, by gateway chassis, the networks whose uplink has the parent none on that host.
 
     `networks` are the stored networks followed by ovn_networks, which take precedence. `gateways` comes from chassis_membership_info.
     """
-    places = {each["name"]: each.get("network") for each in networks}
+    uplink_of = {each["name"]: each.get("network") for each in networks}
     members = {(each["name"], gateway["network"]) for gateway in gateways for each in gateway["chassis"]}
     known = {each["name"] for each in uplinks if each.get("state") != ABSENT}
     found = {}
     for host in hosts:
         variables = hostvars[host]
-        unwired = known - {each["name"] for each in uplink_wishes(uplinks, told(variables, "ovn_uplink_parents"), all_go=False)}
+        detached = known - {each["name"] for each in host_uplinks(uplinks, told(variables, "ovn_uplink_parents"), all_go=False)}
         chassis = system_id(host, variables)
-        left = [network for network, uplink in places.items() if uplink in unwired]
+        left = [network for network, uplink in uplink_of.items() if uplink in detached]
         if any((chassis, network) in members for network in left):
             found[chassis] = left
     return found
 
 
-def _wish(uplink: dict, here: str | Mapping) -> dict:
+def _host_uplink(uplink: dict, here: str | Mapping) -> dict:
     bridge = {"parent": uplink["name"]} if uplink.get("type") == "bridge" else {}
     shared = {name: uplink[name] for name in SHARED if name in uplink}
     if uplink.get("managed"):
@@ -59,7 +59,7 @@ def _wish(uplink: dict, here: str | Mapping) -> dict:
     return {**bridge, **shared, **(here if isinstance(here, Mapping) else {"parent": here})}
 
 
-def wired_gateways(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict[str, list[str]]:
+def attached_gateways(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict[str, list[str]]:
     """Return, by uplink, the system IDs of the gateways that attached all their uplinks in this run.
 
     The result only adds gateways: a failed or excluded host keeps its existing memberships.
@@ -76,13 +76,13 @@ def _done(wired: Mapping) -> list[Mapping]:
     return [] if wired.get("failed") or wired.get("unreachable") else [each for each in wired.get("results", []) if not each.get("skipped")]
 
 
-def uplink_lessons(wired: Mapping, made: Mapping) -> list[dict]:
+def warm_up_pings(wired: Mapping, made: Mapping) -> list[dict]:
     """Return the router addresses to ping, with their interfaces, to warm up neighbour caches after an uplink or network change."""
     tables = made.get("plan", {}).get("kinds", ROUTING_TABLES) if made.get("changed") else ()
-    return list(_lessons(wired, made)) if wired.get("changed") or ROUTING_TABLES.intersection(tables) else []
+    return list(_pings(wired, made)) if wired.get("changed") or ROUTING_TABLES.intersection(tables) else []
 
 
-def _lessons(wired: Mapping, made: Mapping) -> Iterator[dict]:
+def _pings(wired: Mapping, made: Mapping) -> Iterator[dict]:
     for each in wired.get("results", []):
         if each.get("skipped") or each.get("failed"):
             continue

@@ -10,7 +10,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import PRESENT
-from ansible_collections.overlay.ovn.plugins.module_utils.reach.database_copies import Shadow
+from ansible_collections.overlay.ovn.plugins.module_utils.reach.database_copies import DatabaseCopies
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.programs import PATIENCE, program, schemas
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task
 from ansible_collections.overlay.ovn.plugins.module_utils.runtime.nested import perform_nested
@@ -49,13 +49,13 @@ class NewSite:
     def evaluate(self, report: Report) -> int:
         """Report the expectations that temporary databases do not meet, and return how many were evaluated."""
         results: list[dict[str, Any]] = []
-        with Shadow.empty() as shadow:
-            endpoints = {"nb_connection": [shadow.endpoint], "sb_connection": [shadow.endpoint]}
+        with DatabaseCopies.empty() as copies:
+            endpoints = {"nb_connection": [copies.endpoint], "sb_connection": [copies.endpoint]}
             if faults := self._run(Task(networks.ARGUMENTS, networks.run_networks), endpoints):
                 report.add(faults)
                 return 0
             # The module would need ovsdbapp to wait.
-            run(program("ovn-nbctl"), f"--db={shadow.endpoint}", "--wait=sb", "sync", timeout=10 * PATIENCE,
+            run(program("ovn-nbctl"), f"--db={copies.endpoint}", "--wait=sb", "sync", timeout=10 * PATIENCE,
                 environment={"OVN_NB_DAEMON": "", "OVN_NBCTL_OPTIONS": ""})
 
             def trace() -> None:

@@ -78,13 +78,13 @@ class Trace(StepResult):
 def trace(context: Context) -> Trace:
     """Trace the connection to explain, and return the `hosts` at its ends."""
     site = context.site
-    question = {key: value for key in ("from", "to", "port", "protocol") if (value := site.variables.value(f"ovn_{key}", "")) != ""}
-    if not {"from", "to"} <= question.keys():
+    expectation = {key: value for key in ("from", "to", "port", "protocol") if (value := site.variables.value(f"ovn_{key}", "")) != ""}
+    if not {"from", "to"} <= expectation.keys():
         raise PlanError("Set the source and the target, for example -e ovn_from=c1 -e ovn_to=www. Each can be an instance, network, ACL, port, "
                         'IP address or "outside". Add -e ovn_port=443 to trace a TCP connection instead of a ping.')
     # The negated expectation finds the forwards, load balancers and routes that lead to the target.
-    negated = {"protocol": "tcp" if "port" in question else "icmp", **question, "reachable": False}
-    result = context.try_module("reachability", {**site.db.connections, "expectations": [question, negated], "details": True})
+    negated = {"protocol": "tcp" if "port" in expectation else "icmp", **expectation, "reachable": False}
+    result = context.try_module("reachability", {**site.db.connections, "expectations": [expectation, negated], "details": True})
     # An unreachable target is a result, not an error.
     run_state.save(TRACE, result if "expectations" in result else succeeded(result))
     ends = {name for each in result["expectations"][0]["connections"][:1] for port in each["ports"]

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import unwired_gateways
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import detached_gateways
 
 from ..contract.step import Context, StepResult
 from ..runtime import run_state
@@ -61,7 +61,7 @@ def leaving(networks: Networks) -> list[dict[str, Any]]:
     members, gateways = set(site.stored.gateway_chassis), set(site.hosts.gateways)
     former = [name for host, name in site.hosts.system_ids.items() if host in selected and host not in gateways and name in members]
     renamed = [name for host in site.hosts.chassis for name in networks.work.result("chassis", host).get("replaced", ())]
-    detached = unwired_gateways(site.hostvars, [host for host in site.hosts.gateways if host in selected], site.resources.uplinks,
+    detached = detached_gateways(site.hostvars, [host for host in site.hosts.gateways if host in selected], site.resources.uplinks,
                                 [*site.stored.document.get("networks", ()), *site.resources.networks], site.stored.membership.get("gateways", ()))
     return [*({"name": name} for name in (*former, *renamed)), *({"name": name, "networks": left} for name, left in detached.items())]
 

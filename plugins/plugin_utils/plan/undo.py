@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import PurePath
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import change_keeper
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import rollback_host
 
 from ..contract.step import Context, PlanError, StepResult
 from ..summary import journal
@@ -24,7 +24,7 @@ def select_history(context: Context) -> HistorySource:
     site, variables = context.site, context.site.variables
     change, given = str(variables.value("ovn_undo", "")), variables.value("ovn_northbound_host")
     histories = {host: sorted(PurePath(file["path"]).stem for file in site.hostvars[host]["__network_kept"]["files"]) for host in site.hosts.active}
-    source = given or change_keeper(site.hostvars, site.hosts.active, change or "last") or site.db.host
+    source = given or rollback_host(site.hostvars, site.hosts.active, change or "last") or site.db.host
     history = histories.get(source, [])
     if change == "last" and not given and (silent := [host for host in site.hosts.central if host not in histories]):
         raise PlanError(f"Cannot determine the last change to roll back, because host {', '.join(silent)} is unreachable and may have recorded a "

@@ -47,8 +47,8 @@ def logical(variables: Mapping) -> View:
 def physical(variables: Mapping, chassis: Iterable[str], gateways: Iterable[str]) -> View:
     """Return the view of hosts and their configured NICs."""
     nics = _by_key((host, Entry(label, nic["network"])) for host, label, nic in _nics(variables))
-    wired = set(gateways) if _present(variables.get("ovn_uplinks")) else set()
-    boxes = [Box(f"host {host}", host, ("gateway",) if host in wired else (), tuple(nics.get(host, ()))) for host in dict.fromkeys([*chassis, *nics])]
+    attached = set(gateways) if _present(variables.get("ovn_uplinks")) else set()
+    boxes = [Box(f"host {host}", host, ("gateway",) if host in attached else (), tuple(nics.get(host, ()))) for host in dict.fromkeys([*chassis, *nics])]
     return View("Hosts", (Section("", tuple(Group(None, (box,)) for box in boxes)),))
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 
-GONE = "[blanked]"
+PLACEHOLDER = "[blanked]"
 
 # Match private keys, including truncated ones without a BEGIN or END line.
 _BEGIN, _END = (rf"-----{word} [A-Z0-9 ]*PRIVATE KEY[A-Z ]*-----" for word in ("BEGIN", "END"))
@@ -31,18 +31,18 @@ VALUE = re.compile(r"""
     | .*                                          # else nobody knows where it ends
 """, re.VERBOSE)
 
-NOTHING = {"", "[]", "{}", "true", "false", "none", "null", GONE}
+NOTHING = {"", "[]", "{}", "true", "false", "none", "null", PLACEHOLDER}
 # These are not secret: the locations of key files, and the numeric keys of tunnels, datapaths and flows.
 PLACE = re.compile(r"/(?:etc|home|opt|root|run|snap|srv|usr|var)/|db:\w+,")
 TUNNEL = re.compile(r"(?:requested-)?(?:(?:tunnel|tnl|dp|port|in|out)[_-]|[io])?keys?")
 NUMBER = re.compile(r"(?:flow|0x[0-9a-f]{1,16}|\d[\d.]{0,14})(?!\w)")
 
 
-def blank(text: str) -> tuple[str, list[str]]:
+def redact(text: str) -> tuple[str, list[str]]:
     """Return the redacted text and the names of the secrets that were removed."""
     found: list[str] = []
     for pattern, name in ((KEY, "private key"), (REST_OF_KEY, "private key"), (URL, "credentials in a URL"), (BGP_PASSWORD, "BGP password")):
-        text, count = pattern.subn(GONE, text)
+        text, count = pattern.subn(PLACEHOLDER, text)
         found += [name] * count
     return "\n".join(_line(line, found) for line in text.split("\n")), found
 
@@ -54,7 +54,7 @@ def _line(line: str, found: list[str]) -> str:
         place = named.end()
         value = VALUE.match(line, place)
         if value and _is_secret(named["name"], named["mark"], value[0]):
-            done += GONE
+            done += PLACEHOLDER
             place = value.end()
             found.append(named["name"].strip("-"))
     return done + line[place:]

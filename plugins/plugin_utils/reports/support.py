@@ -13,7 +13,7 @@ import time
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from .redact import GONE, blank
+from .redact import PLACEHOLDER, redact
 from .status import status
 
 
@@ -29,11 +29,11 @@ class Part:
 def support(hostvars: Mapping[str, Mapping], hosts: Iterable[str], info: dict, chassis: Iterable[str]) -> str:
     """Return the bundle as a base64-encoded tar.gz. C(info) and C(chassis) are passed to status()."""
     parts = [_status(info, chassis), *(part for host in hosts for part in _of_host(host, hostvars[host]["__diagnostics_gathered"]))]
-    texts, blanked = {}, {}
+    texts, redacted = {}, {}
     for part in parts:
         if part.text is not None:
-            texts[part.name], blanked[part.name] = blank(part.text)
-    return _packed({"INDEX.txt": "\n".join(_index(parts, blanked)), **texts})
+            texts[part.name], redacted[part.name] = redact(part.text)
+    return _packed({"INDEX.txt": "\n".join(_index(parts, redacted)), **texts})
 
 
 def _status(info: dict, chassis: Iterable[str]) -> Part:
@@ -58,14 +58,14 @@ def _of_host(host: str, answer: Mapping) -> Iterator[Part]:
 
 def _why(result: Mapping) -> str:
     """Return the redacted error message of a task."""
-    return blank(" ".join(str(result.get("msg", "unknown error")).split()))[0]
+    return redact(" ".join(str(result.get("msg", "unknown error")).split()))[0]
 
 
-def _index(parts: list[Part], blanked: dict[str, list[str]]) -> Iterator[str]:
-    secrets = {name: ", ".join(sorted(set(names))) for name, names in blanked.items() if names}
+def _index(parts: list[Part], redacted: dict[str, list[str]]) -> Iterator[str]:
+    secrets = {name: ", ".join(sorted(set(names))) for name, names in redacted.items() if names}
     sections = {
         "Missing files:": {part.name: part.what for part in parts if part.text is None},
-        f"Secrets recognized by name and replaced with {GONE}:": secrets,
+        f"Secrets recognized by name and replaced with {PLACEHOLDER}:": secrets,
         "Included files:": {part.name: part.what for part in parts if part.text is not None},
     }
     width = max(len(part.name) for part in parts)

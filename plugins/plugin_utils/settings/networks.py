@@ -62,7 +62,7 @@ class Networks(RoleSettings):
     @cached_property
     def attached_gateways(self) -> dict[str, list[str]]:
         """The chassis that attached all their uplinks in this run, by uplink."""
-        gateways = uplinks.wired_gateways(self.work.hostvars("uplink", self.site.hosts.gateways), self.site.hosts.gateways)
+        gateways = uplinks.attached_gateways(self.work.hostvars("uplink", self.site.hosts.gateways), self.site.hosts.gateways)
         for chassis, predicted in sorted(run_state.items(PREDICTED_UPLINKS)):
             for name in predicted:
                 gateways.setdefault(name, []).append(chassis)
@@ -77,7 +77,7 @@ class Networks(RoleSettings):
         gateways: dict[str, list[str]] = {}
         for host in site.hosts.gateways:
             if host in active and (name := site.hosts.system_ids.get(host, "")) in in_service:
-                for uplink in uplinks.uplink_wishes(site.resources.uplinks, told(site.hostvars[host], "ovn_uplink_parents"), all_go=False):
+                for uplink in uplinks.host_uplinks(site.resources.uplinks, told(site.hostvars[host], "ovn_uplink_parents"), all_go=False):
                     gateways.setdefault(uplink["name"], []).append(name)
         return gateways
 

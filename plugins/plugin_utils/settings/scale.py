@@ -9,7 +9,7 @@ from functools import cached_property
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import uplink_wishes
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import host_uplinks
 
 from ..inventory.gateway_limit import GatewayLimit
 from .exports import exported
@@ -48,7 +48,7 @@ class Scale(RoleSettings):
         site = self.site
         found: dict[str, list[str]] = {}
         for host in site.hosts.gateways:
-            for uplink in uplink_wishes(site.resources.uplinks, told(site.hostvars[host], "ovn_uplink_parents"), all_go=False):
+            for uplink in host_uplinks(site.resources.uplinks, told(site.hostvars[host], "ovn_uplink_parents"), all_go=False):
                 found.setdefault(uplink["name"], []).append(site.hosts.system_ids.get(host, host))
         return found
 

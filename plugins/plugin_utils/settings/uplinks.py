@@ -8,7 +8,7 @@ from __future__ import annotations
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import SHARED, uplink_lessons, uplink_wishes
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import SHARED, host_uplinks, warm_up_pings
 
 from ..runtime.survey import Check, checks, without_nulls
 from .networks import Networks
@@ -24,7 +24,7 @@ class Uplinks(RoleSettings):
     @cached_property
     def wanted(self) -> list[dict[str, Any]]:
         return [{**each, "docker_firewall": True} if "managed_bridge" in each and self.variables.flag("ovn_docker_firewall") else each
-                for each in uplink_wishes(self.site.resources.uplinks, self.site.host.uplink_parents, self.site.run.removing)]
+                for each in host_uplinks(self.site.resources.uplinks, self.site.host.uplink_parents, self.site.run.removing)]
 
     @cached_property
     def managed(self) -> list[dict[str, Any]]:
@@ -63,7 +63,7 @@ class Uplinks(RoleSettings):
         # Only the host itself knows the uplinks that an interrupted run left behind.
         if not site.host.is_gateway and (member or Work(site).result("chassis", site.host.name).get("uplinks")):
             found += [{**each, "force": site.run.check_mode or member, "optional": not member}
-                      for each in uplink_wishes(site.resources.uplinks, site.host.uplink_parents, all_go=True)]
+                      for each in host_uplinks(site.resources.uplinks, site.host.uplink_parents, all_go=True)]
         return [] if site.host.missing else found
 
     @property
@@ -74,7 +74,7 @@ class Uplinks(RoleSettings):
             return []
         bridges = {each["parent"] for each in self.managed if len(site.hosts.gateways) > 1}
         return [{**each, "optional": bool(bridges.intersection(each["through"]))}
-                for each in uplink_lessons(Work(site).result("uplink", site.host.name), Networks(site).applied)]
+                for each in warm_up_pings(Work(site).result("uplink", site.host.name), Networks(site).applied)]
 
     def checks(self) -> list[Check]:
         """Return the checks that the survey runs. The site playbook skips the role on a host that passes them."""

@@ -66,16 +66,16 @@ class Recorder:
     @contextmanager
     def _connecting(self) -> Iterator[None]:
         """Raise AnsibleConnectionFailure at once if the host was unreachable earlier in one of the collection's playbooks."""
-        remembers = self.active and _is_ours(self._task.get_play())
-        if self.active and not remembers:
+        tracks_unreachable = self.active and _is_ours(self._task.get_play())
+        if self.active and not tracks_unreachable:
             # The user's play may have started the host in the meantime.
             run_state.discard(run_state.UNREACHABLE)
-        if remembers and self.host in run_state.items(run_state.UNREACHABLE):
+        if tracks_unreachable and self.host in run_state.items(run_state.UNREACHABLE):
             raise AnsibleConnectionFailure(f"{self.host} was unreachable earlier in this run. {journal.connection_errors().get(self.host, '')}".strip())
         try:
             yield
         except AnsibleConnectionFailure as exc:
-            if remembers:
+            if tracks_unreachable:
                 reason = "The error is hidden by no_log." if self._task.no_log else connection_error(exc)
                 # SSH prints the reason last, after any banner or debug output.
                 journal.connection_failed(self.host, reason if len(reason) <= MAX_ERROR else f"... {reason[-MAX_ERROR:]}")

@@ -151,10 +151,10 @@ class Comparison:
 
     def _pair(self, probe: Probe, survey: Survey) -> Pair:
         usual = replace(plain(self.model, probe.sender, probe.receiver, probe.version), protocol=probe.protocol, port=probe.port)
-        ports = {port.instance: port for port in survey.wiring.ports.values()}
+        ports = {port.instance: port for port in survey.topology.ports.values()}
         source, target = (Spot(ip_address(nic[f"ipv{probe.version}_address"]), ports.get(nic["instance"])) for nic in (probe.sender, probe.receiver))
         service = Service(probe.protocol, None if probe.protocol == "icmp" else probe.port)
-        hop = _segment(probe).destination_mac if source.port else survey.wiring.doors[0]
+        hop = _segment(probe).destination_mac if source.port else survey.topology.doors[0]
         path = Path("probe", ip_address(probe.destination), service, hop=hop, source=ip_address(probe.source))
         is_usual = probe == usual and (source.port or probe.receiver["network"] == "a1")
         return Pair(source, target, service, None if is_usual else path)
@@ -164,7 +164,7 @@ class Comparison:
         def names(end: Resource) -> list[str]:
             return [end["instance"]] if end["network"] else [end["ipv4_address"], end["ipv6_address"]]
 
-        findings = survey.judge([{"from": names(each.sender), "to": names(each.receiver), "protocol": each.protocol, "reachable": False,
+        findings = survey.evaluate([{"from": names(each.sender), "to": names(each.receiver), "protocol": each.protocol, "reachable": False,
                                   "port": None if each.protocol == "icmp" else each.port} for each in probes])
         for each, finding in zip(probes, findings):
             variants = (replace(each, source=source, destination=destination, way=way, forged_mac="", client_port=client_port)

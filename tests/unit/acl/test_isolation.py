@@ -91,7 +91,7 @@ def test_reachability_agrees_with_hairpin_packets(site: Site, fabric: Fabric) ->
                            "ports": [{"protocol": "tcp", "listen_port": "80", "target_address": f"10.0.1.{host}"}]} for host in nics])
     fabric.attach(list(nics.values()))
     numbers = [fabric.connect(each["instance"], syn(each, each, 4, 80, f"198.18.1.2{host}")) for host, each in nics.items()]
-    traced = [each.is_met for each in snapshot(fabric).judge([{"from": [f"a1h{host}"], "to": [f"198.18.1.2{host}"], "port": 80} for host in nics])]
+    traced = [each.is_met for each in snapshot(fabric).evaluate([{"from": [f"a1h{host}"], "to": [f"198.18.1.2{host}"], "port": 80} for host in nics])]
     assert traced[2:4] == [True, False]
     assert fabric.wait(lambda: [bool(fabric.seen(number, SYN)) for number in numbers] == traced), traced
 

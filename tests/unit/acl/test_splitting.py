@@ -77,10 +77,10 @@ def test_splitting_existing_rows_is_a_format_update_that_keeps_connections(site,
     fabric.send(server["instance"], fabric.seen(number, SYN)[0][1].accepted())
     assert fabric.wait(lambda: fabric.seen(number, SYN | ACK)), "only connection tracking allows the reply"
     expected = [{"from": [client["instance"]], "to": [server["instance"]], "port": 80}]
-    assert snapshot(fabric).judge(expected)[0].is_met
+    assert snapshot(fabric).evaluate(expected)[0].is_met
 
     bucket = next(row for row in site.rows("ACL") if row["priority"] == 300 and client["instance"] in row["match"])
     database.nbctl("--wait=sb", "remove", "Port_Group", "overlay_acl_web__overlay_a1", "acls", bucket["_uuid"])
     info = Site(site.server).info()
     assert len(info["drift"]) == 1 and not info["format_updates"]
-    assert not snapshot(fabric).judge(expected)[0].is_met
+    assert not snapshot(fabric).evaluate(expected)[0].is_met

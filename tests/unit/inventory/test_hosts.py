@@ -8,8 +8,8 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import chassis_identities, system_ids
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import change_keeper
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import wired_gateways
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import rollback_host
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import attached_gateways
 
 FACTS = {"ansible_facts": {"default_ipv4": {"address": "198.18.0.1"}}}
 
@@ -37,8 +37,8 @@ def test_only_who_wired_all_of_its_uplinks_can_be_a_gateway():
     results = [{"item": {"name": "UP"}}, {"item": {"name": "OTHER"}, "skipped": True}]
     hosts = {"h1": {"ovn_system_id": "node1", "__uplink_wired": {"results": results}}, "h2": {},
              "h3": {"__uplink_wired": {"failed": True, "results": results}}, "lost": {"__uplink_wired": {"unreachable": True, "results": results}}}
-    assert wired_gateways(hosts, hosts) == {"UP": ["node1"]}
+    assert attached_gateways(hosts, hosts) == {"UP": ["node1"]}
 
 
 def test_no_host_keeps_a_change_that_nobody_made():
-    assert change_keeper({"h1": {}}, ["h1"], "last") is None
+    assert rollback_host({"h1": {}}, ["h1"], "last") is None

@@ -132,7 +132,7 @@ def test_event_sources_reject_a_disconnected_relay(relay, disconnect, monkeypatc
     with pytest.raises(RelayDisconnected):
         events.require_current(endpoint, Tls(), DATABASE)
     with pytest.raises(RelayDisconnected):
-        heartbeat.Questions(1, endpoint, Tls()).events(0)
+        heartbeat.HeartbeatSender(1, endpoint, Tls()).events(0)
 
 
 @pytest.mark.long

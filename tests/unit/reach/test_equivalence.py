@@ -90,7 +90,7 @@ def test_similar_nics_need_one_connection_for_each_address_family(site, monkeypa
     build(site, range(10, 30), **options)
     connection = survey.Connection(nb=(site.northbound.endpoint,), sb=(site.southbound.endpoint,))
     monkeypatch.setattr(evaluation, "MAX_REPORTED", 1)
-    (found,) = survey.Survey.of(connection).judge([{**ISOLATED, "from": ["a1"], "to": ["a2"]}])
+    (found,) = survey.Survey.of(connection).evaluate([{**ISOLATED, "from": ["a1"], "to": ["a2"]}])
     assert (found.is_met, found.checked_count, len(found.outcomes.by_groups)) == (True, 800, 2)
 
 

@@ -68,7 +68,7 @@ def test_a_check_run_says_that_it_writes_to_copies(site, monkeypatch):
 
 
 def test_a_task_without_changes_copies_nothing_and_traces_only_on_request(site, monkeypatch):
-    monkeypatch.delattr(simulation, "Shadow")
+    monkeypatch.delattr(simulation, "DatabaseCopies")
     unmet = {**SERVED, "port": 22}
     assert [each["met"] for each in site.networks(**SITE, expectations=[SERVED, unmet], unmet="warn")["expectations"]] == [True, False]
     monkeypatch.delattr(tracer.Tracer, "follow")

@@ -37,7 +37,7 @@ def test_an_earlier_floating_ip_is_corrected_under_open_connections(world, datab
     database.nbctl("lb-del", f"{name}-default", "--", "set", "Load_Balancer", f"{name}-tcp", f"vips:{ADDRESS}=10.0.1.11")
     world.settle()
     outbound = Request("a1h11", "tcp", REMOTE[4], 80)
-    (finding,) = snapshot(world.fabric).judge([{"from": ["a1h11"], "to": [OUTSIDE], "port": 80}])
+    (finding,) = snapshot(world.fabric).evaluate([{"from": ["a1h11"], "to": [OUTSIDE], "port": 80}])
     assert bool(world.send([outbound], {outbound} if finding.is_met else set())[outbound]) == finding.is_met
     streams = [Request(sender, "tcp", ADDRESS, 80, "open") for sender in (OUTSIDE, "a1h10", "a1h11")]
     before = world.send(streams)

@@ -80,4 +80,4 @@ def test_an_external_address_without_nat_warns_and_hides_nothing(northbound):
     result = Site(northbound).document(uplinks=[UPLINK], networks=[network("a1", **uplinked(nat=False))], **balancer(10),
                                        network_nics=[nic("a1", 10, ipv4_address_external="198.18.1.200")])
     assert ["ipv4_address_external 198.18.1.200" in each for each in result["warnings"]] == [True]
-    assert Survey.of(Connection(nb=(northbound.endpoint,), timeout=60)).wiring.doors_to(ip_address("10.0.1.10"))
+    assert Survey.of(Connection(nb=(northbound.endpoint,), timeout=60)).topology.doors_to(ip_address("10.0.1.10"))

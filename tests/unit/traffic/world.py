@@ -171,7 +171,7 @@ class World:
         The model knows no ACLs, which tests/unit/acl covers. Where one applies, reachability decides whether an answer is due.
         """
         model = self.model
-        findings = dict(zip(requests, snapshot(self.fabric).judge([
+        findings = dict(zip(requests, snapshot(self.fabric).evaluate([
             {"from": [REMOTE[each.version] if each.sender == OUTSIDE else each.sender], "to": [each.address], "protocol": each.protocol, "port": each.port}
             for each in requests])))
         promised = {each for each in requests if model.answers(each) and not model.is_filtered(each) and not model.is_unreliable(each)}

@@ -90,7 +90,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Endpoint, Tls, parse_endpoints  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.transport import RpcError  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.events import Watch, require_current  # noqa: E402
-from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.heartbeat import Answers, Questions  # noqa: E402
+from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.heartbeat import HeartbeatMonitor, HeartbeatSender  # noqa: E402
 
 NORTHBOUND, SOUTHBOUND = "OVN_Northbound", "OVN_Southbound"
 # Seconds between checks for cancellation, and before reconnecting.
@@ -108,8 +108,8 @@ async def main(queue: asyncio.Queue, args: dict[str, Any]) -> None:
     if period := int(args.get("heartbeat") or 0):
         if period < 0 or not args.get("nb_connection"):
             raise ValueError(f"heartbeat: {period} must be a positive number of seconds, and needs nb_connection. Set both, or omit heartbeat.")
-        watches += [(partial(Answers, period), SOUTHBOUND, southbound),
-                    (partial(Questions, period), NORTHBOUND, _endpoints(args["nb_connection"], "nb_connection"))]
+        watches += [(partial(HeartbeatMonitor, period), SOUTHBOUND, southbound),
+                    (partial(HeartbeatSender, period), NORTHBOUND, _endpoints(args["nb_connection"], "nb_connection"))]
     if args.get("nb_connection"):
         # Imported here because it needs more of ansible-core than the other event types do.
         from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.changed_rows import ChangedRows

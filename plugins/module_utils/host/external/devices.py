@@ -15,7 +15,7 @@ from ..links.actions import AddFloodDestination, AddTunnel, AddVlan
 from ..links.links import Link, Links
 from ..links.names import LONGEST_OWNER, MARK, short
 from ..ovs.bridges import require
-from ..ovs.host_interfaces import card_faults
+from ..ovs.host_interfaces import interface_faults
 from .spec import Interface, Port, Tunnel, invalid
 
 # The bytes that VXLAN adds over IPv4 and over IPv6.
@@ -63,7 +63,7 @@ def find_device(links: Links, port: Port, alias: str) -> Device:
         return _tunnel(links, port)
     device = _vlan(links, port, port.parent, port.vlan, alias) if port.parent and port.vlan else _existing(links, port, alias)
     if device.link:
-        require(card_faults(links, f"{port.path}.name", device.link))
+        require(interface_faults(links, f"{port.path}.name", device.link))
     return device
 
 

@@ -21,17 +21,17 @@ NAMED = Path("/run/netns")
 
 def joined_links(links: Links, known: Iterable[Link], wanted: Collection[str]) -> frozenset[str]:
     """Return the veth interfaces that lead into persistent namespaces in use, except `wanted`. Only persistent veths have a boot unit."""
-    lasting = [link for link in known if link.is_pair and link.name not in wanted and has_unit(unit_name(link.name))]
-    if not lasting:
+    persistent = [link for link in known if link.is_pair and link.name not in wanted and has_unit(unit_name(link.name))]
+    if not persistent:
         return frozenset()
     used = set(_identities(Path("/proc").glob("[0-9]*/ns/net")))
     spaces = {links.space_of(named_netns(path.name)) for path in NAMED.iterdir() if used.intersection(_identities([path]))}
-    peers = {link.peer_space for link in lasting}
+    peers = {link.peer_space for link in persistent}
     nics = [nic for runtime in RUNTIMES for nic in read_nics(runtime)]
     held = {name: links.space_of(named_netns(name)) for name in {nic.netns for nic in nics} if (NAMED / name).exists()}
     parents = read_parents([nic for nic in nics if nic.netns in held and held[nic.netns] in peers])
     lent = {(held[nic.netns], parent["ifindex"]) for nic, parent in parents if parent.get("promiscuity")}
-    return frozenset(link.name for link in lasting if link.peer_space in spaces - {None} or (link.peer_space, link.peer) in lent)
+    return frozenset(link.name for link in persistent if link.peer_space in spaces - {None} or (link.peer_space, link.peer) in lent)
 
 
 def has_processes(netns: Netns) -> bool:

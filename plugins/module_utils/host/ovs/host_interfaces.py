@@ -13,7 +13,7 @@ from ..links.links import OVS_LINK, Link, Links
 from ..links.steps import link_steps
 
 
-def card_faults(links: Links, path: str, link: Link) -> list[Fault]:
+def interface_faults(links: Links, path: str, link: Link) -> list[Fault]:
     """Return an error if the interface has an address, belongs to a bridge or bond, or is shared."""
     addresses, master, sharing = links.global_addresses(link), links.at(link.master), links.sharing(link)
     if addresses:

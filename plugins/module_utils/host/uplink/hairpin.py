@@ -25,10 +25,10 @@ PROTOCOLS = ("ip", "ipv6")
 REMEDY = "ovn_docker_firewall needs the program tc, and the kernel modules sch_ingress, cls_u32 and act_mirred."
 
 
-def with_hairpin(links: Links, uplink: Uplink, bridge: Link, wire: WiringPlan) -> WiringPlan:
+def with_hairpin(links: Links, uplink: Uplink, bridge: Link, plan: WiringPlan) -> WiringPlan:
     """Return the plan with the filters if `uplink.port_hwaddr` is set, and otherwise with their removal."""
     name = uplink_pair(uplink.name)[0]
-    port = None if wire.anew else links.get(name)
+    port = None if plan.anew else links.get(name)
     listing = command_output("tc", "filter", "show", "dev", name, "ingress") if port and port.address == bridge.address else ""
     label, filters, state = f"tc filters of {name}", listing.count(f"to device {bridge.name})"), {"redirect": bridge.name}
     delete = (_tc("qdisc", "delete", "dev", name, "ingress"),)
@@ -37,9 +37,9 @@ def with_hairpin(links: Links, uplink: Uplink, bridge: Link, wire: WiringPlan) -
             "action", "mirred", "ingress", "redirect", "dev", bridge.name) for protocol in PROTOCOLS))
     # The filters exist only while the port has the bridge's address.
     if not uplink.port_hwaddr:
-        return replace(wire, steps=[Step(label, state, {}, delete, add), *wire.steps]) if filters else wire
-    steps, unit = [] if filters == len(PROTOCOLS) else [Step(label, {}, state, add, delete)], sure(wire.at_boot)
-    return replace(wire, steps=wire.steps + steps, at_boot=replace(unit, actions=(*unit.actions, add)))
+        return replace(plan, steps=[Step(label, state, {}, delete, add), *plan.steps]) if filters else plan
+    steps, unit = [] if filters == len(PROTOCOLS) else [Step(label, {}, state, add, delete)], sure(plan.at_boot)
+    return replace(plan, steps=plan.steps + steps, at_boot=replace(unit, actions=(*unit.actions, add)))
 
 
 def _tc(*arguments: str) -> Run:

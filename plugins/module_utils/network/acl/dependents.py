@@ -20,13 +20,13 @@ from .rows import acl_network_rows, acl_network_scopes, acls_in_force
 from .rule import DIRECTIONS
 
 
-def migration_followers(acls: Iterable[str], network: str, document: Document) -> list[Address]:
+def migration_dependents(acls: Iterable[str], network: str, document: Document) -> list[Address]:
     """Return the outdated ACLs among `acls` and the network that uses them, so that the same transaction updates their rows."""
     outdated: list[Address] = [("network_acls", (name,)) for name in sorted(acls) if name in document.acls and name in document.outdated_acls]
     return [*outdated, ("networks", (network,))] if outdated else []
 
 
-def usage_followers(acls: Collection[str], network: str, document: Document) -> list[Address]:
+def usage_dependents(acls: Collection[str], network: str, document: Document) -> list[Address]:
     """Return the peers whose rules depend on the members that these ACLs have in a network."""
     if not acls or network not in document.networks:
         return []
@@ -34,22 +34,22 @@ def usage_followers(acls: Collection[str], network: str, document: Document) -> 
             if not _matched_acls(peer, document).isdisjoint(acls)]
 
 
-def network_followers(network: str, document: Document, former: Document) -> list[Address]:
+def network_dependents(network: str, document: Document, former: Document) -> list[Address]:
     """Return the outdated ACLs that a network uses or used, and the peers whose rules change with its security_acls."""
     now, before = (set(acls_in_force(side.networks[network], side)) if network in side.networks else set() for side in (document, former))
     same_members = is_same("networks", (network,), document, former, lambda settings: (settings.addressing, settings.acls, settings.defaults))
-    return [*migration_followers(now | before, network, document), *usage_followers(now ^ before if same_members else now | before, network, document)]
+    return [*migration_dependents(now | before, network, document), *usage_dependents(now ^ before if same_members else now | before, network, document)]
 
 
-def member_followers(identity: tuple[str, ...], document: Document) -> list[Address]:
+def member_dependents(identity: tuple[str, ...], document: Document) -> list[Address]:
     """Return the peers whose rules list addresses of a changed NIC, and the outdated ACLs among the rules that relisted_rows() writes."""
     nics = _changed_member(identity, document)
     if not nics:
         return []
     network = document.networks[identity[0]]
-    peers = usage_followers(_acl_names(nics, network), network.name, document) if any(extra_prefixes(nic, network.settings) for nic in nics) else []
+    peers = usage_dependents(_acl_names(nics, network), network.name, document) if any(extra_prefixes(nic, network.settings) for nic in nics) else []
     rewritten = _active_acls(network, document) if document.outdated_acls and _is_listed(nics, network, document) else []
-    return [*peers, *migration_followers({name for acl in rewritten for name in (acl.name, *acl.matched_acls)}, network.name, document)]
+    return [*peers, *migration_dependents({name for acl in rewritten for name in (acl.name, *acl.matched_acls)}, network.name, document)]
 
 
 def relisted_rows(nic: Nic, document: Document) -> list[Row]:
@@ -100,7 +100,7 @@ def _listed(nic: Nic, network: Network) -> tuple[object, ...]:
     return nic.port, nic.mac, nic.acls, defaults, extra_prefixes(nic, network.settings)
 
 
-def peering_followers(identity: tuple[str, ...], document: Document) -> list[Address]:
+def peering_dependents(identity: tuple[str, ...], document: Document) -> list[Address]:
     """Return the networks of a created or deleted peering whose rules can match the NICs of a peer."""
     return [("networks", (name,)) for name in identity if name in document.networks and _matched_acls(document.networks[name], document)]
 

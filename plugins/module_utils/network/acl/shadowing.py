@@ -69,8 +69,9 @@ def _shadowed(acls: Sequence[Acl], direction: str, allows_by_default: bool, vers
     stronger = {(priority, action): [(acl, rule) for other, acl, rule in ranked if other > priority and rule.action != action]
                 for priority, action in {(priority, rule.action) for priority, _acl, rule in ranked}}
     for priority, acl, rule in ranked:
-        rivals = [each for each in stronger[priority, rule.action] if not (rule.allows and each[1].allows)]
-        winners = [next((each for each in rivals if _covers(each[1], rule, version)), None) for version in versions if rivals and _fields(rule, version)]
+        conflicting = [each for each in stronger[priority, rule.action] if not (rule.allows and each[1].allows)]
+        winners = [next((each for each in conflicting if _covers(each[1], rule, version)), None)
+                   for version in versions if conflicting and _fields(rule, version)]
         if winners and winners[0] and all(winners):
             other, winner = winners[0]
             yield (f"Rule {rule.where} of ACL {acl.name} never applies{'' if other is acl else f' together with ACL {other.name}'}: "

@@ -25,7 +25,7 @@ from ..base.addresses import Address as IpAddress
 from ..base.memory import Remembered, text
 from ..base.reading import Reading
 from ..base.uses import Address, use_mark
-from ..gateway.member_changes import turned_back
+from ..gateway.member_changes import undo_options
 from ..listener.rows import holders
 from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
@@ -55,7 +55,7 @@ from .orphans import (
     origins_in_scope,
     stored_origin,
 )
-from .parse_cache import Made
+from .parse_cache import ParseCache
 from .renaming import OPTION as RENAMED_FROM
 from .renaming import default_base, names_to_change, renamed
 from .takeover import take_over
@@ -116,12 +116,12 @@ class Compiled:
     stale_udp: tuple[dict, ...] = ()
 
 
-def compile_change(change: DocumentChange, memory: list[Remembered], observed: Observed, known: Known = WHOLE, made: Made | None = None) -> Compiled:
+def compile_change(change: DocumentChange, memory: list[Remembered], observed: Observed, known: Known = WHOLE, made: ParseCache | None = None) -> Compiled:
     """The rows of a change; C(known) says how much of the memory was read, and C(made) keeps what was made of it for the next step.
 
     Raises InvalidInput with every fault of the change at once, and Missing when more of the memory must be read first.
     """
-    compiler = _Compiler(change, memory, observed, known, made or Made())
+    compiler = _Compiler(change, memory, observed, known, made or ParseCache())
     try:
         return compiler.compile()
     except Missing:
@@ -133,11 +133,11 @@ def compile_change(change: DocumentChange, memory: list[Remembered], observed: O
 
 def survey(chosen: Iterable[Address], memory: list[Remembered], observed: Observed) -> Compiled:
     """The rows of entries as they are remembered. What is wrong with an entry is a finding, and stops nothing."""
-    return _Compiler(DocumentChange(), memory, observed, WHOLE, Made()).survey(chosen)
+    return _Compiler(DocumentChange(), memory, observed, WHOLE, ParseCache()).survey(chosen)
 
 
 class _Compiler:
-    def __init__(self, change: DocumentChange, memory: list[Remembered], observed: Observed, known: Known, made: Made):
+    def __init__(self, change: DocumentChange, memory: list[Remembered], observed: Observed, known: Known, made: ParseCache):
         self.change = change
         self.observed = observed
         self.looks = Looks(known)
@@ -220,7 +220,7 @@ class _Compiler:
         if ("networks", (name,)) in self.removed:
             return {"chassis": sorted(former.networks[name].members)}
         before = document.former_network((name,))
-        return turned_back(document.networks[name], before, self.observed.evacuated) if before else {}
+        return undo_options(document.networks[name], before, self.observed.evacuated) if before else {}
 
     def _look_ahead(self) -> None:
         """What is read of the memory before anything is made of it."""

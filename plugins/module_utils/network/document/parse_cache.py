@@ -12,7 +12,7 @@ from ..base.reading import Reading
 from ..state.kind import Kind
 
 
-class Made:
+class ParseCache:
     """Parses each resource once for the same options and dependencies."""
 
     def __init__(self) -> None:

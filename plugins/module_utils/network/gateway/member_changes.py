@@ -11,7 +11,7 @@ from ..state.document import Network
 from ..state.settings import Settings
 
 
-def turnover(network: Network, former: Settings | None, evacuated: Container[str]) -> tuple[list[str], list[str]]:
+def member_changes(network: Network, former: Settings | None, evacuated: Container[str]) -> tuple[list[str], list[str]]:
     """Return the chassis that join and those that leave. Current members stay unless the configuration removes them.
 
     An evacuated chassis does not join until chassis_membership ends its evacuation. All members leave a network that cannot have a gateway.
@@ -29,14 +29,14 @@ def turnover(network: Network, former: Settings | None, evacuated: Container[str
 
 def kept(network: Network, former: Settings | None, evacuated: Container[str]) -> list[str]:
     """Return a warning if chassis in chassis_absent stay because they are the last gateways."""
-    staying = sorted(network.members.keys() & set(network.settings.chassis_absent) - set(turnover(network, former, evacuated)[1]))
+    staying = sorted(network.members.keys() & set(network.settings.chassis_absent) - set(member_changes(network, former, evacuated)[1]))
     return [f"network {network.name}: chassis_absent names {', '.join(staying)}, but no other gateway would be left, so no chassis is removed. "
             "Add another gateway to chassis, or set chassis: [] for a network without gateways."] if staying else []
 
 
-def turned_back(network: Network, former: Settings, evacuated: Container[str]) -> dict[str, list[str]]:
+def undo_options(network: Network, former: Settings, evacuated: Container[str]) -> dict[str, list[str]]:
     """Return the network options that undo this change to the gateways, or nothing if the gateways do not change."""
-    joining, leaving = turnover(network, former, evacuated)
+    joining, leaving = member_changes(network, former, evacuated)
     has_moved = (former.uplink and former.uplink.name) != (network.settings.uplink and network.settings.uplink.name)
     back = {"chassis_absent": joining} if joining else {}
     if has_moved or leaving or joining and not network.members:
@@ -44,7 +44,7 @@ def turned_back(network: Network, former: Settings, evacuated: Container[str]) -
     return back
 
 
-def turned_back_twice(later: dict, earlier: dict) -> dict[str, list[str]]:
+def combine_undo_options(later: dict, earlier: dict) -> dict[str, list[str]]:
     """Combine the undo options of two consecutive gateway changes."""
     joining = {*later.get("chassis", ()), *earlier.get("chassis", ())} - {*earlier.get("chassis_absent", ())}
     leaving = {*later.get("chassis_absent", ()), *earlier.get("chassis_absent", ())} - joining

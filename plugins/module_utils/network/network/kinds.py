@@ -9,7 +9,7 @@ from collections.abc import Hashable, Mapping
 
 from ...model import northbound as nb
 from ...model.rows import Guard
-from ..acl.dependents import network_followers, peering_followers
+from ..acl.dependents import network_dependents, peering_dependents
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.kinds import LISTENERS
@@ -39,7 +39,7 @@ def _of_uplink(identity: tuple, document: Document, former: Document) -> list[Ad
     if _only_tells(identity, document, former):
         return []
     networks = [name for side in (document, former) for name, in side.using("networks", ("uplinks", identity))]
-    return [follower for name in networks for follower in [("networks", (name,)), *_of_network((name,), document, former)]]
+    return [dependent for name in networks for dependent in [("networks", (name,)), *_of_network((name,), document, former)]]
 
 
 def _told_by_uplink(identity: tuple, document: Document, former: Document) -> list[Address]:
@@ -59,7 +59,7 @@ def _of_network(identity: tuple, document: Document, former: Document) -> list[A
     """Return the resources to recompute when a network changes, which include all resources in it."""
     inside = [(plural, each) for plural in document.inside for side in (document, former) for each in side.using(plural, ("networks", identity))]
     peers = [] if is_same("networks", identity, document, former, _path_to_peers) else [each.name for _peering, each in document.peers_of(identity[0])]
-    return [*inside, *network_followers(identity[0], document, former), *listeners_in(peers, document)]
+    return [*inside, *network_dependents(identity[0], document, former), *listeners_in(peers, document)]
 
 
 def _path_to_peers(settings: Settings) -> tuple:
@@ -71,7 +71,7 @@ def _of_peering(identity: tuple, document: Document, former: Document) -> list[A
     """Return the networks, forwards and load balancers whose rows change when a peering is created or deleted."""
     if is_same("network_peers", identity, document, former, lambda peering: peering.identity):
         return []
-    return [*peering_followers(identity, document), *listeners_in(identity, document)]
+    return [*peering_dependents(identity, document), *listeners_in(identity, document)]
 
 
 def _uplink_of(settings: Settings) -> list[tuple]:

@@ -17,7 +17,7 @@ from ..acl.rows import acl_network_scopes, layout_mark, network_acl_rows
 from ..base.addresses import Prefix
 from ..base.names import Names, base_name
 from ..base.refs import NETWORK_TABLES, Refs, network_marks, refs_of
-from ..gateway.member_changes import turnover
+from ..gateway.member_changes import member_changes
 from ..gateway.priorities import priorities, standby_priorities
 from ..listener.addresses import reserved
 from ..listener.port_addresses import port_address_rows
@@ -108,7 +108,7 @@ def _chassis_group(network: Network, refs: Refs, former: Settings | None, evacua
     settings = network.settings
     if settings.uplink is None and not settings.is_incus:
         return []
-    joining, leaving = turnover(network, former, evacuated)
+    joining, leaving = member_changes(network, former, evacuated)
     staying = {name: number for name, number in network.members.items() if name not in leaving}
     assign = standby_priorities if settings.uplink and settings.uplink.bridge else priorities
     numbers = assign(settings.names.chassis_group, joining, staying, settings.chassis_order)

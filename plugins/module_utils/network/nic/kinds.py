@@ -9,7 +9,7 @@ from collections.abc import Callable, Hashable, Mapping
 from typing import Any
 
 from ...model import northbound as nb
-from ..acl.dependents import member_followers, migration_followers, usage_followers
+from ..acl.dependents import member_dependents, migration_dependents, usage_dependents
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.addresses import listen_address
@@ -44,10 +44,10 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     network = identity[0]
     names = {acl for nic in nics if nic for acl in nic.acls}
     inherited = document.networks[network].settings.acls if network in document.networks else ()
-    found = migration_followers({*names, *inherited}, network, document)
+    found = migration_dependents({*names, *inherited}, network, document)
     if changed := {acl for acl in names if document.is_in_force(acl, network) != former.is_in_force(acl, network)}:
-        found += [("networks", (network,)), *usage_followers(changed, network, document)]
-    found += member_followers(identity, document)
+        found += [("networks", (network,)), *usage_dependents(changed, network, document)]
+    found += member_dependents(identity, document)
     if not any(nics) and any(home.kind == "network_nics" for home in document.observed.unread):  # rules may list a NIC that cannot be read
         found.append(("networks", (network,)))
     if len({nic.shared if nic else () for nic in nics}) > 1 or uses_port_security(network, document) != uses_port_security(network, former):

@@ -18,7 +18,7 @@ from .doubles import note_doubles
 from .edited import check_edited
 from .names import Names
 from .relations import check_relations
-from .required_children import check_emptied
+from .required_children import check_required_children
 from .rivals import check_rivals
 from .rules import check_rules, doubts
 from .taken import Taken
@@ -32,11 +32,11 @@ def check_plan(plan: Plan, want: Want, left: Want, have: Have, database: Databas
     """
     names, after = Names(plan, have, database), After(plan, have)
     faults = Written(names, left).faults() + Taken(names, left).faults() + check_relations(left, names, after)
-    faults += check_edited(plan, want, have, owner) + check_emptied(plan, database)
+    faults += check_edited(plan, want, have, owner) + check_required_children(plan, database)
     plan.doubts += want.warnings
     note_doubles(left, plan, after, have, database, strict=strict)
     # A playbook may create the new NAT rule before it deletes the old one. Compiled networks and rollbacks have no such later step.
     (faults if want.closed else plan.doubts).extend(check_rivals(plan, after, have, database))
-    find_doubts = partial(doubts, left, plan, after)
-    check_rules(after, faults + (find_doubts() if strict else []))
-    return find_doubts
+    find_warnings = partial(doubts, left, plan, after)
+    check_rules(after, faults + (find_warnings() if strict else []))
+    return find_warnings

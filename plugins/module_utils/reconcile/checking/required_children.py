@@ -12,7 +12,7 @@ from ..state.change import Plan
 from ..state.have import LABEL_COLUMNS, Existing, members
 
 
-def check_emptied(plan: Plan, database: Database) -> list[Fault]:
+def check_required_children(plan: Plan, database: Database) -> list[Fault]:
     going = {change.uuid for change in plan.changes if change.action == "delete"}
     if not going:
         return []

@@ -9,21 +9,21 @@ from ...model.rows import Row, Want
 from ...ovsdb import operations as op
 from ..state.have import Have
 from ..state.size import MANY
-from .read_ahead import Early
+from .read_ahead import ReadAhead
 from .unchanged import Sieve
 
 
-class Sift(Early):
+class UuidReadAhead(ReadAhead):
     """Reads the rows for the quick comparison, if most of a sample of them exist."""
 
     def left(self, want: Want, have: Have) -> tuple[Want, Have]:
         if not self._is_mostly_there(want.rows):
             return want, have
         plain = self._plain(want)
-        self._read_hanging(self._known({row.link: None for rows in plain.values() for row in rows if row.link}))
-        sieve = Sieve(self.hanging)
+        self._read_children(self._known({row.link: None for rows in plain.values() for row in rows if row.link}))
+        sieve = Sieve(self.children)
         for table, rows in plain.items():
-            self._sift(table, rows, sieve)
+            self._read_and_compare(table, rows, sieve)
         return sieve.left(want, have)
 
     def _is_mostly_there(self, rows: list[Row]) -> bool:

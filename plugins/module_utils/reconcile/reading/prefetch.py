@@ -16,14 +16,14 @@ from ...ovsdb.session import PIECE
 from ..state.have import Existing, Have
 from ..state.size import Size, is_many, sizes_of, total_of
 from .fetch import marked_by
-from .read_ahead import Early, what_hangs
+from .read_ahead import ReadAhead, children_query
 from .unchanged import Sieve
 
 # The approximate number of parent columns sampled to detect whether the task has run before.
 SAMPLE = 5
 
 
-class Prefetch(Early):
+class Prefetch(ReadAhead):
     """Scans the tables in which the topology has many rows (all rows, or those of C(owner)), and reads its other rows by UUID."""
 
     def __init__(self, database: Database, tables: Tables, hints: dict[Table, Hint], owner: str):
@@ -41,11 +41,11 @@ class Prefetch(Early):
     def left(self, want: Want, have: Have) -> tuple[Want, Have]:
         if not self._requests:
             return want, have
-        plain, sieve = {} if want.may_remove else self._plain(want), Sieve(self.hanging)
+        plain, sieve = {} if want.may_remove else self._plain(want), Sieve(self.children)
         # Compute the UUIDs while the server is still answering the query for the first table.
         uuids = {table.name: [(row.ref.uuid, row) for row in rows] for table, rows in plain.items()}
         for places in self._unread:
-            self._take_hanging(places, next(self._answers))
+            self._store_children(places, next(self._answers))
         for queries, answers in zip(self._requests, self._answers):
             for query, found in zip(queries, answers):
                 self._keep(query, found)
@@ -53,20 +53,20 @@ class Prefetch(Early):
                 _look(uuids.pop(name), self.rows[name], sieve)
         for table, rows in plain.items():
             if table.name in uuids and table in self._many and 2 * self._count_hanging(table) > len(rows):
-                self._sift(table, rows, sieve)
+                self._read_and_compare(table, rows, sieve)
         return sieve.left(want, have)
 
     def _count_hanging(self, table: Table) -> int:
-        return sum(len(self.hanging.get(link, ())) for link in self._places(table))
+        return sum(len(self.children.get(link, ())) for link in self._places(table))
 
     def _ask(self) -> None:
-        self._read_hanging([link for places in map(self._places, self._many) for link in places[::1 + len(places) // SAMPLE]])
+        self._read_children([link for places in map(self._places, self._many) for link in places[::1 + len(places) // SAMPLE]])
         self._requests = [[op.select(table.name, where, self._columns(table))] for table, where in self._passes().items()]
-        if self._requests or self.hanging:
+        if self._requests or self.children:
             self._requests.append(self._few())
-            unread = [link for table in self._many for link in self._places(table) if link not in self.hanging]
+            unread = [link for table in self._many for link in self._places(table) if link not in self.children]
             self._unread = [unread[start:start + PIECE] for start in range(0, len(unread), PIECE)]
-            self._answers = self._database.read_each([*(list(map(what_hangs, places)) for places in self._unread), *self._requests])
+            self._answers = self._database.read_each([*(list(map(children_query, places)) for places in self._unread), *self._requests])
 
     def _few(self) -> list[dict]:
         """Return queries by UUID for the tables in which the topology has few rows."""

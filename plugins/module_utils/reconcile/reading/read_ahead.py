@@ -18,15 +18,15 @@ from .fetch import MARKS, readable
 from .unchanged import Sieve, may_be_plain
 
 
-class Early:
-    """Base class of Prefetch (for topologies) and Sift (for compiled networks)."""
+class ReadAhead:
+    """Base class of Prefetch (for topologies) and UuidReadAhead (for compiled networks)."""
 
     def __init__(self, database: Database, tables: Tables):
         self._database = database
         self._schema = database.schema
         self._tables = tables
         # The child UUIDs in each parent column.
-        self.hanging: dict[Link, frozenset] = {}
+        self.children: dict[Link, frozenset] = {}
         # The rows read, by table and UUID, and the columns read from each table.
         self.rows: dict[str, dict[str, Existing]] = {}
         self.columns: dict[str, list[str]] = {}
@@ -38,9 +38,9 @@ class Early:
     def _readable(self, table: Table, columns: Iterable[str]) -> list[str]:
         return readable(self._schema, self._tables, table.name, {*MARKS, *columns})
 
-    def _known(self, places: Iterable[Link]) -> list[Link]:
+    def _known(self, links: Iterable[Link]) -> list[Link]:
         """Return the parent columns that exist in this server's schema."""
-        return [link for link in places if self._schema.column(link.parent.table.name, link.column)]
+        return [link for link in links if self._schema.column(link.parent.table.name, link.column)]
 
     def _plain(self, want: Want) -> dict[Table, list[Row]]:
         """Return the rows that qualify for the quick comparison, by table."""
@@ -49,13 +49,13 @@ class Early:
             found.setdefault(row.ref.table, []).append(row)
         return {table: rows for table, rows in found.items() if table.name in self._schema.tables}
 
-    def _read_hanging(self, places: list[Link]) -> None:
-        self._take_hanging(places, self._database.read_in_pieces(list(map(what_hangs, places))))
+    def _read_children(self, links: list[Link]) -> None:
+        self._store_children(links, self._database.read_in_pieces(list(map(children_query, links))))
 
-    def _take_hanging(self, places: list[Link], answers: list[list[dict]]) -> None:
-        self.hanging |= {link: members(rows[0][link.column]) for link, rows in zip(places, answers) if rows}
+    def _store_children(self, links: list[Link], answers: list[list[dict]]) -> None:
+        self.children |= {link: members(rows[0][link.column]) for link, rows in zip(links, answers) if rows}
 
-    def _sift(self, table: Table, rows: list[Row], sieve: Sieve) -> None:
+    def _read_and_compare(self, table: Table, rows: list[Row], sieve: Sieve) -> None:
         """Read rows in batches, comparing one batch while the server sends the next."""
         name, named = table.name, set().union(*(row.columns for row in rows))
         _uuid, *columns = self.columns[name] = self._readable(table, named.union(column for column, _name in table.key_parts))
@@ -69,6 +69,6 @@ class Early:
                 sieve.look(row, existing)
 
 
-def what_hangs(link: Link) -> dict:
+def children_query(link: Link) -> dict:
     """Return the query for a parent's children, assuming that the parent has the UUID derived from its name."""
     return op.select(link.parent.table.name, [op.by_uuid(link.parent.uuid)], [link.column])

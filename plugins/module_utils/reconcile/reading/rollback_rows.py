@@ -13,13 +13,13 @@ from ...model.rows import EXISTING, Link, Ref, Row, Want
 from ..state.have import Existing, Have
 
 
-def without_gone(want: Want, have: Have) -> tuple[Want, Have]:
+def without_missing_rows(want: Want, have: Have) -> tuple[Want, Have]:
     """Return C(want) and C(have) without missing rows, their children and memberships."""
-    gone: set[Ref] = set()
+    missing: set[Ref] = set()
     for row in want.rows:
-        if row.link and row.link.parent in gone or _is_gone(row, have):
-            gone.add(row.ref)
-    rows = [row for row in want.rows if row.ref not in gone]
+        if row.link and row.link.parent in missing or _is_missing(row, have):
+            missing.add(row.ref)
+    rows = [row for row in want.rows if row.ref not in missing]
     known = {row.ref.pinned: row for row in rows if row.ref.pinned}
     coming = {uuid for uuid, row in known.items() if row.state == "present"}
     placed = {row.ref.uuid: have.holders[row.ref.uuid] for row in rows if row.state == EXISTING and row.ref.uuid in have.holders}
@@ -27,12 +27,12 @@ def without_gone(want: Want, have: Have) -> tuple[Want, Have]:
     left = [replace(_placed(row, links), columns={name: _left(value, have, coming) for name, value in row.columns.items()}) for row in rows]
     parents = {links[uuid].parent: [holder] for uuid, (holder, _column) in placed.items()}
     return (
-        replace(want, rows=left, exact=[(link, table) for link, table in want.exact if link.parent not in gone]),
+        replace(want, rows=left, exact=[(link, table) for link, table in want.exact if link.parent not in missing]),
         replace(have, found={**parents, **have.found}, holders={uuid: at for uuid, at in have.holders.items() if uuid not in placed}),
     )
 
 
-def _is_gone(row: Row, have: Have) -> bool:
+def _is_missing(row: Row, have: Have) -> bool:
     """Return whether the row with the pinned UUID is missing. A single-row table may hold a different row by now."""
     existing = have.get(row.ref)
     return row.state != "present" and bool(row.ref.pinned) and (existing is None or existing.uuid != row.ref.pinned)

@@ -15,7 +15,7 @@ OLDEST = {"OVN_Northbound": (7, 0, 0), "OVN_Southbound": (20, 27, 0), "Open_vSwi
 ATOMS = {"str": "string", "path": "string", "int": "integer", "bool": "boolean"}
 
 
-def require_genuine(schema: Schema, tables: Tables) -> None:
+def require_valid_schema(schema: Schema, tables: Tables) -> None:
     """Raise Refused unless every option has a column of the expected type.
 
     The raw schema is inspected, because parsing all its tables would take longer than most tasks.

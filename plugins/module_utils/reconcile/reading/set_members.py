@@ -19,12 +19,12 @@ def joined_columns(want: Want, schema: Schema) -> dict[str, set[str]]:
     if not want.closed or is_large_task(len(want.rows)):
         return {}
     whole = {scope.table.name for scope in want.scopes} | {row.ref.table.name for row in want.rows if row.state == "absent"}
-    wishes: dict[tuple[str, str], list] = {}
+    desired: dict[tuple[str, str], list] = {}
     for row in want.rows:
         for name, value in row.columns.items() if row.ref.table.name not in whole else ():
-            wishes.setdefault((row.ref.table.name, name), []).append(value)
+            desired.setdefault((row.ref.table.name, name), []).append(value)
     found: dict[str, set[str]] = {}
-    for (table, name), values in wishes.items():
+    for (table, name), values in desired.items():
         if all(isinstance(each, Members) for each in values) and _refers(schema, table, name) and _is_few(values):
             found.setdefault(table, set()).add(name)
     return found

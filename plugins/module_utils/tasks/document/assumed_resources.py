@@ -18,12 +18,12 @@ from ...network.document.kinds import KINDS
 from ...network.state.document import Document, Network
 
 
-def is_foreseeable(exc: InvalidInput) -> bool:
+def only_lacks_references(exc: InvalidInput) -> bool:
     """Return whether all validation errors are references to missing resources."""
     return all(isinstance(fault.message, Lack) for fault in exc.faults)
 
 
-def foreseen(kind: str, options: dict, faults: Iterable[Fault]) -> tuple[dict, Compiled]:
+def assumed_result(kind: str, options: dict, faults: Iterable[Fault]) -> tuple[dict, Compiled]:
     """Return a result that reports the resource as added. It has no rows, because those depend on the missing resources."""
     identity, title = KINDS[kind].identity(options), KINDS[kind].title
     entry = KINDS[kind].read(Reading(options), {each: {} for each in KINDS})

@@ -21,9 +21,9 @@ from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...run import uncollected
 from .alone import judge_alone
-from .assumed_resources import foreseen, is_foreseeable
+from .assumed_resources import assumed_result, only_lacks_references
 from .other_routes import check_other_routes, report_site_peerings
-from .prune_protection import occupied_networks
+from .prune_protection import protected_networks
 from .recollection import compiled
 from .replaced_switches import check_replaced_switches
 from .staging import STAGED, StagingNeeded, can_stage, stage, staging_rows
@@ -84,7 +84,7 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
 
     def program(database: Database):
         seen["last"] = compiled(database, change, adopt, whole=whole or next(attempts) > NARROW_ATTEMPTS)
-        if change.prune and (occupied := occupied_networks(database, seen["last"])):
+        if change.prune and (occupied := protected_networks(database, seen["last"])):
             seen["last"] = compiled(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
         if stops_for_staging and staging_rows(seen["last"].document):
             raise StagingNeeded
@@ -122,6 +122,6 @@ def run_one(entry: Entry, params: dict, check_mode: bool, change: DocumentChange
         result, last = run_change(TaskOptions.of(params, check_mode), change, adopt=bool(params.get("base_name")), landed=landed)
         return {**result, **previous}, last
     except InvalidInput as exc:
-        if check_mode and entry in change.present and is_foreseeable(exc):
-            return foreseen(*entry[:2], exc.faults)
+        if check_mode and entry in change.present and only_lacks_references(exc):
+            return assumed_result(*entry[:2], exc.faults)
         raise

@@ -16,7 +16,7 @@ from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 
 
-def occupied_networks(database: Database, change: Compiled) -> dict[Address, str]:
+def protected_networks(database: Database, change: Compiled) -> dict[Address, str]:
     """Return the networks that a change would prune although they contain a row that belongs to no resource, each with one such row."""
     networks = {sure(change.document.former_network(each.address[1])).names.base: each.address
                 for each in change.orphans if each.status == DELETED and each.address[0] == "networks"}
@@ -29,10 +29,10 @@ def occupied_networks(database: Database, change: Compiled) -> dict[Address, str
             if network := networks.get(parent["external_ids"].get(NETWORK_MARK)):
                 children += [(network, child, uuid) for column, child in columns.items() for uuid in sorted(parent[column])]
     replies = database.read([op.select(child, [op.by_uuid(uuid)], ["external_ids"]) for _network, child, uuid in children])
-    occupied = {}
+    protected = {}
     for (network, child, uuid), rows in zip(children, replies):
         if rows and (switch := rows[0]["external_ids"].get(INTERCONNECT_MARK)):
-            occupied[network] = f"the peering {switch} with another site"
+            protected[network] = f"the peering {switch} with another site"
         elif rows and ENTRY_MARKS.isdisjoint(rows[0]["external_ids"]):
-            occupied[network] = f"{child} {uuid}"
-    return occupied
+            protected[network] = f"{child} {uuid}"
+    return protected

@@ -39,7 +39,7 @@ from ...network.base.reading import Reading
 from ...network.base.uses import Address, use_mark
 from ...network.document.compiler import Compiled, DocumentChange, compile_change
 from ...network.document.kinds import KINDS, place
-from ...network.document.parse_cache import Made
+from ...network.document.parse_cache import ParseCache
 from ...network.document.takeover import adopted
 from ...network.listener.kinds import LISTENERS
 from ...network.network.options import uplink_of
@@ -81,7 +81,7 @@ def compiled(database: Database, change: DocumentChange, adopt: bool = False, *,
     if whole or adopt or not memory.is_marked or memory.is_most():
         memory = read_whole(database, adopt, in_pieces=True)
         memory.load_other_ports(change, adopt)
-    made = Made()
+    made = ParseCache()
     for dummy in range(ROUNDS):
         try:
             return compile_change(change, memory.remembered(), memory.observed(), memory.known, made)

@@ -11,7 +11,7 @@ from ...host.links.links import Links
 from ...host.links.names import link_faults
 from ...host.ovs.apply import apply_host, host_database, require_interface
 from ...host.ovs.bridges import bridges, fake_bridge_faults, ports_of, read_port, require
-from ...host.ovs.host_interfaces import card_faults, up_steps
+from ...host.ovs.host_interfaces import interface_faults, up_steps
 from ...model import open_vswitch as model
 from ...model.edits import Merge
 from ...model.rows import Want
@@ -104,7 +104,7 @@ def _link_faults(members: list[tuple[int, str]]) -> list[Fault]:
             elif first.setdefault(link.index, member) != member:
                 faults.append(Fault(path, f"{member} and {first[link.index]} are names of the same interface. List each interface only once."))
             else:
-                faults += card_faults(links, path, link)
+                faults += interface_faults(links, path, link)
     return faults
 
 

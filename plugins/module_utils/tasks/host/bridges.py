@@ -23,7 +23,7 @@ from ...host.ovs.bridges import (
     require,
     taken,
 )
-from ...host.ovs.host_interfaces import card_faults, up_steps
+from ...host.ovs.host_interfaces import interface_faults, up_steps
 from ...model import open_vswitch as model
 from ...model.edits import Merge, Replace
 from ...model.marks import OUR_KEYS
@@ -126,7 +126,7 @@ def port_want(database: Session, params: dict) -> Want:
 def _faults_of_link(name: str) -> list[Fault]:
     with Links() as links:
         link = links.get(name)
-        return card_faults(links, "name", link) if link else []
+        return interface_faults(links, "name", link) if link else []
 
 
 def _absent_port(database: Session, name: str, bridge: str | None) -> Want:

@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp.settings 
 from ansible_collections.overlay.ovn.plugins.module_utils.input.normalize import OMIT, PLAIN
 from ansible_collections.overlay.ovn.plugins.module_utils.input.spelling import fold
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import uplink_wishes
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import host_uplinks
 
 from ...inventory.role_input import resource_list
 from .keys import NEXT_HOPS, OPTION, bgp_keys
@@ -34,12 +34,12 @@ def speaker_settings(uplinks: list[Any], host: Mapping[str, Any]) -> Speaker:
     parser, peers, bridges = Parser(), [], []
     for index, uplink in enumerate(canonical):
         path = f"ovn_uplinks[{index}]"
-        if not (isinstance(uplinks[index], Mapping) and uplink_wishes([uplink], host.get("parents"), all_go=False)):
+        if not (isinstance(uplinks[index], Mapping) and host_uplinks([uplink], host.get("parents"), all_go=False)):
             continue
         own = [(where, {**_peer_options(where, peer, parser.faults), "uplinks": [uplink["name"]]})
                for where, peer in _peers(path, uplinks[index], parser.faults)]
         peers += own
-        if own and uplink.get("managed") and sum(len(uplink_wishes([uplink], each, all_go=False)) for each in host["gateway_parents"]) > 1:
+        if own and uplink.get("managed") and sum(len(host_uplinks([uplink], each, all_go=False)) for each in host["gateway_parents"]) > 1:
             parser.faults.append(Fault(f"{path}.{OPTION}", (
                 f"the managed bridge {uplink['name']} exists separately on several gateway hosts, so BGP peers cannot tell which host "
                 "serves a network. Use one gateway host, or a physical uplink."

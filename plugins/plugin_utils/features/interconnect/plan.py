@@ -216,8 +216,8 @@ def _setting_faults(hosts: DatabaseHosts, hostvars: HostVars, settings: Mapping[
         yield Fault("ovn_ipsec", "tunnels to other sites cannot be encrypted, because each site has its own CA. Unset ovn_ipsec or ovn_interconnect_site.")
     if not settings["manages_services"]:
         yield Fault("ovn_manage_services", "the value is false, but the interconnect role must start ovn-ic. Use the interconnect module instead.")
-    if strangers := [host for host in settings["gateways"] if host not in settings["chassis"]]:
-        yield Fault("ovn_interconnect_gateways", f"{first_few(strangers)} is not in the group ovn_chassis. List only chassis of this site.")
+    if unknown := [host for host in settings["gateways"] if host not in settings["chassis"]]:
+        yield Fault("ovn_interconnect_gateways", f"{first_few(unknown)} is not in the group ovn_chassis. List only chassis of this site.")
     values = {host: str(told(hostvars[host], SITE, "")) for host in (*settings["central"], *settings["gateways"])}
     if len(set(values.values())) > 1:
         yield Fault(SITE, f"the value is not {settings['site']} on {first_few(host for host in values if values[host] != settings['site'])}. "

@@ -14,7 +14,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.keys impo
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.settings import speaker_settings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.status import status_report
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import resource_list
-from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.redact import blank
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.redact import redact as redact_bundle
 
 SECRET = "Zq7secret"
 PEER = {"address": "198.18.0.1", "asn": 65001, "password": SECRET, "holdtime": 30}
@@ -127,7 +127,7 @@ def test_the_empty_view_of_a_removed_peer_is_not_a_change():
 def test_passwords_are_redacted():
     config = build(speaker(PEER), ROUTES)
     assert SECRET in config.text()
-    assert SECRET not in redact(config.text()) + blank(config.text())[0] + repr(config) + repr(speaker(PEER))
+    assert SECRET not in redact(config.text()) + redact_bundle(config.text())[0] + repr(config) + repr(speaker(PEER))
 
 
 @pytest.mark.parametrize(("running", "states", "kinds", "findings"), [

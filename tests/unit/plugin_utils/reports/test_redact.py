@@ -7,34 +7,34 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.redact import GONE, blank
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.redact import PLACEHOLDER, redact
 
 pytestmark = pytest.mark.once
 KEY = "-----BEGIN {0}PRIVATE KEY-----\nMIIEhunter\nhunter2\n-----END {0}PRIVATE KEY-----"
 # A text in which each secret is called hunter..., and what it becomes.
 TOLD = {
     # Rows, as ovs-vsctl and ovsdb-client write them.
-    'options : {key=flow, psk=hunter2, remote_ip="198.18.0.12"}': f'options : {{key=flow, psk={GONE}, remote_ip="198.18.0.12"}}',
-    'options : {psk="hunter, \\"hunter\\"=2", remote_ip="198.18.0.12"}': f'options : {{psk={GONE}, remote_ip="198.18.0.12"}}',
+    'options : {key=flow, psk=hunter2, remote_ip="198.18.0.12"}': f'options : {{key=flow, psk={PLACEHOLDER}, remote_ip="198.18.0.12"}}',
+    'options : {psk="hunter, \\"hunter\\"=2", remote_ip="198.18.0.12"}': f'options : {{psk={PLACEHOLDER}, remote_ip="198.18.0.12"}}',
     'external_ids : {"cms:api_token"=hunter2, "my secret x"="hunter 2", vm="a"}':
-        f'external_ids : {{"cms:api_token"={GONE}, "my secret x"={GONE}, vm="a"}}',
-    'other_config : {access-key="hunter2", mtu="1500"}': f'other_config : {{access-key={GONE}, mtu="1500"}}',
+        f'external_ids : {{"cms:api_token"={PLACEHOLDER}, "my secret x"={PLACEHOLDER}, vm="a"}}',
+    'other_config : {access-key="hunter2", mtu="1500"}': f'other_config : {{access-key={PLACEHOLDER}, mtu="1500"}}',
     'external_ids : {overlay_config="{\\"password\\":\\"hunter2\\",\\"mtu\\":1400}", a=b}':
-        f'external_ids : {{overlay_config="{{\\"password\\":{GONE},\\"mtu\\":1400}}", a=b}}',
-    'options : {bootfile="http://bob:hunter/@2@198.18.0.1/x", a=b}': f'options : {{bootfile="http://{GONE}@198.18.0.1/x", a=b}}',
+        f'external_ids : {{overlay_config="{{\\"password\\":{PLACEHOLDER},\\"mtu\\":1400}}", a=b}}',
+    'options : {bootfile="http://bob:hunter/@2@198.18.0.1/x", a=b}': f'options : {{bootfile="http://{PLACEHOLDER}@198.18.0.1/x", a=b}}',
     # JSON, and what OVSDB's servers and clients send each other.
-    '{"credentials": "hunter2", "pin_token": 1234,"mtu": 5}': f'{{"credentials": {GONE}, "pin_token": {GONE},"mtu": 5}}',
-    '[["psk","hunter2"],["key","flow"],["remote_ip","10.0.0.1"]]': f'[["psk",{GONE}],["key","flow"],["remote_ip","10.0.0.1"]]',
+    '{"credentials": "hunter2", "pin_token": 1234,"mtu": 5}': f'{{"credentials": {PLACEHOLDER}, "pin_token": {PLACEHOLDER},"mtu": 5}}',
+    '[["psk","hunter2"],["key","flow"],["remote_ip","10.0.0.1"]]': f'[["psk",{PLACEHOLDER}],["key","flow"],["remote_ip","10.0.0.1"]]',
     # Logs. Where nobody knows the end of a value, the line ends.
     "vsctl|INFO|Called as ovs-vsctl set Interface t options:psk=hunter2":
-        f"vsctl|INFO|Called as ovs-vsctl set Interface t options:psk={GONE}",
-    'Called as ovs-vsctl set Interface t "options:psk=hunter 2, hunter"': f'Called as ovs-vsctl set Interface t "options:psk={GONE}',
-    "private_key=/etc/a.pem passphrase=hunter hunter2": f"private_key=/etc/a.pem passphrase={GONE}",
-    "Pass phrase: hunter 2\nAuthorization: Basic hunter2\nssh key: hunter2": f"Pass phrase: {GONE}\nAuthorization: {GONE}\nssh key: {GONE}",
+        f"vsctl|INFO|Called as ovs-vsctl set Interface t options:psk={PLACEHOLDER}",
+    'Called as ovs-vsctl set Interface t "options:psk=hunter 2, hunter"': f'Called as ovs-vsctl set Interface t "options:psk={PLACEHOLDER}',
+    "private_key=/etc/a.pem passphrase=hunter hunter2": f"private_key=/etc/a.pem passphrase={PLACEHOLDER}",
+    "Pass phrase: hunter 2\nAuthorization: Basic hunter2\nssh key: hunter2": f"Pass phrase: {PLACEHOLDER}\nAuthorization: {PLACEHOLDER}\nssh key: {PLACEHOLDER}",
     # Keys, whole and cut off.
-    f"a\n{KEY.format('')}\nb\n{KEY.format('RSA ')}\nc": f"a\n{GONE}\nb\n{GONE}\nc",
-    KEY.format("").partition("\n")[2] + "\na": f"{GONE}\na",
-    "a\n" + KEY.format("OPENSSH ").rpartition("\n")[0]: f"a\n{GONE}",
+    f"a\n{KEY.format('')}\nb\n{KEY.format('RSA ')}\nc": f"a\n{PLACEHOLDER}\nb\n{PLACEHOLDER}\nc",
+    KEY.format("").partition("\n")[2] + "\na": f"{PLACEHOLDER}\na",
+    "a\n" + KEY.format("OPENSSH ").rpartition("\n")[0]: f"a\n{PLACEHOLDER}",
 }
 ORDINARY = [
     'private_key : "/etc/openvswitch/key.pem"\nca_cert : "/etc/openvswitch/ca.pem"',
@@ -54,13 +54,13 @@ ORDINARY = [
 @pytest.mark.parametrize(("text", "left"), TOLD.items())
 def test_secrets_go_and_what_stands_beside_them_stays(text, left):
     assert "hunter" in text or "1234" in text
-    assert blank(text)[0] == left
+    assert redact(text)[0] == left
 
 
 @pytest.mark.parametrize("text", ORDINARY)
 def test_what_helps_is_left_as_it_is(text):
-    assert blank(text) == (text, [])
+    assert redact(text) == (text, [])
 
 
 def test_what_was_taken_out_is_told_by_name():
-    assert blank(f"a://b:c@d\npsk=x\n{KEY.format('')}\n--api-key=x")[1] == ["private key", "credentials in a URL", "psk", "api-key"]
+    assert redact(f"a://b:c@d\npsk=x\n{KEY.format('')}\n--api-key=x")[1] == ["private key", "credentials in a URL", "psk", "api-key"]
