@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What somebody does with the page of a picture: search, look into a box, zoom, follow an expectation, print."""
+"""Interaction with the HTML graph: search, expand a box, zoom, highlight an expectation and print."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def colour(element, part: str) -> list[int]:
     return [int(each) for each in element.evaluate(f"one => getComputedStyle(one).{part}")[4:-1].split(",")]
 
 
-def test_one_of_a_thousand_is_found_though_it_is_folded_away(site, show, page):
+def test_search_finds_a_collapsed_entry_among_a_thousand(site, show, page):
     nics = [{"network": "big", "instance": f"n{number}", "ipv4_address": f"10.20.{number // 250}.{number % 250 + 2}"} for number in range(1000)]
     site.networks(networks=[{"name": "big", "network": "none", "ipv4_address": "10.20.0.1/16", "ipv6_address": "none"}], network_nics=nics)
     show()
@@ -48,7 +48,7 @@ def test_one_of_a_thousand_is_found_though_it_is_folded_away(site, show, page):
     assert "10.20.3.29" in page.locator("dialog tr", has_text="n777 eth0").inner_text()
 
 
-def test_the_way_of_an_expectation_is_lit_and_its_end_is_told(show, page):
+def test_the_path_of_an_expectation_is_highlighted_with_its_verdict(show, page):
     show(expectations=[{"from": ["nobody"], "to": ["c1"]}, REFUSED])
     everything = lit(page)
     page.get_by_label("Expectations").select_option(index=1)
@@ -58,7 +58,7 @@ def test_the_way_of_an_expectation_is_lit_and_its_end_is_told(show, page):
     assert lit(page) == everything
 
 
-def test_it_is_zoomed_turned_to_the_hosts_darkened_and_printed(site, show, page):
+def test_zoom_host_view_dark_mode_and_printing_work(site, show, page):
     write(site.southbound, *CHASSIS)
     show()
     front = page.locator('[data-key="network front"]')
@@ -74,7 +74,7 @@ def test_it_is_zoomed_turned_to_the_hosts_darkened_and_printed(site, show, page)
     assert front.bounding_box()["width"] == pytest.approx(width), "paper cannot be scrolled"
 
 
-def test_what_comes_is_green_and_what_goes_is_red(site, page):
+def test_additions_are_green_and_deletions_are_red(site, page):
     page.set_content(site.networks(check=True, graph="html", **MIXED)["graph"])
     comes, goes = (colour(page.locator("text", has_text=label), "fill") for label in ("+ db2 eth0", "- c3 eth0"))
     assert comes[1] == max(comes) and goes[0] == max(goes) and "1 to add, 2 to change, 3 to destroy" in page.title()

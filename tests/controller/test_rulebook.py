@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The rulebooks and their event source under ansible-rulebook: they act when something happens, also after the databases were away."""
+"""Under ansible-rulebook, the rulebooks react to events from their source, also after a database outage."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ from ..unit.document.conftest import WHOLE, Site
 from ..unit.plugin_utils.eda.test_event_source import GATEWAY, HOSTS, fill, write
 
 RULEBOOKS = PLACE / "extensions" / "eda" / "rulebooks"
-# Seconds for the source to see what is so at its start, which is no event.
+# Seconds for the source to read its initial state, which produces no events.
 FIRST_LOOK = 8
 
 
 @pytest.fixture
 def cloud(tmp_path_factory, schema_root):
-    """With networks, and rows of the test's own in the southbound database: no ovn-northd takes them away."""
+    """A site with networks and this test's own southbound rows. No ovn-northd runs that would delete them."""
     made = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)
     made.northd.process.kill()
     made.northd.process.wait()
@@ -38,21 +38,21 @@ def cloud(tmp_path_factory, schema_root):
 
 
 class Running:
-    """ansible-rulebook with a rulebook that is shipped."""
+    """ansible-rulebook running one of the collection's rulebooks."""
 
     def __init__(self, cloud: Cloud, name: str, told: dict[str, str]):
         self._log, inventory = cloud.folder / "said", cloud.folder / "hosts.json"
         inventory.write_text(json.dumps(cloud.inventory()))
         told = {**told, "OVN_NB_DB": cloud.northbound.endpoint}
         environment = {**cloud.environment(), **told, "OVN_SB_DB": cloud.northd.southbound.endpoint}
-        if "OVN_WEBHOOK" in told:  # this module is to be run, not answered
+        if "OVN_WEBHOOK" in told:  # run this module instead of mocking it
             environment = {name: value for name, value in environment.items() if not name.startswith("ANSIBLE_CALLBACK")}
         command = ["ansible-rulebook", "--rulebook", RULEBOOKS / f"{name}.yml", "--inventory", inventory, "--env-vars", ",".join(told)]
         with self._log.open("w") as log:
             self._process = subprocess.Popen(command, env=environment, stdout=log, stderr=log)
 
     def says(self, text: str, times: int = 1) -> str:
-        """What it has said by the time that it has said this so many times."""
+        """Wait until the output contains this string so many times, and return the output."""
         deadline = time.monotonic() + 300
         while (said := self._log.read_text()).count(text) < times:
             assert self._process.poll() is None and time.monotonic() < deadline, said
@@ -60,7 +60,7 @@ class Running:
         return said
 
     def follows(self, server) -> None:
-        """Wait until it does."""
+        """Wait until the source monitors the server."""
         command = ["ovs-appctl", "-t", server.folder / f"{server.database}.ctl", "memory/show"]
         while "monitors:1" not in subprocess.run(command, capture_output=True, text=True, check=True).stdout:
             assert self._process.poll() is None, self._log.read_text()
@@ -92,7 +92,7 @@ def test_status_is_run_also_after_the_database_was_killed(cloud, start):
     running.says("PLAY RECAP", 2)
 
 
-def test_drift_is_run_when_somebody_changes_a_row(cloud, start):
+def test_drift_is_run_after_a_manual_change(cloud, start):
     running = start("drift")
     running.follows(cloud.northbound)
     time.sleep(FIRST_LOOK)
@@ -100,8 +100,8 @@ def test_drift_is_run_when_somebody_changes_a_row(cloud, start):
     assert "found 00:00:00:00:00:99" in running.says("PLAY RECAP")
 
 
-def test_a_host_that_falls_silent_is_evacuated(cloud, start):
-    """And not one whose name would be a template."""
+def test_an_unresponsive_host_is_evacuated(cloud, start):
+    """A host whose name is a template is not."""
     southbound = cloud.northd.southbound
     write(southbound, *({"op": "insert", "table": "Chassis_Private", "row": {"name": name}} for name in ("h0", "h1", "h0{{ '' }}")),
           op.update("Chassis", [op.by_uuid(HOSTS["host2"])], {"name": "h1"}), op.delete("SB_Global", []), {"op": "insert", "table": "SB_Global", "row": {}})
@@ -112,7 +112,7 @@ def test_a_host_that_falls_silent_is_evacuated(cloud, start):
     assert Site(cloud.northbound).info()["evacuated"] == ["h1"], said
 
 
-def test_a_webhook_is_told(cloud, start):
+def test_a_webhook_is_called(cloud, start):
     posts: Queue = Queue()
 
     class Hook(BaseHTTPRequestHandler):

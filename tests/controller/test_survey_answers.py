@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What people answer to AWX's questions, a text where others give a list, is what playbooks understand."""
+"""The playbooks accept answers to AWX surveys, which are strings where an inventory has lists."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ TYPED = {
     "ovn_upgrade_batch_size": 2,
     "ovn_extra": "ovn_instances:\n  - {name: c9, host: h0, nics: [{network: net0, netns: c9}]}\n",
 }
-# What there is to say of one central host without TLS and without backups.
+# The findings for one central host without TLS and without backups.
 REFUSED = {
     "import_lxd": "no LXD or Incus socket",
     "central_remove": "h1 is neither a central host", "central_restore": "before-the-upgrade", "central_recover": "there is nothing to recover",
@@ -48,13 +48,13 @@ def cloud(tmp_path_factory, schema_root):
 
 
 def answer(cloud: Cloud, question: dict) -> str | int:
-    """A choice, or what is typed; files go where the cloud is."""
+    """Return a choice or typed input. File paths are in the test site's directory."""
     typed = question["choices"][0] if "choices" in question else TYPED[question["variable"]]
     return str(cloud.folder / typed) if "file" in question["question_name"] else typed
 
 
 @pytest.mark.parametrize("playbook", [name for name, survey in TEMPLATES.items() if survey])
-def test_a_playbook_understands_the_answers(cloud, playbook):
+def test_a_playbook_accepts_its_survey_answers(cloud, playbook):
     answers = {question["variable"]: answer(cloud, question) for question in TEMPLATES[playbook]}
     run = cloud.play(f"{playbook}.yml", "--check", "-e", json.dumps({**answers, "ovn_dns_group": "ovn_central", "scale_answers": HOST_ANSWERS}))
     assert (run.status != 0) == (playbook in REFUSED) and REFUSED.get(playbook, "") in run.text, run.text

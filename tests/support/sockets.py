@@ -108,7 +108,7 @@ class Agent:
             while select.select([client], [], [], min(left, RESEND))[0]:
                 if not (data := client.recv(1 << 20)):
                     return None
-                for number, _blank, answer in (line.partition(" ") for line in data.decode().splitlines()):
+                for number, _space, answer in (line.partition(" ") for line in data.decode().splitlines()):
                     if number == serial:
                         return answer
         return None

@@ -1,11 +1,11 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What roles say of an option that is a module's: its documentation is the source, and the argument_specs of roles follow from it.
+"""Generate the argument_specs of roles from the documentation of the module options that they share.
 
     PYTHONPATH=.cache/collections .venv/bin/python -m tests.tools.argument_specs
 
-writes them; tests/unit/network/test_role.py fails where they are not written.
+writes them. tests/unit/network/test_role.py fails if they are outdated.
 """
 
 from __future__ import annotations
@@ -29,12 +29,12 @@ SEE_PREFLIGHT = "This option is described in the documentation of the P(overlay.
 KEYS = ("type", "elements", "required", "choices", "default")
 # More follows from these where a role does its part on the hosts.
 ROLES_SAY_MORE = {"type", "parent", "mtu", "vlan", "chassis_order"}
-# What roles find out by themselves.
+# Options that roles derive themselves.
 ROLES_GIVE = {"ovn_networks": {"chassis", "chassis_absent"}, "ovn_instances": {"base_name", "instance", "instance_id", "requested_chassis", "migrate_to"}}
 
 
 def written(role: str) -> str:
-    """The argument_specs of a role as they should be."""
+    """Return the expected argument_specs of a role."""
     text = (ROOT / "roles" / role / "meta" / "argument_specs.yml").read_text()
     if role == "common":  # its entry point preflight is an alias of that role
         target = yaml.safe_load(written("preflight"))["argument_specs"]["main"]["options"]
@@ -51,7 +51,7 @@ def written(role: str) -> str:
 
 
 def _sources() -> dict[tuple[str, ...], dict]:
-    """Where roles have options of entries, and what modules say of these."""
+    """Return where roles have resource options, and the module documentation of those options."""
     network, nic = (_documented(name) for name in ("network", "network_nic"))
     return {
         ("ovn_uplinks",): network["uplinks"]["suboptions"],
@@ -66,7 +66,7 @@ def _documented(module: str) -> dict:
 
 
 def _merged(source: dict, own: dict) -> dict:
-    """The options in the order of the role, which may have some of its own; new ones come last."""
+    """Return the options in the role's order, including its own. New ones come last."""
     return {name: own[name] if name not in source or (name in own and name in ROLES_SAY_MORE) else source[name] for name in {**own, **source}}
 
 
@@ -124,7 +124,7 @@ def _aliased(options: dict, indent: int, anchors: set[str]) -> Iterator[str]:
 
 
 def _plain(value) -> str:
-    """A value of YAML on one line."""
+    """Return a YAML value on one line."""
     return yaml.safe_dump(value, width=float("inf"), default_flow_style=True).removesuffix("...\n").strip()
 
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Questions to a cloud: who of a hundred reaches whom of a hundred, what a change would break, and what it looks like."""
+"""Benchmark reachability checks of 100 x 100 instances, the simulation of a change, and graphs."""
 
 from __future__ import annotations
 
@@ -40,14 +40,14 @@ def _ask(report: kit.Report, nics: int, private: Server, south: dict) -> None:
         (found,) = reachability.run_reachability(params(reachability, expectations=[MATRIX], ignore_down=True), False)["expectations"]
         assert found["met"] and found["checked"] == 2 * 100 * 99, found
 
-    def rehearsal() -> None:
+    def simulation() -> None:
         asked = params(networks, network_acls=[cloud.WEB], expectations=[{**MATRIX, "from": ["c0-0"]}], unmet="warn")
         assert networks.run_networks(asked, True)["expectations"][0]["changes"]
 
     cloud.apply(private, {**cloud.document(nics // cloud.EACH), "network_acls": [OPEN], "network_peers": PEERS, "wait": "sb", **south})
     report.head(f"Questions to {nics:,} NICs in both families, once each", "seconds")
     report.line("a picture", kit.clock(lambda: topology_graph.run_topology_graph(params(topology_graph), False)))
-    report.line("a rehearsal, with 1 x 100 pairs", kit.clock(rehearsal))
+    report.line("a rehearsal, with 1 x 100 pairs", kit.clock(simulation))
     seconds = kit.clock(matrix)
     report.line("100 x 100 pairs, there and back", seconds)
     report.target(f"100 x 100 pairs among {nics:,} NICs", seconds, AT_MOST, "s")

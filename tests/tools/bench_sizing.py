@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a cloud costs OVN itself: ovn-northd, the databases, and one chassis that has NICs in many networks. Each figure is of one run.
+"""Measure the cost of a site in ovn-northd, the databases, and one chassis with NICs in many networks. Each figure is from one run.
 
 It takes 50 minutes on one core, and 13 GB.
 """
@@ -30,12 +30,12 @@ from ..support.servers import Server, schema_roots
 from . import bench_cloud as cloud
 from . import bench_kit as kit
 
-# Clouds grow by so many networks in a task: all at once would take the southbound database several times the memory.
+# Networks added per task. Adding all at once would multiply the southbound database's memory use.
 STEP = 250
 NETWORKS = (250, 1000, 2500)
-# So many networks have the same ACL.
+# The number of networks that share an ACL.
 TENANT = 10
-# The chassis has one NIC in each of so many networks.
+# The number of networks in which the chassis has a NIC.
 LOCAL = 50
 PATIENCE = 900
 PAUSE = 0.02
@@ -80,7 +80,7 @@ class Central:
         self._places = count(cloud.EACH)
 
     def write(self, entries: dict, column: str) -> float:
-        """Seconds from the end of a task until a column of NB_Global says that it has taken effect."""
+        """Return the seconds from the end of a task until a column of NB_Global confirms the change."""
         kit.in_fork(partial(cloud.apply, self.northbound, entries))
         return _caught_up(self.northbound, column)
 
@@ -106,7 +106,7 @@ def _servers(report: kit.Report, central: Central) -> None:
 
 
 def _chassis(report: kit.Report, central: Central, monitor_all: bool, changed: bool = True) -> None:
-    """With C(changed) it is given a change then: one with an ACL of all networks may not catch up in a quarter of an hour."""
+    """With C(changed), also apply a change. A chassis with an ACL of all networks may need over 15 minutes to catch up."""
     with _host(central.northd.southbound, monitor_all) as (server, folder):
         controller = Controller(server.endpoint, folder)
         try:
@@ -144,13 +144,13 @@ def _host(southbound: Server, monitor_all: bool) -> Iterator[tuple[Server, Path]
 
 
 def _is_installed(server: Server) -> bool:
-    """Whether ovn-controller says of each port that its flows are there (ovn-controller(8), ovn-installed)."""
+    """Return whether ovn-controller has installed the flows of every port (ovn-controller(8), ovn-installed)."""
     with server.session(PATIENCE) as session:
         return len(session.read([op.select("Interface", [["external_ids", "includes", ["map", [["ovn-installed", "true"]]]]], ["_uuid"])])[0]) == LOCAL
 
 
 def _caught_up(northbound: Server, column: str) -> float:
-    """Seconds until a column of NB_Global says that all is done which was written so far."""
+    """Return the seconds until a column of NB_Global confirms all earlier changes."""
     with northbound.session(PATIENCE) as session:
         def is_done() -> bool:
             (row,) = session.read([op.select("NB_Global", [], ["nb_cfg", column])])[0]

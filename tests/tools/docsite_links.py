@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What our documentation refers to in Ansible's own, as an inventory of Sphinx: else each build would ask the network for it.
+"""Write a Sphinx inventory of our links to Ansible's documentation, so that builds need no network.
 
-  docsite_links FILE
+docsite_links FILE
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The declaration of a northbound table as far as the schema can say it: make table NAME=QoS."""
+"""Generate the declaration of a northbound table from the schema: make table NAME=QoS."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ TYPES = {"string": "str", "integer": "int", "boolean": "bool", "real": "float", 
 
 
 def skeleton(schema: dict, name: str) -> str:
-    """Python for a file of model/nb/, of which the comments say what is to be decided."""
+    """Return the source of a file in model/nb/, with comments on what remains to be decided."""
     tables = schema["tables"]
     if name not in tables:
         raise SystemExit(f"there is no table {name} in {schema['name']} {schema['version']}. It has: {', '.join(sorted(tables))}.")
@@ -58,7 +58,7 @@ def _parts(spec: dict) -> list[dict]:
 
 
 def _option(column: str, spec: dict, required: bool) -> str:
-    """What checks a text is not in the schema: OVN is the judge (model/values.py)."""
+    """The schema does not say how to validate a string. That depends on how OVN parses it (model/values.py)."""
     if column == "external_ids":
         return "EXTERNAL_IDS,"
     key, *value = _parts(spec)

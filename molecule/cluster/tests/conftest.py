@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The cluster of the databases, as its own servers see it, and what an operator does to it."""
+"""The RAFT cluster as its servers report it, and the operations that an operator performs on it."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ from loss import pinging, tell
 SCENARIO = Path(__file__).parents[1]
 DATABASES = {"nb": "OVN_Northbound", "sb": "OVN_Southbound"}
 C1, C2 = Instance("c1", "host1", "net1", "c1"), Instance("c2", "host2", "net1", "c2")
-# Who runs the databases; and who is told where they are, too.
+# The central hosts, and also the hosts that are configured with their addresses.
 CENTRAL, CONTROL = ("--tags", "central"), ("--tags", "central,chassis")
 FILES = "/var/lib/ovn/ovn?b_db.db"
 
 
 @dataclass(frozen=True)
 class Site:
-    """What the inventory says. Ansible cannot enter the host that is C(dead)."""
+    """An inventory. Ansible cannot connect to the host C(dead)."""
 
     centrals: Sequence[str] = CHASSIS
     tls: bool = True
@@ -50,15 +50,15 @@ class Site:
         run = self.play(name, *options)
         assert run.rc != 0 and words in " ".join(run.text.split()) and not any(run.changed.values()), run.text[-5000:]
 
-    def foresees(self, name: str, *options: str) -> Run:
-        """A check run names the hosts that the run changes."""
-        foreseen, done = self.succeeds(name, *options, "--check", "--diff"), self.succeeds(name, *options)
-        assert changed(foreseen) == changed(done) != set()
+    def checks_and_runs(self, name: str, *options: str) -> Run:
+        """Run a playbook, and assert that check mode reports the same changed hosts as the real run."""
+        predicted, done = self.succeeds(name, *options, "--check", "--diff"), self.succeeds(name, *options)
+        assert changed(predicted) == changed(done) != set()
         return done
 
     def converges(self, *options: str) -> Run:
-        """A run of site.yml is foreseen, and a second one changes nothing."""
-        done, again = self.foresees("site.yml", *options), self.succeeds("site.yml", *options)
+        """Assert that check mode predicts a run of site.yml, and that a second run changes nothing."""
+        done, again = self.checks_and_runs("site.yml", *options), self.succeeds("site.yml", *options)
         assert not changed(again), again.results
         assert comes_true(self.is_whole)
         return done
@@ -67,7 +67,7 @@ class Site:
         return next((name for name in self.centrals if "Role: leader" in status(name, database)), "")
 
     def is_whole(self) -> bool:
-        """Whether the hosts are the members of one cluster, which counts nobody else, and one ovn-northd is at work."""
+        """Return whether exactly these hosts are the members of one cluster, and one ovn-northd is active."""
         northds = sorted(host(name).run("ovn-appctl -t ovn-northd status").stdout.strip() for name in self.centrals)
         return all(map(self._is_whole, DATABASES)) and northds == ["Status: active", *["Status: standby"] * (len(self.centrals) - 1)]
 
@@ -80,7 +80,7 @@ class Site:
                 and len(set(re.findall(r"Cluster ID: .*", "".join(said)))) == 1 and bool(self.leader(database)))
 
     def reaches_chassis(self) -> bool:
-        """Whether a change gets from the northbound database to every ovn-controller."""
+        """Return whether a northbound change reaches every ovn-controller."""
         return host(self.centrals[0]).run("ovn-nbctl --no-leader-only --timeout=60 --wait=hv sync").rc == 0
 
 
@@ -92,19 +92,19 @@ def changed(run: Run) -> set[str]:
 
 
 def status(name: str, database: str) -> str:
-    """What a server says of its cluster; nothing while it does not run."""
+    """Return a server's cluster status, which is empty while it is stopped."""
     return host(name).run(f"ovs-appctl -T 2 -t /run/ovn/ovn{database}_db.ctl cluster/status {DATABASES[database]}").stdout
 
 
 def known(on: str) -> dict[str, list[str]]:
-    """The UUIDs of what there is, which the flows of all hosts hang at."""
+    """Return the UUIDs of the rows that the flows of all hosts depend on."""
     tables = {"ovn-nbctl": ("logical_switch", "logical_switch_port", "logical_router"), "ovn-sbctl": ("chassis", "datapath_binding")}
     return {table: sorted(row["_uuid"] for row in rows(tool, table, "_uuid", on=on)) for tool, some in tables.items() for table in some}
 
 
 @contextmanager
 def unnoticed(what: str, then: Site = THREE, on: str = "host2") -> Iterator[None]:
-    """Instances reach each other and the outside meanwhile, rows keep their UUIDs, and afterwards changes reach the chassis."""
+    """Assert that traffic continues and rows keep their UUIDs inside this context, and that changes reach the chassis afterwards."""
     assert comes_true(lambda: C1.addresses() and C2.addresses() and C1.pings(C2.address("inet")))
     before = known(on)
     with pinging(C1, {"c2": C2.address("inet"), "outside": "198.18.1.1"}, what) as loss:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the guides tell a reader to type works, and prints what they show."""
+"""The commands in the guides work and print the documented output."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from lab import INVENTORY, PROJECT, host
 # The tutorial's steps, by their numbers.
 STEPS = re.split(r"^\d\. .*\n-+$", (GUIDES / "guide_tutorial.rst").read_text(), flags=re.MULTILINE)
 LAST_INSTANCE = "- {name: c2, host: host2, nics: [{network: net1, netns: c2}]}"
-# What is said to commands that the tutorial's site has nothing for.
+# The expected messages of commands that do not apply to the tutorial's site.
 REFUSED = {
     "import_lxd": "ovn_lxd", "upgrade -e ovn_upgrade_tasks=os-upgrade.yml": "os-upgrade.yml does not exist",
     **dict.fromkeys(("upgrade -e ovn_upgrade_rollback=true --check", "upgrade -e ovn_upgrade_rollback=true"), "roll back"),
@@ -31,7 +31,7 @@ REFUSED = {
 # These run before the commands in the guides' code blocks, while the instances still have their DHCP leases.
 FIRST = ("status -e ovn_status_outside=198.18.1.1", "status -e ovn_status_json=health.json", "explain -e ovn_from=c1 -e ovn_to=c2 -e ovn_port=443",
          "dns", "teardown --check", "import_lxd", "backup", "central_restore -e ovn_restore_backup=last", "central_recover", "upgrade")
-# What check runs say where there is no OVN yet; the others succeed.
+# The errors of check mode on hosts without OVN. The other playbooks succeed.
 ON_BARE_HOSTS = {
     **dict.fromkeys(("decommission", "drift", "explain", "graph", "instances", "restore", "return_to_service", "status"),
                     "cannot reach the OVN_"),
@@ -52,7 +52,7 @@ def commands_of_all() -> list[str]:
 
 
 class Reader:
-    """Has a folder, a fresh ansible-core, and the way to the hosts."""
+    """A reader with a working directory, a fresh ansible-core and access to the hosts."""
 
     def __init__(self, folder: Path):
         self.folder = folder
@@ -61,7 +61,7 @@ class Reader:
                             "ANSIBLE_CONNECTION_PLUGINS": str(PROJECT / "molecule" / "lab" / "connection")}
 
     def runs(self, command: str) -> tuple[int, str]:
-        prompt, _blank, line = command.partition(" ")
+        prompt, _space, line = command.partition(" ")
         if prompt != "$":
             there = host(prompt.removesuffix("#")).run(line)
             return there.rc, there.stdout + there.stderr
@@ -81,7 +81,7 @@ class Reader:
 
 @pytest.fixture(name="reader", scope="module")
 def _reader(tmp_path_factory: pytest.TempPathFactory) -> Reader:
-    """The tarball stands in for the first step, which asks the internet."""
+    """The tarball replaces the first step, which needs the internet."""
     reader = Reader(tmp_path_factory.mktemp("reader"))
     venv, source = reader.folder / "venv", reader.folder / "source"
     subprocess.run([sys.executable, "-m", "venv", venv], check=True)
@@ -96,7 +96,7 @@ def _reader(tmp_path_factory: pytest.TempPathFactory) -> Reader:
 
 @pytest.fixture(name="_without_python3_apt")
 def without_python3_apt() -> Iterator[None]:
-    """A small Debian has none, and a check run cannot install it."""
+    """A minimal Debian has no Python, and check mode cannot install it."""
     library = "/usr/lib/python3/dist-packages/apt"
     for name in ("host1", "host2"):
         host(name).check_output(f"mv {library} {library}.away")
@@ -108,13 +108,13 @@ def without_python3_apt() -> Iterator[None]:
 @LONG
 @pytest.mark.usefixtures("_without_python3_apt")
 @pytest.mark.parametrize("playbook", sorted(path.stem for path in (PROJECT / "playbooks").glob("*.yml") if path.stem != "awx"))
-def test_a_check_run_on_hosts_that_have_nothing_works_or_says_why_not(reader: Reader, playbook: str) -> None:
+def test_check_mode_on_bare_hosts_succeeds_or_explains_why_not(reader: Reader, playbook: str) -> None:
     status, said = reader.runs(f"{PLAY}{playbook} --check -e 'ovn_hosts=host2 ovn_only=c1 ovn_from=c1 ovn_to=c2 ovn_undo=last'")
     words = ON_BARE_HOSTS.get(playbook, "")
     assert bool(status) == bool(words) and words in " ".join(said.split()), said[-3000:]
 
 
-def test_the_tutorial_leads_to_packets(reader: Reader) -> None:
+def test_the_tutorial_ends_with_working_traffic(reader: Reader) -> None:
     for step in STEPS[2:5]:
         reader.follows(step)
     inventory = reader.folder / "inventory.yml"
@@ -124,7 +124,7 @@ def test_the_tutorial_leads_to_packets(reader: Reader) -> None:
     reader.types("host2# rm /var/lib/dhcpcd/eth0.lease && ip netns exec c3 dhcpcd --oneshot --ipv4only --nohook resolv.conf eth0")
 
 
-def test_what_the_guides_ask_a_host_is_answered(reader: Reader) -> None:
+def test_the_host_commands_of_the_guides_succeed(reader: Reader) -> None:
     for command in commands_of_all():
         if command.startswith("# "):
             assert reader.types(f"host1{command}".replace("ADDRESS", "10.10.1.1").replace("lxd-net5", "overlay-net1")).strip(), command
@@ -132,7 +132,7 @@ def test_what_the_guides_ask_a_host_is_answered(reader: Reader) -> None:
 
 @LONG
 def test_the_playbooks_of_all_other_guides_run(reader: Reader) -> None:
-    """On the tutorial's site. What takes a change back or a host away is followed by site, which brings it back."""
+    """They run on the tutorial's site. After a rollback or a host removal, the site playbook restores it."""
     others = [PLAY + each for each in FIRST] + [each for each in commands_of_all() if each.startswith(PLAY)]
     for command in dict.fromkeys(each for each in others if "NAME" not in each and each not in commands("".join(STEPS))):
         words, (status, said) = REFUSED.get(command.removeprefix(PLAY), ""), reader.runs(command)
@@ -141,6 +141,6 @@ def test_the_playbooks_of_all_other_guides_run(reader: Reader) -> None:
             reader.types(f"{PLAY}site")
 
 
-def test_the_tutorial_takes_it_away(reader: Reader) -> None:
+def test_the_tutorial_teardown_removes_the_site(reader: Reader) -> None:
     reader.follows(STEPS[6])
     assert reader.runs("host1# ip -n c1 link show eth0 || ls /var/lib/ovn/ovnnb_db.db")[0] != 0

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the guides show."""
+"""Extract code blocks from the guides."""
 
 from __future__ import annotations
 

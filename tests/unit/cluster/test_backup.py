@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A backup is there when it is needed, and what is none never takes the place of a database."""
+"""Backups can be restored, and an invalid backup never replaces a database."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ def _host(members):
         server.kill()
 
 
-def test_rows_come_back_with_their_uuids(host):
+def test_restored_rows_keep_their_uuids(host):
     row = host.run(ROW)
     results = [back_up(host, check, name="before", compact=True) for check in (True, False, True, False)]
     assert results[0] == results[1] and [each["changed"] for each in results] == [True, True, False, False]
@@ -57,7 +57,7 @@ def test_rows_come_back_with_their_uuids(host):
     assert host.run(ROW) == row != ""
 
 
-def test_old_backups_go_for_good_ones_only(host, members):
+def test_old_backups_are_deleted_only_after_a_successful_backup(host, members):
     names = ["mine", *(f"2026010{day}T000000Z" for day in (1, 2, 3))]
     assert [back_up(host, name=name, keep=2)["removed"] for name in names] == [[], [], [], [names[1]]]
     with pytest.raises(InvalidInput, match="name: '../elsewhere'"):
@@ -71,7 +71,7 @@ def test_old_backups_go_for_good_ones_only(host, members):
     assert {each.name for each in (host.folder / "backups").iterdir()} == {"mine", *names[2:]}
 
 
-def test_what_is_no_backup_of_this_database_is_refused_while_the_server_goes_on(host, tmp_path):
+def test_an_invalid_backup_is_rejected_while_the_server_keeps_running(host, tmp_path):
     folder, bad = Path(back_up(host)["path"]), tmp_path / "bad"
     good = (folder / host.file.name).read_bytes()
     for text, words in (
@@ -92,7 +92,7 @@ def test_what_is_no_backup_of_this_database_is_refused_while_the_server_goes_on(
     assert restore(host, folder / host.file.name, force=True, schema_folder=tmp_path, convert=True)["changed"]
 
 
-def test_a_cluster_in_which_nothing_happens_is_compacted_again(host):
+def test_an_idle_cluster_can_be_compacted_again(host):
     assert all(back_up(host, name=name, compact=True)["changed"] for name in ("first", "second", "third"))
 
 

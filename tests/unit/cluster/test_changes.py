@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a running cluster does for TLS, in which order, and with whose rows it begins anew."""
+"""The order in which a running cluster switches to TLS, and the data from which it is rebuilt."""
 
 from __future__ import annotations
 
@@ -35,14 +35,14 @@ def test_members_change_to_tls_one_by_one_and_the_leader_last():
     assert plan["rejoins"][1]["databases"][0]["remotes"] == ["tcp:198.18.0.11:6643", "ssl:198.18.0.12:6643"]
 
 
-def test_a_change_that_ended_after_a_member_had_left_goes_on():
+def test_a_change_interrupted_after_a_member_left_is_resumed():
     two = counted("host1", "host3")
     plan = cluster_plan(results(member("host1", two), NOTHING, member("host3", two)), ADDRESSES, HOSTS, True)
     assert not plan["faults"] and plan["steps"]["host2"][0]["address"] == "tcp:198.18.0.12:6643"
 
 
-def test_a_host_whose_lost_server_is_forgotten_already_joins_in_a_run_for_itself():
-    """So it is in the middle of that run, and the firewalls of the others know the host."""
+def test_a_host_whose_lost_server_was_removed_joins_in_a_limited_run():
+    """This is the state in the middle of that run, and the other members' firewalls admit the host."""
     two = counted("host1", "host2")
     seen = results(member("host1", two), member("host2", two), NOTHING, scheme="ssl")
     assert not cluster_plan([{**each, "admitted": list(ADDRESSES.values())} for each in seen], ADDRESSES, HOSTS[2:], True)["faults"]
@@ -53,12 +53,12 @@ def test_a_host_whose_lost_server_is_forgotten_already_joins_in_a_run_for_itself
     ("ssl", True, NOTHING, HOSTS[2:], "the firewalls of host1 and host2"),
     ("ssl", False, NOTHING, HOSTS, "host3 cannot join over plain TCP"),
 ])
-def test_what_would_part_the_members_is_refused(scheme, tls, third, running, said):
+def test_a_change_that_would_split_the_cluster_is_rejected(scheme, tls, third, running, said):
     two = counted("host1", "host2")
     assert said in cluster_plan(results(member("host1", two), member("host2", two), third, scheme=scheme), ADDRESSES, running, tls)["faults"]
 
 
-def test_listeners_of_others_stay_and_a_role_that_was_taken_away_comes_back():
+def test_unmanaged_listeners_are_kept_and_a_removed_role_is_restored():
     rows = [{"target": target, "owner": owner, "role": "", "inactivity_probe": 60000}
             for target, owner in (("pssl:6642:0.0.0.0", OWNER), ("pssl:6642:198.18.0.11", OWNER), ("ptcp:7000", None))]
     plan = cluster_plan(results(member("host1", connections=rows), member("host2"), member("host3")), ADDRESSES, HOSTS, True)
@@ -69,7 +69,7 @@ def test_listeners_of_others_stay_and_a_role_that_was_taken_away_comes_back():
 
 
 def test_a_later_term_beats_a_longer_log():
-    """What a leader has written while it was cut off, nobody was told to be there."""
+    """Entries that a partitioned leader wrote were never acknowledged."""
     cut_off, later = stopped("host1", log_end={"term": 3, "index": 90}), stopped("host2", log_end={"term": 4, "index": 80})
     assert [each["host"] for each in cluster_rebuild(results(cut_off, later))["sources"]] == ["host2", "host2"]
     assert "same cluster" in cluster_rebuild(results(cut_off, {**later, "cluster_id": OTHER}))["faults"]
@@ -77,7 +77,7 @@ def test_a_later_term_beats_a_longer_log():
     assert "nothing to recover" in cluster_rebuild(results(*map(member, HOSTS)))["faults"]
 
 
-def test_the_last_backup_is_the_newest_whole_one_of_any_host():
+def test_the_last_backup_is_the_newest_complete_one_of_any_host():
     def files(*names: str) -> list[dict]:
         return [{"path": f"/b/{name}/ovn{short}_db.db"} for name in names for short in ("nb", "sb")]
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Tasks, their waits and events go on with the other members where one hangs or is lost."""
+"""Tasks, waits and event sources fail over to other members when one is unresponsive or lost."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def session(members, timeout: float = 30) -> Session:
     return Session(NAME, [Endpoint("unix", str(host.socket)) for host in members], option="nb_connection", timeout=timeout)
 
 
-def test_a_member_that_hangs_does_not_cost_each_task_a_third_of_its_timeout(members):
+def test_an_unresponsive_member_does_not_cost_each_task_a_third_of_its_timeout(members):
     members[-1].process.send_signal(signal.SIGSTOP)
     started = time.monotonic()
     with session(members[::-1], timeout=90) as each:
@@ -32,8 +32,8 @@ def test_a_member_that_hangs_does_not_cost_each_task_a_third_of_its_timeout(memb
 
 
 @pytest.mark.parametrize("may_follow", [False, True])
-def test_a_member_that_hangs_does_not_take_the_time_in_which_the_others_elect(members, short_path, may_follow):
-    """Who reads makes do with the follower; for who writes, the leader is there after a second."""
+def test_an_unresponsive_member_does_not_use_up_the_time_for_an_election(members, short_path, may_follow):
+    """A reader can use the follower. A writer finds the leader after a second."""
     leader, hung = short_path / "leader", short_path / "hung"
     endpoints = [Endpoint("unix", str(path)) for path in (members[1].socket, leader, hung)]
     with socket.socket(socket.AF_UNIX) as deaf, Session(NAME, endpoints, option="nb_connection", timeout=5, may_follow=may_follow) as each:
@@ -58,7 +58,7 @@ def test_a_wait_outlives_its_server(members):
         assert watch_until(each, {"Logical_Switch": ["name"]}, ready, 40)
 
 
-def test_events_are_not_awaited_of_a_member_that_is_cut_off(members):
+def test_events_are_not_read_from_a_partitioned_member(members):
     endpoint = Endpoint("unix", str(members[2].socket))
     require_current(endpoint, Tls(), NAME)
     for host in members[:2]:

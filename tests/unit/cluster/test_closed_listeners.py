@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A run is refused for the chassis that it would cut off from the southbound database, and for no others."""
+"""A run is rejected exactly if it would disconnect chassis from the southbound database."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.closed_listene
 
 HERE = ["198.18.0.1", "198.18.0.2", "fd42::1"]
 PLAIN, TLS = "ptcp:6642:198.18.0.1", "pssl:6642:198.18.0.1"
-# What each server has beside the ports for chassis.
+# The listeners that each server has besides those for chassis.
 ALWAYS = ["db:OVN_Southbound,SB_Global,connections", "punix:/var/run/ovn/ovnsb_db.sock"]
 
 
@@ -20,7 +20,7 @@ ALWAYS = ["db:OVN_Southbound,SB_Global,connections", "punix:/var/run/ovn/ovnsb_d
     (["ptcp:6642"], PLAIN), (["ptcp:6642:0.0.0.0"], TLS), (["ptcp:6642:[::]"], "ptcp:6642"), (["ptcp:6642:127.0.0.1"], PLAIN),
     (["ptcp:16642:198.18.0.1"], PLAIN),
 ])
-def test_a_port_that_goes_is_lost(now, then):
+def test_a_closed_port_is_reported_as_lost(now, then):
     assert listeners_lost([*ALWAYS, *now], [then], HERE) == now
 
 
@@ -29,22 +29,22 @@ def test_a_port_that_goes_is_lost(now, then):
     (["ptcp:6642"], [PLAIN, "ptcp:6642:0.0.0.0"]), ([PLAIN], ["ptcp:6642"]), ([PLAIN, "ptcp:6642"], ["ptcp:6642:[::]"]),
     (["ptcp:6642:central.example", "tcp:198.18.0.9:6642"], [PLAIN]),
 ])
-def test_a_run_that_takes_no_port_away_is_not_refused(now, then):
+def test_a_run_that_closes_no_port_is_accepted(now, then):
     assert listeners_lost([*ALWAYS, *now], then, HERE) == []
 
 
-def test_an_address_that_the_host_has_no_more_serves_nobody():
-    """Else the run would be refused that mends a central host with another address."""
+def test_a_listener_on_a_former_address_is_ignored():
+    """Otherwise the run that repairs a central host after an address change would be rejected."""
     old = ["ptcp:6642:198.18.0.9", "pssl:6642:[fd42::9]"]
     assert listeners_lost(old, [PLAIN], HERE) == []
     assert listeners_lost(old, [PLAIN]) == old, "nobody knows the addresses of a host without facts"
 
 
-def test_who_listens_everywhere_loses_nothing_where_there_is_one_address():
+def test_replacing_a_wildcard_listener_loses_nothing_on_a_host_with_one_address():
     assert listeners_lost(["ptcp:6642:0.0.0.0", "ptcp:6642:[::]"], [PLAIN], ["198.18.0.1", "fe80::1"]) == []
 
 
-def test_chassis_that_are_not_told_are_named_with_the_reason():
+def test_chassis_that_are_not_reconfigured_are_listed_with_the_reason():
     names = {"node0": {}, "node1": {}, "h2": {}, "h3": {"evacuated": True}, "lost": {},
              "gone": {"registered": False}, "zone2": {"remote": True}}
     chassis = [{"name": name, "registered": True, "evacuated": False, "remote": False, **its} for name, its in names.items()]

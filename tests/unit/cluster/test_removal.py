@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Central hosts leave the clusters, dead or alive, and no cluster is left without a leader or its rows."""
+"""Working and dead central hosts can be removed, and no cluster loses its leader or its data."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ ADDRESSES = {host: f"198.18.0.1{host[-1]}" for host in HOSTS}
 
 
 def look(host: str, down: tuple[str, ...] = (), leader: str = "aaa1", more: tuple[str, ...] = ()) -> dict:
-    """What a member says of both clusters, which host1 leads."""
+    """Return a member's view of both clusters, which host1 leads."""
     addresses = {**ADDRESSES, **{each: f"198.18.0.1{each[-1]}" for each in more}}
     return {"databases": [{
         "name": name, "model": "clustered", "status": "cluster member", "role": "leader" if leader == f"aaa{host[-1]}" else "follower",
@@ -26,7 +26,7 @@ def look(host: str, down: tuple[str, ...] = (), leader: str = "aaa1", more: tupl
 
 
 def removed(looks: tuple, *asked: str) -> tuple[str, list[str], list[tuple[str, str]]]:
-    """What is said, the hosts that go, and the servers that go with where that is done; the same for both databases."""
+    """Return the errors, the removed hosts, and each removed server with the member that removes it. Both databases must agree."""
     faults, hosts, steps = cluster_removal(dict(zip(HOSTS, looks)), ADDRESSES, list(asked))
     north, south = ([(each["server_id"], each["member"]) for each in steps if each["name"] == name]
                     for name in ("OVN_Northbound", "OVN_Southbound"))
@@ -34,22 +34,22 @@ def removed(looks: tuple, *asked: str) -> tuple[str, list[str], list[tuple[str, 
     return " ".join(fault.message for fault in faults), hosts, north
 
 
-def test_a_host_goes_whether_it_lives_or_not():
+def test_a_host_is_removed_whether_or_not_it_is_reachable():
     assert removed(tuple(map(look, HOSTS)), "host3") == ("", ["host3"], [("aaa3", "host1")])
     assert removed((look("host1", ("host3",)), look("host2", ("host3",)), None), "host3") == ("", ["host3"], [("aaa3", "host1")])
 
 
-def test_a_host_that_the_inventory_has_no_more_goes_by_its_address():
+def test_a_host_missing_from_the_inventory_is_removed_by_address():
     looks = tuple(look(host, ("host4",), more=("host4",)) for host in HOSTS)
     assert removed(looks, "198.18.0.14") == ("", [], [("aaa4", "host1")])
 
 
-def test_the_dead_go_first_and_the_leader_last():
+def test_dead_members_are_removed_first_and_the_leader_last():
     assert removed((look("host1", ("host3",)), look("host2", ("host3",)), None), "host1", "host3") == (
         "", ["host1", "host3"], [("aaa3", "host2"), ("aaa1", "host2")])
 
 
-def test_nothing_is_left_to_do_after_it():
+def test_removal_is_idempotent():
     looks = tuple(look(host) for host in HOSTS)
     for each in looks:
         for database in each["databases"]:
@@ -58,7 +58,7 @@ def test_nothing_is_left_to_do_after_it():
 
 
 def own(**more) -> dict:
-    """What a host says that has databases of its own."""
+    """Return the state of a host that has its own databases."""
     return {"databases": [{**each, "model": "standalone", "has_rows": True, "status": None, "leader": None, "cluster_id": None, "servers": [], **more}
                           for each in look("host3")["databases"]]}
 
@@ -74,12 +74,12 @@ def own(**more) -> dict:
     ((look("host1", ("host4", "host5"), more=("host4", "host5")), look("host2"), look("host3")), ("host2", "host3"),
      "1 of the 3"),
 ])
-def test_what_would_cost_rows_or_the_leader_is_refused(looks, asked, said):
+def test_a_removal_that_would_lose_data_or_the_leader_is_rejected(looks, asked, said):
     assert said in removed(looks, *asked)[0]
 
 
-def test_a_dead_host_without_an_address_is_asked_for_by_that():
-    """Its servers would go on being counted, and nobody would say so."""
+def test_a_dead_host_with_an_unknown_address_must_be_given_by_address():
+    """Otherwise its servers would silently remain members."""
     faults, _hosts, _steps = cluster_removal(dict(zip(HOSTS, (look("host1"), look("host2"), None))), {**ADDRESSES, "host3": ""}, ["host3"])
     assert "host3 is unreachable" in faults[0].message
     assert "198.18.0.13" in faults[0].message

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The guides that are lists of what there is have all of it."""
+"""The guides that list playbooks, modules, entry points and variables are complete."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def test_the_table_of_contents_lists_each_guide_and_links_lead_to_one():
         assert set(re.findall(r"(guide_\w+)\.rst", file.read_text())) <= pages, file
 
 
-def test_each_documented_entry_of_a_role_is_there():
+def test_each_documented_entry_point_of_a_role_exists():
     for specs in ROOT.glob("roles/*/meta/argument_specs.yml"):
         for entry in re.findall(r"^  (\w+):$", specs.read_text(), re.MULTILINE):
             assert (specs.parents[1] / "tasks" / f"{entry}.yml").exists(), f"{specs} tells of {entry}. Call it as its file in tasks/ is called."

@@ -1,8 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A change in a large cloud takes no longer than in a small one: the tables that grow with its NICs are not gone through. And what is
-left over is found all the same."""
+"""A change takes no longer in a large site than in a small one: tables that grow with the NICs are not scanned.
+
+Leftover rows are still found.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +48,7 @@ def cloud(site):
 
 @pytest.fixture
 def passes(cloud, monkeypatch) -> Counter:
-    """How often the server is made to go through each table, by reads and by guards."""
+    """Count the server's scans of each table, by reads and by transaction preconditions."""
     counted: Counter = Counter()
     send = Transport.send
 
@@ -68,7 +70,7 @@ def passes(cloud, monkeypatch) -> Counter:
     web("443"),
     FORWARD,
 ], ids=["NIC made", "NIC unchanged", "NIC changed", "NIC removed", "network changed", "rule changed", "forward made"])
-def test_one_entry_goes_through_no_large_table(cloud, passes, document):
+def test_changing_one_resource_scans_no_large_table(cloud, passes, document):
     cloud.apply(document)
     assert passes and not passes.keys() & LARGE
 
@@ -87,14 +89,14 @@ def test_a_forward_finds_the_nic_that_publishes_its_address(cloud, passes, monke
 
 
 @pytest.mark.parametrize("document", [FORWARD, PEER], ids=["forward", "peer"])
-def test_routes_that_are_left_are_looked_for_at_their_routers(cloud, passes, document):
+def test_leftover_routes_are_found_through_their_routers(cloud, passes, document):
     cloud.apply(document)
     assert "Logical_Router_Static_Route" not in passes
 
 
 @pytest.mark.parametrize(("document", "table", "names"), [(GONE, "Logical_Switch", 1), (PEER, "Logical_Router", 2)], ids=["NIC", "peer"])
-def test_rows_that_go_are_taken_from_where_they_are_expected(cloud, passes, document, table, names):
-    """What is left are the passes for a second row of a name."""
+def test_deleted_rows_are_removed_from_their_expected_parents(cloud, passes, document, table, names):
+    """The remaining scans look for duplicate names."""
     cloud.apply(PEER)
     passes.clear()
     assert cloud.apply(document, state="absent")["changed"]
@@ -102,7 +104,7 @@ def test_rows_that_go_are_taken_from_where_they_are_expected(cloud, passes, docu
 
 
 @pytest.mark.parametrize("check", [True, False], ids=["checked", "done"])
-def test_a_port_that_hangs_at_a_second_switch_too_stays(cloud, check):
+def test_a_port_that_also_belongs_to_a_second_switch_is_kept(cloud, check):
     port = cloud.row("Logical_Switch_Port", PORT)["_uuid"]
     cloud.write([op.insert("Logical_Switch", str(uuid.uuid4()), {"name": "theirs", "ports": ["uuid", port]})])
     before = cloud.rows()
@@ -112,8 +114,8 @@ def test_a_port_that_hangs_at_a_second_switch_too_stays(cloud, check):
 
 
 @pytest.mark.parametrize("check", [True, False], ids=["checked", "done"])
-def test_a_rule_without_an_owner_is_judged_by_the_same_of_its_two_places(cloud, check):
-    rule = _hang(cloud, "overlay_net1", {"overlay_nic": PORT})
+def test_an_unowned_rule_with_two_parents_is_always_evaluated_by_the_same_one(cloud, check):
+    rule = _add_rule(cloud, "overlay_net1", {"overlay_nic": PORT})
     disowned = [["external_ids", "delete", ["set", ["overlay_owner"]]], ["external_ids", "insert", ["map", [["neutron:id", "1"]]]]]
     cloud.write([op.mutate("Port_Group", [["name", "==", "overlay_net1"]], disowned),
                  op.insert("Port_Group", "ffffffff-ffff-4fff-bfff-ffffffffffff", {"name": "second", "acls": ["uuid", rule]})])
@@ -122,21 +124,21 @@ def test_a_rule_without_an_owner_is_judged_by_the_same_of_its_two_places(cloud, 
 
 
 @pytest.mark.parametrize("document", [{"network_nics": [nic("c2", 12)]}, PEER], ids=["NIC", "peer"])
-def test_what_is_beside_an_entry_is_asked_for_with_it(cloud, monkeypatch, document):
-    """One round for it and its networks, one for the names that are new, and the one that counts."""
+def test_related_resources_are_read_together_with_a_resource(cloud, monkeypatch, document):
+    """One compilation for the resource and its networks, one for the new names, and the final one."""
     rounds, compile_change = [], recollection.compile_change
     monkeypatch.setattr(recollection, "compile_change", lambda *arguments: rounds.append(1) or compile_change(*arguments))
     assert cloud.apply(document)["changed"] and len(rounds) == 3
 
 
-def test_more_networks_take_no_more_passes(cloud, passes):
-    """Before: two for each network, a minute for 100 of them among 2,500."""
+def test_more_networks_need_no_more_table_scans(cloud, passes):
+    """Two scans per network would take a minute for 100 networks among 2,500."""
     cloud.apply(networks(range(3, 63)))
     assert max(passes[table] for table in (*LARGE, "Logical_Switch")) < 15, passes
 
 
-def _hang(site, group: str, marks: dict) -> str:
-    """A rule that nobody wants."""
+def _add_rule(site, group: str, marks: dict) -> str:
+    """Add a rule that is not in the desired state."""
     made = str(uuid.uuid4())
     rule = {"direction": "to-lport", "priority": 7, "match": "ip4", "action": "allow", "external_ids": ["map", list(marks.items())]}
     site.write([op.insert("ACL", made, rule), op.mutate("Port_Group", [["name", "==", group]], [["acls", "insert", ["uuid", made]]])])
@@ -144,22 +146,22 @@ def _hang(site, group: str, marks: dict) -> str:
 
 
 @pytest.mark.parametrize("beside", [0, find.BESIDE], ids=["in a large network", "in a small one"])
-def test_a_rule_that_is_left_of_a_nic_goes(cloud, monkeypatch, beside):
+def test_a_leftover_rule_of_a_nic_is_deleted(cloud, monkeypatch, beside):
     monkeypatch.setattr(find, "BESIDE", beside)
     monkeypatch.setattr(find, "FOUND", 0)
-    left, foreign = _hang(cloud, "overlay_net1", {"overlay_nic": PORT}), _hang(cloud, "overlay_net1", {"of": "somebody"})
+    left, foreign = _add_rule(cloud, "overlay_net1", {"overlay_nic": PORT}), _add_rule(cloud, "overlay_net1", {"of": "somebody"})
     assert cloud.apply({"network_nics": [nic("c1", 11)]})["changed"]
     assert cloud.rows("ACL")["ACL"].keys() & {left, foreign} == {foreign}
 
 
-def test_rules_go_with_their_nic_from_a_group_that_was_renamed(cloud):
+def test_rules_are_deleted_with_their_nic_from_a_renamed_group(cloud):
     cloud.write([op.update("Port_Group", [["name", "==", "overlay_net1"]], {"name": "by_hand"})])
     cloud.apply(GONE)
     assert not [rule for rule in cloud.rows("ACL")["ACL"].values() if PORT in rule["match"]]
 
 
-def test_routes_go_with_their_nic_from_a_router_of_another_maker_that_was_renamed(cloud):
-    """Nothing says that it is the network's: neither its UUID nor its name."""
+def test_routes_are_deleted_with_their_nic_from_a_renamed_adopted_router(cloud):
+    """Neither the router's UUID nor its name identifies the network."""
     cloud.apply({"network_nics": [nic("c1", 11, ipv4_routes=["10.20.0.0/24"])]})
     router = cloud.row("Logical_Router", "overlay-net1-lr")
     held = {column: ["set", [["uuid", each] for each in router[column]]] for column in ("ports", "static_routes", "nat", "policies")}
@@ -169,17 +171,17 @@ def test_routes_go_with_their_nic_from_a_router_of_another_maker_that_was_rename
     assert "10.20.0.0/24" not in str(cloud.rows("Logical_Router_Static_Route"))
 
 
-def test_a_rule_goes_from_a_group_that_stays_for_another_owner(cloud):
+def test_a_rule_is_deleted_from_a_group_that_is_kept_for_another_owner(cloud):
     group = str(uuid.uuid4())
     marks = {"overlay_acl": "overlay_acl_web"}
     cloud.write([op.insert("Port_Group", group, {"name": "theirs", "external_ids": ["map", [*marks.items(), ("overlay_owner", "guest")]]})])
-    left = _hang(cloud, "theirs", marks)
+    left = _add_rule(cloud, "theirs", marks)
     cloud.apply(web("80", "@internal"))
     rows = cloud.rows("ACL", "Port_Group")
     assert left not in rows["ACL"] and group in rows["Port_Group"]
 
 
-def test_a_new_nic_takes_the_records_that_are_there_under_its_name(cloud):
+def test_a_new_nic_takes_over_existing_records_with_its_name(cloud):
     made = str(uuid.uuid4())
     cloud.write([op.insert("DNS", made, {"external_ids": ["map", [["overlay_name", "overlay-net1-instance-c2-eth0"]]]}),
                  op.mutate("Logical_Switch", [["name", "==", "overlay-net1-ls-int"]], [["dns_records", "insert", ["uuid", made]]])])
@@ -188,20 +190,20 @@ def test_a_new_nic_takes_the_records_that_are_there_under_its_name(cloud):
 
 
 @pytest.mark.parametrize("chosen", [{}, {"names": ["net2"]}, {"names": ["net2"], "instances": ["c1"]}, {"owner": "nobody"}])
-def test_the_document_alone_is_the_same_and_reads_no_rules(cloud, passes, chosen):
-    """The playbooks ask for it twice in a run, and for one instance too."""
+def test_document_only_returns_the_same_configuration_and_reads_no_rules(cloud, passes, chosen):
+    """The playbooks request it twice per run, even for one instance."""
     alone = cloud.info(document_only=True, **chosen)
     assert "ACL" not in passes and "DNS" not in passes
     del alone["northd_options"]
     assert alone == {"changed": False, "pending": [], "document": cloud.info(**chosen)["document"]}
 
 
-def test_the_document_alone_has_no_strangers(cloud):
+def test_document_only_cannot_list_unmanaged_rows(cloud):
     with pytest.raises(InvalidInput, match="strangers: .*document_only"):
         cloud.info(document_only=True, strangers=True)
 
 
-def test_a_network_is_gone_through_once_for_all_its_nics_that_publish(cloud, monkeypatch):
+def test_a_network_is_processed_once_for_all_its_nics_with_published_addresses(cloud, monkeypatch):
     lists, nics_of = [], Document.nics_of
     monkeypatch.setattr(Document, "nics_of", lambda document, name: lists.append(name) or nics_of(document, name))
     cloud.apply({"network_nics": [nic(f"p{number}", 20 + number, ipv4_routes_external=[f"198.18.2.{100 + number}/32"]) for number in range(60)]})

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The module drift_info: each difference is a line, nothing else is, and nothing is written."""
+"""The drift_info module reports one line per difference and writes nothing."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 from .conftest import WHOLE, network, nic
 
 
-def test_where_all_agree_nothing_is_told(site):
-    """Neither of what another owner has."""
+def test_nothing_is_reported_without_drift(site):
+    """The rows of another owner are not reported either."""
     site.apply(WHOLE)
     site.apply({"networks": [{"name": "theirs", "ipv4_address": "10.77.0.1/24"}]}, owner="lab")
     assert site.drift() == site.drift(document=WHOLE) == {"changed": False, "differences": [], "others": []}
 
 
-def test_each_difference_is_told_and_nothing_is_written(site):
+def test_each_difference_is_reported_and_nothing_is_written(site):
     site.apply(WHOLE)
     probe = str(uuid.uuid4())
     site.write([
@@ -41,7 +41,7 @@ def test_each_difference_is_told_and_nothing_is_written(site):
     assert len(site.drift()["differences"]) == 1 and site.rows() == before
 
 
-def test_a_row_of_ours_that_is_gone_or_left_over_is_told(site):
+def test_missing_and_leftover_managed_rows_are_reported(site):
     site.apply(WHOLE)
     routes, own = site.rows()["Logical_Router_Static_Route"], site.row("Logical_Router", "overlay-net1-lr")["static_routes"]
     (route,) = (routes[each] for each in own if routes[each]["ip_prefix"] == "10.20.0.0/24")
@@ -57,6 +57,6 @@ def test_a_row_of_ours_that_is_gone_or_left_over_is_told(site):
     assert "10.21.0.0/24" in left and left.endswith(" is not part of any configured resource."), left
 
 
-def test_a_document_that_is_at_fault_is_refused(site):
+def test_an_invalid_configuration_is_rejected(site):
     with pytest.raises(InvalidInput, match=r"networks\[0\].ipv4_address"):
         site.drift(document={"networks": [{"name": "n", "ipv4_address": "10.1.1.300/24"}]})

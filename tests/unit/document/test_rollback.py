@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A change is taken back: what was there is there again, row by row, and what others did since stays."""
+"""A rollback restores every row, and keeps later changes by others."""
 
 from __future__ import annotations
 
@@ -37,23 +37,23 @@ CHANGES["another name"]["network_nics"][0].update(ipv4_address="10.10.1.18", ipv
 
 
 @pytest.mark.parametrize("change", CHANGES.values(), ids=CHANGES.keys())
-def test_what_was_there_is_there_again(site, tmp_path, change):
+def test_rollback_restores_the_previous_rows(site, tmp_path, change):
     site.apply(WHOLE)
     site.apply({"networks": [network("net2", 2, chassis=["host1"])]})
     before, others = site.rows(), str(uuid.uuid4())
     done = site.apply(change, backup=True, backup_dir=str(tmp_path))
     assert done["changed"] and done["backup_file"].startswith(str(tmp_path))
     site.write([op.insert("Logical_Switch", others, {"name": "somebody's"})])
-    foreseen, undone, again = (site.apply({}, restore="last", backup_dir=str(tmp_path), check=check) for check in (True, False, False))
-    assert undone["changed"] and foreseen["diff"] == undone["diff"] and not again["changed"]
+    predicted, undone, again = (site.apply({}, restore="last", backup_dir=str(tmp_path), check=check) for check in (True, False, False))
+    assert undone["changed"] and predicted["diff"] == undone["diff"] and not again["changed"]
     after = site.rows()
     assert after["Logical_Switch"].pop(others)["name"] == "somebody's"
     assert after == before
 
 
 @pytest.mark.parametrize("seed", range(rounds(1, 4)))
-def test_random_changes_are_taken_back_by_what_they_return(site, seed):
-    """Every other one is made again, so that the next meets other rows."""
+def test_random_changes_are_rolled_back_with_their_returned_data(site, seed):
+    """Every second change is applied again, so that the next one starts from different rows."""
     site.apply(SITE)
     random, undone = Random(seed), 0
     while undone < rounds(50, 100):
@@ -72,7 +72,7 @@ def test_random_changes_are_taken_back_by_what_they_return(site, seed):
             site.apply(change)
 
 
-def test_an_earlier_state_comes_back_at_once(site, tmp_path):
+def test_several_changes_are_rolled_back_at_once(site, tmp_path):
     site.apply(SITE)
     random = Random(18)
     for _number in range(rounds(8, 60)):
@@ -87,7 +87,7 @@ def test_an_earlier_state_comes_back_at_once(site, tmp_path):
 
 
 def test_an_instance_that_has_moved_since_keeps_its_host(site, tmp_path):
-    """Its link is there: a port that asks for the host before would cut it off."""
+    """Its interface is on the new host, so requesting the previous chassis would disconnect it."""
     site.apply(WHOLE)
     site.apply({"network_nics": [nic("c1", 11, security_acls=["db"], requested_chassis="host1")]}, backup=True, backup_dir=str(tmp_path))
     site.apply({"network_nics": [nic("c1", 11, security_acls=["db"], requested_chassis="host2")]})
@@ -96,8 +96,8 @@ def test_an_instance_that_has_moved_since_keeps_its_host(site, tmp_path):
     assert port["options"]["requested-chassis"] == "host2"
 
 
-def test_a_gateway_that_is_the_last_one_by_now_stays(site):
-    """The one before it is gone: without it the network would have no way out."""
+def test_rollback_keeps_the_last_remaining_gateway(site):
+    """The previous gateway was deleted, so the network would lose its uplink."""
     site.apply({"uplinks": [UPLINK], "networks": [network(chassis=["host1"])]})
     back = site.apply({"networks": [network(chassis=["host2"])]}, return_previous=True)["previous"]
     assert "warnings" not in site.apply({"networks": [network(chassis_absent=["host1"])]})
@@ -108,14 +108,14 @@ def test_a_gateway_that_is_the_last_one_by_now_stays(site):
         site.apply({"networks": [network(chassis=["host2"], chassis_absent=["host2"])]})
 
 
-def test_a_change_that_is_not_kept_is_refused_with_those_that_are(site, tmp_path):
+def test_an_unknown_change_is_rejected_with_a_list_of_the_history(site, tmp_path):
     site.apply(WHOLE, backup=True, backup_dir=str(tmp_path), backup_comment="the first day")
     with pytest.raises(InvalidInput, match="rollback: 'yesterday'") as caught:
         site.apply({}, restore="yesterday", backup_dir=str(tmp_path))
     assert f"{sum(map(len, WHOLE.values()))} resources, the first day" in str(caught.value)
 
 
-def test_of_two_changes_in_one_moment_the_later_one_is_the_last(site, tmp_path):
+def test_two_changes_in_quick_succession_keep_their_order(site, tmp_path):
     site.apply(WHOLE)
     for number in (18, 19):
         site.apply({"network_nics": [nic(f"c{number}", number)]}, backup=True, backup_dir=str(tmp_path))
@@ -124,8 +124,8 @@ def test_of_two_changes_in_one_moment_the_later_one_is_the_last(site, tmp_path):
     assert "overlay-net1-instance-c18-eth0" in ports and "overlay-net1-instance-c19-eth0" not in ports
 
 
-def test_routers_get_back_the_addresses_that_the_outside_knows(site):
-    """They were not given out in the order of the names."""
+def test_rollback_restores_the_uplink_addresses_of_routers(site):
+    """The addresses were not allocated in the order of the names."""
     site.apply({"uplinks": [UPLINK], "networks": [network("net2", 2)]})
     site.apply({"networks": [network("net1", 1)]})
     before = site.rows()

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A large document that runs again: rows that are as they are wanted are passed by, and whatever is not is seen all the same."""
+"""When a large network configuration is applied again, unchanged rows are skipped and every difference is still found."""
 
 from __future__ import annotations
 
@@ -34,13 +34,13 @@ def planned(monkeypatch) -> list[str]:
 
 
 @pytest.mark.parametrize("entry", [None, nic("new", 19), nic("m20", 19), nic("m20", 20, state="absent")], ids=["none", "comes", "changes", "goes"])
-def test_of_a_large_document_only_the_nic_is_planned_that(site, planned, entry):
+def test_only_the_changed_nic_of_a_large_configuration_is_planned(site, planned, entry):
     site.apply(LARGE)
     others = [each for each in LARGE["network_nics"] if not entry or (each["network"], each["instance"]) != (entry["network"], entry["instance"])]
     document = {**LARGE, "network_nics": [*others, entry] if entry else others}
     planned.clear()
-    foreseen, done = site.apply(document, check=True), site.apply(document)
-    assert foreseen["diff"] == done["diff"] and done["changed"] is bool(entry)
+    predicted, done = site.apply(document, check=True), site.apply(document)
+    assert predicted["diff"] == done["diff"] and done["changed"] is bool(entry)
     assert not site.apply(document)["changed"]
     assert planned and not [row for row in planned if "-m21-" in row and "-m22-" not in row]  # a rule with @internal lists all ports
 
@@ -53,14 +53,14 @@ def test_of_a_large_document_only_the_nic_is_planned_that(site, planned, entry):
     ("ACL", ["match", "==", f'inport == "{PORT}"'], {"action": "allow"}),
     ("Port_Group", ["name", "==", "overlay_acl_web"], {"ports": ["set", []]}),
 ], ids=["a set", "a key that should not be there", "a reference", "a map", "a text", "members"])
-def test_what_was_changed_by_hand_in_a_large_document_is_mended(site, table, where, edit):
+def test_manual_changes_in_a_large_configuration_are_repaired(site, table, where, edit):
     site.apply(LARGE)
     before = site.rows()
     site.write([op.update(table, [where], edit)])
     assert site.apply(LARGE)["changed"] and site.rows() == before
 
 
-def test_a_row_that_unchanged_ports_refer_to_does_not_go_as_a_leftover_of_another_network(site):
+def test_a_row_that_unchanged_ports_reference_is_not_deleted_as_a_leftover_of_another_network(site):
     site.apply(LARGE)
     (options,) = [uuid for uuid, row in site.rows("DHCP_Options")["DHCP_Options"].items() if row["cidr"] == "10.10.1.0/24"]
     site.write([op.mutate("DHCP_Options", [op.by_uuid(options)], [["external_ids", "delete", ["set", ["overlay_network"]]],
@@ -70,14 +70,14 @@ def test_a_row_that_unchanged_ports_refer_to_does_not_go_as_a_leftover_of_anothe
 
 
 class Mover(Vandal):
-    """Who also edits any column, hangs rows elsewhere, and gives a row's name to another."""
+    """A vandal that also clears columns, moves rows to other parents and duplicates names."""
 
     def act(self) -> None:
-        act = self.chance.choice((self.blank, self.blank, self.move, self.twin, self.delete, self.unmark, self.scribble, self.copy))
+        act = self.chance.choice((self.reset_column, self.reset_column, self.move, self.twin, self.delete, self.unmark, self.scribble, self.copy))
         with suppress(OvnError, IndexError, UnicodeEncodeError):
             act({table: sorted(rows.values(), key=lambda row: row["_uuid"]) for table, rows in self.site.rows().items() if rows})
 
-    def blank(self, rows: dict) -> None:
+    def reset_column(self, rows: dict) -> None:
         table = self.chance.choice(list(rows))
         row, schema = self.chance.choice(rows[table]), self.site.server.session().schema[table]
         column = schema[self.chance.choice([name for name, value in row.items() if value and name != "_uuid"])]
@@ -96,7 +96,7 @@ class Mover(Vandal):
 
 
 def _asked(chance: Random, made: dict) -> tuple[dict, dict]:
-    """Most of a document, mostly the one that is there."""
+    """Return most of a network configuration, usually the applied one, and task options."""
     whole = made if chance.random() < 0.8 else chance.choice(DOCUMENTS)
     kinds = [kind for kind in whole if chance.random() < 0.8]
     document = {kind: [{**entry, "state": "absent"} if chance.random() < 0.05 else entry for entry in whole[kind]] for kind in kinds}
@@ -104,7 +104,7 @@ def _asked(chance: Random, made: dict) -> tuple[dict, dict]:
 
 
 def _answer(site, document: dict, options: dict) -> list[str] | None:
-    """None where it is refused. Which of the rows at a switch that has a twin say so, is no matter."""
+    """Return the diff, commands and warnings, or None if the input is rejected. The errors may name different rows of a duplicate switch."""
     try:
         result = site.apply(document, check=True, **options)
     except InvalidInput:
@@ -112,7 +112,7 @@ def _answer(site, document: dict, options: dict) -> list[str] | None:
     return [*map(str, result["diff"]), *map(str, result["commands"]), *result.get("warnings", ())]
 
 
-def test_a_document_does_the_same_when_its_unchanged_rows_are_passed_by(site, monkeypatch):
+def test_skipping_unchanged_rows_does_not_change_the_result(site, monkeypatch):
     for seed in range(rounds(20, 700)):
         chance = Random(seed)
         site.write([op.delete("Logical_Router", [])])

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What others do to networks is told, and with it whose the rows are."""
+"""Changes that others make to networks are reported with the owners of the rows."""
 
 from __future__ import annotations
 
@@ -21,32 +21,32 @@ MARKS = {
 }
 
 
-def hang(site, table: str, column: str, at: tuple[str, str], row: dict) -> None:
-    """What ovn-nbctl does: a row, and its place."""
+def add_child(site, table: str, column: str, at: tuple[str, str], row: dict) -> None:
+    """Add a row to a parent, as ovn-nbctl does."""
     new = str(uuid.uuid4())
     place = site.row(*at)["_uuid"]
     site.write([op.insert(table, new, row), op.mutate(at[0], [op.by_uuid(place)], [[column, "insert", ["uuid", new]]])])
 
 
 @pytest.mark.parametrize("whose", MARKS)
-def test_a_port_of_others_in_a_network_is_named_with_its_maker(site, whose):
+def test_an_unmanaged_port_is_reported_with_the_system_that_created_it(site, whose):
     site.apply(WHOLE)
     assert site.info(strangers=True)["strangers"] == [], "all that we make bears our mark"
     switch = "Logical_Switch", "overlay-net1-ls-int"
-    hang(site, "Logical_Switch_Port", "ports", switch, {"name": "probe", "external_ids": ["map", list(map(list, MARKS[whose].items()))]})
+    add_child(site, "Logical_Switch_Port", "ports", switch, {"name": "probe", "external_ids": ["map", list(map(list, MARKS[whose].items()))]})
     info = site.info(strangers=True)
     assert info["strangers"] == [{"row": "Logical_Switch_Port probe", "at": " ".join(switch), "whose": whose}]
     assert info["drift"] == [] and "strangers" not in site.info()
 
 
-def test_a_rule_that_lets_everybody_in_is_named(site):
+def test_an_unmanaged_allow_rule_is_reported(site):
     site.apply(WHOLE)
     group = next(row["name"] for row in site.rows("Port_Group")["Port_Group"].values())
-    hang(site, "ACL", "acls", ("Port_Group", group), {"direction": "to-lport", "priority": 32767, "match": "ip", "action": "allow"})
+    add_child(site, "ACL", "acls", ("Port_Group", group), {"direction": "to-lport", "priority": 32767, "match": "ip", "action": "allow"})
     assert site.info(strangers=True)["strangers"] == [{"row": "ACL ip", "at": f"Port_Group {group}", "whose": ""}]
 
 
-def test_a_row_that_somebody_changed_is_told_with_its_owner_and_entry(site):
+def test_a_modified_row_is_reported_with_its_owner_and_resource(site):
     site.apply(WHOLE)
     port = site.row("Logical_Router_Port", "overlay-net1-lr-lrp-int")
     site.write([op.update("Logical_Router_Port", [op.by_uuid(port["_uuid"])], {"mac": "00:00:00:00:00:99"}),
@@ -55,15 +55,15 @@ def test_a_row_that_somebody_changed_is_told_with_its_owner_and_entry(site):
     assert row["whose"] == "network overlay-net1, owner ansible, OpenStack (external_ids:neutron:x)"
 
 
-def test_a_row_that_somebody_removed_is_told_with_its_entry(site):
+def test_a_deleted_row_is_reported_with_its_resource(site):
     site.apply(WHOLE)
     site.write([op.update("Logical_Router", [["name", "==", "overlay-net1-lr"]], {"nat": ["set", []]})])
     drift = site.info()["drift"]
     assert drift and all(row["before"] == {} and "network overlay-net1" in row["whose"] for row in drift), drift
 
 
-def test_what_the_hosts_say_of_networks_is_no_difference_where_they_are_not_asked(site):
-    """One dead host is enough for that."""
+def test_settings_derived_from_hosts_are_not_drift_when_the_hosts_are_not_read(site):
+    """One unreachable host is enough for that."""
     told = {"encap_mtu": 1600, "encap_ip": "198.18.0.1", "chassis": ["h0"]}
     site.apply({**WHOLE, "networks": [{**each, **told} for each in WHOLE["networks"]]})
     inventory = {**WHOLE, "networks": [{**WHOLE["networks"][0], "ipv4_nat": False, "chassis": []}, {**WHOLE["networks"][1], "chassis": []}]}

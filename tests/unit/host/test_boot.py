@@ -1,8 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A host that starts has its uplinks before ovn-controller draws the networks' traffic to it, and the TAPs that its virtual machines open;
-the next run finds nothing to do."""
+"""At boot, a host creates its uplinks before ovn-controller attracts traffic, and the TAPs of its virtual machines.
+
+The next run changes nothing.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +36,7 @@ def units(host: Host) -> list[str]:
 
 
 def start(host: Host) -> None:
-    """What systemd does with the unit."""
+    """Run the commands of the host's units, as systemd does at boot."""
     for name in units(host):
         for line in (host.folder / "units" / name).read_text().splitlines():
             if line.startswith("ExecStart="):
@@ -42,13 +44,13 @@ def start(host: Host) -> None:
                 subprocess.run(shlex.split(command.removeprefix("-")), check=not command.startswith("-"), capture_output=True)
 
 
-def wires_of_a_card(host: Host, **options) -> None:
+def attach_physical_uplink(host: Host, **options) -> None:
     host.card("eth1", up=False)
     host.four_steps("uplink", **PHYSICAL, **options)
 
 
-def test_a_card_that_nobody_else_brings_up(host):
-    wires_of_a_card(host, mtu=1400)
+def test_a_physical_interface_is_brought_up_at_boot(host):
+    attach_physical_uplink(host, mtu=1400)
     ip("link", "set", "eth1", "down", "mtu", "1500")
     for key, value in (("disable_ipv6", "0"), ("forwarding", "1")):
         with open(f"/proc/sys/net/ipv6/conf/eth1/{key}", "w", encoding="ascii") as file:
@@ -57,7 +59,7 @@ def test_a_card_that_nobody_else_brings_up(host):
     assert not host.run("uplink", **PHYSICAL, mtu=1400)["changed"]
 
 
-def test_the_pair_at_a_linux_bridge(host):
+def test_the_veth_pair_of_a_linux_bridge_is_created_at_boot(host):
     linux_bridge()
     host.four_steps("uplink", **NATIVE)
     ip("link", "delete", INNER)
@@ -67,7 +69,7 @@ def test_the_pair_at_a_linux_bridge(host):
     assert not host.run("uplink", **NATIVE)["changed"]
 
 
-def test_a_vlan(host):
+def test_a_vlan_is_created_at_boot(host):
     host.card("eth1", up=False)
     if subprocess.run(["ip", "link", "add", "link", "eth1", "name", "probe", "type", "vlan", "id", "9"], check=False, capture_output=True).returncode:
         pytest.skip("this kernel has no VLAN interfaces")
@@ -79,8 +81,8 @@ def test_a_vlan(host):
     assert not host.run("uplink", **PHYSICAL, vlan=7, gvrp=True)["changed"]
 
 
-def test_the_unit_goes_with_the_uplink_and_with_its_wiring(host):
-    wires_of_a_card(host)
+def test_the_unit_is_deleted_with_the_uplink_or_when_no_longer_needed(host):
+    attach_physical_uplink(host)
     assert len(units(host)) == 1
     operators_bridge(host)
     host.four_steps("uplink", **OVS)
@@ -90,7 +92,7 @@ def test_the_unit_goes_with_the_uplink_and_with_its_wiring(host):
     assert not units(host)
 
 
-def test_the_tap_of_a_virtual_machine(host):
+def test_the_tap_of_a_virtual_machine_is_created_at_boot(host):
     host.run("bridge", name="br-int", datapath_type="netdev")
     nic = {"iface_id": "vm1-eth0", "type": "tap", "name": "vm1", "user": "64055", "mtu": 1400}
     host.four_steps("nic", **nic)
@@ -102,8 +104,8 @@ def test_the_tap_of_a_virtual_machine(host):
     assert not units(host)
 
 
-def test_a_unit_that_somebody_disabled_is_enabled_again(host):
-    wires_of_a_card(host)
+def test_a_disabled_unit_is_enabled_again(host):
+    attach_physical_uplink(host)
     for path in (host.folder / "units" / WANTS).iterdir():
         path.unlink()
     host.four_steps("uplink", **PHYSICAL)
@@ -112,19 +114,19 @@ def test_a_unit_that_somebody_disabled_is_enabled_again(host):
 
 def test_a_host_without_systemd(host, monkeypatch):
     monkeypatch.setattr(boot, "UNITS", str(host.folder / "none"))
-    wires_of_a_card(host)
+    attach_physical_uplink(host)
     assert not units(host)
 
 
-def test_signs_that_systemd_would_take_for_its_own():
+def test_special_characters_are_escaped_for_systemd():
     text = boot.unit_text(boot.Unit("name", "Links of 50%$A'", (SetLink("eth1", alias="""it's "50%" $A \\ """),)))
     assert "Description=Links of 50%%$A'\n" in text
     assert r'ExecStart=ip link set eth1 alias "it' + r"'s \"50%%\" $$A \\ " + '"\n' in text
 
 
-def test_a_unit_that_is_still_tried_does_not_do_what_it_said_before(host):
-    """systemd knows the text with which it started."""
-    wires_of_a_card(host)
+def test_a_unit_that_is_still_retrying_does_not_run_its_old_commands(host):
+    """systemd keeps the unit text with which it started."""
+    attach_physical_uplink(host)
     (name,) = units(host)
     path = host.folder / "units" / f"{name}"
     condition = next(line for line in path.read_text().splitlines() if line.startswith("ExecCondition=")).partition("=")[2]
@@ -135,7 +137,7 @@ def test_a_unit_that_is_still_tried_does_not_do_what_it_said_before(host):
     assert subprocess.run(shlex.split(condition), check=False, capture_output=True).returncode == 2
 
 
-def test_a_vlan_that_becomes_the_parent_itself_is_made_again(host):
+def test_a_vlan_that_becomes_the_parent_is_recreated_at_boot(host):
     host.card("eth1", up=False)
     with Links() as links:
         vlan = replace(links.get("eth1"), name="eth1.7", kind="vlan", vlan=7, peer=links.get("eth1").index, alias=ALIAS)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the playbook drift tells of a host's links: which are missing, and which have no port."""
+"""The drift playbook reports a host's missing interfaces, and those without a port."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ SAME = {"plan": {"text": "No changes."}, "diff": []}
 
 
 def told(host, wanted: list[dict], *ports: str) -> list[str]:
-    """The differences of a host whose databases agree with the inventory, and have these ports."""
+    """Return the differences of a host whose databases match the inventory and have these ports."""
     said = host.run("nics", check=True, partial=True, nics=wanted)
     info = {**dict.fromkeys(("strangers", "wrong_mac_bindings", "drift", "findings", "evacuated"), []), "chassis": [{"name": "h1"}],
             "networks": [{"base_name": "overlay-net1"}], "nics": [{"lsp": port} for port in ports]}
     return drift(info, SAME, {"h1": {"__instance_nic_compared": said}}, {"h1": "h1"})["differences"]
 
 
-def test_links_without_a_port_and_ports_without_a_link_are_named(host, namespaces):
+def test_interfaces_without_a_port_and_ports_without_an_interface_are_reported(host, namespaces):
     host.run("bridge", name="br-int", datapath_type="netdev")
     space = namespaces.add()
     nics = {name: container(port, space, number) for number, (name, port) in enumerate(PORTS.items())}

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Instances that stop and start by their own tools, without a task in between, and have their NICs again."""
+"""Instances that their own tools stop and start get their NICs back without a task."""
 
 from __future__ import annotations
 
@@ -36,8 +36,8 @@ def instance(namespaces):
 
 
 @pytest.fixture
-def lasting(namespaces):
-    """A name whose namespace a task makes."""
+def persistent_netns(namespaces):
+    """A name for a namespace that a task creates."""
     name = namespaces.add()
     ip("netns", "delete", name)
     return name
@@ -48,42 +48,42 @@ def instance_reaches_others(space: str) -> bool:
     return reaches(space, "10.9.0.1")
 
 
-def test_a_container_that_joins_a_persistent_namespace_has_its_nic_after_each_start(ready, lasting):
-    nic = {"iface_id": LSP, "netns": lasting, "persistent": True, "mtu": 1400, "hwaddr": "00:16:3e:01:02:03"}
+def test_a_container_that_joins_a_persistent_namespace_has_its_nic_after_each_start(ready, persistent_netns):
+    nic = {"iface_id": LSP, "netns": persistent_netns, "persistent": True, "mtu": 1400, "hwaddr": "00:16:3e:01:02:03"}
     ready.four_steps("nic", **nic)
     for _life in range(2):
-        container = ["nsenter", f"--net=/run/netns/{lasting}", "ip", "link", "show", "eth0", "up"]
+        container = ["nsenter", f"--net=/run/netns/{persistent_netns}", "ip", "link", "show", "eth0", "up"]
         assert "00:16:3e:01:02:03" in subprocess.run(container, check=True, capture_output=True, text=True).stdout
-        assert instance_reaches_others(lasting)
+        assert instance_reaches_others(persistent_netns)
     assert not ready.run("nic", **nic)["changed"]
 
 
-def test_a_persistent_namespace_and_its_nics_are_there_after_a_start_of_the_host(ready, lasting):
-    nic = {**DEFAULTS, "netns": lasting, "persistent": True}
+def test_a_persistent_namespace_and_its_nics_exist_after_a_reboot(ready, persistent_netns):
+    nic = {**DEFAULTS, "netns": persistent_netns, "persistent": True}
     nics = [{**nic, "iface_id": f"{LSP}{number}", "guest_name": f"eth{number}"} for number in range(2)]
     ready.four_steps("nics", nics=nics)
-    ip("netns", "delete", lasting)
+    ip("netns", "delete", persistent_netns)
     until_gone(*(nic_link(nic["iface_id"]) for nic in nics))
     start(ready)
     start(ready)
     assert not ready.run("nics", nics=nics)["changed"]
     ready.four_steps("nics", nics=[{**nic, "state": "absent"} for nic in nics])
-    assert not units(ready) and "eth" not in ip("-n", lasting, "link")
+    assert not units(ready) and "eth" not in ip("-n", persistent_netns, "link")
 
 
-def test_who_is_in_a_persistent_namespace_keeps_his_nic_when_it_moves(ready, lasting):
-    ready.run("nic", iface_id=LSP, netns=lasting, persistent=True)
+def test_a_process_in_a_persistent_namespace_keeps_its_nic_when_it_moves(ready, persistent_netns):
+    ready.run("nic", iface_id=LSP, netns=persistent_netns, persistent=True)
     assert ready.run("nics", nics=[])["busy"] == []
-    container = subprocess.Popen(["nsenter", f"--net=/run/netns/{lasting}", "sleep", "60"])
+    container = subprocess.Popen(["nsenter", f"--net=/run/netns/{persistent_netns}", "sleep", "60"])
     time.sleep(0.5)
     assert ready.run("nics", nics=[])["busy"] == [LSP]
     container.kill()
     container.wait()
 
 
-def test_a_nic_in_a_namespace_that_lasts_lasts_too(ready, lasting):
-    """One entry that says it is enough for all NICs of the instance."""
-    nics = [{**DEFAULTS, "iface_id": f"{LSP}{number}", "netns": lasting, "guest_name": f"eth{number}", "persistent": not number} for number in (1, 0)]
+def test_every_nic_in_a_persistent_namespace_is_persistent(ready, persistent_netns):
+    """Setting the option on one NIC is enough for all NICs of the instance."""
+    nics = [{**DEFAULTS, "iface_id": f"{LSP}{number}", "netns": persistent_netns, "guest_name": f"eth{number}", "persistent": not number} for number in (1, 0)]
     ready.four_steps("nics", nics=nics)
     assert len(units(ready)) == 2
 
@@ -94,8 +94,8 @@ def test_a_persistent_namespace_needs_a_name(ready, name):
         ready.run("nic", iface_id=LSP, netns=name, persistent=True)
 
 
-def test_a_link_that_an_instance_brings_along_is_attached_when_it_starts(ready, instance):
-    """Each time, with the kernel's datapath (tests/kernel); one in user space listens to the first for good."""
+def test_an_interface_that_an_instance_creates_is_attached_when_it_starts(ready, instance):
+    """The kernel datapath attaches it at every start (tests/kernel). The userspace datapath stays bound to the first interface."""
     nic = {"iface_id": LSP, "type": "link", "name": "c1-host"}
     result = ready.four_steps("nic", **nic, wait=True)
     assert "c1-host" in result["warnings"][0]
@@ -108,14 +108,14 @@ def test_a_link_that_an_instance_brings_along_is_attached_when_it_starts(ready, 
 
 
 def test_a_container_keeps_its_nic_until_it_has_the_new_one(ready, instance):
-    """Who changes the entry of one that runs would cut it off."""
+    """Otherwise changing the NIC of a running container would disconnect it."""
     ready.run("nic", iface_id=LSP, netns=instance)
     with pytest.raises(InvalidInput, match=f"name: .*ip link delete {nic_link(LSP)}"):
         ready.run("nic", iface_id=LSP, type="link", name="c1-host")
     assert instance_reaches_others(instance)
 
 
-def test_the_link_of_a_running_instance_is_not_purged(ready, instance):
+def test_the_interface_of_a_running_instance_is_not_purged(ready, instance):
     nic = {**DEFAULTS, "iface_id": LSP, "type": "link", "name": "c1-host"}
     ip("link", "add", "c1-host", "up", "type", "veth", "peer", "name", "eth0", "netns", instance)
     ready.run("nics", nics=[nic])
@@ -123,7 +123,7 @@ def test_the_link_of_a_running_instance_is_not_purged(ready, instance):
     assert "c1-host" in ip("link")
 
 
-def test_a_link_that_the_host_uses_is_not_taken_for_an_instance(ready):
+def test_an_interface_that_the_host_uses_is_not_attached_to_an_instance(ready):
     ready.card("eth1")
     ip("address", "add", "198.18.9.9/24", "dev", "eth1")
     with pytest.raises(InvalidInput, match="name: eth1 has the address 198.18.9.9/24"):
@@ -133,7 +133,7 @@ def test_a_link_that_the_host_uses_is_not_taken_for_an_instance(ready):
 
 
 def until_gone(*names: str) -> None:
-    """The kernel takes its time to clear a namespace."""
+    """Wait for the kernel, which deletes a namespace asynchronously."""
     deadline = time.monotonic() + 10
     with Links() as links:
         while set(names) & set(links.names()):

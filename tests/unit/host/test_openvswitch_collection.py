@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Who comes from the collection openvswitch.openvswitch finds his bridges, ports and bonds as they were (guide_existing_ovn.rst)."""
+"""Bridges, ports and bonds that the openvswitch.openvswitch collection created stay unchanged (guide_existing_ovn.rst)."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import subprocess
 
 import pytest
 
-# What its modules run for bridges and ports: theirs is the way over ovs-vsctl.
+# The ovs-vsctl commands that its modules run for bridges and ports.
 THEIRS = """
 add-br br-ex -- set Bridge br-ex datapath_type=netdev
 set-fail-mode br-ex secure
@@ -44,13 +44,13 @@ def theirs(host, southbound):
     return host
 
 
-def test_what_the_other_collection_made_is_taken_as_it_is(theirs):
+def test_rows_of_the_other_collection_are_accepted_unchanged(theirs):
     for task, options in OURS:
         result = theirs.run(task, **options)
         assert not result["changed"], result["diff"]
 
 
-def test_what_the_other_collection_made_goes_by_its_name(theirs):
+def test_rows_of_the_other_collection_are_deleted_by_name(theirs):
     for task, name in (("port", "eth2"), ("bond", "bond1"), ("bridge", "br-ex")):
         assert theirs.run(task, name=name, state="absent")["changed"]
     assert theirs.names("Bridge") == {"br-int"}

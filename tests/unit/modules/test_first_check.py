@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The first --check of a play that makes things one by one: nothing of it is there yet, and that is no failure."""
+"""Check mode succeeds for a play that creates resources one by one, although none of them exists yet."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ BEFORE = [("logical_switch", {"name": "sw0"}), ("dhcp_options", {"name": "sw0-v4
 
 
 @pytest.mark.parametrize("name", sorted({*TABLES, *NETWORKS}))
-def test_the_examples_of_a_module_can_be_checked_before_anything_is_there(database, run, name):
+def test_module_examples_pass_check_mode_on_an_empty_database(database, run, name):
     before = database.dump()
     for example in yaml.safe_load(importlib.import_module(f"{PACKAGE}.{name}").EXAMPLES):
         action = next((key for key in example if key.startswith(PREFIX)), None)
@@ -42,18 +42,18 @@ def test_the_examples_of_a_module_can_be_checked_before_anything_is_there(databa
     assert database.dump() == before
 
 
-def test_what_is_foreseen_is_what_comes(database, run_action):
+def test_check_mode_predicts_the_real_run(database, run_action):
     run, connection = run_action, {"nb_connection": [database.server.endpoint]}
-    foreseen = [run(name, check=True, **options, **connection) for name, options in ROWS]
-    assert all(result["warnings"] for result in foreseen)
+    predicted = [run(name, check=True, **options, **connection) for name, options in ROWS]
+    assert all(result["warnings"] for result in predicted)
     for name, options in BEFORE:
         run(name, **options, **connection)
-    for (name, options), planned in zip(ROWS, foreseen):
+    for (name, options), planned in zip(ROWS, predicted):
         done = run(name, **options, **connection)
         assert [planned[key] for key in TOLD] == [done[key] for key in TOLD]
 
 
-def test_strictness_is_for_what_is_given(database, run):
+def test_strict_applies_only_to_the_given_input(database, run):
     name, options = ROWS[2]
     connection = {"nb_connection": [database.server.endpoint]}
     assert run(name, check=True, strict=True, **options, **connection)["changed"]
@@ -61,27 +61,27 @@ def test_strictness_is_for_what_is_given(database, run):
     assert result["failed"] and "invalid match expression" in result["msg"]
 
 
-def test_a_nic_whose_network_is_not_there_yet(database, run_action):
+def test_a_nic_of_a_missing_network_is_accepted_only_in_check_mode(database, run_action):
     run = run_action
     nic = {"network": "web", "instance": "www", "ipv4_address": "10.1.1.10", "nb_connection": [database.server.endpoint]}
-    foreseen = run("network_nic", check=True, **nic)
-    assert foreseen["changed"] and foreseen["plan"]["text"] == "Plan: 1 to add, 0 to change, 0 to destroy (add NIC web www eth0)."
-    assert "there is no network web" in foreseen["warnings"][0]
+    predicted = run("network_nic", check=True, **nic)
+    assert predicted["changed"] and predicted["plan"]["text"] == "Plan: 1 to add, 0 to change, 0 to destroy (add NIC web www eth0)."
+    assert "there is no network web" in predicted["warnings"][0]
     assert run("network_nic", **nic)["failed"], "a real run has nothing to foresee"
     run("network", name="web", ipv4_address="10.1.1.1/24", ipv6_address="none", nb_connection=nic["nb_connection"])
     made = run("network_nic", **nic)
-    assert [foreseen[key] for key in ("lsp", "hwaddr", "ipv4_address")] == [made[key] for key in ("lsp", "hwaddr", "ipv4_address")]
+    assert [predicted[key] for key in ("lsp", "hwaddr", "ipv4_address")] == [made[key] for key in ("lsp", "hwaddr", "ipv4_address")]
     wrong = run("network_nic", check=True, **{**nic, "network": "db", "ipv4_address": "10.1.1.300"})
     assert wrong["failed"] and "10.1.1.300" in wrong["msg"]
 
 
-def test_a_library_that_the_real_run_lacks_is_told(database, run_module, monkeypatch):
+def test_a_library_that_the_real_run_would_lack_is_reported(database, run_module, monkeypatch):
     monkeypatch.setattr(replica, "IMPORT_ERROR", ImportError("No module named 'ovs'"))
     result = run_module("logical_switch", check=True, name="sw0", wait="sb", nb_connection=[database.server.endpoint])
     assert result["failed"] and "Install python3-ovsdbapp" in result["msg"]
 
 
-def test_a_task_on_the_wrong_host_says_where_it_runs(run_module, tmp_path):
+def test_a_task_on_the_wrong_host_reports_where_it_runs(run_module, tmp_path):
     result = run_module("logical_switch", check=True, name="sw0", nb_connection=[f"unix:{tmp_path}/nb.sock"])
     assert result["failed"] and f"This task runs on {os.uname().nodename}. If the database is elsewhere" in result["msg"]
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The keys that info modules promise are there when there is nothing to tell."""
+"""Info modules return all documented keys even when there is nothing to report."""
 
 from __future__ import annotations
 
@@ -22,20 +22,20 @@ def promised(name: str) -> set[str]:
 
 
 @pytest.mark.parametrize("name, options", [("topology_info", {}), ("networks_info", {}), ("drift_info", {"document": {"networks": []}})])
-def test_of_an_empty_northbound_database(northbound, run_both, name, options):
+def test_keys_for_an_empty_northbound_database(northbound, run_both, name, options):
     result = run_both(name, nb_connection=[northbound.endpoint], **options)
     assert not promised(name) - set(result), result
 
 
 @pytest.mark.parametrize("name", ["networks_info", "chassis_membership_info"])
-def test_of_two_empty_databases(northbound, short_path, schema_root, run_both, name):
+def test_keys_for_two_empty_databases(northbound, short_path, schema_root, run_both, name):
     southbound = Server(short_path, schema_root, "OVN_Southbound")
     result = run_both(name, nb_connection=[northbound.endpoint], sb_connection=[southbound.endpoint])
     southbound.stop()
     assert not promised(name) - set(result), result
 
 
-def test_of_a_host_that_is_no_chassis(short_path, schema_root, run_module):
+def test_keys_for_a_host_that_is_not_a_chassis(short_path, schema_root, run_module):
     server = Server(short_path, schema_root, "Open_vSwitch")
     server.session().commit([{"op": "insert", "table": "Open_vSwitch", "row": {}}])
     result = run_module("chassis_info", ovs_connection=[server.endpoint])
@@ -47,6 +47,6 @@ def test_of_a_host_that_is_no_chassis(short_path, schema_root, run_module):
     ("pki_info", ("folder", "authorities_folder")),
     ("cluster_info", ("database_folder", "run_folder", "options_file", "northd_options_file", "certificate_folder")),
 ])
-def test_of_a_host_without_files(short_path, run_module, name, places):
+def test_keys_for_a_host_without_files(short_path, run_module, name, places):
     result = run_module(name, **{place: str(short_path / place) for place in places})
     assert not promised(name) - set(result), result

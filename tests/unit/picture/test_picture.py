@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Pictures show what is there, however much it is and whatever it is called."""
+"""Graphs show the whole site, whatever its size and names."""
 
 from __future__ import annotations
 
@@ -42,20 +42,20 @@ def draw(northbound):
     return lambda form, **options: run((topology_graph.ARGUMENTS, topology_graph.run_topology_graph), format=form, **options)["graph"]
 
 
-def test_an_image_has_all_networks_and_folds_what_is_too_much(draw):
+def test_an_image_shows_all_networks_and_collapses_long_lists(draw):
     texts = [each.text for each in ElementTree.fromstring(draw("svg")).iter("{http://www.w3.org/2000/svg}text")]
     assert {"uplink UPLINK", "front", "back", "quiet", "10.10.0.1/24", "c0 eth0", "peered with overlay-back-lr", SPITEFUL} <= set(texts)
     assert "and 3 more" in texts and "c9 eth0" not in texts
 
 
-def test_a_page_holds_all_of_it_and_no_name_ends_its_script(draw):
+def test_a_page_contains_everything_and_names_cannot_end_its_script(draw):
     page = draw("html")
     boxes = json.loads(re.search(r'id="boxes">(.*?)</script>', page)[1])
     assert len(boxes["network front"]["entries"]) == 15 and f"network {SPITEFUL}" in boxes
     assert page.count("</script>") == 2 and html.escape(SPITEFUL) in page
 
 
-def test_a_flowchart_joins_what_belongs_together(draw):
+def test_a_flowchart_connects_related_nodes(draw):
     lines = draw("mermaid").splitlines()
     names = {line.split('["')[1].split("<br>")[0].rstrip('"]'): line.split("[")[0].strip() for line in lines if '["' in line}
     assert lines[0] == "flowchart TB" and f"  {names['overlay-front-lr']} --- {names['front']}" in lines
@@ -74,6 +74,6 @@ def test_an_inventory_has_the_routers_peers_and_networks_of_its_database(draw):
 
 
 @pytest.mark.parametrize(("option", "value"), [("view", "physical"), ("expectations", [{"from": ["c0"], "to": ["c1"], "reachable": True}])])
-def test_what_needs_the_southbound_database_is_refused_without_it(draw, option, value):
+def test_views_that_need_the_southbound_database_are_rejected_without_it(draw, option, value):
     with pytest.raises(InvalidInput, match=f"{option}: .*sb_connection"):
         draw("html", **{option: value})

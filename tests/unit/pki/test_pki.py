@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A host gets a certificate, keeps it, and gets another in time; whom it is shown to can check it."""
+"""A host gets a certificate that peers can verify, keeps it, and renews it in time."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.once
 
 
 class Pki:
-    """An authority, and a host that asks it."""
+    """A CA, and a host that requests certificates from it."""
 
     def __init__(self, folder):
         self.folder = folder
@@ -41,7 +41,7 @@ class Pki:
         return run_pki_certificate(filled(CERTIFICATE, **{"authority": self.authority()["certificate"], **given}), check)
 
     def served(self, **options) -> dict:
-        """Ask, have it signed, and take it. Returns the last result."""
+        """Request, sign and install a certificate. Return the last result."""
         request = self.host(**options)["request"]
         return self.host(certificate=self.authority(requests=[request])["signed"][request["common_name"]], **options)
 
@@ -55,7 +55,7 @@ def pki(tmp_path) -> Pki:
     return Pki(tmp_path)
 
 
-def test_a_host_gets_a_certificate_and_then_nothing_is_left_to_do(pki):
+def test_issuing_a_certificate_is_idempotent(pki):
     assert pki.authority(check=True) == {"changed": True, "certificate": "", "signed": {}} and not os.listdir(pki.folder)
     assert pki.authority()["changed"] and not pki.authority()["changed"]
     assert pki.host(check=True)["changed"] and not (pki.folder / "host").exists()
@@ -66,7 +66,7 @@ def test_a_host_gets_a_certificate_and_then_nothing_is_left_to_do(pki):
     assert os.stat(pki.folder / "authorities" / "central").st_mode & 0o777 == 0o700
 
 
-def test_others_can_check_it_strictly(pki):
+def test_a_certificate_passes_strict_verification(pki):
     pki.served()
     context = ssl.create_default_context(cafile=str(pki.current / "ca.pem"))
     context.load_cert_chain(pki.current / "cert.pem", pki.current / "key.pem")
@@ -81,7 +81,7 @@ def test_others_can_check_it_strictly(pki):
     ({"common_name": "host2"}, "common name host1"),
     ({"renew_days": 731}, "expires"),
 ])
-def test_another_is_wanted_where_it_says_something_else(pki, options, reason):
+def test_a_certificate_that_differs_from_the_options_is_requested_again(pki, options, reason):
     pki.served()
     before = (pki.current / "cert.pem").read_text()
     asked = pki.host(**options)
@@ -90,7 +90,7 @@ def test_another_is_wanted_where_it_says_something_else(pki, options, reason):
         assert pki.served(**options)["changed"] and not pki.host(**options)["changed"]
 
 
-def test_whom_it_trusts_changes_with_the_same_key(pki):
+def test_changing_the_trusted_cas_keeps_the_key(pki):
     pki.served()
     key, other = (pki.current / "key.pem").read_text(), pki.authority("chassis")["certificate"]
     both = [pki.authority()["certificate"], other]
@@ -100,7 +100,7 @@ def test_whom_it_trusts_changes_with_the_same_key(pki):
     assert len([each for each in os.listdir(pki.folder / "host") if each[0].isdigit()]) == 2, "older ones go"
 
 
-def test_what_cannot_be_is_refused(pki):
+def test_invalid_input_is_rejected(pki):
     with pytest.raises(InvalidInput, match="common_name: 'a host'"):
         pki.host(common_name="a host")
     with pytest.raises(InvalidInput, match="names: 'x/y'"):
@@ -118,7 +118,7 @@ def test_no_host_gets_the_certificate_of_another(pki):
     assert "host1" not in openssl("x509", "-noout", "-text", given=signed)
 
 
-def test_a_new_authority_is_trusted_before_it_signs_and_the_old_one_goes_last(pki):
+def test_a_new_ca_is_trusted_before_it_signs_and_the_old_one_is_retired_last(pki):
     pki.served()
     old, before = pki.authority()["certificate"], (pki.current / "cert.pem").read_text()
     new = pki.authority(renew=True)["certificate"]
@@ -131,7 +131,7 @@ def test_a_new_authority_is_trusted_before_it_signs_and_the_old_one_goes_last(pk
     assert (pki.current / "ca.pem").read_text() == new and (pki.folder / "host" / "retired").exists()
 
 
-def test_an_authority_of_the_users_own_signs_and_is_never_replaced(pki):
+def test_a_user_provided_ca_signs_and_is_never_replaced(pki):
     own = pki.folder / "authorities" / "central"
     own.mkdir(parents=True)
     subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/O=Example/CN=Root CA", "-keyout", own / "key.pem",
@@ -143,7 +143,7 @@ def test_an_authority_of_the_users_own_signs_and_is_never_replaced(pki):
         pki.served(renew=True)
 
 
-def test_files_of_the_users_own_are_checked_and_taken(pki):
+def test_user_provided_files_are_validated_and_installed(pki):
     pki.served()
     own = shutil.copytree(pki.current, pki.folder / "own")
     pki.served(renew=True)
@@ -159,7 +159,7 @@ def test_files_of_the_users_own_are_checked_and_taken(pki):
 
 
 @pytest.mark.parametrize(("days", "warnings", "findings"), [(62, 0, 0), (59, 1, 0), (29, 1, 1)])
-def test_an_end_is_told_in_time(pki, days, warnings, findings):
+def test_expiry_is_reported_in_time(pki, days, warnings, findings):
     folder = str(pki.folder / "central")
     signed = pki.authority(requests=[pki.host(folder=folder)["request"]], certificate_days=days)["signed"]["host1"]
     pki.host(folder=folder, certificate=signed)
@@ -167,7 +167,7 @@ def test_an_end_is_told_in_time(pki, days, warnings, findings):
     assert (len(told["warnings"]), len(told["findings"])) == (warnings, findings)
 
 
-def test_a_key_that_cannot_be_read_for_long_does_not_hold_the_play(pki):
+def test_a_key_that_blocks_on_reading_does_not_block_the_play(pki):
     request = pki.host()["request"]
     key = in_use(pki.folder / "authorities" / "central") / KEY
     key.unlink()

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""There is a job template of AWX for each playbook, with questions that AWX takes. More is in test_awx_jobs.py and tests/controller."""
+"""Each playbook has an AWX job template with a valid survey. See also test_awx_jobs.py and tests/controller."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ yaml = pytest.importorskip("yaml")
 
 
 class Loader(yaml.SafeLoader):
-    """With the one word of Ansible's own that is used here."""
+    """A YAML loader that accepts Ansible's !unsafe tag."""
 
 
 Loader.add_constructor("!unsafe", yaml.SafeLoader.construct_yaml_str)
@@ -30,8 +30,8 @@ def test_each_playbook_has_a_template():
 
 
 @pytest.mark.parametrize("question", QUESTIONS, ids=lambda question: question["variable"])
-def test_awx_takes_the_question(question):
-    """By its rules; and it passes nothing where nothing is answered, instead of an empty text."""
+def test_the_survey_question_is_valid_for_awx(question):
+    """An unanswered question must pass no variable, instead of an empty string."""
     assert question.keys() <= {"variable", "question_name", "question_description", "type", "min", "max", "required", "choices"}
     assert question["type"] in {"text", "textarea", "integer", "multiplechoice"} and isinstance(question["required"], bool)
     if question["type"] == "multiplechoice":
@@ -40,7 +40,7 @@ def test_awx_takes_the_question(question):
         assert question["min"] == 1
 
 
-def test_what_is_to_be_pasted_is_the_same():
+def test_the_files_for_pasting_match_the_definitions():
     pasted = {
         "credential_types": [{**each, "kind": "cloud"} for each in DATA["ovn_awx_credential_types"]],
         "surveys": {playbook: {"name": "", "description": "", "spec": survey} for playbook, survey in TEMPLATES.items() if survey},

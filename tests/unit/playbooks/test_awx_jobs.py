@@ -1,8 +1,11 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The workflow's jobs, laid out for ansible-runner as AWX does it: credentials open databases that want a certificate, what people answer
-comes as text that is no template, and each job is told what those before it have to say."""
+"""Run the workflow's jobs with ansible-runner, as AWX does.
+
+Credentials give access to databases with TLS, survey answers are strings that are never templated, and each job receives the artifacts
+of earlier jobs.
+"""
 
 from __future__ import annotations
 
@@ -28,18 +31,18 @@ sandbox = pytest.importorskip("jinja2.sandbox")
 
 
 class Answer(str):
-    """What a person typed."""
+    """A survey answer."""
 
 
 class Dumper(yaml.SafeDumper):
-    """Of AWX: nothing that people say is a template."""
+    """Marks survey answers as unsafe, as AWX does."""
 
 
 Dumper.add_representer(Answer, lambda dumper, text: dumper.represent_scalar("!unsafe", str(text)))
 
 
 def listen(server: Server, authority: Authority) -> str:
-    """Have a database listen with TLS; its endpoint."""
+    """Make a database listen with TLS, and return its endpoint."""
     port = free_port()
     certificate, key = authority.sign(server.database, "IP:127.0.0.1")
     server.stop()
@@ -58,7 +61,7 @@ def cloud(tmp_path_factory, schema_root):
 
 @pytest.fixture
 def credentials(cloud, tmp_path) -> dict[str, dict]:
-    """One of each type; the inventory says nothing of the databases."""
+    """One credential of each type. The inventory does not mention the databases."""
     authority = Authority(tmp_path, "authority")
     certificate, key = authority.sign("client", "DNS:client")
     for name in ("ovn_northbound_connection", "ovn_southbound_connection"):
@@ -76,7 +79,7 @@ def filled(templates: dict[str, str], values: dict) -> dict[str, str]:
 
 
 def injected(folder: Path, credentials: dict[str, dict]) -> tuple[dict, dict]:
-    """The environment and the variables that a job gets of its credentials."""
+    """Return the environment and the variables that credentials inject into a job."""
     environment, variables = {}, {}
     for kind in DATA["ovn_awx_credential_types"]:
         inputs, injectors = credentials[kind["name"]], kind["injectors"]
@@ -93,7 +96,7 @@ def injected(folder: Path, credentials: dict[str, dict]) -> tuple[dict, dict]:
 
 
 def job(folder: Path, cloud: Cloud, credentials: dict[str, dict], step: dict, told: dict) -> dict:
-    """Run a step of the workflow; what it has to say to the next ones."""
+    """Run a step of the workflow and return its artifacts."""
     for name in ("env", "inventory"):
         (folder / name).mkdir(parents=True)
     (folder / "project").symlink_to(PLACE)
@@ -103,12 +106,12 @@ def job(folder: Path, cloud: Cloud, credentials: dict[str, dict], step: dict, to
     environment, variables = injected(folder / "env", credentials)
     (folder / "env" / "credentials").write_text(yaml.dump({name: Answer(text) for name, text in variables.items()}, Dumper=Dumper))
     (folder / "env" / "extravars").write_text(yaml.dump({"ovn_serial": Answer("50%"), **step.get("extra_data", {}), **told}, Dumper=Dumper))
-    # One for all jobs: from the second on it has what was true before.
+    # All jobs share the fact cache, so later ones see outdated facts.
     (folder / "env" / "settings").write_text(yaml.safe_dump({"fact_cache": str(folder.parent / "facts")}))
     (folder / "env" / "envvars").write_text(yaml.safe_dump({**cloud.environment(), **environment}))
     arguments = [*(["--check"] if step.get("job_type") == "check" else []), *(["--diff"] if step.get("diff_mode") else [])]
     playbook = step["unified_job_template"].removeprefix("OVN ")
-    # The networks alone, as no host is real here, for hosts that leave nobody out.
+    # Apply only the networks, because no host is real here, with a limit that includes every host.
     part = "-t networks -l central,h0,h1" if playbook == "site" else ""
     (folder / "env" / "cmdline").write_text(" ".join([*arguments, f"-u root --forks=5 {part} -e @{folder}/env/credentials"]))
     run = subprocess.run([sys.executable, "-m", "ansible_runner", "run", folder, "--playbook", f"playbooks/{playbook}.yml", "--ident", "1"],
@@ -142,7 +145,7 @@ def test_the_workflow_checks_applies_and_verifies(tmp_path, cloud, credentials):
 
 @pytest.mark.parametrize(("hosts", "words"), [(["h0"], "no host in the group ovn_central"), (["central", "h1"], "c0 on h0")])
 def test_a_slice_is_refused(cloud, monkeypatch, hosts, words):
-    """AWX gives each a part of the hosts, and does not say so."""
+    """AWX silently gives each slice a subset of the hosts."""
     monkeypatch.setattr(cloud, "hosts", [each for each in cloud.hosts if each in hosts])
     monkeypatch.setattr(cloud, "centrals", {name: its for name, its in cloud.centrals.items() if name in hosts})
     run = cloud.play("site.yml")
@@ -168,7 +171,7 @@ def test_a_text_area_reaches_every_host_and_leaves_it_its_own_lists(cloud, monke
 
 
 def test_instances_of_a_text_area_join_those_that_the_chassis_know(cloud, monkeypatch):
-    """Whichever host comes first in the inventory, and without a turn for each host."""
+    """This does not depend on the order of the hosts, and needs no loop over them."""
     monkeypatch.setitem(cloud.centrals, "central", {"ovn_instances": []})
     select = {"ansible.builtin.import_role": {"name": "overlay.ovn.common", "tasks_from": "selected"}}
     say = {"ansible.builtin.debug": {"msg": "{{ inventory_hostname }} has {{ ovn_instances | map(attribute='name') | join(' ') }}."}}
@@ -181,12 +184,12 @@ def test_instances_of_a_text_area_join_those_that_the_chassis_know(cloud, monkey
     ({"ovn_extra": "ovn_networks: [a"}, "ovn_extra: is not valid YAML"),
     ({"ovn_extra": "ovn_networks: [{name: guests}]", "ovn_networks": []}, "ovn_networks is set with -e"),
 ])
-def test_a_text_area_that_cannot_be_added_is_refused(cloud, given, words):
+def test_a_text_area_that_cannot_be_added_is_rejected(cloud, given, words):
     run = cloud.play("site.yml", "-e", json.dumps(given))
     assert run.status != 0 and words in run.text and not run.modules, run.text
 
 
-def test_a_text_in_place_of_a_list_is_refused_in_a_line(cloud):
+def test_a_string_in_place_of_a_list_is_rejected_in_one_line(cloud):
     run = cloud.play("site.yml", "-e", json.dumps({"ovn_networks": "- name: guests\n"}))
     assert run.status != 0 and "ovn_networks must be a list" in run.text and not run.modules, run.text
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""No chassis loses the southbound database because a run has it listen elsewhere, and does not tell the chassis."""
+"""A run must not move the southbound listeners without reconfiguring the chassis."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ TLS = ("-e", "ovn_tls=true")
 
 @pytest.fixture(name="cloud", scope="module")
 def _cloud(tmp_path_factory, schema_root):
-    """Two chassis are connected, to databases in plain TCP."""
+    """Two chassis are connected to the databases over plain TCP."""
     made = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)
     attend(made)
     yield made
@@ -30,12 +30,12 @@ def _cloud(tmp_path_factory, schema_root):
 
 @pytest.fixture(autouse=True)
 def _sockets(cloud, monkeypatch):
-    """They are where those of a central host would be."""
+    """The sockets are at the paths of a central host."""
     monkeypatch.setenv("OVN_NB_DB", cloud.northbound.endpoint)
     monkeypatch.setenv("OVN_SB_DB", cloud.northd.southbound.endpoint)
 
 
-def test_tls_is_refused_where_chassis_would_not_hear_of_it(cloud):
+def test_tls_is_rejected_if_chassis_would_not_be_reconfigured(cloud):
     run = cloud.play("site.yml", *TLS, "--limit", "central,h0")
     assert run.status != 0 and not run.on("_certificates"), run.text
     said = " ".join(run.text.split())
@@ -43,19 +43,19 @@ def test_tls_is_refused_where_chassis_would_not_hear_of_it(cloud):
 
 
 @pytest.mark.parametrize("tags", ["central,chassis", pytest.param("all,central", marks=pytest.mark.long)])
-def test_a_run_that_tells_all_chassis_is_not_refused(cloud, tags):
+def test_a_run_that_reconfigures_all_chassis_is_accepted(cloud, tags):
     run = cloud.play("site.yml", *TLS, "--tags", tags)
     assert run.status == 0 and set(run.on("chassis")) == {"h0", "h1"}, run.text
 
 
 def listening(target: str, owner: str | None = None) -> dict:
-    """What is seen of a southbound database that listens where rows say."""
+    """Return the state of a southbound database whose listeners are configured by rows."""
     rows = [{"target": target, "owner": owner, "role": "ovn-controller"}]
     database = {"name": "OVN_Southbound", "remotes": ["db:OVN_Southbound,SB_Global,connections"], "connections": rows}
     return {"scale_answers": {"overlay.ovn.cluster_info": {"central": {"databases": [database]}}}}
 
 
-def test_a_run_that_reaches_no_chassis_is_refused_only_where_a_port_goes(cloud):
+def test_a_run_without_chassis_is_rejected_only_if_it_closes_a_port(cloud):
     closed = {"ovn_central_options": ["--db-sb-create-insecure-remote=no"]}
     cases = [{}, {"ovn_tls": True, "ovn_central_force": True}, listening("ptcp:6642"), {**closed, **listening("pssl:6642:198.18.0.1", OWNER)}]
     role = {"name": "overlay.ovn.central", "tasks_from": "preflight"}
@@ -65,7 +65,7 @@ def test_a_run_that_reaches_no_chassis_is_refused_only_where_a_port_goes(cloud):
     assert "listening on pssl:6642:198.18.0.1" in " ".join(run.text.split())
 
 
-def test_a_host_that_comes_back_gets_its_certificate_and_a_check_run_does_without(cloud):
+def test_a_returning_host_gets_its_certificate_and_check_mode_works_without_it(cloud):
     chassis = {"differs": False, "usable": False, "reason": "", "common_name": ""}
     missing = json.dumps({"scale_answers": {"overlay.ovn._certificates": {"h1": {"certificates": {"chassis": chassis}}}}})
     run = cloud.play("restore.yml", *TLS, "--check", "-e", missing, "-e", "ovn_hosts=h1", "-e", "ovn_wait_timeout=1")

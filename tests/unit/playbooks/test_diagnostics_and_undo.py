@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The playbooks that answer questions and take changes back, over real databases and a real ovn-northd."""
+"""The diagnostic and undo playbooks, with real databases and a real ovn-northd."""
 
 from __future__ import annotations
 
@@ -27,10 +27,10 @@ def cloud(tmp_path_factory, schema_root):
     made.stop()
 
 
-def test_a_change_is_rehearsed_made_and_taken_back(cloud):
-    foreseen = cloud.play("site.yml", "--check", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_plan_graph": str(cloud.folder / "plan.svg")}))
-    said = " ".join(foreseen.text.split())
-    assert foreseen.status == 0 and "not met after this change: c0 reaches c1 (tcp port 80)" in said, said
+def test_a_change_is_simulated_applied_and_rolled_back(cloud):
+    predicted = cloud.play("site.yml", "--check", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_plan_graph": str(cloud.folder / "plan.svg")}))
+    said = " ".join(predicted.text.split())
+    assert predicted.status == 0 and "not met after this change: c0 reaches c1 (tcp port 80)" in said, said
     assert "Changed reachability results" in said and "~ c1 eth0" in (cloud.folder / "plan.svg").read_text()
     refused = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_rehearse": "required"}))
     assert refused.status != 0 and "The planned change would break this reachability expectation. Nothing was changed." in " ".join(refused.text.split())
@@ -46,7 +46,7 @@ def test_a_change_is_rehearsed_made_and_taken_back(cloud):
     assert "Networks: No changes." in cloud.play("site.yml", "--tags", "networks").text
 
 
-def test_a_rehearsal_that_is_required_is_never_left_out(cloud):
+def test_a_required_simulation_is_never_skipped(cloud):
     required = {"ovn_simulate": "required", "ovn_expectations": [{"from": "c0", "to": "c1", "port": 80}]}
     lost = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, **required, "ovn_southbound_connection": ["unix:/nowhere"]}))
     assert lost.status != 0 and "unix:/nowhere" in lost.text and "PLAY [Configure" not in lost.text, lost.text
@@ -60,7 +60,7 @@ def test_an_unchanged_site_verifies_expectations_only_at_the_end(cloud):
     assert run.status != 0 and "1 of 1 expectations are not met" in run.text and "Expectation not met" not in run.text, run.text
 
 
-def test_a_question_is_answered(cloud):
+def test_explain_reports_reachability(cloud):
     run = cloud.play("explain.yml", "-e", "ovn_from=c0", "-e", "ovn_to=c1", "-e", "ovn_port=80")
     assert run.status == 0 and "does not reach c1 eth0 (10.10.0.3): c0 eth0 is down: nothing is attached to its port." in run.text, run.text
     assert "h0 has no interface for port overlay-net0-instance-c0-eth0." in run.text, run.text
@@ -68,8 +68,8 @@ def test_a_question_is_answered(cloud):
 
 
 @pytest.mark.parametrize("view", ["logical", "physical"])
-def test_an_inventory_is_drawn_as_its_databases_are(cloud, monkeypatch, view):
-    """And while no host answers."""
+def test_the_graphs_of_an_inventory_and_of_its_databases_agree(cloud, monkeypatch, view):
+    """This also works while no host is reachable."""
 
     def drawn(source: str) -> str:
         file = cloud.folder / f"{source}.svg"
@@ -84,12 +84,12 @@ def test_an_inventory_is_drawn_as_its_databases_are(cloud, monkeypatch, view):
     assert KEY.findall(meant) == (KEY.findall(there) if view == "logical" else ["host h0", "host h1"])
 
 
-def test_the_status_tells_what_is_not_as_expected(cloud):
+def test_status_reports_unmet_expectations(cloud):
     run = cloud.play("status.yml", "-e", json.dumps({"ovn_expectations": [{"from": "c0", "to": "c1"}]}))
     assert run.status != 0 and "1 of 1 expectations are not met" in run.text, run.text
 
 
-def test_filters_tell_what_the_database_has(cloud):
+def test_filters_return_the_contents_of_the_database(cloud):
     that = ["info | overlay.ovn.instance_addresses('c1') | first == '10.10.0.3'", "info | overlay.ovn.instance_addresses('c1', 'eth0') | length == 2",
             "'c1' | overlay.ovn.port_name('net0', networks=ovn_networks) in info.nics | map(attribute='lsp')"]
     tasks = [{"overlay.ovn.networks_info": {"nb_connection": [cloud.northbound.endpoint]}, "register": "info"}, {"ansible.builtin.assert": {"that": that}}]

@@ -42,7 +42,7 @@ def test_a_central_host_is_known_under_any_name(packages, told, lacks):
     assert lacks_central({"ansible_facts": {"ovn_installed_packages": packages}, **told}) == lacks
 
 
-def test_databases_of_others_get_no_certificates_of_ours():
+def test_external_databases_get_no_managed_certificates():
     others = {"ovn_manage_packages": False, "ovn_manage_services": False, "ansible_facts": {"os_family": "Alpine"}}
     for told, paths in (({}, ["ovn_tls"]), ({"ovn_tls": False}, [])):
         assert [fault.path for fault in distribution_faults({"h1": {**others, **told}}, ["h1"], ["h1"], ["Debian"])] == paths

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The playbook drift: each difference is a line that says whose it is, and nothing is written."""
+"""The drift playbook reports one line per difference, with its owner, and writes nothing."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from .test_status import attend
 from .test_support import dead
 
 pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
-# What a person does by hand, another manager beside us, and a host that was only deleted from the inventory.
+# Manual changes, rows of another management system, and a host that was only deleted from the inventory.
 BY_HAND = (
     "lsp-add overlay-net0-ls-int probe",
     "lsp-add overlay-net0-ls-int other -- set Logical_Switch_Port other 'external_ids:\"neutron:port_name\"=x'",
@@ -43,23 +43,23 @@ def cloud(tmp_path_factory, schema_root):
 
 
 def held(cloud: Cloud) -> str:
-    """All that the northbound database holds, with its version of each row."""
+    """Return all northbound rows with their versions."""
     return subprocess.run(["ovsdb-client", "dump", cloud.northbound.endpoint], capture_output=True, text=True, check=True).stdout
 
 
-def test_where_all_agree_it_is_green(cloud):
+def test_the_playbook_succeeds_without_drift(cloud):
     run = cloud.play("drift.yml")
     assert run.status == 0 and "Inventory, databases and hosts agree." in run.text, run.text
 
 
-def test_the_module_tells_what_a_document_lacks(cloud):
+def test_the_module_reports_what_a_configuration_lacks(cloud):
     task = {"overlay.ovn.drift_info": {"nb_connection": [cloud.northbound.endpoint], "document": {"networks": []}}, "register": "drift"}
     run = cloud.play([{"hosts": "localhost", "gather_facts": False, "module_defaults": {"group/overlay.ovn.ovn": {"timeout": 7}}, "tasks": [
         task, {"ansible.builtin.debug": {"var": "drift.differences"}}]}], "-vvv")
     assert run.status == 0 and "network net0 is in the database but not" in run.text and '"timeout": 7' in run.text, run.text
 
 
-def test_each_difference_is_told_and_nothing_is_written(cloud):
+def test_each_difference_is_reported_and_nothing_is_written(cloud):
     for command in BY_HAND:
         subprocess.run(f"ovn-nbctl --db={cloud.northbound.endpoint} {command}", shell=True, check=True)
     subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", "chassis-add", "h9", "geneve", "198.18.4.9"], check=True)
@@ -89,22 +89,22 @@ def test_each_difference_is_told_and_nothing_is_written(cloud):
     (["link a"], ["link a"], True, ""), (["link a"], ["link a", "link b"], True, "differ from"),
     (["link a"], [], False, "differ from"), (["unit a"], ["unit b"], False, "after a reboot"), (["link a", "unit a"], [], True, ""),
 ])
-def test_links_that_somebody_changed_are_told_beside_missing_ones(add, change, is_missing, told):
+def test_modified_interfaces_are_reported_with_missing_ones(add, change, is_missing, told):
     plan = {"names": {"add": add, "change": change, "destroy": []}, "text": ""}
     assert told in "".join(_altered("h1", plan, is_missing)) and bool(told) == bool(list(_altered("h1", plan, is_missing)))
 
 
-def test_who_was_evacuated_need_not_be_there():
+def test_an_evacuated_gateway_is_not_reported_as_missing():
     assert list(missing_chassis({"chassis": [{"name": "h1"}], "evacuated": ["h2"]}, ["h1", "h2", "h3"])) == [
         "chassis h3 is not registered in the southbound database. Check ovn-controller on that host."]
 
 
-def test_all_that_site_makes_is_compared():
+def test_every_resource_type_that_site_creates_is_compared():
     """Both playbooks take their resources from this property."""
     assert Networks(Inventory({"h0": {}}).site()).resources.keys() == DOCUMENT.keys()
 
 
-def test_a_first_option_of_its_kind_does_not_make_an_entry_new():
+def test_the_first_option_of_its_kind_does_not_report_a_resource_as_new():
     each = {"after_header": "network net1", "before": {}, "after": {"bridge_mtu": 1300}}
     assert _entry(each) == "network net1: bridge_mtu is unset in the database, 1300 in the inventory."
     assert _entry({**each, "after": {"name": "net1"}}) == "network net1 is in the inventory but not in the database."

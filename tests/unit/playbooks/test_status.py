@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The playbook status: it shows what is there, and its exit status says whether something is wrong."""
+"""The status playbook shows the state of the site, and its exit status reports problems."""
 
 from __future__ import annotations
 
@@ -35,12 +35,12 @@ def cloud(tmp_path_factory, schema_root):
 
 
 def stats(text: str) -> dict:
-    """What a run hands to workflows."""
+    """Return the statistics that a run passes to workflows."""
     return json.JSONDecoder().raw_decode(text.partition("CUSTOM STATS")[2].partition("RUN:")[2].lstrip())[0]
 
 
 def attend(cloud: Cloud) -> None:
-    """What ovn-controller does on both hosts: chassis are there, and have all ports."""
+    """Register the chassis of all hosts and bind every port to h0, as ovn-controller would."""
     session = cloud.northd.southbound.session()
     names = {host: f"00000000-0000-4000-8000-00000000000{number}" for number, host in enumerate(cloud.hosts)}
     for number, (host, uuid) in enumerate(names.items()):
@@ -52,7 +52,7 @@ def attend(cloud: Cloud) -> None:
 
 
 @pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
-def test_a_cluster_is_shown_and_judged(cloud, monkeypatch):
+def test_a_cluster_is_shown_and_evaluated(cloud, monkeypatch):
     assert cloud.play("site.yml").status == 0
     monkeypatch.setenv("ANSIBLE_SHOW_CUSTOM_STATS", "1")
     # A reboot can leave a port marked as up without a chassis.
@@ -69,7 +69,7 @@ def test_a_cluster_is_shown_and_judged(cloud, monkeypatch):
     assert "h1    h1.example  geneve 198.18.4.2" in run.text and "10.10.0.1/16 fd42:10::1/64" in run.text
 
 
-def test_packages_that_the_databases_wait_for_are_a_fault(tmp_path, schema_root):
+def test_a_pending_schema_conversion_is_a_problem(tmp_path, schema_root):
     host = Host(tmp_path / "a", (schema_root / SCHEMAS["OVN_Northbound"]).parent)
     host.member(address=host.address, election_timer=1000)
     host.start()
@@ -90,7 +90,7 @@ def test_instances_are_pinged_while_the_first_central_host_is_down(cloud, monkey
     assert run.status == 2 and run.text.count("host central1 is unreachable") == 1, run.text
 
 
-def test_who_pings_whom():
+def test_ping_sources_and_targets_are_selected():
     pings = status_pings({"nics": NICS}, INSTANCES, ["198.18.1.1"])
     assert [(each["netns"], each["to"], each["address"]) for each in pings.pop("h0")] == [
         ("n0", "c1", "10.10.0.1"), ("n0", "outside", "198.18.1.1"), ("n1", "c2", "10.10.0.2"), ("n1", "outside", "198.18.1.1"),

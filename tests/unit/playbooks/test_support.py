@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The playbook support: one archive for who is to help, without secrets, whatever is broken."""
+"""The support playbook collects one redacted bundle, even from a broken site."""
 
 from __future__ import annotations
 
@@ -27,19 +27,19 @@ TUNNEL = ("type=geneve", "options:remote_ip=198.18.0.12", "options:key=flow", "o
 
 
 def unpacked(archive: bytes) -> dict[str, str]:
-    """The files of an archive, which are all in one folder."""
+    """Return the files of an archive, which are all in one directory."""
     with tarfile.open(fileobj=io.BytesIO(archive)) as files:
         return {each.name.partition("/")[2]: files.extractfile(each).read().decode() for each in files}
 
 
 def index(texts: dict[str, str]) -> list[list[str]]:
-    """Its lines: of what, and what of it."""
+    """Parse the lines of the bundle's index."""
     return [line.split(maxsplit=1) for line in texts["INDEX.txt"].splitlines() if line]
 
 
 @pytest.fixture
 def switch(short_path, schema_root, monkeypatch):
-    """An Open vSwitch that the programs on this machine take for its own, with secrets in its rows and its log."""
+    """An Open vSwitch that local programs use by default, with secrets in its rows and its log."""
     server = Server(short_path, schema_root, "Open_vSwitch")
     (short_path / "db.sock").symlink_to(server.socket)
     for variable in ("OVS_RUNDIR", "OVS_LOGDIR", "OVN_LOGDIR"):
@@ -53,7 +53,7 @@ def switch(short_path, schema_root, monkeypatch):
 
 @pytest.fixture
 def cloud(tmp_path_factory, schema_root):
-    """One with a secret in its northbound database."""
+    """A site with a secret in its northbound database."""
     made = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)
     subprocess.run(["ovn-nbctl", f"--db={made.northbound.endpoint}", "set", "NB_Global", ".", "options:api_token=hunter2"], check=True)
     yield made
@@ -61,14 +61,14 @@ def cloud(tmp_path_factory, schema_root):
 
 
 def dead(*hosts: str) -> dict:
-    """Variables with which these hosts do not answer."""
+    """Return variables that make these hosts unreachable."""
     return {"ansible_connection": f"{{{{ 'ssh' if inventory_hostname in {list(hosts)} else 'local' }}}}", "ansible_ssh_executable": "/bin/false"}
 
 
 @pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
 @pytest.mark.usefixtures("switch")
-def test_one_archive_has_all_but_secrets(cloud):
-    """In a check run, too: whoever is careful gets it."""
+def test_the_bundle_contains_everything_except_secrets(cloud):
+    """It is also written in check mode."""
     file = cloud.folder / "bundle.tar.gz"
     file.touch(0o644)
     run = cloud.play("support.yml", "--check", "-e", f"ovn_support={file}", "-v")
@@ -84,8 +84,8 @@ def test_one_archive_has_all_but_secrets(cloud):
 
 
 @pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
-def test_hosts_that_are_dead_stop_nobody(cloud, monkeypatch):
-    """And the archive is where the operator is."""
+def test_unreachable_hosts_do_not_prevent_the_bundle(cloud, monkeypatch):
+    """The archive is written to the working directory."""
     monkeypatch.delenv("PWD", raising=False)
     monkeypatch.chdir(cloud.folder)
     cloud.variables |= dead("central", "h1")
@@ -100,14 +100,14 @@ def test_hosts_that_are_dead_stop_nobody(cloud, monkeypatch):
 @pytest.mark.parametrize(("silent", "folder", "told"), [
     (["central", "h0", "h1"], "", "No host responded: "), ([], "/nowhere/", "directory /nowhere does not exist"),
 ])
-def test_no_archive_is_no_success(cloud, silent, folder, told):
+def test_the_playbook_fails_if_no_bundle_is_written(cloud, silent, folder, told):
     cloud.variables |= dead(*silent)
     run = cloud.play("support.yml", "-e", f"ovn_support={folder or cloud.folder}/x.tar.gz")
     assert run.status != 0 and told in " ".join(run.text.split()) and not (cloud.folder / "x.tar.gz").exists(), run.text
 
 
 def told(folder: Path, *tools: str) -> dict[str, str]:
-    """What is in the archive of a host that has these programs only, and its logs in a folder."""
+    """Return the bundle contents of a host that has only these programs, and its logs in a directory."""
     (folder / "bin").mkdir()
     for tool in ("base64", "basename", "gzip", "sed", "sh", "tail", "timeout", "tr", *tools):
         (folder / "bin" / tool).symlink_to(shutil.which(tool))
@@ -116,14 +116,14 @@ def told(folder: Path, *tools: str) -> dict[str, str]:
     return unpacked(base64.b64decode(support({"h0": {"__diagnostics_gathered": {"stdout": said}}}, ["h0"], {"msg": "Nobody listens."}, [])))
 
 
-def test_a_program_that_is_missing_is_named(tmp_path):
+def test_a_missing_program_is_reported(tmp_path):
     texts = told(tmp_path, "uname")
     assert "h0/ovs-show.txt" not in texts and "Linux" in texts["h0/versions.txt"]
     assert ["h0/ovs-show.txt", "ovs-vsctl is not installed"] in index(texts)
     assert ["status.txt", "cannot read the databases: Nobody listens."] in index(texts)
 
 
-def test_of_a_long_log_the_end_is_told_and_no_half_of_a_secret(tmp_path):
+def test_a_long_log_is_truncated_without_exposing_part_of_a_secret(tmp_path):
     (tmp_path / "ovs-vswitchd.log").write_text(f'psk="{"hunter2 " * 200}"\n' * 2000 + "the end\n")
     log = told(tmp_path)["h0/ovs-vswitchd.log"]
     assert log.endswith("\nthe end\n") and "hunter" not in log and log.count("psk=") > 1000

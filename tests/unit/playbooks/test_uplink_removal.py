@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""An uplink that is marked absent leaves the gateways and the database, and none that a network is on."""
+"""An absent uplink is removed from the gateways and the database, unless a network uses it."""
 
 from __future__ import annotations
 
@@ -30,14 +30,14 @@ def cloud(tmp_path_factory, schema_root):
     made.stop()
 
 
-def remembered(cloud: Cloud) -> set[str]:
+def stored_uplinks(cloud: Cloud) -> set[str]:
     rows = cloud.northbound.session().read([{"op": "select", "table": "Copp", "where": [], "columns": ["name"]}])[0]
     return {row["name"] for row in rows if "uplink" in row["name"]}
 
 
-def test_an_uplink_goes_with_its_last_network(cloud):
+def test_an_uplink_is_deleted_with_its_last_network(cloud):
     assert cloud.play("site.yml", *STAGES).status == 0
-    assert remembered(cloud) == {"overlay-uplink-UPLINK", "overlay-uplink-OTHER"}
+    assert stored_uplinks(cloud) == {"overlay-uplink-UPLINK", "overlay-uplink-OTHER"}
     cloud.variables["ovn_uplinks"][1]["state"] = "absent"
     used = cloud.play("site.yml", *STAGES)
     assert used.status != 0 and "ovn_uplinks: uplink OTHER has state: absent" in " ".join(used.text.split()), used.text
@@ -45,23 +45,23 @@ def test_an_uplink_goes_with_its_last_network(cloud):
     cloud.variables["ovn_networks"][1]["network"] = "UPLINK"
     assert cloud.play("site.yml", *STAGES, "--check").status == 0, "the network will have left"
     gone = cloud.play("site.yml", *STAGES)
-    assert gone.status == 0 and remembered(cloud) == {"overlay-uplink-UPLINK"}, gone.text
+    assert gone.status == 0 and stored_uplinks(cloud) == {"overlay-uplink-UPLINK"}, gone.text
     assert {each["host"] for each in gone.modules if each["within"].endswith("deleted or disabled uplinks")} == set(cloud.hosts)
     again = cloud.play("site.yml", *STAGES)
     assert again.status == 0 and "changed: [" not in again.text, again.text
 
 
 @pytest.mark.parametrize("tags", ["all,networks", "tagged,uplinks"])
-def test_an_uplink_goes_in_a_whole_run_that_names_one_part_too(cloud, tags):
+def test_an_uplink_is_deleted_in_a_full_run_that_also_names_a_stage(cloud, tags):
     assert cloud.play("site.yml", *STAGES).status == 0
     cloud.variables["ovn_uplinks"][1]["state"] = "absent"
     cloud.variables["ovn_networks"][1]["network"] = "UPLINK"
     gone = cloud.play("site.yml", "--tags", tags)
-    assert gone.status == 0 and remembered(cloud) == {"overlay-uplink-UPLINK"}, gone.text
+    assert gone.status == 0 and stored_uplinks(cloud) == {"overlay-uplink-UPLINK"}, gone.text
 
 
-def test_an_uplink_stays_for_a_network_that_the_inventory_does_not_have(cloud):
-    """The check run says so too, and no host is taken off it."""
+def test_an_uplink_is_kept_for_a_network_outside_the_inventory(cloud):
+    """Check mode reports the same, and no host is detached."""
     assert cloud.play("site.yml", *STAGES).status == 0
     del cloud.variables["ovn_networks"][1]
     cloud.variables["ovn_uplinks"][1]["state"] = "absent"
@@ -85,15 +85,15 @@ def taken_off(run: Run) -> list[str]:
     return [each["host"] for each in run.modules if each["within"].endswith("deleted or disabled uplinks")]
 
 
-def test_a_gateway_that_loses_one_uplink_leaves_its_networks_alone(cloud):
-    """Also with the uplinks and networks alone, when no host has said what it is wired to."""
+def test_a_gateway_that_loses_one_uplink_leaves_only_its_networks(cloud):
+    """This also holds for a run of only uplinks and networks, in which no host reports its attached uplinks."""
     attend(cloud)
     assert cloud.play("site.yml", *STAGES).status == 0
     both = set(cloud.hosts)
     assert gateways(cloud, "net0") == gateways(cloud, "net1") == both
     cloud.variables["ovn_uplink_parents"] = "{{ {'OTHER': 'none'} if inventory_hostname == 'h1' else {} }}"
-    foreseen = cloud.play("site.yml", *STAGES, "--check")
-    assert foreseen.status == 0 and "changed: [" in foreseen.text and gateways(cloud, "net1") == both, foreseen.text
+    predicted = cloud.play("site.yml", *STAGES, "--check")
+    assert predicted.status == 0 and "changed: [" in predicted.text and gateways(cloud, "net1") == both, predicted.text
     left = cloud.play("site.yml", *STAGES)
     assert left.status == 0 and taken_off(left) == ["h1"], left.text
     assert gateways(cloud, "net1") == {"h0"} and gateways(cloud, "net0") == both
@@ -109,7 +109,7 @@ def test_a_host_that_becomes_another_chassis_leaves_under_its_old_name(cloud):
     assert renamed.status == 0 and gateways(cloud, "net0") == gateways(cloud, "net1") == {"h0", "node1"}, renamed.text
 
 
-def test_the_last_gateway_keeps_its_uplink_and_instances_are_told_all_the_same(cloud):
+def test_the_last_gateway_keeps_its_uplink_and_instances_are_still_configured(cloud):
     attend(cloud)
     assert cloud.play("site.yml", *STAGES).status == 0
     cloud.variables["ovn_uplink_parents"] = {"OTHER": "none"}
@@ -121,7 +121,7 @@ def test_the_last_gateway_keeps_its_uplink_and_instances_are_told_all_the_same(c
     assert "c0: no such namespace" in refused.text.partition("is the last gateway")[2]
 
 
-def test_who_was_evacuated_does_not_come_back_to_an_uplink_that_it_has_lost(cloud):
+def test_an_evacuated_gateway_does_not_rejoin_an_uplink_that_it_lost(cloud):
     attend(cloud)
     assert cloud.play("site.yml", *STAGES).status == 0
     databases = {"nb_connection": "{{ ovn_northbound_connection }}", "sb_connection": "{{ ovn_southbound_connection }}"}

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What cannot be done is told before any host is touched: nobody loses a NIC in a run that fails."""
+"""Errors are reported before any host is changed, so a failing run detaches no NIC."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def cloud(tmp_path_factory, schema_root):
 
 
 def refused(cloud: Cloud, playbook: str, **variables) -> str:
-    """What a playbook says that fails before a host has done anything."""
+    """Return the output of a playbook that fails before changing a host."""
     before, kept = ports(cloud), cloud.variables
     cloud.variables = {**kept, **variables}
     run = cloud.play(playbook)
@@ -39,12 +39,12 @@ def refused(cloud: Cloud, playbook: str, **variables) -> str:
     ([{"network": "net0", "listen_address": "203.0.113.5", "target_address": "10.10.0.2"}], [], "203.0.113.5 is not in"),
     ([], [{"name": "vlan7", "network": "net0", "nested": "eth9", "vlan": 7}], "eth9"),
 ])
-def test_a_mistake_beside_an_instance_that_is_removed(cloud, forwards, nics, told):
+def test_invalid_input_prevents_the_removal_of_an_instance(cloud, forwards, nics, told):
     first, second = cloud.variables["ovn_instances"]
     instances = [{**first, "state": "absent"}, {**second, "nics": second["nics"] + nics}]
     assert told in refused(cloud, "site.yml", ovn_instances=instances, ovn_network_forwards=forwards)
 
 
-def test_a_teardown_while_a_network_has_a_nic_that_the_inventory_does_not_name(cloud):
+def test_teardown_is_rejected_while_a_network_has_a_nic_outside_the_inventory(cloud):
     said = refused(cloud, "teardown.yml", ovn_instances=cloud.variables["ovn_instances"][:1])
     assert "network net0 is in use by" in said and "-e ovn_networks_force=true" in said

@@ -56,7 +56,7 @@ def params(arguments: dict, **options) -> dict:
 
 @dataclass(frozen=True)
 class Site:
-    """The databases of the site above, and tasks that speak to them. There are no hosts, so ports are taken for attached."""
+    """The databases of the site above, and tasks that use them. There are no hosts, so ports are assumed to be up."""
 
     northbound: Server
     southbound: Server
@@ -65,7 +65,7 @@ class Site:
         return networks.run_networks(self._params(networks.ARGUMENTS, options), check)
 
     def expect(self, *expectations: dict, **options) -> dict:
-        """Judge expectations; their ends are texts with commas."""
+        """Evaluate expectations whose sources and targets are comma-separated strings."""
         entries = [{"reachable": True, **each, "from": each["from"].split(","), "to": each["to"].split(",")} for each in expectations]
         params = self._params(reachability.ARGUMENTS, {"ignore_down": True, **options, "expectations": entries})
         return reachability.run_reachability(params, False)

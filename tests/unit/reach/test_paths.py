@@ -134,10 +134,10 @@ def test_every_combination_of_ecmp_members_is_traced(site):
 
 
 def test_a_missing_snat_rule_is_reported(site):
-    question = {"from": "lonely", "to": "outside"}
-    assert site.expect(question, details=True)["expectations"][0]["connections"][0]["uplink_source"].startswith("198.18.1.10")
+    expectation = {"from": "lonely", "to": "outside"}
+    assert site.expect(expectation, details=True)["expectations"][0]["connections"][0]["uplink_source"].startswith("198.18.1.10")
     nbctl(site, "lr-nat-del overlay-apart-lr snat 10.10.3.0/24")
-    result = site.expect(question, {**question, "reachable": False}, details=True)
+    result = site.expect(expectation, {**expectation, "reachable": False}, details=True)
     assert [each["met"] for each in result["expectations"]] == [False, False]
     assert result["expectations"][0]["connections"][0]["uplink_source"] == "10.10.3.10"
     assert "SNAT rule on router overlay-apart-lr" in explain(result, {}, {}, [])[1]

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Flows that let a packet pass are not enough: nobody is said to be reached where the hosts cannot carry it."""
+"""Logical flows are not enough: a target is unreachable if the hosts cannot carry the traffic."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from ..plugin_utils.eda.test_event_source import write
 from .conftest import SITE, params
 
 GATEWAY, WWW = "cr-overlay-front-lr-lrp-ext", "overlay-front-instance-www-eth0"
-PLACES = {"h1": "overlay-front-instance-c1-eth0", "h2": WWW, "h3": GATEWAY}
+PORTS_BY_HOST = {"h1": "overlay-front-instance-c1-eth0", "h2": WWW, "h3": GATEWAY}
 INSIDE, BALANCED = {"from": "c1", "to": "www", "port": 443}, {"from": "outside", "to": "203.0.113.6", "port": 443}
 
 
@@ -25,8 +25,8 @@ def bind(port: str, chassis: list) -> dict:
     return op.update("Port_Binding", [["logical_port", "==", port]], {"chassis": chassis, "up": True})
 
 
-def judged(site, expectation: dict) -> dict:
-    site.networks(network_address_sets=[{"name": f"s{uuid.uuid4().hex}"}], wait="sb")  # ovn-northd has seen all before it
+def evaluated(site, expectation: dict) -> dict:
+    site.networks(network_address_sets=[{"name": f"s{uuid.uuid4().hex}"}], wait="sb")  # ovn-northd has processed all earlier changes
     return site.expect(expectation, ignore_down=False)["expectations"][0]["connections"][0]
 
 
@@ -36,21 +36,21 @@ def judged(site, expectation: dict) -> dict:
     (BALANCED, ["h3", "h1"], bind(GATEWAY, ["set", []]), "no chassis is the gateway of router overlay-front-lr"),
     (BALANCED, ["h3", "h1"], bind(WWW, ["set", []]), "www eth0 is down"),
 ], ids=["zones", "mapping", "gateway", "second backend"])
-def test_what_the_hosts_lack_is_the_reason(site, expectation, chassis, fault, reason):
+def test_a_missing_host_prerequisite_is_given_as_the_reason(site, expectation, chassis, fault, reason):
     site.networks(networks=[{**SITE["networks"][0], "chassis": ["h3"]}], wait="sb")
-    for name, port in PLACES.items():
+    for name, port in PORTS_BY_HOST.items():
         host, encap = str(uuid.uuid4()), str(uuid.uuid4())
         mapped = ["map", [["ovn-bridge-mappings", "other:br0,UPLINK:br1"]]]
         write(site.southbound, op.insert("Encap", encap, {"type": "geneve", "ip": f"198.18.0.{name[1]}", "chassis_name": name}),
               op.insert("Chassis", host, {"name": name, "encaps": ["uuid", encap], "other_config": mapped}), bind(port, ["uuid", host]))
-    whole = judged(site, expectation)
+    whole = evaluated(site, expectation)
     assert (whole["reason"], whole["chassis"]) == ("", chassis)
     write(site.southbound, fault)
-    assert reason in judged(site, expectation)["reason"]
+    assert reason in evaluated(site, expectation)["reason"]
 
 
-def test_what_a_router_has_learnt_wrongly_is_told(site):
-    """Not what is right, and not what it has learnt of others."""
+def test_wrong_mac_bindings_are_reported(site):
+    """Correct bindings and those of unknown neighbours are not."""
     asked = params(networks_info.ARGUMENTS, nb_connection=[site.northbound.endpoint], sb_connection=[site.southbound.endpoint], strangers=True)
     apart, back = networks_info.run_networks_info(asked, False)["networks"][:2]
     inner, outer, other = "overlay-front-lr-lrp-int", "overlay-front-lr-lrp-ext", "02:00:00:00:00:99"

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Who reaches whom, and why not: what an operator is told before anybody has sent a packet."""
+"""The reachability module reports which connections work, and why others do not, without sending packets."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ REASONS = {
 }
 
 
-def test_what_is_not_met_is_told_with_its_reason(site):
+def test_an_unmet_expectation_is_reported_with_its_reason(site):
     result = site.expect(*(entry for entry, _reason in REASONS.values()))
     assert result["failed"] and result["msg"].startswith("10 of 10 expectations are not met:")
     for (_entry, reason), told in zip(REASONS.values(), result["expectations"]):
@@ -71,7 +71,7 @@ def test_what_is_not_met_is_told_with_its_reason(site):
 
 
 def test_networks_may_have_the_same_addresses(site):
-    """Those of tenants who know nothing of each other."""
+    """Isolated tenants may use overlapping subnets."""
     twins = [{"name": name, "network": "none", "ipv4_address": "10.10.7.1/24", "ipv6_address": "none"} for name in ("aa", "zz")]
     nics = [{"network": name, "instance": f"{name}{number}", "ipv4_address": f"10.10.7.{number + 10}"} for name in ("aa", "zz") for number in range(2)]
     site.networks(networks=twins, network_nics=nics, wait="sb")
@@ -81,7 +81,7 @@ def test_networks_may_have_the_same_addresses(site):
         site.expect({"from": "aa1", "to": "10.10.7.10"})
 
 
-def test_forwards_are_judged_as_packets_have_shown(site):
+def test_verdicts_on_forwards_match_real_packets(site):
     """An internal forward serves its network and its peers only. A target reaches itself through its forward, whatever its egress rules."""
     site.networks(
         network_forwards=[{"network": "front", "listen_address": "10.10.1.200", "target_address": "10.10.1.10"}],
@@ -92,7 +92,7 @@ def test_forwards_are_judged_as_packets_have_shown(site):
     assert "failed" not in result, result["msg"]
 
 
-def test_the_way_of_a_packet_is_told(site):
+def test_the_path_of_a_packet_is_reported(site):
     connection = site.expect({"from": "c1", "to": "db1", "port": 5432})["expectations"][0]["connections"][0]
     assert connection == {"from": "c1 eth0 (10.10.1.10)", "to": "db1 eth0 (10.10.2.10)", "reached": True, "reason": "", "path": [
         "network front", "router overlay-front-lr", "router overlay-back-lr", "network back"], "remedy": "", "chassis": [],
@@ -100,12 +100,12 @@ def test_the_way_of_a_packet_is_told(site):
     assert site.expect({"from": "c1", "to": "db1", "port": 22})["expectations"][0]["connections"][0]["path"] == connection["path"], "not the refusal's"
 
 
-def test_a_nic_that_is_attached_nowhere_reaches_nobody(site):
+def test_an_unattached_nic_reaches_nothing(site):
     result = site.expect({"from": "c1", "to": "c3"}, ignore_down=False)
     assert "c1 eth0 is down: nothing is attached to its port" in result["msg"]
 
 
-def test_whom_nobody_knows_is_refused(site):
+def test_unknown_names_are_rejected(site):
     with pytest.raises(InvalidInput) as caught:
         site.expect({"from": "fronts", "to": "c1"}, {"from": "c1", "to": "c3", "protocol": "tcp"}, {"from": "c1", "to": "c1"},
                     {"from": "c1", "to": "c3", "port": 0})
@@ -116,8 +116,8 @@ def test_whom_nobody_knows_is_refused(site):
     assert "expectations[3].port: 0" in text
 
 
-def test_a_router_that_has_yet_to_ask_for_a_nic_comes_to_it(site):
-    """Behind l3only it asks when the first packet comes."""
+def test_a_router_reaches_a_nic_after_neighbor_resolution(site):
+    """With l3only, the router resolves the address when the first packet arrives."""
     network = {"name": "routed", "network": "UPLINK", "ipv4_nat": True, "ipv4_address": "10.10.8.1/24", "ipv4_l3only": True,
                "ipv6_address": "fd42:8::1/64", "ipv6_l3only": True, "ipv6_dhcp_stateful": True}
     nics = [{"network": "routed", "instance": f"r{number}", "ipv4_address": f"10.10.8.1{number}", "ipv6_address": f"fd42:8::1{number}"}

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A change that would cut somebody off is told, or refused, before it is made."""
+"""A change that would break connectivity is reported or rejected before it is applied."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ MIXED = {
 }
 
 
-def test_a_change_that_breaks_an_expectation_is_refused(site):
+def test_a_change_that_breaks_an_expectation_is_rejected(site):
     before = site.dump()
     with pytest.raises(InvalidInput) as caught:
         site.networks(**CLOSED, expectations=[SERVED], verify_unchanged=False)
@@ -42,24 +42,24 @@ def test_a_change_that_breaks_an_expectation_is_refused(site):
     assert site.dump() == before
 
 
-def test_with_a_warning_it_is_made_all_the_same(site):
-    foreseen = site.networks(check=True, **CLOSED, expectations=[SERVED], unmet="warn")
+def test_unmet_warn_applies_the_change_anyway(site):
+    predicted = site.networks(check=True, **CLOSED, expectations=[SERVED], unmet="warn")
     done = site.networks(**CLOSED, expectations=[SERVED], unmet="warn")
-    assert foreseen["changed"] and done["changed"] and foreseen["diff"] == done["diff"]
-    for result in (foreseen, done):
+    assert predicted["changed"] and done["changed"] and predicted["diff"] == done["diff"]
+    for result in (predicted, done):
         assert not result["expectations"][0]["met"]
         assert "c1 reaches www" in result["warnings"][-1]
 
 
-def test_who_comes_with_a_change_is_judged_with_it(site):
+def test_a_nic_that_the_change_adds_is_evaluated_with_it(site):
     nic = {"network": "front", "instance": "c9", "ipv4_address": "10.10.1.90"}
     expected = [{**SERVED, "from": ["c9"]}]
     result = site.networks(check=True, network_nics=[nic], expectations=expected)
     assert result["changed"] and result["expectations"][0]["met"] and result["expectations"][0]["checked"] == 2
 
 
-def test_a_check_run_says_that_it_writes_to_copies(site, monkeypatch):
-    """Who reads "writing" in the log of a check run would stop it."""
+def test_check_mode_reports_that_it_writes_to_copies(site, monkeypatch):
+    """A bare "writing" in the log of a dry run would alarm the operator."""
     lines, begin = [], PROGRESS.begin
     monkeypatch.setattr(PROGRESS, "begin", lambda *doing: (begin(*doing), lines.append(str(PROGRESS))))
     site.networks(check=True, **CLOSED, expectations=[SERVED], unmet="warn")
@@ -86,7 +86,7 @@ def test_a_change_that_northd_has_not_processed_is_simulated(site, database, sho
 
 
 @pytest.mark.integration
-def test_nothing_of_the_shadow_remains(site, tmp_path_factory, monkeypatch):
+def test_the_database_copies_are_cleaned_up(site, tmp_path_factory, monkeypatch):
     folder = tmp_path_factory.mktemp("r")
     monkeypatch.setattr(tempfile, "tempdir", str(folder))
     site.networks(check=True, **CLOSED, expectations=[SERVED], unmet="warn")
@@ -95,7 +95,7 @@ def test_nothing_of_the_shadow_remains(site, tmp_path_factory, monkeypatch):
 
 
 @pytest.mark.integration
-def test_nothing_remains_of_a_task_that_is_killed(site, tmp_path_factory, monkeypatch):
+def test_a_killed_task_leaves_no_files_or_processes(site, tmp_path_factory, monkeypatch):
     folder = tmp_path_factory.mktemp("r")
     monkeypatch.setattr(tempfile, "tempdir", str(folder))
     monkeypatch.setattr(tracer, "read_trace", lambda _text: os.kill(os.getpid(), signal.SIGKILL))
@@ -109,18 +109,18 @@ def test_nothing_remains_of_a_task_that_is_killed(site, tmp_path_factory, monkey
     assert task.exitcode == -signal.SIGKILL
 
 
-def test_a_change_that_leaves_nobody_to_be_reached_is_refused(site):
+def test_a_change_that_leaves_no_target_is_rejected(site):
     with pytest.raises(InvalidInput, match="there is no NIC in acl web. The planned change would break this reachability expectation"):
         site.networks(network_nics=[{**SITE["network_nics"][1], "security_acls": []}], expectations=[{**SERVED, "to": ["acl web"]}])
 
 
-def test_verdicts_that_turn_are_told_both_ways(site):
+def test_changed_verdicts_are_reported_in_both_directions(site):
     result = site.networks(check=True, **CLOSED, expectations=[{**SERVED, "port": port} for port in (443, 80, 22)], unmet="warn")
     lost, won, same = (each["changes"] for each in result["expectations"])
     assert "(10.10.1.10) does not reach www" in lost[0] and won[0] == "c1 eth0 (10.10.1.10) reaches www eth0 (10.10.1.20) on tcp port 80" and not same
 
 
-def test_a_picture_marks_what_would_change_and_nothing_else(site):
+def test_a_graph_marks_exactly_the_planned_changes(site):
     def marked(change: dict) -> set[str]:
         texts = ElementTree.fromstring(site.networks(check=True, graph="svg", **change)["graph"]).iter("{http://www.w3.org/2000/svg}text")
         return {each.text for each in texts if {"add", "change", "destroy"} & set(each.get("class", "").split())}

@@ -32,13 +32,15 @@ class Board(Database):
         self.write(*(op.delete(name, []) for name in self.schema.tables))
 
     def changed(self, data, folder: Path) -> tuple[dict, bool]:
-        """A database with rows of ours, of others and of nobody, after any change. Returns what it was before, and whether a way back is
-        kept."""
+        """Apply a random change to a database with managed, foreign and unowned rows.
+
+        Return the previous state, and whether rollback data was saved.
+        """
         self.wipe()
         others, ours = data.draw(documents(self.schema)), data.draw(revisions(self.schema, roots_stay=data.draw(st.booleans())))
         first, second = data.draw(st.permutations([*ours, {}]))[:2]
         for document, owner in ((others, "other"), (first, "ansible")):
-            with suppress(InvalidInput):  # what both say together may break a rule
+            with suppress(InvalidInput):  # the two inputs may be invalid in combination
                 self.topology(document, owner=owner)
         marked = [table for table in sorted(self.schema.tables) if "external_ids" in self.schema[table].columns]
         bare = data.draw(st.lists(st.sampled_from(marked), max_size=5, unique=True))
@@ -46,12 +48,12 @@ class Board(Database):
         before, state = self.settled(), data.draw(st.sampled_from([*STATES, "absent"]))
         try:
             done = self.topology(second, state=state, allow_empty=True, backup=True, backup_dir=str(folder))
-        except OvnError:  # it would leave what others have without what that needs, say
+        except OvnError:  # for example, it would delete a row that a foreign row depends on
             return before, False
         return before, done["changed"]
 
     def settled(self) -> dict:
-        """All rows, but for VLANs that are northd's to copy from what is requested: there is none here."""
+        """Return all rows, except the VLAN tags that ovn-northd copies from the requested ones. It does not run here."""
         rows = self.dump()
         for port in rows["Logical_Switch_Port"]:
             port["tag"] = port["tag"] if port["tag_request"] is None else port["tag_request"]

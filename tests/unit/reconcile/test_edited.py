@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Rules without names that somebody edits: port 22 stays open where the old one is left in force."""
+"""Editing rules that have no name. If the old rule stayed in force, port 22 would stay open."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def test_an_edited_row_with_an_id_is_the_same_row(site, four_steps, kind):
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_without_an_id_the_old_row_stays_and_is_told(site, kind):
+def test_without_an_id_the_old_row_is_kept_and_reported(site, kind):
     table, row, edit = KINDS[kind]
     assert "warnings" not in site.task(table, **row)
     result = site.task(table, **{**row, **edit})
@@ -63,20 +63,20 @@ def test_without_an_id_the_old_row_stays_and_is_told(site, kind):
     {"match": "outport == @web && tcp.dst == {80, 443}", "priority": 99},
     {"match": "outport == @web && tcp.dst == {80, 443}", "direction": "from-lport", "action": "drop"},
 ])
-def test_rules_beside_each_other_are_not_doubted(site, other):
+def test_distinct_rules_produce_no_warning(site, other):
     site.task(nb.ACL, **ACL)
     result = site.task(nb.ACL, **{**ACL, **other})
     assert not [each for each in result.get("warnings", ()) if "edited" in each]
 
 
-def test_rows_of_others_and_those_that_the_task_names_are_no_leftovers(site):
+def test_foreign_rows_and_rows_in_the_task_are_not_leftovers(site):
     site.task(nb.STATIC_ROUTE, **ROUTE, owner="somebody")
     hops = [{**ROUTE, "nexthop": f"10.0.0.{number}"} for number in (3, 4)]
     routes = [{key: value for key, value in each.items() if key != "router"} for each in hops]
     assert "warnings" not in site.topology({"routers": [{"name": "r0", "static_routes": routes}]})
 
 
-def test_a_row_that_was_made_without_an_id_gets_one(site, four_steps):
+def test_a_row_created_without_an_id_gets_one(site, four_steps):
     site.task(nb.ACL, **ACL)
     made = site.row("ACL")
     four_steps(lambda **rest: site.task(nb.ACL, **rest), **ACL, id="web")
@@ -87,7 +87,7 @@ def test_a_row_that_was_made_without_an_id_gets_one(site, four_steps):
         site.task(nb.ACL, **ACL)
 
 
-def test_two_ids_are_not_for_one_row(site):
+def test_one_row_cannot_have_two_ids(site):
     site.task(nb.ACL, **ACL, id="one")
     with pytest.raises(InvalidInput, match="^id: ACL .* id 'one'"):
         site.task(nb.ACL, **ACL, id="two")

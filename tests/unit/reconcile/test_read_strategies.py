@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""How rows are read depends on how many there are, and on whether some may go. What becomes of them must not."""
+"""The read strategy depends on the number of rows and on possible deletions. The result must not."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def rule_of(database, switch: str) -> str:
 
 
 @sizes
-def test_a_rule_that_was_edited_by_hand_does_not_go_in_place_of_the_one_it_had_been(database, count):
+def test_a_manually_edited_rule_is_not_deleted_in_place_of_the_original(database, count):
     database.topology(switches(count))
     database.nbctl("set", "ACL", rule_of(database, "sw0"), "match=ip6")
     database.topology(switches(count, state="absent"), state="replaced", ignore=["ACL ip6"])
@@ -44,7 +44,7 @@ def test_a_rule_that_was_edited_by_hand_does_not_go_in_place_of_the_one_it_had_b
 
 @sizes
 @pytest.mark.parametrize("leaving", [["clear", "Logical_Switch", "sw0", "acls"], ["ls-del", "sw0"]], ids=["its switch stays", "goes"])
-def test_of_a_rule_that_was_moved_by_hand_check_and_run_say_where_it_is(database, count, leaving):
+def test_both_modes_report_the_parent_of_a_manually_moved_rule(database, count, leaving):
     database.topology(switches(count))
     database.nbctl("ls-add", "other", "--", "add", "Logical_Switch", "other", "acls", rule_of(database, "sw0"), "--", *leaving)
     for check in (True, False):
@@ -60,7 +60,7 @@ def test_the_rules_of_a_switch_that_was_renamed_by_hand_stay_with_it(database, c
     assert [row["_uuid"] for row in database.rows("ACL")] == [rule_of(database, "other")]
 
 
-def test_check_mode_knows_that_a_switch_cannot_go_whose_port_is_needed(database):
+def test_check_mode_rejects_deleting_a_switch_whose_port_is_referenced(database):
     if "Network_Function" not in database.server.session().schema.tables:
         pytest.skip("before network functions, nothing needs a port")
     database.topology({"switches": [{"name": "sw", "ports": [{"name": "p"}]}]})
@@ -71,7 +71,7 @@ def test_check_mode_knows_that_a_switch_cannot_go_whose_port_is_needed(database)
 
 
 @sizes
-def test_of_a_rule_that_hangs_at_two_switches_check_and_run_name_the_other(database, count):
+def test_both_modes_name_the_other_switch_of_a_shared_rule(database, count):
     database.topology(switches(count))
     database.nbctl("ls-add", "other", "--", "add", "Logical_Switch", "other", "acls", rule_of(database, "sw0"))
     for check in (True, False):
@@ -95,7 +95,7 @@ def test_check_mode_knows_that_a_meter_cannot_lose_its_last_band(database):
 
 
 @sizes
-def test_certificates_go_with_all_else_of_their_owner(database, count):
+def test_certificates_are_deleted_with_the_other_rows_of_their_owner(database, count):
     files = {"server_private_key": "/k", "server_certificate": "/c", "server_ca_cert": "/a"}
     database.topology({**switches(count), "nb_global": {"ssl": files}})
     database.topology({}, state="overridden", allow_empty=True)
@@ -111,7 +111,7 @@ def test_a_rule_with_a_name_of_another_system_is_not_changed(database, count):
 
 
 def _by_hand(board, table: str, row: dict) -> list[list[dict]]:
-    """What somebody may do to a row, each a transaction."""
+    """Return possible manual changes to a row, one transaction each."""
     where, declared, columns = [op.by_uuid(row["_uuid"])], TABLES[table], board.schema[table].columns
     unmarked = {"external_ids": ["map", []]}
     edits = [{name: 9 if columns[name].key.type == "integer" else "ip6"} for name in declared.key if name in columns]
@@ -132,13 +132,13 @@ def _outcome(board, document: dict, **options) -> list[str]:
 
 @quiet(rounds(60, 2000))
 @given(data=st.data())
-def test_a_task_does_the_same_when_its_rows_are_read_as_many(board, monkeypatch, data):
+def test_bulk_reading_does_not_change_the_result(board, monkeypatch, data):
     board.wipe()
     first, second = data.draw(revisions(board.schema, roots_stay=False))
     assume(_outcome(board, first) and board.uuids())
     rows = [(table, row) for table, some in board.dump().items() for row in some]
     for table, row in data.draw(st.lists(st.sampled_from(rows), max_size=3)):
-        with suppress(OvnError):  # the server does not let everything be done
+        with suppress(OvnError):  # the server rejects some of these changes
             board.write(*data.draw(st.sampled_from(_by_hand(board, table, row))))
     document, state = data.draw(st.sampled_from([first, second])), data.draw(st.sampled_from([*STATES, "absent"]))
     as_few = _outcome(board, document, state=state, check=True)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A change of a topology is taken back: its rows are as before, and what others did since stays."""
+"""Rolling back a topology change restores its rows, and keeps later changes by others."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ WEB = {
 
 @pytest.fixture
 def undo(database, tmp_path):
-    """Change the database of WEB, have others write, and take the change back."""
+    """Change the database of WEB, let others write, and roll the change back."""
 
     def run(document: dict, others=lambda: None, **options) -> dict:
         assert database.topology(document, backup=True, backup_dir=str(tmp_path), **options)["backup_file"]
@@ -37,7 +37,7 @@ def undo(database, tmp_path):
     return run
 
 
-def test_references_of_rows_that_stayed_come_back(database, undo):
+def test_references_from_remaining_rows_are_restored(database, undo):
     before = database.dump()
     undo({"switches": [{"name": "web", "ports": [{"name": "web1", "state": "absent"}]}]})
     undo({"dhcp_options": [{"name": "web", "state": "absent"}]})
@@ -45,7 +45,7 @@ def test_references_of_rows_that_stayed_come_back(database, undo):
     assert len(database.row("Port_Group")["ports"]) == 2 and database.row("Logical_Switch_Port", name="web1")["dhcpv4_options"]
 
 
-def test_a_route_comes_back_with_its_session_and_a_gateway_with_its_name(database, undo):
+def test_a_route_is_restored_with_its_session_and_a_gateway_with_its_name(database, undo):
     session = {"logical_port": "out", "dst_ip": "198.18.0.2"}
     port = {"name": "out", "mac": "00:16:3e:00:01:01", "networks": ["198.18.0.1/24"], "gateway_chassis": [{"chassis_name": "host1"}]}
     route = {"ip_prefix": "0.0.0.0/0", "nexthop": "198.18.0.2", "output_port": "out", "bfd": session}
@@ -57,8 +57,8 @@ def test_a_route_comes_back_with_its_session_and_a_gateway_with_its_name(databas
     assert database.dump() == before
 
 
-def test_a_row_is_in_its_group_again_where_that_still_names_it(database, undo):
-    """Earlier releases left such references; the server dies of one that is filled unseen."""
+def test_a_restored_row_rejoins_a_group_that_still_references_it(database, undo):
+    """Earlier releases left such dangling references. The server crashes if one becomes valid without being rewritten."""
     port = database.row("Logical_Switch_Port", name="web1")["_uuid"]
 
     def others() -> None:
@@ -74,7 +74,7 @@ def test_a_row_is_in_its_group_again_where_that_still_names_it(database, undo):
     assert port in database.row("Port_Group")["ports"] and database.holes() == []
 
 
-def test_members_that_others_put_into_a_list_since_stay(database, undo):
+def test_members_that_others_added_since_are_kept(database, undo):
     def others() -> None:
         database.write(op.mutate("Address_Set", [], [["addresses", "insert", "10.1.0.9"]]))
 
@@ -82,7 +82,7 @@ def test_members_that_others_put_into_a_list_since_stay(database, undo):
     assert database.row("Address_Set")["addresses"] == {"10.1.0.1", "10.1.0.2", "10.1.0.9"}
 
 
-def test_what_others_removed_since_is_not_made_again(database, undo):
+def test_rows_that_others_deleted_since_are_not_recreated(database, undo):
     def others() -> None:
         database.topology({"switches": [{"name": "web", "state": "absent"}]})
 
@@ -93,15 +93,15 @@ def test_what_others_removed_since_is_not_made_again(database, undo):
     assert database.row("Port_Group")["ports"] == frozenset()
 
 
-def test_the_mark_of_an_owner_leaves_with_the_change_that_brought_it(database, undo):
+def test_an_owner_key_is_removed_with_the_change_that_added_it(database, undo):
     database.insert("Logical_Switch", name="theirs")
     before = database.dump()
     undo({"switches": [{"name": "theirs"}]}, adopt=True)
     assert database.dump() == before
 
 
-def test_a_change_that_others_rest_on_is_not_taken_back(database, undo):
-    """The name of a port group is what rules speak of; a set of addresses is referred to, and the server would not let it go."""
+def test_a_change_that_others_depend_on_is_not_rolled_back(database, undo):
+    """Rules reference a port group by name. An address set has a strong reference, so the server would reject its deletion."""
     def others() -> None:
         database.topology({"routers": [{"name": "r1", "nat": [
             {"type": "snat", "external_ip": "198.18.0.1", "logical_ip": "10.0.0.0/24", "allowed_ext_ips": "guests"}]}]})
@@ -111,7 +111,7 @@ def test_a_change_that_others_rest_on_is_not_taken_back(database, undo):
     assert database.row("Address_Set", name="guests")
 
 
-def test_the_document_of_a_way_back_is_a_topology(database, tmp_path):
+def test_rollback_data_is_a_topology(database, tmp_path):
     database.topology(WEB)
     before = database.dump()
     done = database.topology({"switches": [{"name": "web", "state": "absent"}]}, backup=True, backup_dir=str(tmp_path), return_previous=True)
@@ -120,7 +120,7 @@ def test_the_document_of_a_way_back_is_a_topology(database, tmp_path):
     assert database.dump() == before
 
 
-def test_taking_back_can_be_taken_back(database, undo, tmp_path):
+def test_a_rollback_can_be_rolled_back(database, undo, tmp_path):
     document = {"switches": [{"name": "web", "ports": [{"name": "web2"}]}], "port_groups": [{"name": "servers"}]}
     database.topology(document, state="replaced", backup=True, backup_dir=str(tmp_path))
     changed = database.dump()
@@ -129,7 +129,7 @@ def test_taking_back_can_be_taken_back(database, undo, tmp_path):
     assert database.dump() == changed
 
 
-def test_networks_and_topologies_know_their_own_changes(database, tmp_path):
+def test_networks_and_topologies_have_separate_histories(database, tmp_path):
     (tmp_path / "2026-12-21T11-30-05-301174Z.json").write_text("{}")
     with pytest.raises(InvalidInput, match="rollback: .* is empty"):
         database.topology({}, restore="last", backup_dir=str(tmp_path))
@@ -140,13 +140,13 @@ def test_networks_and_topologies_know_their_own_changes(database, tmp_path):
     ({"port_groups": [{"name": "g", "ports": {"p": "gone"}}]}, r"ports: 'p': 'gone' is not a valid state"),
     ({"port_groups": [{"name": "g", "ports": {"p": "present"}}]}, r"ports: there is no Logical_Switch_Port p"),
 ], ids=["a row without its UUID", "no state", "no such member"])
-def test_what_only_a_way_back_writes_is_judged_too(database, document, message):
+def test_input_that_only_rollback_data_contains_is_validated(database, document, message):
     with pytest.raises(InvalidInput, match=message):
         database.topology(document)
 
 
-def test_what_others_speak_of_by_now_stays(database, undo):
-    """Without the set, OVN would leave their rule out, and let packets pass."""
+def test_rows_that_others_now_reference_are_kept(database, undo):
+    """Without the set, OVN would ignore their rule and let packets pass."""
     rule = {"direction": "to-lport", "priority": 9, "match": "ip4.src == $blocked", "action": "drop"}
     with pytest.raises(InvalidInput, match="Address_Set blocked .* ACL"):
         undo({"address_sets": [{"name": "blocked", "addresses": ["10.2.0.1"]}]},

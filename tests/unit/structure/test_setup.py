@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What "make demo" and "make test" begin with on a bare machine."""
+"""The setup that "make demo" and "make test" run on a bare machine."""
 
 from __future__ import annotations
 

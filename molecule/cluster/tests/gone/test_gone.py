@@ -40,8 +40,8 @@ def test_the_users_own_authorities_sign_on_another_host() -> None:
         host("outside").check_output(
             f"mkdir -p {AUTHORITIES}/{name} && cd {AUTHORITIES}/{name} && "
             f"openssl req -x509 -newkey rsa:2048 -nodes -days 3000 -subj /CN=own-{name} -keyout key.pem -out cert.pem")
-    site.foresees("site.yml", *CENTRAL, *own)
-    site.foresees("rotate.yml", "-e", "ovn_rotate=authorities", *own)
+    site.checks_and_runs("site.yml", *CENTRAL, *own)
+    site.checks_and_runs("rotate.yml", "-e", "ovn_rotate=authorities", *own)
     assert not changed(site.succeeds("site.yml", *CENTRAL, *own))
     for name in CHASSIS:
         assert host(name).run(f"ls {AUTHORITIES}/central").rc != 0

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""One central host becomes three, these get TLS, become five, and three again. Each file goes on where the one before has ended."""
+"""Grow one central host to three, enable TLS, grow to five and shrink to three. Each file continues from the previous one."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def test_one_host_becomes_three() -> None:
     assert all(host("host1").run(f"ls /var/lib/ovn/ovn{database}_db.db.backup-*").rc == 0 for database in DATABASES)
 
 
-def test_the_cluster_gets_tls() -> None:
+def test_tls_is_enabled_on_a_running_cluster() -> None:
     THREE.refuses("would not reconfigure these chassis", "site.yml", *CENTRAL)
     with unnoticed("the cluster goes from TCP to TLS"):
         THREE.converges()
@@ -33,7 +33,7 @@ def test_three_become_five_and_three_again() -> None:
         FIVE.converges(*CONTROL)
     THREE.refuses("central_remove playbook with -e ovn_hosts=198.18.0.14", "site.yml", *CENTRAL)
     with unnoticed("five become three"):
-        FIVE.foresees("central_remove.yml", "-e", "ovn_hosts=host4,host5")
+        FIVE.checks_and_runs("central_remove.yml", "-e", "ovn_hosts=host4,host5")
         THREE.converges(*CONTROL)
     assert host("host5").run(f"ls {FILES} || ls /etc/ovn/pki/central || nft list table inet overlay_ovn_central").rc != 0
 

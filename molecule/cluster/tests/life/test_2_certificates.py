@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Whom the databases let in, and new keys while all goes on."""
+"""Client authentication of the databases, and key rotation without an outage."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from lab import CHASSIS, first_process, host, rows, underlay
 
 PORTS = (6641, 6642, 6643, 6644, 16642)
 OWN = "/etc/ovn/pki/central/current"
-# A server that takes a client answers its echo, on the ports of the cluster, too.
+# A server that accepts a client answers its echo request, also on the RAFT ports.
 KNOCK = """
 import socket, ssl, sys
 address, port, folder = sys.argv[1:]
@@ -32,7 +32,7 @@ def opens(source: str, folder: str, target: str = "host2") -> set[int]:
 
 
 def signed(name: str, authority: str, usages: str, last_day: str = "20990101") -> str:
-    """The folder of a certificate on host1, which keeps the authorities."""
+    """Return the directory of a new certificate on host1, the CA host."""
     settings = ("[ca]\ndefault_ca=own\n[own]\ndatabase=index\nnew_certs_dir=.\nrand_serial=yes\ndefault_md=sha256\npolicy=names\n"
                 f"x509_extensions=uses\n[names]\ncommonName=supplied\n[uses]\nextendedKeyUsage={usages}\n")
     signer = f"-cert {authority}/cert.pem -keyfile {authority}/key.pem" if authority else "-selfsign -keyfile key.pem"
@@ -44,7 +44,7 @@ def signed(name: str, authority: str, usages: str, last_day: str = "20990101") -
 
 
 def stolen() -> str:
-    """Where host5, which is no central host, has the files of the chassis host3."""
+    """Return the directory in which host5, which is not a central host, has the certificate and key of the chassis host3."""
     source, target = (f"/proc/{first_process(name)}/root" for name in ("host3", "host5"))
     shutil.copytree(f"{source}/etc/ovn/pki/chassis/current", f"{target}/tmp/stolen", dirs_exist_ok=True)
     return "/tmp/stolen"
@@ -55,7 +55,7 @@ def sessions() -> list[str]:
     return [host(name).check_output("ss -Htnp state established dport 6642 | awk '/ovn-controller/ { print $3, $4 }'") for name in CHASSIS]
 
 
-def test_no_port_takes_plain_tcp_or_a_certificate_that_is_not_right() -> None:
+def test_every_port_rejects_plain_tcp_and_invalid_certificates() -> None:
     central = "/etc/overlay-ovn/authorities/central/current"
     assert opens("host1", signed("right", central, "clientAuth")) == set(PORTS)
     assert not opens("host1", "-")
@@ -65,7 +65,7 @@ def test_no_port_takes_plain_tcp_or_a_certificate_that_is_not_right() -> None:
 
 
 @pytest.mark.parametrize("meanwhile", ["true", "systemctl start nftables", "systemctl reload nftables", "systemctl stop nftables"])
-def test_a_chassis_certificate_opens_the_port_of_chassis_alone(meanwhile: str) -> None:
+def test_a_chassis_certificate_opens_only_the_chassis_port(meanwhile: str) -> None:
     """The host's own firewall flushes all rules."""
     host("host2").check_output(meanwhile)
     assert opens("host5", stolen()) == {6642}
@@ -75,12 +75,12 @@ def test_site_repairs_a_flushed_or_edited_firewall() -> None:
     host("host1").check_output("nft flush chain inet overlay_ovn_central input")
     host("host2").check_output("nft insert rule inet overlay_ovn_central central accept")
     assert 16642 in opens("host5", stolen())
-    assert changed(THREE.foresees("site.yml", *CENTRAL)) == {"host1", "host2"}
+    assert changed(THREE.checks_and_runs("site.yml", *CENTRAL)) == {"host1", "host2"}
     assert opens("host5", stolen(), "host1") == opens("host5", stolen()) == {6642}
 
 
 @pytest.mark.parametrize("command", ["chassis-del host1", "set Chassis host1 other_config:mine=true", "chassis-add host9 geneve 198.18.0.99"])
-def test_a_chassis_changes_no_other(command: str) -> None:
+def test_a_chassis_cannot_change_another_chassis(command: str) -> None:
     files = stolen()
     done = host("host5").run(f"ovn-sbctl --timeout=5 --no-leader-only -p {files}/key.pem -c {files}/cert.pem -C {files}/ca.pem "
                              f"--db=ssl:198.18.0.12:6642 {command}")
@@ -104,8 +104,8 @@ def test_certificates_are_replaced_and_sessions_stay() -> None:
     assert not keys() & before and all(connected) and sessions() == connected
 
 
-def test_authorities_are_replaced_though_the_first_run_ends_half_way() -> None:
-    """One host fails when the others have come to trust the new ones."""
+def test_ca_rotation_completes_after_an_interrupted_run() -> None:
+    """One host fails after the others have started to trust the new CAs."""
     rotate, files = ("rotate.yml", "-e", "ovn_rotate=authorities"), stolen()
     host("host1").check_output(f"rm -rf /tmp/before && cp -rL {OWN} /tmp/before")
     Site(dead="host3").refuses("down: host3", *rotate)
@@ -119,7 +119,7 @@ def test_authorities_are_replaced_though_the_first_run_ends_half_way() -> None:
     assert not changed(THREE.succeeds("site.yml", *CENTRAL))
 
 
-def test_a_certificate_of_the_users_own_is_taken_and_its_end_is_told() -> None:
+def test_a_user_provided_certificate_is_installed_and_its_expiry_is_reported() -> None:
     last_day = host("host1").check_output("date -d '20 days' +%Y%m%d")
     folder = signed("own", "/etc/overlay-ovn/authorities/chassis/current", "clientAuth", last_day)
     given = {"ovn_pki_files": {"chassis": {"certificate": f"{folder}/cert.pem", "private_key": f"{folder}/key.pem"}}}

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Faults that nobody planned, while somebody writes: what a task has acknowledged is there, once."""
+"""Inject faults during writes. Every change that a task acknowledged must exist exactly once."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ import pytest
 from conftest import CENTRAL, SCENARIO, THREE, status
 from lab import CHASSIS, comes_true, first_process, host, underlay
 
-# The election timer of the inventory, and the second that servers add to it by chance (ovsdb(7)).
+# The inventory's election timer, and the random delay of up to a second that servers add (ovsdb(7)).
 ELECTION = 2 + 1
 SERVERS = "$(cat /run/ovn/ovn?b_db.pid)"
 CUT = "table inet cut { chain input { type filter hook input priority -10; tcp dport 6643-6644 drop; tcp sport 6643-6644 drop; }; }"
 RESTART = "systemctl reset-failed 'ovn-*'; systemctl restart ovn-ovsdb-server-nb ovn-ovsdb-server-sb"
-# How each begins, and ends. A server that could not write has to start anew.
+# The commands that start and end each fault. A server that could not write must be restarted.
 FAULTS = {
     "paused": (f"kill -STOP {SERVERS}", f"kill -CONT {SERVERS}"),
     "cut off": (f"nft '{CUT}'", "nft delete table inet cut"),
@@ -36,7 +36,7 @@ FAULTS = {
 
 
 class Writer:
-    """Tasks of networks and of topology in turn, from the network of the host outside."""
+    """Runs networks and topology tasks in turn, from the network of the host outside."""
 
     def __init__(self) -> None:
         command = ["nsenter", f"--target={first_process('outside')}", "--net", sys.executable, SCENARIO / "tests" / "writer.py"]
@@ -87,7 +87,7 @@ def _writer() -> Iterator[Writer]:
 @pytest.fixture(name="_small_disks")
 def small_disks() -> Iterator[None]:
     def move(command: str) -> None:
-        """One after the other: guide_cluster.rst tells what Open vSwitch 3.5.0 has made of restarts that overlapped."""
+        """Restart the servers one at a time. guide_cluster.rst describes how Open vSwitch 3.5.0 fails on overlapping restarts."""
         for name in CHASSIS:
             host(name).check_output(f"systemctl stop ovn-ovsdb-server-nb ovn-ovsdb-server-sb && cp /var/lib/ovn/*.db /tmp && {command} "
                                     f"/var/lib/ovn && mv /tmp/*.db /var/lib/ovn && {RESTART}")
@@ -99,14 +99,14 @@ def small_disks() -> Iterator[None]:
 
 
 def server(name: str) -> int:
-    """The northbound server of a host, as this machine numbers it: no shell is quick enough to end it in the middle of a task."""
+    """Return the local PID of a host's northbound server. A shell is too slow to kill it in the middle of a task."""
     first = first_process(name)
     children = Path(f"/proc/{first}/task/{first}/children").read_text(encoding="ascii").split()
     return next(int(each) for each in children if b"ovnnb_db.ctl" in Path(f"/proc/{each}/cmdline").read_bytes())
 
 
 def term(leader: str) -> int:
-    """Each ballot has the next number, whether or not it finds a leader."""
+    """Return the RAFT term, which each election increments whether or not it finds a leader."""
     return int(re.search(r"^Term: (\d+)", status(leader, "nb"), re.MULTILINE)[1])
 
 
@@ -115,7 +115,7 @@ def is_stalled(faulty: dict[str, str]) -> bool:
 
 
 def mend(faulty: dict[str, str], name: str) -> bool:
-    """End a fault. Whether it has left a file with which no server starts: then all faults end, and site.yml is run."""
+    """End a fault and return whether it left a corrupt file. In that case, end all faults and run site.yml."""
     host(name).check_output(FAULTS[faulty.pop(name)][1])
     if comes_true(lambda: status(name, "nb") and status(name, "sb"), 15):
         return False
@@ -126,8 +126,7 @@ def mend(faulty: dict[str, str], name: str) -> bool:
 
 
 def test_the_leader_is_killed_in_a_hundred_tasks(writer: Writer, record_property) -> None:
-    """At any moment of the time that such a task takes. It answers in twice the time of an election, and in one more for each ballot
-    that has found no leader: while there is none, nobody can write."""
+    """The kill comes at any point of a task. The task may take two election timeouts, plus one for each failed election."""
     usual, seconds, terms = [], [], []
     for _number in range(6):
         writer.begin()
@@ -151,15 +150,17 @@ def test_the_leader_is_killed_in_a_hundred_tasks(writer: Writer, record_property
 
 
 def test_a_random_walk_of_faults(_small_disks, writer: Writer, record_property) -> None:
-    """Each step begins a fault on a host, or ends one. With two there is no quorum, and a leader whose disk is full leads on and
-    writes nothing: a task may fail then, and may not hang."""
+    """Each step starts or ends a fault on a host. A task may fail, but must not hang.
+
+    Two faults break the quorum, and a leader with a full disk stays the leader without writing.
+    """
     seed = int(os.environ.get("OVN_TEST_SEED") or random.randrange(10**6))
-    chance, faulty, steps, spoilt = random.Random(seed), {}, [], 0
+    chance, faulty, steps, corrupted = random.Random(seed), {}, [], 0
     try:
         for _number in range(50):
             name = chance.choice(sorted(faulty) if len(faulty) > 1 or faulty and chance.random() < 0.5 else CHASSIS)
             if name in faulty:
-                spoilt += mend(faulty, name)
+                corrupted += mend(faulty, name)
             else:
                 faulty[name] = chance.choice([each for each in FAULTS if each != "disk full" or each not in faulty.values()])
                 host(name).check_output(FAULTS[faulty[name]][0])
@@ -169,11 +170,11 @@ def test_a_random_walk_of_faults(_small_disks, writer: Writer, record_property) 
             outcome = writer.end()
             stalled = stalled or is_stalled(faulty)
             assert outcome["seconds"] < 90 and (stalled or not outcome["error"]), (seed, steps[-4:], outcome)
-            # Without a cluster that works, who has been away cannot catch up.
+            # A member that was down can only catch up with a working cluster.
             enough = any if stalled else all
             assert comes_true(lambda enough=enough: enough(map(writer.is_on, set(CHASSIS) - set(faulty)))), (seed, steps[-4:])
     finally:
         while faulty:
-            spoilt += mend(faulty, min(faulty))
-    record_property(f"50 steps of faults, seed {seed}", f"{len(writer.acknowledged)} tasks acknowledged; {spoilt} files spoilt; "
+            corrupted += mend(faulty, min(faulty))
+    record_property(f"50 steps of faults, seed {seed}", f"{len(writer.acknowledged)} tasks acknowledged; {corrupted} files spoilt; "
                                                         f"{sum(len(each) > 1 for each in steps)} steps with two hosts at fault")

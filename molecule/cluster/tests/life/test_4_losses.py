@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Disks, hosts, rows and the quorum are lost."""
+"""Recovery from the loss of disks, hosts, rows and the quorum."""
 
 from __future__ import annotations
 
@@ -17,20 +17,20 @@ LATER, ALONE, OTHERS = Site(["host2", "host3", "host4"]), Site(["host2"]), Site(
 
 
 def dump() -> list[str]:
-    """All that users have written, with UUIDs."""
+    """Return all user data, with UUIDs."""
     text = host("host2").check_output("ovsdb-client --no-leader-only --format=json dump unix:/run/ovn/ovnnb_db.sock")
     return [table for table in text.splitlines() if "NB_Global" not in table]
 
 
-def spoil(name: str) -> None:
-    """The log of a member says that less is committed than was."""
+def corrupt(name: str) -> None:
+    """Make a member's RAFT log move its commit index backwards."""
     record = '{"commit_index":1}\n'
     head = f"OVSDB CLUSTER {len(record)} {hashlib.sha1(record.encode(), usedforsecurity=False).hexdigest()}\n"
     host(name).check_output(f"systemctl stop ovn-ovsdb-server-nb && printf %s >> {NORTHBOUND}", head + record)
 
 
-def test_a_member_is_down_and_comes_back_without_its_disk() -> None:
-    """What else it could come back with is refused."""
+def test_a_member_rejoins_after_losing_its_disk() -> None:
+    """A member that returns with any other database is rejected."""
     row = """'["OVN_Northbound", {"op": "insert", "table": "Logical_Switch", "row": {}}]'"""
     with unnoticed("a member loses its disk"):
         host("host3").check_output(f"{STOP} && rm {FILES}")
@@ -51,21 +51,21 @@ def test_a_member_is_down_and_comes_back_without_its_disk() -> None:
         THREE.converges(*CENTRAL, "--limit", "host3")
 
 
-def test_files_of_the_northbound_database_are_spoilt_on_one_host_and_on_most() -> None:
-    """The southbound one works all the time."""
+def test_corrupt_northbound_files_on_one_host_and_on_a_majority() -> None:
+    """The southbound database keeps working."""
     before = dump()
     with unnoticed("spoilt files"):
-        spoil("host3")
+        corrupt("host3")
         THREE.succeeds("site.yml", *CENTRAL)
         assert comes_true(THREE.is_whole)
         for name in ("host2", "host3"):
-            spoil(name)
+            corrupt(name)
         THREE.refuses("logs on host2 and host3 are corrupt", "site.yml", *CENTRAL)
         THREE.succeeds("central_recover.yml", *CONFIRM)
     assert dump() == before
 
 
-def test_members_restart_only_while_all_are_there_and_leaders_last() -> None:
+def test_members_restart_only_in_a_complete_cluster_and_leaders_last() -> None:
     host("host2").check_output("touch /etc/default/ovn-central")
     Site(dead="host3").refuses("already down: host3", "site.yml", *CENTRAL)
     leaders = {THREE.leader("nb"), THREE.leader("sb")}
@@ -77,10 +77,10 @@ def test_members_restart_only_while_all_are_there_and_leaders_last() -> None:
     assert set(order[-len(leaders):]) == leaders
 
 
-def test_the_cluster_goes_back_to_a_backup() -> None:
+def test_the_cluster_is_restored_from_a_backup() -> None:
     restore, before = ("central_restore.yml", "-e", "ovn_restore_backup=last"), dump()
     with unnoticed("backup, compaction and restore"):
-        THREE.foresees("backup.yml", "-e", "ovn_central_compact=true")
+        THREE.checks_and_runs("backup.yml", "-e", "ovn_central_compact=true")
         assert comes_true(THREE.is_whole)
         host("host2").check_output("ovn-nbctl --no-leader-only --wait=hv ls-add mistake -- clear Logical_Router overlay-net1-lr external_ids")
         THREE.refuses("Logical_Switch: 1 to delete (mistake)", *restore)
@@ -89,7 +89,7 @@ def test_the_cluster_goes_back_to_a_backup() -> None:
     assert dump() == before and not changed(THREE.succeeds("site.yml", *CENTRAL))
 
 
-def test_the_host_with_the_authorities_is_replaced_under_another_address() -> None:
+def test_the_ca_host_is_replaced_by_one_with_another_address() -> None:
     with unnoticed("a dead member is replaced by another host", LATER):
         host("host1").check_output(STOP)
         Site(dead="host1").succeeds("central_remove.yml", "-e", "ovn_hosts=host1")
@@ -97,8 +97,8 @@ def test_the_host_with_the_authorities_is_replaced_under_another_address() -> No
         assert "certificates from the previous CAs" in LATER.converges(*CONTROL).text
 
 
-def test_the_quorum_is_lost() -> None:
-    """Of the two files that are left, one has missed the last change."""
+def test_the_cluster_recovers_from_quorum_loss() -> None:
+    """One of the two remaining files lacks the last change."""
     left = Site(["host2", "host3", "host5"])
     LATER.refuses("there is nothing to recover", "central_recover.yml")
     with unnoticed("recovery from a lost quorum", left):
@@ -113,11 +113,11 @@ def test_the_quorum_is_lost() -> None:
     assert rows("ovn-nbctl", "address_set", "name", where="name=last", on="host5")
 
 
-def test_three_become_one_which_goes_back_to_a_backup() -> None:
+def test_three_members_shrink_to_one_which_is_restored_from_a_backup() -> None:
     three = Site(["host2", "host3", "host5"])
     three.refuses("no central host would remain", "central_remove.yml", "-e", "ovn_hosts=host2,host3,host5")
     with unnoticed("three become one", ALONE):
-        three.foresees("central_remove.yml", "-e", "ovn_hosts=host3,host5")
+        three.checks_and_runs("central_remove.yml", "-e", "ovn_hosts=host3,host5")
         ALONE.converges(*CONTROL)
     assert not host("host2").check_output("ss -Hltn 'sport = :6643 or sport = :6644 or sport = :16642'")
     with unnoticed("restore on one host", ALONE):
@@ -133,17 +133,17 @@ def test_one_becomes_three_with_tls() -> None:
 
 
 def test_all_members_are_replaced_one_by_one() -> None:
-    """The last one that comes is the first one that went, without its files."""
+    """The last host to join is the first one that was removed, without its files."""
     site = OTHERS
     with unnoticed("all members are replaced one by one"):
         for going, coming in (("host2", "host3"), ("host4", "host1"), ("host5", "host2")):
-            site.foresees("central_remove.yml", "-e", f"ovn_hosts={going}")
+            site.checks_and_runs("central_remove.yml", "-e", f"ovn_hosts={going}")
             site = Site(sorted({*site.centrals, coming} - {going}))
             site.succeeds("site.yml", *CONTROL)
     assert not changed(THREE.succeeds("site.yml", *CONTROL))
 
 
-def test_the_cluster_gives_up_tls() -> None:
+def test_tls_is_disabled_on_a_running_cluster() -> None:
     plain = Site(tls=False)
     with unnoticed("the cluster goes from TLS to TCP", plain):
         plain.converges(*CONTROL)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Instances that are gone for good leave nothing behind."""
+"""Permanently deleted instances leave nothing behind."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What is as the document says stays."""
+"""Applying an unchanged network configuration changes nothing."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pathlib import Path
 from lab import playbook
 
 
-def test_the_same_document_changes_nothing() -> None:
+def test_the_same_configuration_changes_nothing() -> None:
     scenario = Path(__file__).parents[2]
     run = playbook("../molecule/networks/document.yml", "--inventory", str(scenario / "inventory"))
     assert run.rc == 0 and run.changed and not any(run.changed.values()), run.text

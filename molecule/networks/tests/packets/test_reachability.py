@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a rehearsal and the module reachability foretell is what packets do: each instance knocks at all others."""
+"""The simulation and the reachability module agree with real packets, for each instance probing all others."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ import pytest
 from conftest import DOCUMENT, FOLDER, OUTSIDE, address, knock, listening
 from lab import ask, comes_true, host
 
-# Who knocks, at which address, and at which port.
+# A probe: its source, destination address and port.
 Pair = tuple[str, str, int]
 PORTS = (80, 8004)
-# One of each network, and all whose ACLs differ.
+# One instance of each network, and all whose ACLs differ.
 WHO = ("w1", "w2", "w3", "a1", "o1", "p1", "g1", "g2", "g3", "g4", "g5", "r1", "r2", "q1")
 PUBLISHED = [each["listen_address"] for each in DOCUMENT["network_forwards"] + DOCUMENT["network_load_balancers"]]
-# It opens doors, and closes others.
+# This change allows some connections and blocks others.
 CHANGE = {"network_acls": [
     {"name": "nothing", "ingress": [{"action": "allow", "source": ["@internal"]}], "egress": [{"action": "allow"}]},
     {"name": "published", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": ["8004"]}]},
@@ -28,7 +28,7 @@ CHANGE = {"network_acls": [
 
 @pytest.fixture(scope="module", autouse=True)
 def servers() -> Iterator[None]:
-    """All of them listen, and the outside routes from one network to another."""
+    """Start a server in every instance, and let the outside host route between the networks."""
     routing = "net.ipv6.conf.all.forwarding"
     with ExitStack() as opened:
         host(OUTSIDE).check_output(f"sysctl -q -w {routing}=1")
@@ -61,17 +61,17 @@ def answered(pairs: Collection[Pair]) -> set[Pair]:
         return {pair for some in several.map(by, {pair[0] for pair in pairs}) for pair in some}
 
 
-def test_rehearsal_flows_and_packets_agree() -> None:
+def test_simulation_flows_and_packets_agree() -> None:
     targets = [(who, address(who, version)) for who in WHO for version in (4, 6)] + [("", each) for each in PUBLISHED]
     pairs = [(who, there, port) for who in (*WHO, OUTSIDE) for target, there in targets if target != who for port in PORTS]
-    rehearsed = task("networks", "--check", **CHANGE, expectations=expected(pairs, ()), unmet="warn")
-    foretold, seen = reached(pairs, rehearsed), set()
-    assert 100 < len(foretold) < len(pairs) - 100 and sum(len(each["changes"]) for each in rehearsed["expectations"]) > 20
+    simulated = task("networks", "--check", **CHANGE, expectations=expected(pairs, ()), unmet="warn")
+    predicted, seen = reached(pairs, simulated), set()
+    assert 100 < len(predicted) < len(pairs) - 100 and sum(len(each["changes"]) for each in simulated["expectations"]) > 20
     previous = task("networks", **CHANGE, return_previous=True, wait="hv")["previous"]
     try:
-        assert reached(pairs, task("reachability", expectations=expected(pairs, foretold))) == foretold
-        # Who was never spoken to has to be found first. Then all are known, and silence is a refusal.
-        comes_true(lambda: seen.update(answered(foretold - seen)) or seen == foretold, 90)
-        assert not sorted((seen | answered(set(pairs) - foretold)) ^ foretold)
+        assert reached(pairs, task("reachability", expectations=expected(pairs, predicted))) == predicted
+        # The first packet to an instance needs neighbour resolution. After that, no reply means that the connection is blocked.
+        comes_true(lambda: seen.update(answered(predicted - seen)) or seen == predicted, 90)
+        assert not sorted((seen | answered(set(pairs) - predicted)) ^ predicted)
     finally:
         task("networks", **previous, wait="hv")

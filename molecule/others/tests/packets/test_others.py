@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Central hosts and chassis with RHEL's units and user, and a chassis whose daemons somebody else runs in other places."""
+"""Central hosts and chassis with RHEL's units and user, and a chassis with externally managed daemons in other directories."""
 
 from __future__ import annotations
 

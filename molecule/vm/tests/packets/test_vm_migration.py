@@ -77,7 +77,7 @@ def test_destination_is_not_detached_after_the_move() -> None:
     assert taps() == list(HOSTS)
 
 
-def test_one_run_completes_and_prepares_the_way_back() -> None:
+def test_one_run_completes_and_prepares_the_reverse_migration() -> None:
     assert GUEST.outage(lambda: run("instances", "host2", "host1", ovn_only="vm1")) <= 0.5
     assert GUEST.migrate("host2", "host1") <= 0.5
 

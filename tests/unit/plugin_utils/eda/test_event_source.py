@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The event source: rules hear of what happens, once, also of what happened while the server was away."""
+"""The event source reports each event once, including those that happened during a server outage."""
 
 from __future__ import annotations
 
@@ -64,7 +64,7 @@ async def heard(server: Server) -> list[dict]:
     return found
 
 
-def test_rules_hear_of_what_happens(schema_root, short_path):
+def test_database_changes_produce_events(schema_root, short_path):
     server = Server(short_path, schema_root, "OVN_Southbound")
     fill(server)
     assert asyncio.run(heard(server)) == [
@@ -76,8 +76,8 @@ def test_rules_hear_of_what_happens(schema_root, short_path):
     server.stop()
 
 
-def test_a_server_that_has_not_its_database_yet_is_asked_again(schema_root, short_path):
-    """As one that has just started: a source that ends would end the whole rulebook."""
+def test_a_server_without_its_database_is_retried(schema_root, short_path):
+    """This happens just after a start. If the source ended, the whole rulebook would end."""
     server = Server(short_path, schema_root, "OVN_Northbound")
 
     async def is_at_it() -> bool:
@@ -103,7 +103,7 @@ async def first(arguments: dict, happen=lambda: None) -> tuple[dict, bool]:
     return found, queue.empty()
 
 
-def test_what_somebody_else_changes_is_an_event_and_what_we_change_is_none(schema_root, short_path):
+def test_only_changes_by_others_are_events(schema_root, short_path):
     north, south = (Server(short_path, schema_root, name) for name in ("OVN_Northbound", "OVN_Southbound"))
     site = Site(north)
     site.write([op.insert("NB_Global", DATAPATH, {})])
@@ -120,7 +120,7 @@ def test_what_somebody_else_changes_is_an_event_and_what_we_change_is_none(schem
     south.stop()
 
 
-def test_a_row_that_a_stranger_adds_or_changes_again_is_an_event(northbound):
+def test_an_unmanaged_row_or_a_repeated_change_is_an_event(northbound):
     site = Site(northbound)
     site.apply(WHOLE)
     rows = ChangedRows(parse_endpoints([northbound.endpoint], "nb_connection")[0], Tls())
@@ -134,8 +134,8 @@ def test_a_row_that_a_stranger_adds_or_changes_again_is_an_event(northbound):
     rows.close()
 
 
-def test_a_certificate_that_ends_soon_is_told_once(schema_root, tmp_path):
-    """Also where it did so when the rulebook began: nobody would be told otherwise."""
+def test_a_certificate_that_expires_soon_is_reported_once(schema_root, tmp_path):
+    """This includes one that was already about to expire when the rulebook started."""
     authority = Authority(tmp_path, "good")
     certificate, key = authority.sign("client", "DNS:client")
     server, port = serve(tmp_path, schema_root, authority, "server", "IP:127.0.0.1", "OVN_Southbound")
@@ -146,8 +146,8 @@ def test_a_certificate_that_ends_soon_is_told_once(schema_root, tmp_path):
     server.wait()
 
 
-def test_a_certificate_that_was_renewed_meanwhile_is_no_news(schema_root, tmp_path):
-    """A connection stays open for months, and knows the certificate that it began with."""
+def test_a_renewed_certificate_is_not_reported(schema_root, tmp_path):
+    """A connection stays open for months, and keeps the certificate with which it was opened."""
     authority = Authority(tmp_path, "good")
     certificate, key = authority.sign("client", "DNS:client")
     server, port = serve(tmp_path, schema_root, authority, "server", "IP:127.0.0.1", "OVN_Southbound")
@@ -164,7 +164,7 @@ def test_a_certificate_that_was_renewed_meanwhile_is_no_news(schema_root, tmp_pa
     ({"sb_connection": "unix:/nowhere", "nb_connection": "everywhere"}, InvalidInput, "nb_connection: .*everywhere"),
     ({"sb_connection": "unix:/nowhere", "heartbeat": 60}, ValueError, "heartbeat: 60 .* needs nb_connection"),
 ], ids=["no endpoint", "no such endpoint", "heartbeat alone"])
-def test_arguments_that_are_at_fault_end_it_at_once(monkeypatch, given, error, said):
+def test_invalid_arguments_end_the_source_immediately(monkeypatch, given, error, said):
     monkeypatch.delenv("OVN_SB_DB", raising=False)
     with pytest.raises(error, match=said):
         asyncio.run(asyncio.wait_for(runpy.run_path(str(FILE))["main"](asyncio.Queue(), given), 10))

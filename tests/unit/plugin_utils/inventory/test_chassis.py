@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The inventory plugin: who has no inventory, or an old one, gets the hosts that OVN knows."""
+"""The inventory plugin lists the chassis that OVN knows as hosts."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def test_chassis_are_hosts(schema_root, short_path, tmp_path):
               "cache": True, "cache_plugin": "ansible.builtin.jsonfile", "cache_connection": str(tmp_path / "cache")}
     said = listed(tmp_path, **cached)
     assert said.returncode == 0, said.stderr
-    # What nobody vouches for is marked.
+    # Untrusted values are marked as unsafe.
     found = json.loads(said.stdout, object_hook=lambda each: each.get("__ansible_unsafe", each))
     assert found["ovn_chassis"]["hosts"] == ["host1"] and "{{ evil }}" in said.stderr and found["wired_to_UPLINK_br_ex"]["hosts"]
     found["_meta"]["hostvars"]["host1"].pop("ansible_local", None)  # Ansible's own, where it injects no facts

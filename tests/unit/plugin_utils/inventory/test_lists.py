@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Lists that the roles take from what operators write, hosts register and the database remembers."""
+"""Lists that the roles derive from the inventory, registered results and the stored configuration."""
 
 from __future__ import annotations
 
@@ -26,31 +26,31 @@ def test_extra_entries_are_added_once_however_many_playbooks_run():
 @pytest.mark.parametrize(("extra", "words"), [
     ([{"name": "a"}], "ovn_extra: "), ({"ovn_state": []}, "ovn_extra.ovn_state: "), ({"ovn_networks": {"name": "a"}}, "must be a list"),
 ])
-def test_extra_sets_nothing_but_entries(extra, words):
+def test_extra_sets_only_resource_lists(extra, words):
     with pytest.raises(InvalidInput, match=words):
         with_extra({"h": {}}, "h", extra)
 
 
-def test_keys_of_peers_stay_out_of_what_is_logged():
+def test_peer_keys_are_not_logged():
     assert without_key([{"name": "a", "peers": ["secret"]}, {"name": "b"}], "peers") == [{"name": "a"}, {"name": "b"}]
 
 
-def test_hosts_that_were_skipped_or_silent_have_no_value():
+def test_skipped_and_unreachable_hosts_have_no_value():
     hostvars = {"a": {"said": {"stdout": "x"}}, "b": {"said": {"skipped": True}}, "c": {"said": {"stdout": ""}}, "d": {}}
     assert host_values(hostvars, hostvars, "said", "stdout") == {"a": "x"}
 
 
-def test_gateways_of_others_are_none_of_ours():
+def test_unmanaged_gateways_are_ignored():
     gateways = [{"network": network, "chassis": [{"name": name}]} for network, name in (("n1", "a"), ("n2", "a"), (None, "b"))]
     assert gateway_members({"gateways": gateways}) == ["a"]
     assert gateway_members({}) == []
 
 
-def test_an_uplink_stays_for_networks_that_the_inventory_does_not_have():
+def test_an_uplink_is_kept_for_networks_outside_the_inventory():
     document = {"networks": [{"name": "ours", "network": "A"}, {"name": "theirs", "network": "B"}, {"name": "alone"}]}
     assert free_uplinks([{"name": "A"}, {"name": "B"}], document, [{"name": "ours"}]) == [{"name": "A"}]
 
 
-def test_an_instance_is_where_its_ports_ask_to_be():
+def test_an_instance_is_located_by_the_requested_chassis_of_its_ports():
     nics = [{"instance": "c1", "requested_chassis": "a"}] * 2 + [{"instance": "c2", "requested_chassis": "b"}, {"instance": "c3"}]
     assert instances_on({"network_nics": nics}, ["a"]) == ["c1"]

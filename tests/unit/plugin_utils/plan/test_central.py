@@ -53,8 +53,8 @@ def running_host() -> dict[str, Any]:
     return {"__central_members": {"results": [{"item": "host1", "databases": databases, "behind": [], "sources": [], "northd": "active"}]}}
 
 
-def inspect(variables: dict[str, Any], keeper: str = "host1", **state: Any) -> None:
-    run_state.save(CA_PLAN, {"keeper": keeper, "dead": ["ca"], "trusted": CAS, "signing": CAS})
+def inspect(variables: dict[str, Any], ca_host: str = "host1", **state: Any) -> None:
+    run_state.save(CA_PLAN, {"keeper": ca_host, "dead": ["ca"], "trusted": CAS, "signing": CAS})
     result = {"differs": True, "usable": True, "reason": "it expires", "common_name": "host1", **state}
     pki.inspect(context(variables, {"certificates": dict.fromkeys(CAS, result)}))
 
@@ -114,7 +114,7 @@ def test_check_mode_reads_the_databases_only_with_a_usable_certificate(usable: b
 
 def test_a_certificate_needs_the_ca_host_and_a_new_system_id_needs_confirmation() -> None:
     with pytest.raises(PlanError, match="CA host"):
-        inspect({}, keeper="")
+        inspect({}, ca_host="")
     with pytest.raises(PlanError, match="ovn_system_id"):
         inspect({}, common_name="former")
     inspect({"ovn_chassis_force": True}, common_name="former")

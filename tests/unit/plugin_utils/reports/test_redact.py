@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""No secret leaves a site with what its hosts tell, and what helps stays readable."""
+"""Secrets are redacted from host output, and diagnostic information stays readable."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.redact import 
 
 pytestmark = pytest.mark.once
 KEY = "-----BEGIN {0}PRIVATE KEY-----\nMIIEhunter\nhunter2\n-----END {0}PRIVATE KEY-----"
-# A text in which each secret is called hunter..., and what it becomes.
+# Strings in which each secret starts with "hunter", and their redacted forms.
 TOLD = {
     # Rows, as ovs-vsctl and ovsdb-client write them.
     'options : {key=flow, psk=hunter2, remote_ip="198.18.0.12"}': f'options : {{key=flow, psk={PLACEHOLDER}, remote_ip="198.18.0.12"}}',
@@ -22,16 +22,17 @@ TOLD = {
     'external_ids : {overlay_config="{\\"password\\":\\"hunter2\\",\\"mtu\\":1400}", a=b}':
         f'external_ids : {{overlay_config="{{\\"password\\":{PLACEHOLDER},\\"mtu\\":1400}}", a=b}}',
     'options : {bootfile="http://bob:hunter/@2@198.18.0.1/x", a=b}': f'options : {{bootfile="http://{PLACEHOLDER}@198.18.0.1/x", a=b}}',
-    # JSON, and what OVSDB's servers and clients send each other.
+    # JSON, and OVSDB protocol messages.
     '{"credentials": "hunter2", "pin_token": 1234,"mtu": 5}': f'{{"credentials": {PLACEHOLDER}, "pin_token": {PLACEHOLDER},"mtu": 5}}',
     '[["psk","hunter2"],["key","flow"],["remote_ip","10.0.0.1"]]': f'[["psk",{PLACEHOLDER}],["key","flow"],["remote_ip","10.0.0.1"]]',
-    # Logs. Where nobody knows the end of a value, the line ends.
+    # Logs. If the end of a value is unknown, the rest of the line is redacted.
     "vsctl|INFO|Called as ovs-vsctl set Interface t options:psk=hunter2":
         f"vsctl|INFO|Called as ovs-vsctl set Interface t options:psk={PLACEHOLDER}",
     'Called as ovs-vsctl set Interface t "options:psk=hunter 2, hunter"': f'Called as ovs-vsctl set Interface t "options:psk={PLACEHOLDER}',
     "private_key=/etc/a.pem passphrase=hunter hunter2": f"private_key=/etc/a.pem passphrase={PLACEHOLDER}",
-    "Pass phrase: hunter 2\nAuthorization: Basic hunter2\nssh key: hunter2": f"Pass phrase: {PLACEHOLDER}\nAuthorization: {PLACEHOLDER}\nssh key: {PLACEHOLDER}",
-    # Keys, whole and cut off.
+    "Pass phrase: hunter 2\nAuthorization: Basic hunter2\nssh key: hunter2":
+        f"Pass phrase: {PLACEHOLDER}\nAuthorization: {PLACEHOLDER}\nssh key: {PLACEHOLDER}",
+    # Complete and truncated keys.
     f"a\n{KEY.format('')}\nb\n{KEY.format('RSA ')}\nc": f"a\n{PLACEHOLDER}\nb\n{PLACEHOLDER}\nc",
     KEY.format("").partition("\n")[2] + "\na": f"{PLACEHOLDER}\na",
     "a\n" + KEY.format("OPENSSH ").rpartition("\n")[0]: f"a\n{PLACEHOLDER}",
@@ -52,15 +53,15 @@ ORDINARY = [
 
 
 @pytest.mark.parametrize(("text", "left"), TOLD.items())
-def test_secrets_go_and_what_stands_beside_them_stays(text, left):
+def test_secrets_are_redacted_and_their_context_is_kept(text, left):
     assert "hunter" in text or "1234" in text
     assert redact(text)[0] == left
 
 
 @pytest.mark.parametrize("text", ORDINARY)
-def test_what_helps_is_left_as_it_is(text):
+def test_text_without_secrets_is_unchanged(text):
     assert redact(text) == (text, [])
 
 
-def test_what_was_taken_out_is_told_by_name():
+def test_redacted_secrets_are_listed_by_name():
     assert redact(f"a://b:c@d\npsk=x\n{KEY.format('')}\n--api-key=x")[1] == ["private key", "credentials in a URL", "psk", "api-key"]

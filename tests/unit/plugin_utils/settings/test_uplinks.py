@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The role uplink gives each host its own way to an uplink, and pings only what it has a way to."""
+"""The uplink role gives each host its own uplink settings, and pings only routers that the host can reach."""
 
 from __future__ import annotations
 
@@ -32,21 +32,21 @@ def settings(**variables):
     ({"UPLINK": "eth2"}, {"parent": "eth2", "vlan": 100, "mtu": 9000}),
     ({"UPLINK": {"parent": "br9", "type": "native_bridge", "vlan": None}}, {"parent": "br9", "type": "native_bridge", "vlan": None, "mtu": 9000}),
 ])
-def test_what_a_host_says_of_an_uplink_goes_before_what_is_said_of_all(parents, expected):
-    wishes = settings(ovn_uplinks=UPLINKS, ovn_uplink_parents=parents).wanted
-    assert wishes == [{"name": "UPLINK", **expected}, {"name": "br0", "parent": "br0"}]
+def test_host_settings_override_the_shared_uplink_settings(parents, expected):
+    wanted = settings(ovn_uplinks=UPLINKS, ovn_uplink_parents=parents).wanted
+    assert wanted == [{"name": "UPLINK", **expected}, {"name": "br0", "parent": "br0"}]
 
 
 @pytest.mark.parametrize(("uplinks", "parents"), [
     ([{**UPLINKS[0], "parent": "none"}], {}), (UPLINKS[:1], {"UPLINK": "none"}), (UPLINKS[:1], {"UPLINK": {"parent": "none"}}),
     ([{**UPLINKS[0], "state": "absent"}], {}),
 ])
-def test_an_uplink_without_parent_or_that_goes_is_not_wired(uplinks, parents):
+def test_an_absent_uplink_or_one_without_a_parent_is_not_attached(uplinks, parents):
     assert settings(ovn_uplinks=uplinks, ovn_uplink_parents=parents).wanted == []
 
 
-def test_routers_are_pinged_through_the_bridge_behind_which_they_are():
-    wired = {"changed": True, "results": [
+def test_routers_are_pinged_through_the_bridge_of_their_uplink():
+    attached = {"changed": True, "results": [
         {"item": {"name": "UPLINK"}, "type": "native_bridge", "parent": "br9"}, {"item": {"name": "OTHER"}, "type": "physical", "parent": "eth1"},
         {"item": {"name": "THIRD"}, "skipped": True},
     ]}
@@ -54,9 +54,9 @@ def test_routers_are_pinged_through_the_bridge_behind_which_they_are():
         {"network": uplink, "uplink_ipv4_address": f"198.18.{number}.100/24", "uplink_ipv6_address": None}
         for number, uplink in enumerate(("UPLINK", "OTHER", "THIRD", "FOURTH"), 1)
     ]}
-    lessons = settings(__uplink_wired=wired, __network_made=made).pings
-    assert lessons == [{"address": "198.18.1.100", "through": ["-I", "br9"], "optional": False}, {"address": "198.18.2.100", "through": [], "optional": False}]
-    assert settings(__uplink_wired={**wired, "changed": False}, __network_made=made).pings == []
+    pings = settings(__uplink_wired=attached, __network_made=made).pings
+    assert pings == [{"address": "198.18.1.100", "through": ["-I", "br9"], "optional": False}, {"address": "198.18.2.100", "through": [], "optional": False}]
+    assert settings(__uplink_wired={**attached, "changed": False}, __network_made=made).pings == []
 
 
 @pytest.mark.parametrize(("unusable", "expected"), [(True, ["OLD"]), (False, [])])

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""An entry of a document is taken, converted and refused as a module's options are, whichever way it is looked at."""
+"""Resources of a network configuration are accepted, converted and rejected like module options, on every validation path."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ RIGHT = {"str": ["x", "10.0.0.1"], "bool": [True, False], "int": [0, 7], "list":
 
 
 def entry(chance: random.Random, options: dict) -> dict:
-    """Some options with any values, mostly of their types; now and then one that there is not, or without one that there must be."""
+    """Generate options with values that mostly have the right type. Sometimes one is unknown, or a required one is missing."""
     names = [name for name, spec in options.items() if chance.random() < (0.95 if spec.get("required") else 0.3)]
     found = {name: chance.choice(options[name].get("choices") or RIGHT[options[name]["type"]] if chance.random() < 0.95 else VALUES)
              for name in names}
@@ -31,7 +31,7 @@ def entry(chance: random.Random, options: dict) -> dict:
 
 
 @pytest.mark.parametrize("kind", ENTRIES)
-def test_it_is_what_ansible_makes_of_it(kind):
+def test_validation_agrees_with_ansible(kind):
     chance, options = random.Random(kind), merge(ENTRIES[kind], STATE)
     checker, plain = Checker(options), 0
     for dummy in range(rounds(500, 50_000)):

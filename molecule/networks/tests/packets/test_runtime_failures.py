@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What no flow shows: a link that is down, and a chassis that is killed."""
+"""Failures that logical flows do not show: an interface that is down, and a killed chassis."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ SOURCE = f"{os.environ['ANSIBLE_COLLECTIONS_PATH'].split(':')[0]}/ansible_collec
 HEARTBEAT = 3
 
 
-def test_a_link_that_is_down_is_explained() -> None:
+def test_an_interface_that_is_down_is_explained() -> None:
     for state in ("present", "absent"):
         ask(FOLDER / "inventory", "overlay.ovn.networks", network_acls=[{"name": "tried"}], state=state, backup=True, backup_dir="/tmp/kept")
     link = host("host3").check_output("ovs-vsctl --bare --columns=name find Interface external_ids:iface-id=overlay-quiet-instance-q2-eth0")
@@ -36,7 +36,7 @@ async def heard(queue: asyncio.Queue, command: str) -> tuple[str, str]:
     return event["event"], event["chassis"]
 
 
-def test_a_chassis_that_is_killed_is_lost_and_comes_back() -> None:
+def test_a_killed_chassis_is_reported_as_lost_and_then_as_back() -> None:
     databases = {f"{name}_connection": f"unix:/proc/{first_process('host1')}/root/run/ovn/ovn{name}_db.sock" for name in ("nb", "sb")}
     folder = "/run/systemd/system/ovn-controller.service.d"
     kill = (f"mkdir {folder} && printf '[Service]\\nRestart=no\\n' > {folder}/dead.conf && systemctl daemon-reload && "
