@@ -9,9 +9,9 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.topology_graph import ARGUMENTS, run_topology_graph
 
-from ..unit.plugin_utils.eda.test_event_source import write
+from ..support.southbound import write
+from ..unit.reach.changes import MIXED
 from ..unit.reach.conftest import params
-from ..unit.reach.test_simulation import MIXED
 
 REFUSED = {"from": ["c3"], "to": ["db1"], "port": 5432}
 CHASSIS = (

@@ -16,8 +16,8 @@ import tarfile
 import pytest
 import yaml
 
+from ..support.awx import DATA, TEMPLATES
 from ..support.cloud import PLACE
-from ..unit.playbooks.test_awx import DATA, TEMPLATES
 from .awx_api import Awx
 
 VARIABLES = {"ovn_awx_image": "registry.example/ovn", "ovn_awx_inventory_url": "https://git.example/site.git",

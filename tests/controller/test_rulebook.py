@@ -17,8 +17,8 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
 from ..support.cloud import PLACE, Cloud
+from ..support.southbound import GATEWAY, HOSTS, fill, write
 from ..unit.document.conftest import WHOLE, Site
-from ..unit.plugin_utils.eda.test_event_source import GATEWAY, HOSTS, fill, write
 
 RULEBOOKS = PLACE / "extensions" / "eda" / "rulebooks"
 # Seconds for the source to read its initial state, which produces no events.

@@ -9,10 +9,10 @@ import json
 
 import pytest
 
+from ..support.awx import TEMPLATES
 from ..support.cloud import Cloud
-from ..unit.playbooks.test_awx import TEMPLATES
-from ..unit.playbooks.test_status import attend
-from ..unit.upgrade.test_plan import site
+from ..support.southbound import bind_ports
+from ..support.upgrade_states import site
 
 TYPED = {
     "ovn_lxd_import_dir": "lxd-import",
@@ -42,7 +42,7 @@ def cloud(tmp_path_factory, schema_root):
     made = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)
     made.variables |= {"ovn_backup": True, "ovn_backup_dir": str(tmp_path_factory.mktemp("b"))}
     assert made.play("site.yml").status == 0
-    attend(made)
+    bind_ports(made)
     yield made
     made.stop()
 

@@ -15,8 +15,8 @@ from tempfile import TemporaryDirectory
 
 from ..support.deployment import Deployment, metrics_command
 from ..support.fabric import wait_for_chassis
+from ..support.pki import Pki
 from ..support.servers import schema_roots
-from ..unit.pki.test_pki import Pki
 from . import bench_cloud as cloud
 from . import bench_kit as kit
 

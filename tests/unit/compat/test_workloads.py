@@ -15,8 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.re
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link
 
 from ...support.chassis import Vswitchd
-from ..host.test_boot import start
-from ..host.test_managed_bridge import forwarding, sh
+from ...support.host_system import forwarding, sh, start
 from .conftest import WITH_CONTAINERS
 from .test_host import interfaces
 

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import re
-import textwrap
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -20,22 +19,15 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import 
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import DOCUMENT
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import declared_variables, resource_list
 
+from ...support.guides import examples
 from ...support.northd import Northd
 from ...support.servers import Server
 
 pytestmark = pytest.mark.once
 
 ROOT = Path(__file__).parents[3]
-GUIDES = ROOT / "docs/docsite/rst"
 PAGES = ("tutorial", "networks", "uplinks", "managed_bridge", "instances", "acls", "forwards", "dns", "modules", "installation")
 SYSTEM_IDS = {"host1": "host1", "host2": "host2"}
-
-
-def examples(page: str) -> list[Any]:
-    """Return the parsed YAML blocks of a guide, including those nested in numbered steps."""
-    blocks = re.findall(r"^( *)\.\. code-block:: yaml\n((?:\n|\1 +.*\n)+)", (GUIDES / f"guide_{page}.rst").read_text(), re.MULTILINE)
-    assert blocks, page
-    return [yaml.safe_load(textwrap.dedent(block)) for _indent, block in blocks]
 
 
 @dataclass

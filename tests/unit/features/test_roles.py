@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from ...support.cloud import DOWN, UPLINK, Cloud, Run, network
-from .interconnect.test_inventory import state
+from ...support.interconnect import state
 
 pytestmark = pytest.mark.once
 ENCRYPTED = {"enabled": True, "requested": True}

@@ -16,8 +16,8 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import C
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import features, survey
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
+from ...support.interconnect import EAST, state
 from ...support.planning import SurveyedSite
-from .interconnect.test_inventory import EAST, state
 
 pytestmark = pytest.mark.once
 SERVER = {"product": "incus", "name": "h0", "fingerprint": "a"}

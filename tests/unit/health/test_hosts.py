@@ -22,8 +22,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.health.probes import a
 from ansible_collections.overlay.ovn.plugins.module_utils.health.tunnels import probe_paths
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.catalog import CHECKS
 
+from ...support.pki import Pki
 from ...support.servers import Server
-from ..pki.test_pki import Pki
 from .conftest import EMPTY, UPLINK, inspect, run, site_status, summary
 
 pytestmark = pytest.mark.once

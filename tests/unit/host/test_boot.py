@@ -22,26 +22,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.physical i
 from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.rows import read_wiring
 from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.spec import Uplink
 
+from ...support.host_system import WANTS, start, units
 from .conftest import Host, ip
 from .uplinks import ABSENT, ALIAS, INNER, NATIVE, OVS, PHYSICAL, linux_bridge, operators_bridge
-
-WANTS = "multi-user.target.wants"
-
-
-def units(host: Host) -> list[str]:
-    folder = host.folder / "units"
-    found = sorted(path.name for path in folder.glob("*.service"))
-    assert sorted(path.name for path in folder.glob(f"{WANTS}/*") if path.exists()) == found
-    return found
-
-
-def start(host: Host) -> None:
-    """Run the commands of the host's units, as systemd does at boot."""
-    for name in units(host):
-        for line in (host.folder / "units" / name).read_text().splitlines():
-            if line.startswith("ExecStart="):
-                command = line.partition("=")[2]
-                subprocess.run(shlex.split(command.removeprefix("-")), check=not command.startswith("-"), capture_output=True)
 
 
 def attach_physical_uplink(host: Host, **options) -> None:

@@ -20,8 +20,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.ro
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link
 from ansible_collections.overlay.ovn.plugins.module_utils.host.nic.spec import OPTIONS
 
+from ...support.host_system import start
 from .conftest import Host, ip, reaches
-from .test_boot import start
 from .test_guest_config import CONFIG
 
 pytestmark = pytest.mark.once

@@ -15,8 +15,8 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 
+from ...support.host_system import start
 from .conftest import Host, ip, reaches
-from .test_boot import start
 
 pytestmark = pytest.mark.once
 CONFIG = {

@@ -6,8 +6,6 @@
 from __future__ import annotations
 
 import socket
-import subprocess
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -20,8 +18,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge.spec impor
 from ansible_collections.overlay.ovn.plugins.module_utils.system.units import UnitState
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.managed_bridge import run_check
 
+from ...support.host_system import forwarding, sh, start
 from .conftest import Host, Namespaces, ip, reaches
-from .test_boot import start
 
 pytestmark = pytest.mark.once
 
@@ -30,14 +28,6 @@ def uplink(number: int = 0, **options: Any) -> dict[str, Any]:
     bridge = {"ipv4_address": f"10.9.{number}.1/24", "ipv4_ovn_ranges": [f"10.9.{number}.100-10.9.{number}.199"], "ipv4_nat": True,
               "dns_nameservers": ["198.18.0.1"], **options}
     return {"name": f"UP{number}", "parent": f"br{number}", "datapath_type": "netdev", "managed_bridge": bridge}
-
-
-def sh(command: str) -> str:
-    return subprocess.run(["sh", "-ec", command], check=True, capture_output=True, text=True).stdout
-
-
-def forwarding() -> bool:
-    return Path("/proc/sys/net/ipv4/ip_forward").read_text(encoding="ascii") == "1\n"
 
 
 @pytest.fixture(name="server")

@@ -14,8 +14,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.links import Links
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link
 
+from ...support.host_system import start, units
 from .conftest import ip, reaches
-from .test_boot import start, units
 from .test_nics import DEFAULTS
 
 LSP = "overlay-net1-instance-c1-eth0"

@@ -16,8 +16,8 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.published_ports import run_published_ports
 
+from ...support.host_system import sh
 from .conftest import Host, Namespaces
-from .test_managed_bridge import sh
 
 pytestmark = pytest.mark.once
 

@@ -10,18 +10,9 @@ import os
 
 import pytest
 
+from ...support.awx import DATA, TEMPLATES
 from ...support.cloud import PLACE
 
-yaml = pytest.importorskip("yaml")
-
-
-class Loader(yaml.SafeLoader):
-    """A YAML loader that accepts Ansible's !unsafe tag."""
-
-
-Loader.add_constructor("!unsafe", yaml.SafeLoader.construct_yaml_str)
-DATA = yaml.load((PLACE / "playbooks" / "vars" / "awx.yml").read_text(), Loader)
-TEMPLATES = {each["playbook"]: each.get("survey", []) for each in DATA["ovn_awx_job_templates"]}
 QUESTIONS = [question for survey in TEMPLATES.values() for question in survey]
 
 

@@ -18,15 +18,16 @@ from types import SimpleNamespace
 
 import pytest
 
+from ...support.awx import DATA
 from ...support.cloud import PLACE, Cloud
 from ...support.ports import free_port
 from ...support.servers import Server
+from ...support.southbound import bind_ports
 from ..ovsdb.test_tls import Authority
-from .test_awx import DATA, yaml
-from .test_status import attend
 
 pytestmark = pytest.mark.once
 pytest.importorskip("ansible_runner")
+yaml = pytest.importorskip("yaml")
 sandbox = pytest.importorskip("jinja2.sandbox")
 
 
@@ -139,7 +140,7 @@ def test_the_workflow_checks_applies_and_verifies(tmp_path, cloud, credentials):
             continue
         told |= job(tmp_path / step["identifier"], cloud, credentials, step, told)
         if step["identifier"] == "apply":
-            attend(cloud)
+            bind_ports(cloud)
     assert has_networks(cloud) and told["ovn_differences"] == [] and list((tmp_path / "facts").iterdir())
 
 

@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.listeners import OWNER
 
 from ...support.cloud import Cloud
-from .test_status import attend
+from ...support.southbound import bind_ports
 
 pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
 TLS = ("-e", "ovn_tls=true")
@@ -23,7 +23,7 @@ TLS = ("-e", "ovn_tls=true")
 def _cloud(tmp_path_factory, schema_root):
     """Two chassis are connected to the databases over plain TCP."""
     made = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)
-    attend(made)
+    bind_ports(made)
     yield made
     made.stop()
 

@@ -20,7 +20,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks impo
 
 from ...support.cloud import UPLINK, Cloud, instance, network
 from ...support.planning import Inventory
-from .test_status import attend
+from ...support.southbound import bind_ports
 from .test_support import dead
 
 pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
@@ -37,7 +37,7 @@ def cloud(tmp_path_factory, schema_root):
     made = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)
     made.variables["ovn_uplinks"] = [UPLINK, {**UPLINK, "name": "SPARE", "parent": "eth2"}]
     assert made.play("site.yml").status == 0
-    attend(made)
+    bind_ports(made)
     yield made
     made.stop()
 

@@ -11,11 +11,11 @@ import subprocess
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import status, status_pings
 
 from ...support.cloud import DOWN, Cloud
 from ...support.servers import SCHEMAS
+from ...support.southbound import bind_ports
 from ..cluster.conftest import Host
 from ..cluster.test_member import packages
 from ..health.conftest import EMPTY, site_status
@@ -39,18 +39,6 @@ def stats(text: str) -> dict:
     return json.JSONDecoder().raw_decode(text.partition("CUSTOM STATS")[2].partition("RUN:")[2].lstrip())[0]
 
 
-def attend(cloud: Cloud) -> None:
-    """Register the chassis of all hosts and bind every port to h0, as ovn-controller would."""
-    session = cloud.northd.southbound.session()
-    names = {host: f"00000000-0000-4000-8000-00000000000{number}" for number, host in enumerate(cloud.hosts)}
-    for number, (host, uuid) in enumerate(names.items()):
-        encap = f"00000000-0000-4000-9000-00000000000{number}"
-        session.commit([op.insert("Encap", encap, {"type": "geneve", "ip": f"198.18.4.{number + 1}", "chassis_name": host}),
-                        op.insert("Chassis", uuid, {"name": host, "hostname": f"{host}.example", "encaps": ["uuid", encap]})])
-    session.commit([op.update("Port_Binding", [], {"chassis": ["uuid", names["h0"]], "up": True})])
-    session.close()
-
-
 @pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
 def test_a_cluster_is_shown_and_evaluated(cloud, monkeypatch):
     assert cloud.play("site.yml").status == 0
@@ -62,7 +50,7 @@ def test_a_cluster_is_shown_and_evaluated(cloud, monkeypatch):
     assert run.status != 0
     for fault in ("chassis h1 is not registered", "network net0 has no gateway", "NIC c0 eth0 of network net0 is down"):
         assert fault in run.text and any(fault in each for each in stats(run.text)["ovn_faults"])
-    attend(cloud)
+    bind_ports(cloud)
     run = cloud.play("status.yml")
     assert run.status == 0, run.text
     assert stats(run.text)["ovn_faults"] == []

@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
 from ...support.cloud import UPLINK, Cloud, Run, instance
-from .test_status import attend
+from ...support.southbound import bind_ports
 
 pytestmark = [pytest.mark.once, pytest.mark.long, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
 
@@ -87,7 +87,7 @@ def taken_off(run: Run) -> list[str]:
 
 def test_a_gateway_that_loses_one_uplink_leaves_only_its_networks(cloud):
     """This also holds for a run of only uplinks and networks, in which no host reports its attached uplinks."""
-    attend(cloud)
+    bind_ports(cloud)
     assert cloud.play("site.yml", *STAGES).status == 0
     both = set(cloud.hosts)
     assert gateways(cloud, "net0") == gateways(cloud, "net1") == both
@@ -102,7 +102,7 @@ def test_a_gateway_that_loses_one_uplink_leaves_only_its_networks(cloud):
 
 
 def test_a_host_that_becomes_another_chassis_leaves_under_its_old_name(cloud):
-    attend(cloud)
+    bind_ports(cloud)
     assert cloud.play("site.yml", *STAGES).status == 0
     cloud.variables["ovn_system_id"] = "{{ 'node1' if inventory_hostname == 'h1' else inventory_hostname }}"
     renamed = cloud.play("site.yml", "-e", json.dumps({"scale_answers": {"overlay.ovn.chassis": {"h1": {"replaced": ["h1"]}}}}))
@@ -110,7 +110,7 @@ def test_a_host_that_becomes_another_chassis_leaves_under_its_old_name(cloud):
 
 
 def test_the_last_gateway_keeps_its_uplink_and_instances_are_still_configured(cloud):
-    attend(cloud)
+    bind_ports(cloud)
     assert cloud.play("site.yml", *STAGES).status == 0
     cloud.variables["ovn_uplink_parents"] = {"OTHER": "none"}
     cloud.variables["ovn_instances"] = [instance(0, 2, 1)]
@@ -122,7 +122,7 @@ def test_the_last_gateway_keeps_its_uplink_and_instances_are_still_configured(cl
 
 
 def test_an_evacuated_gateway_does_not_rejoin_an_uplink_that_it_lost(cloud):
-    attend(cloud)
+    bind_ports(cloud)
     assert cloud.play("site.yml", *STAGES).status == 0
     databases = {"nb_connection": "{{ ovn_northbound_connection }}", "sb_connection": "{{ ovn_southbound_connection }}"}
     evacuated = {"overlay.ovn.chassis_membership": {"name": "h1", "state": "evacuated", **databases}}

@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import drift_info, networks_info
 
-from ..plugin_utils.eda.test_event_source import write
+from ...support.southbound import write
 from .conftest import SITE, params
 
 GATEWAY, WWW = "cr-overlay-front-lr-lrp-ext", "overlay-front-instance-www-eth0"

@@ -9,7 +9,7 @@ import subprocess
 
 import pytest
 
-from ..listeners.test_published import SITE, forward
+from ...support.published_ports import SITE, forward
 from .conftest import Site
 from .test_paths import forbid, nbctl
 

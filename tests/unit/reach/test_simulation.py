@@ -20,16 +20,10 @@ from ansible_collections.overlay.ovn.plugins.module_utils.reach import tracer
 from ansible_collections.overlay.ovn.plugins.module_utils.runtime.progress import PROGRESS
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import simulation
 
+from .changes import CLOSED, MIXED
 from .conftest import SITE
 
 SERVED = {"from": ["c1"], "to": ["www"], "protocol": "tcp", "port": 443, "reachable": True, "only": False}
-CLOSED = {"network_acls": [{"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": "80"}]}]}
-MIXED = {
-    **CLOSED,
-    "networks": [{**SITE["networks"][2], "bridge_mtu": 1300}, {"name": "empty", "state": "absent"}],
-    "network_nics": [{"network": "back", "instance": "db2", "ipv4_address": "10.10.2.11"}, {"network": "front", "instance": "c3", "state": "absent"}],
-    "network_load_balancers": [{**SITE["network_load_balancers"][0], "state": "absent"}],
-}
 
 
 def test_a_change_that_breaks_an_expectation_is_rejected(site):

@@ -15,8 +15,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import resource_list
 
 from ...support.fabric import GATEWAY, OUTSIDE
+from ...support.guides import examples
 from ...support.long import rounds
-from ..docs.test_guide_examples import examples
 from .model import REMOTE, Model, Request, numbers
 from .world import PORTS, World
 

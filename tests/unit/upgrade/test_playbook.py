@@ -14,7 +14,7 @@ import pytest
 import yaml
 
 from ...support.cloud import PLACE, Cloud, Run
-from .test_plan import membership, site
+from ...support.upgrade_states import membership, site
 
 pytestmark = pytest.mark.once
 

@@ -9,9 +9,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import IC_DATABASES
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect.peering import Peering, prefixes
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.interconnect.plan import (
     DatabaseHosts,
     Request,
@@ -20,10 +18,10 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.features.interconnect.
 )
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.interconnect.status import interconnect_status
 
-EAST, WEST, NEW = (f"-----BEGIN CERTIFICATE-----\n{name}\n-----END CERTIFICATE-----\n" for name in ("east", "west", "new"))
+from ....support.interconnect import EAST, NEW, WEST, state
+
 HOSTVARS = {f"host{number}": {"ansible_host": f"198.18.0.{number}"} for number in (1, 2, 3)}
 ENTRY = {"network": "web", "target_site": "west", "target_network": "db"}
-REMOTE = Peering("west", "db", "east", "web", subnets=prefixes(["10.2.0.0/24"]))
 SETTINGS = {
     "site": "east", "peers": [ENTRY], "connections": [[], []], "ca_cert": "", "other_sites": {}, "tls": True, "ipsec": False, "manages_services": True,
     "central": ["host1"], "chassis": {"host1": "host1"}, "gateways": ["host1"], "existing_networks": [], "local_peers": [],
@@ -31,17 +29,6 @@ SETTINGS = {
     "instances": [{"name": "c1", "nics": [{"network": "web", "ipv4_routes": ["10.2.0.0/28"], "enabled": False}]}],
     "networks": [{"name": "web", "ipv4_address": "10.1.0.1/24", "ipv6_address": "auto"}, {"name": "other", "ipv4_address": "10.2.0.1/16"}],
 }
-
-
-def state(number: int, **sites: str) -> dict[str, Any]:
-    """Return the state of a standalone database host that trusts these sites, or of a new host."""
-    address = f"198.18.0.{number}" if sites else ""
-    database = {"model": "standalone" if sites else "absent", "has_rows": bool(sites), "status": None, "server_id": ""}
-    return {
-        "item": f"host{number}", "databases": [{"name": name, **database} for name in IC_DATABASES], "address": address, "sites": sites,
-        "members": {address: "ca"} if sites else {}, "ca_cert": "ca", "outdated": False, "unmanaged": [], "gateways": {"west1": "west"},
-        "transit_switches": {REMOTE.switch: {"overlay_site_west": REMOTE.stored()}},
-    }
 
 
 def calls(request: Request, *states: dict[str, Any]) -> dict[str, Any]:

@@ -20,29 +20,11 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.changed_rows impor
 from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.events import Watch
 
 from ....support.servers import Server
+from ....support.southbound import DATAPATH, GATEWAY, HOSTS, NIC, fill, write
 from ...document.conftest import WHOLE, Site
 from ...ovsdb.test_tls import Authority, serve
 
 FILE = Path(next(iter(collection.__path__)), "extensions", "eda", "plugins", "event_source", "ovn.py")
-HOSTS = {name: f"00000000-0000-4000-8000-00000000000{number}" for number, name in enumerate(("host1", "host2"))}
-DATAPATH, GATEWAY, NIC = (f"00000000-0000-4000-9000-00000000000{number}" for number in range(3))
-
-
-def fill(server: Server) -> None:
-    encaps = {name: f"00000000-0000-4000-a000-00000000000{number}" for number, name in enumerate(HOSTS)}
-    write(server, *(each for name, uuid in HOSTS.items() for each in (
-        op.insert("Encap", encaps[name], {"type": "geneve", "ip": f"198.18.0.{uuid[-1]}", "chassis_name": name}),
-        op.insert("Chassis", uuid, {"name": name, "encaps": ["uuid", encaps[name]]}),
-    )), op.insert("Datapath_Binding", DATAPATH, {"tunnel_key": 1}), *(
-        op.insert("Port_Binding", uuid, {"logical_port": name, "type": kind, "datapath": ["uuid", DATAPATH], "tunnel_key": key,
-                                         "chassis": ["uuid", HOSTS["host1"]], "up": True})
-        for key, (uuid, name, kind) in enumerate(((GATEWAY, "cr-outer", "chassisredirect"), (NIC, "c1", "")), start=1)))
-
-
-def write(server: Server, *operations: dict) -> None:
-    session = server.session()
-    session.commit(list(operations))
-    session.close()
 
 
 async def heard(server: Server) -> list[dict]:

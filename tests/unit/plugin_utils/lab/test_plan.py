@@ -14,7 +14,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.lab.substitutes import
 from ansible_collections.overlay.ovn.plugins.plugin_utils.lab.underlay import Underlay  # noqa: E402
 
 from ....support.example import HOSTS, example_site, example_variables  # noqa: E402
-from ..offline.test_validate import errors  # noqa: E402
+from ....support.validation import errors  # noqa: E402
 
 pytestmark = pytest.mark.once
 

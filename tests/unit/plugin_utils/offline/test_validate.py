@@ -5,29 +5,13 @@
 
 from __future__ import annotations
 
-import re
-
 import pytest
 
 pytest.importorskip("ansible.cli")
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError  # noqa: E402
-from ansible_collections.overlay.ovn.plugins.plugin_utils.offline import validate  # noqa: E402
 
-from ....support.example import example_site, example_variables  # noqa: E402
-
-
-def lines(variables, **options):
-    context = Context(example_site(variables, **options), lambda *_arguments: pytest.fail("A module was run."))
-    try:
-        validate.run(context)
-    except PlanError as exc:
-        return exc.result["report"]
-    return context.lines
-
-
-def errors(variables, **options):
-    return sorted(match[1] for line in lines(variables, **options) if (match := re.match(r"Error(?: on [^:]+)?: ([^ :]+)", line)))
+from ....support.example import example_variables  # noqa: E402
+from ....support.validation import errors, lines  # noqa: E402
 
 
 def instance(name, network="net1", host="host1", **nic):

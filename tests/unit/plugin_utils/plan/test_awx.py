@@ -11,8 +11,8 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.inventory_so
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.awx import PLACEHOLDER_URL, STRICT_PARSING, AwxSite
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 
+from ....support.awx import DATA
 from ....support.planning import Inventory
-from ...playbooks.test_awx import DATA
 
 URL = "https://git.example/site.git"
 EXISTING = {

@@ -1,0 +1,22 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Read the YAML examples of the manual."""
+
+from __future__ import annotations
+
+import re
+import textwrap
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+GUIDES = Path(__file__).parents[2] / "docs/docsite/rst"
+
+
+def examples(page: str) -> list[Any]:
+    """Return the parsed YAML blocks of a guide, including those nested in numbered steps."""
+    blocks = re.findall(r"^( *)\.\. code-block:: yaml\n((?:\n|\1 +.*\n)+)", (GUIDES / f"guide_{page}.rst").read_text(), re.MULTILINE)
+    assert blocks, page
+    return [yaml.safe_load(textwrap.dedent(block)) for _indent, block in blocks]
