@@ -19,12 +19,11 @@ from . import bench_kit as kit
 
 NICS, LOCAL, ADDED, MAX_MESSAGES = 1000, 50, 3, 500
 DATABASE = {"action": "allow", "protocol": "tcp", "destination_port": "5432"}
-MANY_RECEIVERS = "web: ingress from web"
 # Every fifth NIC has the ACL db, and the others, including the new ones, have web. The messages grow with the rule's local receivers.
 RULES = {
     "db: ingress from web": {"db": {"ingress": [{**DATABASE, "source": ["web"]}]}},
     "web: egress to db": {"web": {"egress": [{**DATABASE, "destination": ["db"]}]}},
-    MANY_RECEIVERS: {"web": {"ingress": [{**DATABASE, "source": ["web"]}]}},
+    "web: ingress from web": {"web": {"ingress": [{**DATABASE, "source": ["web"]}]}},
 }
 
 
@@ -54,8 +53,7 @@ def run(report: kit.Report) -> None:
             cost({"network_acls": [{"name": name, **rules.get(name, {})} for name in ("web", "db")]})
             messages, seconds = map(max, zip(*(cost({"network_nics": [next(nics)]}) for _number in range(ADDED))))
             report.line(title, messages, seconds)
-            if title != MANY_RECEIVERS:
-                report.target(f"new NIC among {NICS:,}: {title}", messages, MAX_MESSAGES, "messages")
+            report.target(f"new NIC among {NICS:,}: {title}", messages, MAX_MESSAGES, "messages")
 
 
 def _messages(chassis: DummyChassis) -> int:

@@ -33,9 +33,10 @@ RECORDING = json.loads(Path(__file__).with_name("written_by_1ff2070.json").read_
 
 @pytest.mark.parametrize("seed", range(rounds(1, 6)))
 @pytest.mark.parametrize("flavors", [("lxd",), ("incus",), pytest.param(("lxd", "incus"), marks=pytest.mark.long)], ids="+".join)
-@pytest.mark.parametrize(("bucket_size", "shared"), [(splitting.BUCKET_SIZE, False), (1, False), pytest.param(1, True, marks=pytest.mark.long)],
+@pytest.mark.parametrize(("bucket_size", "shared"), [(splitting.LONGEST_LIST, False), (1, False), pytest.param(1, True, marks=pytest.mark.long)],
                          ids=["whole", "split", "shared"])
 def test_random_sites_follow_the_model_after_single_resource_tasks(site, fabric, monkeypatch, flavors, seed, bucket_size, shared):
+    monkeypatch.setattr(splitting, "LONGEST_LIST", bucket_size)
     monkeypatch.setattr(splitting, "BUCKET_SIZE", bucket_size)
     random_site = RandomSite(seed, flavors)
     config = random_site.config

@@ -45,7 +45,7 @@ def test_a_new_nic_changes_one_bucket_of_each_list(site, rules, routed):
 def test_buckets_are_limited_and_do_not_repeat_address_sets():
     values = tuple(map(str, range(1000)))
     ports = splitting.Condition("", (splitting.Term("inport", values),), len(values))
-    assert [len(list(splitting.split_matches([ports], "rule", rules))) for rules in (1, 100, 1000)] == [32, 4, 1]
+    assert [len(list(splitting.split_matches([ports], "rule", rules))) for rules in (1, 100, 1000)] == [93, 4, 1]
     assert len(list(splitting.split_matches([ports, splitting.fixed("ip4.dst == $blocked", is_unbounded=True)], "rule", 1))) == 1
 
 
@@ -64,7 +64,7 @@ def test_splitting_existing_rows_is_a_format_update_that_keeps_connections(site,
     given = config({direction: [{**rule, "protocol": "tcp", "destination_port": "80"}] for direction, (rule,) in rules.items()})
     client, server = given["network_nics"][:2]
     with monkeypatch.context() as earlier_release:
-        earlier_release.setattr(splitting, "BUCKET_SIZE", 1000)
+        earlier_release.setattr(splitting, "LONGEST_LIST", 1000)
         site.document(**given)
     fabric.attach([client, server])
     number = fabric.connect(client["instance"], syn(client, server, 4, 80))

@@ -56,7 +56,7 @@ def test_applying_the_same_input_performs_only_the_format_updates(release, site,
 
 
 def test_splitting_long_lists_is_a_format_update(release, site, database, monkeypatch):
-    monkeypatch.setattr(splitting, "BUCKET_SIZE", 0)
+    monkeypatch.setattr(splitting, "LONGEST_LIST", 0)
     assert site.info()["drift"] == []
     site.apply(release.facts["document"])
     matches = [row["match"] for row in database.rows("ACL") if "overlay_acl_" in row["match"]]

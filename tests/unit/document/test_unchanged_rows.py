@@ -42,7 +42,7 @@ def test_only_the_changed_nic_of_a_large_configuration_is_planned(site, planned,
     predicted, done = site.apply(document, check=True), site.apply(document)
     assert predicted["diff"] == done["diff"] and done["changed"] is bool(entry)
     assert not site.apply(document)["changed"]
-    assert planned and not [row for row in planned if "-m21-" in row and "-m22-" not in row]  # a rule with @internal lists all ports
+    assert planned and not [row for row in planned if "-m21-" in row and not row.startswith("ACL ")]  # a rule with @internal lists other ports
 
 
 @pytest.mark.parametrize("table, where, edit", [

@@ -147,7 +147,8 @@ def test_a_simulation_reports_changes_of_a_nic_that_joins_a_class(site, both_way
 @pytest.mark.long
 @pytest.mark.parametrize("seed", range(rounds(4, 12)))
 def test_random_sites(site, database, both_ways, monkeypatch, seed):
-    monkeypatch.setattr(splitting, "BUCKET_SIZE", 4 if seed % 2 else splitting.BUCKET_SIZE)
+    monkeypatch.setattr(splitting, "LONGEST_LIST", 4 if seed % 2 else splitting.LONGEST_LIST)
+    monkeypatch.setattr(splitting, "BUCKET_SIZE", 4)
     config, choice = RandomSite(seed, ("lxd", "incus")).config, Random(seed).choice
     for name in ("a1", "a2"):
         acl = choice(("web", "db"))

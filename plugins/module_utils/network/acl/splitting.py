@@ -15,8 +15,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import product
 from typing import NamedTuple
 
-# The longest list that stays in one row. Changing it changes the rows of existing sites.
-BUCKET_SIZE = 48
+# The longest list that stays in one row, and the most values in a bucket. Changing them changes the rows of existing sites.
+LONGEST_LIST, BUCKET_SIZE = 48, 16
 # Buckets share OpenFlow rules, each of which has room for about 4,000 conjunctions. The rules of one ACL divide this many buckets.
 BUCKETS_PER_ACL = 512
 # The most terms and values that each bucket may repeat.
@@ -66,7 +66,7 @@ def any_of(conditions: Sequence[Condition]) -> Condition:
 
 def split_matches(conditions: Sequence[Condition], label: str, rules: int) -> Iterator[str]:
     """Yield the matches of one of an ACL's `rules`. If the rule is split, the label keeps its rows distinct from those of other rules."""
-    if all(each.longest <= BUCKET_SIZE for each in conditions):
+    if all(each.longest <= LONGEST_LIST for each in conditions):
         yield " && ".join(f"({each.text})" for each in conditions)
         return
     for combination in product(*map(_row_terms, conditions)):
@@ -83,7 +83,7 @@ def is_split(match: str) -> bool:
 
 def needs_splitting(match: str) -> bool:
     """Return whether a match has a long list in a single row, as earlier releases wrote it."""
-    return not is_split(match) and any(len(LITERAL.findall(values)) > BUCKET_SIZE for values in VALUE_SET.findall(match))
+    return not is_split(match) and any(len(LITERAL.findall(values)) > LONGEST_LIST for values in VALUE_SET.findall(match))
 
 
 def _row_terms(condition: Condition) -> list[list[Term]]:
