@@ -120,6 +120,17 @@ def test_router_reaches_nat_addresses_forwards_and_load_balancers() -> None:
         assert comes_true(lambda address=address: ROUTER.run(f"timeout 2 bash -c ': </dev/tcp/{address}/80'").rc == 0), address
 
 
+def test_a_shared_switch_keeps_the_routes_and_the_traffic() -> None:
+    routes = expected()
+    with sessions_stay_up():
+        for shared in (True, False):
+            play("site.yml", shared=shared)
+            assert ("overlay-uplink-UPLINK-ls-shared" in {row["name"] for row in rows("ovn-nbctl", "logical_switch", "name")}) == shared
+            assert_announced(routes)
+            assert all(map(answers, (C1.address("inet"), C1.address("inet6"), "198.19.1.1", "fd42:19:1::1", "198.19.0.2", "fd42:19::2")))
+            play("status.yml", shared=shared)
+
+
 def test_site_is_idempotent() -> None:
     assert not any(play("site.yml").changed.values())
 

@@ -12,6 +12,7 @@ ovn_uplinks:
   - name: UPLINK
     parent: eth1
     ovn_ingress_mode: routed
+    shared_switch: "{{ shared | default(false) }}"
     ipv4_gateway: 198.18.1.1/24
     ipv4_ovn_ranges: [198.18.1.100-198.18.1.199]
     ipv4_routes: [10.10.1.0/24, 198.19.0.0/16]
