@@ -3,5 +3,5 @@
 ---
 breaking_changes:
   - >-
-    Copied playbooks - a copy of an earlier release's ``site.yml`` can fail, because it depends on private variables. Replace the copy with
-    ``import_playbook: overlay.ovn.site``, and put your own plays before or after it.
+    Copied playbooks - a copy of an earlier release's ``site.yml`` or other playbook can fail, because it depends on private variables and
+    plugins. Replace the copy with an import, such as ``import_playbook: overlay.ovn.site``, and put your own plays before or after it.

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The health_info module: measurements of one host, which plugin_utils/health evaluates."""
+"""The health_info module: measurements of one host, which plugin_utils/reports/health evaluates."""
 
 from __future__ import annotations
 

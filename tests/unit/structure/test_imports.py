@@ -128,7 +128,7 @@ ALLOWED = {
     "features/bgp": "errors reconcile host/links",
     # Tunnel encryption on a chassis
     "features/ipsec": "errors firewall ovsdb model arguments connect pki host/ovs services/host_changes",
-    # Measurements for the health checks, which plugins/plugin_utils/health evaluates
+    # Measurements for the health checks, which plugins/plugin_utils/reports/health evaluates
     "health": "errors ovsdb model arguments connect cluster host/ovs",
     # Test packets through the tunnels of a chassis
     "health/tunnel_probe": "errors firewall ovsdb arguments connect health features/ipsec/xfrm",
