@@ -54,7 +54,8 @@ def test_changes_warnings_and_lost_hosts(tmp_path: Path) -> None:
     _networks, change, unchanged, warning, unreachable, failed = plan["lines"]
     assert (change, unchanged) == ("b: write the key.", "Hosts without changes: 1.")
     assert unreachable.startswith("Not updated: down (unreachable). ") and "ssh" in unreachable
-    assert f"earlier in this run. {unreachable.partition('(unreachable). ')[2]}" in run.stdout
+    # ansible-core 2.16 quotes the host's name, and the output is JSON.
+    assert f"earlier in this run. {unreachable.partition('(unreachable). ')[2]}" in run.stdout.replace('\\"', '"')
     assert warning.startswith("Warning for a: ") and "log.1.gz" in warning and failed.startswith("Failed: c. List: keep")
     assert plan["changed"] and plan["failed_hosts"] == ["c", "down"] and (tmp_path / "key").read_text() == "secret"
     assert (tmp_path / "attempts").read_text() == "\n" and "write the key" not in run.stderr

@@ -42,7 +42,7 @@ def add_chassis(cloud, name, address, hostname):
 
 
 def test_import_lxd_keeps_descriptions_and_keys(cloud):
-    info = json.loads((Path(__file__).parents[1] / "unit/lxd/incus-6.0.4.json").read_text())
+    info = json.loads((Path(__file__).parents[1] / "unit/features/lxd/incus-6.0.4.json").read_text())
     for network in info["networks"]:
         network["description"] = f"{TEXT} {{{{ .Name }}}}"
         network["config"].update({f"user.{TEXT}": TEXT, f"unknown.{TEXT}": "1"})
