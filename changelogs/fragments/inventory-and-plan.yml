@@ -14,4 +14,5 @@ bugfixes:
   - instance_nic - the role no longer skips new instances after the ``network`` role has run with other input.
   - instances - a port is no longer moved to a chassis that is not registered.
   - site - a failed dry run issues no plan ID, and ``--start-at-task`` fails instead of doing nothing.
+  - chassis - a dry run that replaces a certificate no longer reports a change to the TLS settings of Open vSwitch.
   - site - pruning no longer deletes resources that a concurrent run created after the planning.

@@ -1,16 +1,17 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Predict the changes that modules cannot compute in check mode, because Open vSwitch or one of its bridges does not exist yet."""
+"""Predict the changes that modules cannot compute in check mode, because Open vSwitch, a bridge or a certificate does not exist yet."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Any
 
-from ..contract.step import Context, StepResult
+from ..contract.step import Context, StepResult, succeeded
 from ..runtime import run_state
-from ..settings.chassis import OVS_OBJECTS
+from ..runtime.survey import checks
+from ..settings.chassis import OVS_OBJECTS, Chassis
 from ..summary import journal
 
 CREATIONS = {
@@ -32,6 +33,16 @@ def predict_installation(context: Context) -> StepResult:
             if each.get("state") != "absent":
                 _predict(context, module, each)
     return {"changed": True}
+
+
+def predict_tls(context: Context) -> StepResult:
+    """Report whether the TLS settings would change. Unlike ovs_ssl, the survey does not warn about files that a real run creates first."""
+    site = context.site
+    wanted = checks([Chassis(site).ssl], "ovs_ssl", ovs_connection=site.host.ovs_connection)
+    changed = succeeded(context.module("survey", {"checks": wanted})["checks"][0]["result"])["changed"]
+    if changed:
+        journal.predict(site.host.name, "configure TLS in Open vSwitch")
+    return {"changed": changed}
 
 
 class Ports(StepResult):

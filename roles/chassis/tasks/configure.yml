@@ -32,8 +32,7 @@
 
 - name: Report that Open vSwitch would use the new certificate
   overlay.ovn._plan:
-    step: plan.summary.predict
-    change: configure TLS in Open vSwitch
+    step: plan.chassis.predict_tls
   when: __chassis_settings.unsigned and __chassis_settings.ssl | length > 0
 
 - name: Register the chassis in the southbound database

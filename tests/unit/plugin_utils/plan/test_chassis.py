@@ -12,6 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.run import failure
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import chassis, uplinks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.survey import without_nulls
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.chassis import CERTIFICATES
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import Networks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
@@ -79,3 +80,14 @@ def test_a_bare_host_lists_its_open_vswitch_objects():
     site = Inventory({"h1": {}}, ovn_ovs_bridges=[{"name": "br-new"}, {"name": "br-gone", "state": "absent"}], ovn_ovs_bonds=[BOND]).site()
     assert chassis.predict_installation(Context(site, None))["changed"]
     assert actions() == ["add bridge br-int and register chassis h1", "add bridge br-new", "add bond bond0 to bridge br-new"]
+
+
+def test_a_new_certificate_changes_only_tls_settings_that_differ(host):
+    def try_module(_name, arguments):
+        return {"checks": [{"result": host.run("ssl", check=True, **each["args"])} for each in arguments["checks"]]}
+
+    context = Context(Inventory({"h1": {}}, ovn_ovs_ssl=CERTIFICATES).site(), try_module)
+    assert chassis.predict_tls(context)["changed"]
+    host.run("ssl", **CERTIFICATES)
+    assert not chassis.predict_tls(context)["changed"]
+    assert actions() == ["configure TLS in Open vSwitch"]
