@@ -16,6 +16,7 @@ from ...module_utils.inventory.hosts import NOTHING, address, facts_of, reached_
 from .distributions import PACKAGES, lacks_central
 
 PORTS = {"northbound": 6641, "southbound": 6642}
+SOCKETS = {"northbound": "unix:/var/run/ovn/ovnnb_db.sock", "southbound": "unix:/var/run/ovn/ovnsb_db.sock"}
 # Chassis certificates are accepted by the southbound database but not by the northbound database.
 TRUSTED = {"nb-db": "authority.pem", "sb-db": "ca.pem", "northd": "authority.pem"}
 KEYS = ("nb", "sb")
@@ -28,7 +29,7 @@ def central_databases(hostvars: Mapping[str, Mapping], hosts: Iterable[str], tls
     # Return all endpoints or none: a client with a partial list is disconnected when those servers fail.
     known = [] if "" in places.values() else places.values()
     endpoints = {name: [f"{'ssl' if tls else 'tcp'}:{place}:{port}" for place in known] for name, port in PORTS.items()}
-    sockets = {name: [f"unix:/var/run/ovn/ovn{name[0]}b_db.sock"] for name in PORTS}
+    sockets = {name: [endpoint] for name, endpoint in SOCKETS.items()}
     unbound = {**endpoints, "southbound": [f"ssl:{place}:{ADMIN_PORT}" for place in known]} if tls else endpoints
     return {"addresses": addresses, "places": places, **endpoints, "admin": unbound if len(places) > 1 else sockets}
 

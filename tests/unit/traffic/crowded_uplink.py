@@ -42,6 +42,7 @@ class CrowdedUplink:
         self.north = {"nb_connection": [fabric.northbound.endpoint], "timeout": TIMEOUT}
         self.both = {**self.north, "sb_connection": [fabric.southbound.endpoint]}
         for each in self.gateways:
+            each.vsctl("set Open_vSwitch . other_config:bundle-idle-timeout=180")
             (each.folder / "db.sock").symlink_to(each.server.socket)
             (each.folder / "ovs-vswitchd.ctl").symlink_to(each.folder / "vswitchd.ctl")
         fabric.attach([])

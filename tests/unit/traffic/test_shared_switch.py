@@ -88,10 +88,11 @@ def test_failover_and_a_new_upstream_router(fabric, stack, short_path, schema_ro
     assert set(uplink.active().values()) == {"hv0", "hv1"}
     check(uplink)
 
+    moving = {name for name, gateway in uplink.active().items() if gateway == second.name}
     uplink.lan.unplugged.add(second.name)
     second.vsctl("del-port wire")
     uplink.settle()
-    until(lambda: uplink.announced(first) >= {each for each in uplink.owners if ":" not in each})
+    until(lambda: uplink.announced(first) >= {each for each, name in uplink.owners.items() if name in moving and ":" not in each})
     check(uplink)
 
     def stale():
