@@ -47,7 +47,7 @@ def _without(held: object, going: Iterable[str]) -> ColumnChange:
 def _inline_deletions(changes: Iterable[RowChange], have: Have, database: Database) -> Iterator[RowChange]:
     """Yield a deletion for each inline row that loses a reference. Only the server knows whether it was the last one."""
     inline_tables = {each.old: option.refers for change in changes for option in have.tables[change.table].options
-              if option.inline and (each := change.columns.get(option.target)) and each.old}
+                     if option.inline and (each := change.columns.get(option.target)) and each.old}
     queries = [op.select(table, [op.by_uuid(uuid)], [*have.schema[table].columns]) for uuid, table in inline_tables.items()]
     for (uuid, table), rows in zip(inline_tables.items(), database.read_in_pieces(queries)):
         for row in rows:

@@ -165,7 +165,7 @@ class Comparison:
             return [end["instance"]] if end["network"] else [end["ipv4_address"], end["ipv6_address"]]
 
         findings = survey.evaluate([{"from": names(each.sender), "to": names(each.receiver), "protocol": each.protocol, "reachable": False,
-                                  "port": None if each.protocol == "icmp" else each.port} for each in probes])
+                                     "port": None if each.protocol == "icmp" else each.port} for each in probes])
         for each, finding in zip(probes, findings):
             variants = (replace(each, source=source, destination=destination, way=way, forged_mac="", client_port=client_port)
                         for client_port in (0, *PORTS) for version in (4, 6) for source in own_addresses(each.sender, version)
