@@ -25,3 +25,4 @@ sections:
   - [known_issues, Known Issues]
 trivial_section_name: trivial
 use_fqcn: true
+vcs: auto
