@@ -1,284 +1,487 @@
-# SPDX-FileCopyrightText: overlay.ovn contributors
-# SPDX-License-Identifier: GPL-3.0-or-later
----
 ancestor: null
 releases:
   0.1.0:
-    release_date: '2026-12-29'
     changes:
-      release_summary: >-
-        This version exists in three builds. Build 1 has no ``undo`` playbook, and build 2 has ``undo`` but no ``upgrade`` playbook.
-        Build 3 provides deployment with RAFT and TLS, networks modeled on LXD and Incus, low-level modules, managed bridges, BGP, IPsec,
-        interconnection, upgrades, backups and monitoring. The notes below apply only if you update from build 1 or 2.
-      security_fixes:
-        - >-
-          An ACL on one NIC could allow or block traffic to NICs in unrelated networks. Review your rules, because allow and drop rules can
-          now match less traffic. Then run ``site``, or your own tasks that define the ACLs and their networks.
-        - >-
-          Reachability checks missed paths through forwards, load balancers, NAT rules and routed prefixes.
-        - >-
-          User-supplied names were not escaped in systemd units, shell commands and zone files.
       breaking_changes:
-        - >-
-          Builds 1, 2 - First run: Do not remove resources from the inventory before ``site`` has added the label that ``ovn_prune`` needs.
-          That run also rewrites the ACL rows in one transaction, copies dynamic addresses into each port's ``addresses``, deletes empty DNS
-          rows of networks with ``dns_mode: none``, normalizes the stored settings and copies the undo history to all central hosts. On RPM
-          hosts, it restarts ``ovn-northd`` once. No switch, router or port is recreated, and NICs keep their addresses.
-        - >-
-          Builds 1, 2 - ACLs: An ACL name in a rule matches only NICs in the same or a peered network. Use an address set for other NICs.
-        - >-
-          Builds 1, 2 - ACLs: An egress allow rule lets traffic into another network's NIC only if the networks are peered and that NIC has
-          the same ACL. Otherwise, add an ingress rule.
-        - >-
-          Builds 1, 2 - ACLs: The egress destination ``@internal`` no longer matches peered networks.
-        - >-
-          Builds 1, 2 - ACLs: A network with ACLs drops packets from the uplink that have a source address in its own subnet.
-        - >-
-          Builds 1, 2 - ACLs: With ``flavor: incus``, a drop rule wins over an allow rule that used to have the same priority.
-        - >-
-          Builds 1, 2 - ACLs: Egress rules may not apply to a port that you added to an ACL's port group manually. Define the port as a NIC
-          with ``security_acls``.
-        - >-
-          Builds 1, 2 - External interfaces: ``site`` now sets up ``bridge_external_interfaces`` and ``tunnels`` on the hosts. Remove
-          unwanted ones first.
-        - >-
-          Builds 1, 2 - Rebuilt sites: Automatic addresses are allocated in list order, so a site rebuilt on an empty database can get
-          different ones. Use ``ipv4_address`` or ``target_instance`` wherever a resource refers to a NIC.
-        - >-
-          Builds 1, 2 - Names: Surrounding whitespace is trimmed, so rename affected resources first. Resources that exceed the new size
-          limits can still be read and deleted.
-        - >-
-          Builds 1, 2 - DNS zones: Instances get records in a network's ``dns_zone_*`` zones even with ``dns_mode: none``.
-        - >-
-          Builds 1, 2 - Forwards and load balancers: Peered networks now reach internal listen addresses, and peered networks without NAT
-          reach external ones. With ``flavor: incus``, instances reach the default target of a forward in their own network. Enabling a
-          health check fails if a NIC has the source address of the probes.
-        - >-
-          Builds 1, 2 - Status: New checks can fail a deployment that passed before. ``ovn_status_ignore`` excludes a check.
-        - >-
-          Builds 1, 2 - Modules: ``enabled: "false"`` also disables a NIC on its host. Deleting an Open vSwitch fake bridge fails instead
-          of reporting no change. Tasks prefer a database server to its relay.
-        - >-
-          Builds 1, 2 - Output: Task names and messages were reworded. Update ``--start-at-task`` arguments and scripts that match them.
-        - >-
-          Only build 2 - Reachability: ``reachable: false`` and ``only: true`` also detect paths through forwards, load balancers, NAT and
-          routed prefixes. Block the reported path, or set ``direct: true``.
-        - >-
-          Only build 2 - TLS: A plain TCP deployment is no longer converted to TLS while ``ovn_tls`` is unset.
-        - >-
-          Only build 2 - Modules: ``diff`` and ``commands`` are returned without ``--diff`` again. Some input that works in OVN now causes a
-          warning instead of an error, unless you set ``strict: true``.
-        - >-
-          Only build 2 - Status: A host that is unreachable at the start causes exit status 2 instead of 4. The text in ``ovn_faults``,
-          ``ovn_differences`` and ``ovn_drift`` was reworded.
-        - >-
-          Only build 2 - RHEL: The default packages are now RDO's, but installed ``ovn25.03-*`` packages are kept. List them in
-          ``ovn_central_packages`` and ``ovn_chassis_packages``, so that new hosts get the same release and ``site`` can skip unchanged
-          hosts.
-        - >-
-          Only build 2 - Umask 027: Non-root daemons could not read the certificates. Run ``chmod 755 /etc/ovn /etc/ovn/pki /etc/ovn/pki/*``
-          on such hosts, then run ``rotate``.
-        - >-
-          Only build 2 - AWX: Run the ``awx`` playbook again, because it failed with HTTP 404 before completing the workflow. AWX now pulls
-          the image before every job unless you set ``ovn_awx_image_pull: missing``.
-        - >-
-          Only build 1 - TLS: An existing deployment keeps plain TCP, with a warning until you set ``ovn_tls``. With TLS, your own tasks and
-          ``ovn_northbound_host: localhost`` need ``ssl:`` endpoints and a client certificate.
-        - >-
-          Only build 1 - Results: Diffs list resources before rows, and large results are truncated unless you set ``report_rows: -1``.
-        - >-
-          Only build 1 - Empty runs: A playbook fails if ``--limit``, ``--tags`` or the inventory leaves it nothing to run.
-        - >-
-          Only build 1 - Drift: Until ``site`` has run, ``drift`` reports the new boot units and interface aliases as missing.
-        - >-
-          Only build 1 - Database validation: Modules reject syntax that OVN cannot parse, an output or gateway port of another router, a
-          NIC in a full subnet, and BFD on a missing port or disabled router, which would crash ``ovn-northd``. Evacuating the last gateway,
-          or excluding an address that is in use, requires ``force``.
-        - >-
-          Only build 1 - Host validation: ``ovs_port`` and ``ovs_bond`` reject interfaces that have an IP address or belong to a Linux
-          bridge or bond. The integration bridge cannot change while NICs are attached. Zone files and the system ID file must not be
-          symbolic links.
+      - 'Builds 1, 2 - ACLs: A network with ACLs drops packets from the uplink that
+        have a source address in its own subnet.'
+      - 'Builds 1, 2 - ACLs: An ACL name in a rule matches only NICs in the same or
+        a peered network. Use an address set for other NICs.'
+      - 'Builds 1, 2 - ACLs: An egress allow rule lets traffic into another network''s
+        NIC only if the networks are peered and that NIC has the same ACL. Otherwise,
+        add an ingress rule.'
+      - 'Builds 1, 2 - ACLs: Egress rules may not apply to a port that you added to
+        an ACL''s port group manually. Define the port as a NIC with ``security_acls``.'
+      - 'Builds 1, 2 - ACLs: The egress destination ``@internal`` no longer matches
+        peered networks.'
+      - 'Builds 1, 2 - ACLs: With ``flavor: incus``, a drop rule wins over an allow
+        rule that used to have the same priority.'
+      - 'Builds 1, 2 - DNS zones: Instances get records in a network''s ``dns_zone_*``
+        zones even with ``dns_mode: none``.'
+      - 'Builds 1, 2 - External interfaces: ``site`` now sets up ``bridge_external_interfaces``
+        and ``tunnels`` on the hosts. Remove unwanted ones first.'
+      - 'Builds 1, 2 - First run: Do not remove resources from the inventory before
+        ``site`` has added the label that ``ovn_prune`` needs. That run also rewrites
+        the ACL rows in one transaction, copies dynamic addresses into each port''s
+        ``addresses``, deletes empty DNS rows of networks with ``dns_mode: none``,
+        normalizes the stored settings and copies the undo history to all central
+        hosts. On RPM hosts, it restarts ``ovn-northd`` once. No switch, router or
+        port is recreated, and NICs keep their addresses.'
+      - 'Builds 1, 2 - Forwards and load balancers: Peered networks now reach internal
+        listen addresses, and peered networks without NAT reach external ones. With
+        ``flavor: incus``, instances reach the default target of a forward in their
+        own network. Enabling a health check fails if a NIC has the source address
+        of the probes.'
+      - 'Builds 1, 2 - Modules: ``enabled: "false"`` also disables a NIC on its host.
+        Deleting an Open vSwitch fake bridge fails instead of reporting no change.
+        Tasks prefer a database server to its relay.'
+      - 'Builds 1, 2 - Names: Surrounding whitespace is trimmed, so rename affected
+        resources first. Resources that exceed the new size limits can still be read
+        and deleted.'
+      - 'Builds 1, 2 - Output: Task names and messages were reworded. Update ``--start-at-task``
+        arguments and scripts that match them.'
+      - 'Builds 1, 2 - Rebuilt sites: Automatic addresses are allocated in list order,
+        so a site rebuilt on an empty database can get different ones. Use ``ipv4_address``
+        or ``target_instance`` wherever a resource refers to a NIC.'
+      - 'Builds 1, 2 - Status: New checks can fail a deployment that passed before.
+        ``ovn_status_ignore`` excludes a check.'
+      - 'Only build 1 - Database validation: Modules reject syntax that OVN cannot
+        parse, an output or gateway port of another router, a NIC in a full subnet,
+        and BFD on a missing port or disabled router, which would crash ``ovn-northd``.
+        Evacuating the last gateway, or excluding an address that is in use, requires
+        ``force``.'
+      - 'Only build 1 - Drift: Until ``site`` has run, ``drift`` reports the new boot
+        units and interface aliases as missing.'
+      - 'Only build 1 - Empty runs: A playbook fails if ``--limit``, ``--tags`` or
+        the inventory leaves it nothing to run.'
+      - 'Only build 1 - Host validation: ``ovs_port`` and ``ovs_bond`` reject interfaces
+        that have an IP address or belong to a Linux bridge or bond. The integration
+        bridge cannot change while NICs are attached. Zone files and the system ID
+        file must not be symbolic links.'
+      - 'Only build 1 - Results: Diffs list resources before rows, and large results
+        are truncated unless you set ``report_rows: -1``.'
+      - 'Only build 1 - TLS: An existing deployment keeps plain TCP, with a warning
+        until you set ``ovn_tls``. With TLS, your own tasks and ``ovn_northbound_host:
+        localhost`` need ``ssl:`` endpoints and a client certificate.'
+      - 'Only build 2 - AWX: Run the ``awx`` playbook again, because it failed with
+        HTTP 404 before completing the workflow. AWX now pulls the image before every
+        job unless you set ``ovn_awx_image_pull: missing``.'
+      - 'Only build 2 - Modules: ``diff`` and ``commands`` are returned without ``--diff``
+        again. Some input that works in OVN now causes a warning instead of an error,
+        unless you set ``strict: true``.'
+      - 'Only build 2 - RHEL: The default packages are now RDO''s, but installed ``ovn25.03-*``
+        packages are kept. List them in ``ovn_central_packages`` and ``ovn_chassis_packages``,
+        so that new hosts get the same release and ``site`` can skip unchanged hosts.'
+      - 'Only build 2 - Reachability: ``reachable: false`` and ``only: true`` also
+        detect paths through forwards, load balancers, NAT and routed prefixes. Block
+        the reported path, or set ``direct: true``.'
+      - 'Only build 2 - Status: A host that is unreachable at the start causes exit
+        status 2 instead of 4. The text in ``ovn_faults``, ``ovn_differences`` and
+        ``ovn_drift`` was reworded.'
+      - 'Only build 2 - TLS: A plain TCP deployment is no longer converted to TLS
+        while ``ovn_tls`` is unset.'
+      - 'Only build 2 - Umask 027: Non-root daemons could not read the certificates.
+        Run ``chmod 755 /etc/ovn /etc/ovn/pki /etc/ovn/pki/*`` on such hosts, then
+        run ``rotate``.'
+      release_summary: This version exists in three builds. Build 1 has no ``undo``
+        playbook, and build 2 has ``undo`` but no ``upgrade`` playbook. Build 3 provides
+        deployment with RAFT and TLS, networks modeled on LXD and Incus, low-level
+        modules, managed bridges, BGP, IPsec, interconnection, upgrades, backups and
+        monitoring. The notes below apply only if you update from build 1 or 2.
+      security_fixes:
+      - An ACL on one NIC could allow or block traffic to NICs in unrelated networks.
+        Review your rules, because allow and drop rules can now match less traffic.
+        Then run ``site``, or your own tasks that define the ACLs and their networks.
+      - Reachability checks missed paths through forwards, load balancers, NAT rules
+        and routed prefixes.
+      - User-supplied names were not escaped in systemd units, shell commands and
+        zone files.
+    release_date: '2026-12-29'
   0.2.0:
-    release_date: '2026-12-29'
     changes:
-      release_summary: >-
-        This release connects Docker and Podman containers, publishes ports on a host's own address, prepares live migrations and can apply
-        only an approved plan. It closes several ways around ACLs, which takes effect when you run ``site``. Read the porting guide first,
-        and also that of 0.1.0 if you installed build 1 or 2 of that version. The update procedure is in
-        ``docs/docsite/rst/guide_installation.rst``.
-      major_changes:
-        - >-
-          Docker and Podman - with the NIC types ``docker`` and ``podman``, ``--network NAME`` and Compose give a container its NIC at every
-          start, without a playbook run.
-        - >-
-          Health checks - ``status`` groups findings by cause, and detects lost flows, frozen daemons, missing certificates, broken uplinks
-          and blocked tunnels without BFD.
-        - >-
-          Live migration - with ``migrate_to``, traffic follows a virtual machine to its new host.
-        - >-
-          Plans - every playbook that makes changes ends with a summary of deletions, restarts, gateway moves and failed hosts. A dry run of
-          ``site`` prints a plan ID, and ``ovn_plan_id`` applies only that plan.
-        - >-
-          Port security - ``port_security`` limits a NIC to its own addresses, and ``shared_addresses`` reserves virtual IP addresses.
-        - >-
-          Published ports - a forward with ``host`` publishes ports on the address of a gateway that has a managed bridge.
-      minor_changes:
-        - >-
-          Files on hosts are replaced atomically, and keep their SELinux labels.
-        - >-
-          Forwards follow the address of a NIC with ``target_instance`` and ``target_device``.
-        - >-
-          More LXD and Incus input is accepted, such as the lease time ``1d``, the range ``::100-::200`` and pasted ``lxc network show``
-          output. Several harmless mistakes cause a warning instead of an error.
-        - >-
-          Playbooks plan their work in Python, so they run fewer tasks. For tuning, see ``ovn_gather_network_facts`` and
-          ``ovn_module_launcher``.
-        - >-
-          site - warn about ports that ufw blocks, overlapping routes, and features whose settings disappeared.
-        - >-
-          upgrade - restart daemons that use a replaced library.
       breaking_changes:
-        - >-
-          ACLs - egress rules, ACL names and ``@internal`` now allow or block all direct traffic of a NIC, including link-local, broadcast
-          and multicast packets, and its routed prefixes.
-        - >-
-          ACLs - ``@external`` no longer matches direct traffic between NICs, their routed prefixes, the router's address, external
-          interfaces, or neighbors reached through the router, **as with l3only or the network's own forwards and load balancers**. Add
-          ``@internal`` or an ACL name to rules that must allow them.
-        - >-
-          ACLs - replies to ``allow-stateless`` traffic always need a rule. Use ``allow`` to reach a forward in the same network or a peer.
-        - >-
-          ACLs - a network with ACLs drops packets from the uplink that have a source in its routed prefixes or arrive through a peer's
-          router.
-        - >-
-          Automatic addresses - a new NIC skips addresses that an existing forward, load balancer, DHCP option or allow rule refers to. If
-          an earlier task refers to the address of a later NIC, set its ``ipv4_address``.
-        - >-
-          AWX - run the ``awx`` playbook again, so that the workflow applies only the approved plan.
-        - >-
-          BGP - if the ``bgp`` role installed FRR and nothing else uses it, run ``systemctl disable --now frr``.
-        - >-
-          Booleans - ``y`` and ``t`` are now true, and an invalid value is an error. Previously, roles read ``y`` and ``t`` as false,
-          so check ``ovn_tls`` and ``ovn_prune`` first.
-        - >-
-          Comma-separated options - spaces in values such as ``virtual-parents`` are removed, so every item takes effect.
-        - >-
-          Gateways - a new one must pass a tunnel test, which also connects to hosts outside ``--limit``. ``ovn_gateway_tunnel_test=false``
-          skips it.
-        - >-
-          Health checks - the new checks can fail a site that passed before, and send ARP probes on the uplinks. Copy ``ovn.rules.yml`` to
-          Prometheus again for two new alerts.
-        - >-
-          Incus clusters - a failed connection by 0.1.0 may have erased the server settings. Do not restart Incus before ``site`` has
-          checked the members, and review ``incus config show``.
-        - >-
-          Managed bridges - from the next reboot on, Docker drops forwarded traffic again, so make the bridge's ``DOCKER-USER`` rules
-          persistent.
-        - >-
-          Missing input - an undefined variable no longer deletes resources or DNS zones, or disconnects a site. Set the list to ``[]``, or
-          ``ovn_interconnect_site`` to ``""``. A list that refers to an undefined variable is an error.
-        - >-
-          Output - task names and the summary's lines about hosts changed, and every playbook that makes changes publishes ``ovn_plan``.
-          Update scripts that match them.
-        - >-
-          Packages - library updates no longer restart OVN through needrestart. Restart it with ``upgrade``, which now also upgrades held
-          OVN packages.
-        - >-
-          Reachability - ``reachable: false`` and ``only`` can fail where they passed before. Block a neighbor by its ACL name instead of
-          its addresses. A new warning names senders that need ``port_security``.
-        - >-
-          Restarts - the first ``site`` run restarts dnsmasq on managed bridges and, where SELinux or AppArmor applies, the interconnection
-          databases and the BGP daemon.
-        - >-
-          Routes - new conflicts between peers are errors. Existing ones cause a warning, and can capture traffic until you correct them.
-        - >-
-          Wrapper roles - variables such as ``ovn_uplink_parents`` in a wrapper role's defaults, which build 3 of 0.1.0 overrode, apply
-          again. Preview the update with your own playbook.
-      security_fixes:
-        - >-
-          ACLs - an instance could avoid rules with link-local, routed or forged addresses. A host on the uplink could match ``@internal``,
-          or enter through a peer network's router.
-        - >-
-          BGP - a password with a backslash or both kinds of quotes was written to the gateways' system logs. **Replace such passwords.**
-        - >-
-          Cluster firewall - modified rules were neither reported nor repaired.
-        - >-
-          Managed bridges - a bridge kept Docker from setting the ``FORWARD`` policy to ``DROP`` at boot.
-        - >-
-          NICs - a new NIC could get the address, and thus the traffic, of an existing forward target, backend, DHCP option or allow rule.
-        - >-
-          NICs - with the userspace datapath, an instance could send ARP and IPv4 packets to its host, bypassing OVN. The host side now has
-          ``arp_ignore`` and ``rp_filter`` set.
-        - >-
-          Reachability - ``reachable: false`` and ``only`` passed despite one-way delivery, if only an outage blocked the path, or if the
-          target was exposed through link-local addresses, broadcast, multicast or the router.
-        - >-
-          Routes - a NIC route could capture the traffic of another peer or site.
-        - >-
-          Templates - on ansible-core 2.16 to 2.18, text from LXD, Incus, hosts and databases could run lookups on the controller and reveal
-          BGP passwords. The inventory plugin also evaluated the names that a chassis reports.
+      - ACLs - ``@external`` no longer matches direct traffic between NICs, their
+        routed prefixes, the router's address, external interfaces, or neighbors reached
+        through the router, **as with l3only or the network's own forwards and load
+        balancers**. Add ``@internal`` or an ACL name to rules that must allow them.
+      - ACLs - a network with ACLs drops packets from the uplink that have a source
+        in its routed prefixes or arrive through a peer's router.
+      - ACLs - egress rules, ACL names and ``@internal`` now allow or block all direct
+        traffic of a NIC, including link-local, broadcast and multicast packets, and
+        its routed prefixes.
+      - ACLs - replies to ``allow-stateless`` traffic always need a rule. Use ``allow``
+        to reach a forward in the same network or a peer.
+      - AWX - run the ``awx`` playbook again, so that the workflow applies only the
+        approved plan.
+      - Automatic addresses - a new NIC skips addresses that an existing forward,
+        load balancer, DHCP option or allow rule refers to. If an earlier task refers
+        to the address of a later NIC, set its ``ipv4_address``.
+      - BGP - if the ``bgp`` role installed FRR and nothing else uses it, run ``systemctl
+        disable --now frr``.
+      - Booleans - ``y`` and ``t`` are now true, and an invalid value is an error.
+        Previously, roles read ``y`` and ``t`` as false, so check ``ovn_tls`` and
+        ``ovn_prune`` first.
+      - Comma-separated options - spaces in values such as ``virtual-parents`` are
+        removed, so every item takes effect.
+      - Gateways - a new one must pass a tunnel test, which also connects to hosts
+        outside ``--limit``. ``ovn_gateway_tunnel_test=false`` skips it.
+      - Health checks - the new checks can fail a site that passed before, and send
+        ARP probes on the uplinks. Copy ``ovn.rules.yml`` to Prometheus again for
+        two new alerts.
+      - Incus clusters - a failed connection by 0.1.0 may have erased the server settings.
+        Do not restart Incus before ``site`` has checked the members, and review ``incus
+        config show``.
+      - Managed bridges - from the next reboot on, Docker drops forwarded traffic
+        again, so make the bridge's ``DOCKER-USER`` rules persistent.
+      - Missing input - an undefined variable no longer deletes resources or DNS zones,
+        or disconnects a site. Set the list to ``[]``, or ``ovn_interconnect_site``
+        to ``""``. A list that refers to an undefined variable is an error.
+      - Output - task names and the summary's lines about hosts changed, and every
+        playbook that makes changes publishes ``ovn_plan``. Update scripts that match
+        them.
+      - Packages - library updates no longer restart OVN through needrestart. Restart
+        it with ``upgrade``, which now also upgrades held OVN packages.
+      - 'Reachability - ``reachable: false`` and ``only`` can fail where they passed
+        before. Block a neighbor by its ACL name instead of its addresses. A new warning
+        names senders that need ``port_security``.'
+      - Restarts - the first ``site`` run restarts dnsmasq on managed bridges and,
+        where SELinux or AppArmor applies, the interconnection databases and the BGP
+        daemon.
+      - Routes - new conflicts between peers are errors. Existing ones cause a warning,
+        and can capture traffic until you correct them.
+      - Wrapper roles - variables such as ``ovn_uplink_parents`` in a wrapper role's
+        defaults, which build 3 of 0.1.0 overrode, apply again. Preview the update
+        with your own playbook.
       bugfixes:
-        - >-
-          A task that connects at the moment when the RAFT leader fails now waits for the next leader.
-        - >-
-          Plans no longer count the patch ports of ``ovn-controller`` among the deletions of a bridge.
-        - >-
-          acl_log - read syslog files and entries after a damaged line. A date in ``until`` includes the whole day.
-        - >-
-          bgp, interconnect, uplink - adapt the daemons to AppArmor and SELinux.
-        - >-
-          central - changing ``ansible_managed`` no longer restarts the databases.
-        - >-
-          chassis, uplink - a dry run no longer fails for a bond, patch port or uplink on an Open vSwitch bridge that the same run creates.
-        - >-
-          import_lxd - validate the imported variables, and name the prefixes that BGP would no longer announce.
-        - >-
-          interconnect - keep gateways that the inventory lacks, and read the string ``false`` in ``ovn_interconnect_site`` as off.
-        - >-
-          lxd - connecting an Incus cluster no longer erases its configuration, and a failed update changes no key.
-        - >-
-          network - a new gateway no longer displaces the active one on a managed bridge.
-        - >-
-          network_acl - ``allow-stateless`` no longer loses replies when another NIC has a stateful rule.
-        - >-
-          networks - a ``requested_chassis`` with several chassis is no longer read as one name.
-        - >-
-          networks - reject changes that chassis would ignore during a fail-safe upgrade or rollback.
-        - >-
-          reachability - trace stateless replies, prefixes in ``port_security``, and a backend's connections to its own listen address
-          correctly.
-        - >-
-          site - prune nothing if an inventory source cannot be parsed. Keep networks that are peered with another site, and NICs that are
-          still a target.
-        - >-
-          site - ``ovn_plan.changed`` was false for some changes, and the tag ``ovn_external_ports`` was rejected.
-        - >-
-          status - report IPsec tunnels that stopped working, and NICs that are unclaimed or whose interface is down.
-        - >-
-          teardown, decommission - stop deleted boot units, and delete empty files and directories.
-        - >-
-          uplink - a router that does not answer the gateway's ping no longer fails the run.
+      - A task that connects at the moment when the RAFT leader fails now waits for
+        the next leader.
+      - Plans no longer count the patch ports of ``ovn-controller`` among the deletions
+        of a bridge.
+      - acl_log - read syslog files and entries after a damaged line. A date in ``until``
+        includes the whole day.
+      - bgp, interconnect, uplink - adapt the daemons to AppArmor and SELinux.
+      - central - changing ``ansible_managed`` no longer restarts the databases.
+      - chassis, uplink - a dry run no longer fails for a bond, patch port or uplink
+        on an Open vSwitch bridge that the same run creates.
+      - import_lxd - validate the imported variables, and name the prefixes that BGP
+        would no longer announce.
+      - interconnect - keep gateways that the inventory lacks, and read the string
+        ``false`` in ``ovn_interconnect_site`` as off.
+      - lxd - connecting an Incus cluster no longer erases its configuration, and
+        a failed update changes no key.
+      - network - a new gateway no longer displaces the active one on a managed bridge.
+      - network_acl - ``allow-stateless`` no longer loses replies when another NIC
+        has a stateful rule.
+      - networks - a ``requested_chassis`` with several chassis is no longer read
+        as one name.
+      - networks - reject changes that chassis would ignore during a fail-safe upgrade
+        or rollback.
+      - reachability - trace stateless replies, prefixes in ``port_security``, and
+        a backend's connections to its own listen address correctly.
+      - site - ``ovn_plan.changed`` was false for some changes, and the tag ``ovn_external_ports``
+        was rejected.
+      - site - prune nothing if an inventory source cannot be parsed. Keep networks
+        that are peered with another site, and NICs that are still a target.
+      - status - report IPsec tunnels that stopped working, and NICs that are unclaimed
+        or whose interface is down.
+      - teardown, decommission - stop deleted boot units, and delete empty files and
+        directories.
+      - uplink - a router that does not answer the gateway's ping no longer fails
+        the run.
+      major_changes:
+      - Docker and Podman - with the NIC types ``docker`` and ``podman``, ``--network
+        NAME`` and Compose give a container its NIC at every start, without a playbook
+        run.
+      - Health checks - ``status`` groups findings by cause, and detects lost flows,
+        frozen daemons, missing certificates, broken uplinks and blocked tunnels without
+        BFD.
+      - Live migration - with ``migrate_to``, traffic follows a virtual machine to
+        its new host.
+      - Plans - every playbook that makes changes ends with a summary of deletions,
+        restarts, gateway moves and failed hosts. A dry run of ``site`` prints a plan
+        ID, and ``ovn_plan_id`` applies only that plan.
+      - Port security - ``port_security`` limits a NIC to its own addresses, and ``shared_addresses``
+        reserves virtual IP addresses.
+      - Published ports - a forward with ``host`` publishes ports on the address of
+        a gateway that has a managed bridge.
+      minor_changes:
+      - Files on hosts are replaced atomically, and keep their SELinux labels.
+      - Forwards follow the address of a NIC with ``target_instance`` and ``target_device``.
+      - More LXD and Incus input is accepted, such as the lease time ``1d``, the range
+        ``::100-::200`` and pasted ``lxc network show`` output. Several harmless mistakes
+        cause a warning instead of an error.
+      - Playbooks plan their work in Python, so they run fewer tasks. For tuning,
+        see ``ovn_gather_network_facts`` and ``ovn_module_launcher``.
+      - site - warn about ports that ufw blocks, overlapping routes, and features
+        whose settings disappeared.
+      - upgrade - restart daemons that use a replaced library.
+      release_summary: This release connects Docker and Podman containers, publishes
+        ports on a host's own address, prepares live migrations and can apply only
+        an approved plan. It closes several ways around ACLs, which takes effect when
+        you run ``site``. Read the porting guide first, and also that of 0.1.0 if
+        you installed build 1 or 2 of that version. The update procedure is in ``docs/docsite/rst/guide_installation.rst``.
+      security_fixes:
+      - ACLs - an instance could avoid rules with link-local, routed or forged addresses.
+        A host on the uplink could match ``@internal``, or enter through a peer network's
+        router.
+      - BGP - a password with a backslash or both kinds of quotes was written to the
+        gateways' system logs. **Replace such passwords.**
+      - Cluster firewall - modified rules were neither reported nor repaired.
+      - Managed bridges - a bridge kept Docker from setting the ``FORWARD`` policy
+        to ``DROP`` at boot.
+      - NICs - a new NIC could get the address, and thus the traffic, of an existing
+        forward target, backend, DHCP option or allow rule.
+      - NICs - with the userspace datapath, an instance could send ARP and IPv4 packets
+        to its host, bypassing OVN. The host side now has ``arp_ignore`` and ``rp_filter``
+        set.
+      - 'Reachability - ``reachable: false`` and ``only`` passed despite one-way delivery,
+        if only an outage blocked the path, or if the target was exposed through link-local
+        addresses, broadcast, multicast or the router.'
+      - Routes - a NIC route could capture the traffic of another peer or site.
+      - Templates - on ansible-core 2.16 to 2.18, text from LXD, Incus, hosts and
+        databases could run lookups on the controller and reveal BGP passwords. The
+        inventory plugin also evaluated the names that a chassis reports.
     modules:
-      - name: container_driver
-        description: Make OVN networks available to Docker and Podman.
-        namespace: ''
-      - name: container_info
-        description: Report the state of the Docker and Podman NICs of a host.
-        namespace: ''
-      - name: host_integration
-        description: Exempt the OVN services of a host from needrestart.
-        namespace: ''
-      - name: published_ports
-        description: Publish ports of OVN instances on a host's own addresses.
-        namespace: ''
-      - name: tunnel_info
-        description: Test whether the tunnels of an OVN chassis carry packets.
-        namespace: ''
+    - description: Make OVN networks available to Docker and Podman.
+      name: container_driver
+      namespace: ''
+    - description: Report the state of the Docker and Podman NICs of a host.
+      name: container_info
+      namespace: ''
+    - description: Exempt the OVN services of a host from needrestart.
+      name: host_integration
+      namespace: ''
+    - description: Publish ports of OVN instances on a host's own addresses.
+      name: published_ports
+      namespace: ''
+    - description: Test whether the tunnels of an OVN chassis carry packets.
+      name: tunnel_info
+      namespace: ''
     objects:
       role:
-        - name: containers
-          description: Make OVN networks available to Docker and Podman.
-          namespace: null
-        - name: published_ports
-          description: Publish ports of instances on a host's own addresses.
-          namespace: null
+      - description: Make OVN networks available to Docker and Podman.
+        name: containers
+        namespace: null
+      - description: Publish ports of instances on a host's own addresses.
+        name: published_ports
+        namespace: null
+    release_date: '2026-12-29'
+  0.3.0:
+    changes:
+      breaking_changes:
+      - 'Copied playbooks - a copy of an earlier release''s ``site.yml`` or other
+        playbook can fail, because it depends on private variables and plugins. Replace
+        the copy with an import, such as ``import_playbook: overlay.ovn.site``, and
+        put your own plays before or after it.'
+      bugfixes:
+      - A floating IP with ``ipv4_address_external`` or ``ipv6_address_external``
+        no longer blocks outbound TCP on OVN 26.03.
+      - A managed bridge accepts OVN ranges that overlap DHCP ranges from which it
+        assigns no addresses.
+      - ACLs no longer block health checks on OVN 26.03. A backend that OVN cannot
+        check causes a warning, and a health check that no backend can pass is turned
+        off.
+      - AWX jobs warn about ``ovn_*`` variables of the group ``all``, which AWX keeps
+        after they are deleted from the repository. The example inventory uses the
+        parent group ``ovn``.
+      - Hosts on the uplink can no longer reach the internal listen addresses of a
+        network with NAT.
+      - IPv6 listen addresses outside the uplink's subnet answer neighbor solicitations
+        on OVN 26.03.
+      - In AWX jobs, long summaries, diffs, reports and errors are printed as several
+        events, because AWX truncates each event to 1,024 characters. The summary
+        begins with deletions and restarts.
+      - Names of instances with one address family resolve without a delay.
+      - Playbooks and roles gather the facts that settings use, also from hosts outside
+        ``--limit``. A template that cannot be evaluated is an error. It counted as
+        unset, so ``instances`` could disconnect a NIC whose ``ovn_system_id`` came
+        from a fact.
+      - Reordering the inventory's hosts no longer restarts ovn-northd, changes ``ovn-remote``
+        or the plan ID, or moves an external tunnel.
+      - Routers forget learned MAC addresses, so traffic recovers after the upstream
+        router is replaced.
+      - Running UDP streams follow changes to forwards, load balancers, NAT addresses
+        and published ports.
+      - The ``vars`` of an imported playbook apply to all hosts. Group names in them
+        turned off backups and metrics, and skipped IPsec.
+      - The execution environment can be built from a release tarball.
+      - awx playbook - an inventory file that cannot be parsed fails the synchronization,
+        instead of making jobs delete its resources. Run the playbook again to update
+        an existing inventory source.
+      - awx playbook - credentials that were attached by hand stay attached, unless
+        ``ovn_awx_credentials_exclusive`` is true.
+      - awx playbook - warn if another inventory repository replaces that of the existing
+        site.
+      - chassis - a dry run that replaces a certificate no longer reports a change
+        to the TLS settings of Open vSwitch.
+      - chassis, upgrade - with OVN 24.03.8, 25.03.3, 25.09.3 and 26.03.1, a gateway
+        that reaches the databases through an Open vSwitch bridge now returns after
+        a reboot or a restart of Open vSwitch. The next ``site`` run adds a systemd
+        drop-in and restarts nothing. Upgrades, rollbacks and the removal of a chassis
+        no longer leave ``flow-restore-wait`` set.
+      - containers role - the Docker driver logs its errors, supports a daemon with
+        its own mount namespace, and starts through Python, as the SELinux policy
+        requires.
+      - containers role - the first NIC with an uplink carries a container's outbound
+        traffic, whatever its other networks are called and whichever containers are
+        stopped. Restart containers that have several networks.
+      - containers role - the names in a container's own Docker networks take precedence
+        over instance names.
+      - evacuate, return_to_service, decommission - a second import in one run no
+        longer acts on the hosts of the first.
+      - instance_nic - the role no longer skips new instances after the ``network``
+        role has run with other input.
+      - instances - a port is no longer moved to a chassis that is not registered.
+      - modules - restart with ``/usr/bin/python3`` if Ansible selected a Python that
+        lacks the libraries, such as ``python3.12`` on RHEL 9.
+      - northbound modules - reject new values that the site's OVN release would misread,
+        such as ``migrate_to`` before 22.06, a subnet in a port's ``arp_proxy`` before
+        23.06, and DHCP options or match fields of a later release. Warnings about
+        ignored keys consider the patch release.
+      - playbooks - later errors and the summary repeat why a host was unreachable,
+        with the remedy for the password prompt of sudo-rs.
+      - playbooks and roles - fail before any change if a host is a chassis or central
+        host of another OVN deployment, instead of taking it over. ``ovn_deployment_force``
+        overrides this.
+      - reachability - detect replies that a forward captures, forwards without a
+        target, and a sender that is its own unhealthy backend.
+      - reachability - do not crash with OVN 25.03 if the sender is one of the backends
+        of a load balancer.
+      - roles - errors include the cause that a built-in module returned, such as
+        the package that dnf could not find.
+      - roles - warn if firewalld does not answer, instead of assuming that there
+        is no firewall.
+      - site - a failed dry run issues no plan ID, and ``--start-at-task`` fails instead
+        of doing nothing.
+      - site - pruning no longer deletes resources that a concurrent run created after
+        the planning.
+      - site playbook - manual changes to IPsec, interconnection, LXD and external
+        ports change the plan ID, and an unchanged site skips their roles.
+      - status playbook - a working instance that ignores pings causes a warning instead
+        of an error.
+      - status playbook - an unmanaged ACL or router policy no longer excuses a lost
+        ping.
+      - topology - a rollback restores a reference by name that was already dangling
+        before the change.
+      - uplink - on a Docker host with a managed bridge, IPv4 forwarding is disabled
+        again on the host ends of NICs after a reboot.
+      minor_changes:
+      - A forward on a network's NAT address can have a default target.
+      - An ACL rule causes a warning if a rule with a higher precedence matches all
+        of its packets.
+      - An ACL rule that lists more than 48 NICs of a network is split into several
+        rows, so a new NIC no longer reinstalls all of its OpenFlow rules. The next
+        run of ``site`` updates existing rows and keeps open connections.
+      - The collection includes a Molecule scenario, ``extensions/molecule/default``,
+        that deploys your own inventory or wrapper role to isolated Podman containers.
+      - The execution environment enables pipelining. For hosts whose sudo has ``requiretty``,
+        set ``ansible_pipelining=false``.
+      - The new playbook ``overlay.ovn.validate`` checks an inventory without root,
+        hosts or OVN, and reports all independent errors. If the controller has OVN,
+        it also evaluates ``ovn_expectations`` on temporary databases.
+      - The next run of ``site`` updates the rows of existing networks, forwards and
+        load balancers. Open TCP connections are kept.
+      - Uplinks - with ``shared_switch``, the networks of an uplink share one external
+        switch. Without it, only about 55 networks on one gateway answer ARP and NDP.
+      - awx playbook - add ``ovn_awx_name`` for several sites in one AWX, ``ovn_awx_confirm_teardown``,
+        ``ovn_awx_inventory_branch``, ``ovn_awx_playbooks_credential``, ``ovn_awx_registry_credential``,
+        ``ovn_awx_approval_timeout``, ``ovn_awx_skip_empty_approval`` and ``ovn_awx_workflow_survey``.
+        The workflow prompts for a limit and tags.
+      - central and chassis roles - ``ovn_pypi_libraries`` installs ovsdbapp and pyroute2
+        from PyPI into a private directory.
+      - central and chassis roles - on the RHEL family, use the packages of the CentOS
+        NFV SIG or Fast Datapath if RDO is not enabled. Hosts keep their installed
+        release.
+      - chassis - warn if the userspace datapath cannot use the tunnel address, because
+        the address is not on a bridge.
+      - containers role - ``ovn_container_pools`` gives a host a block of addresses
+        that any Docker or Podman container can use.
+      - health_info - the option ``peers`` limits the tunnels that are probed and
+        returned.
+      - instance_nic role - the NIC option ``compose_project`` reserves a NIC of type
+        ``docker`` for one Compose project.
+      - network role - add ``ovn_max_gateways``, ``ovn_northd_probe_interval`` and
+        ``ovn_northd_backoff_interval``. The ``site`` playbook warns when a site needs
+        them or ``shared_switch``.
+      - networks - a task without changes evaluates ``expectations`` without copying
+        the databases, or only validates them with ``verify_unchanged=false``. With
+        unchanged networks, ``site`` traces only at the end of the run, unless ``ovn_simulate=required``.
+      - networks - the option ``prune.only`` limits pruning to reviewed resources.
+      - networks_info - return ``tunnel_ports``. cluster_info - return ``configuration.members``.
+      - reachability - NICs that the logical flows treat alike share their traces,
+        which speeds up expectations between large groups.
+      - site - the summary lists the work that a failed run did not apply, and instance
+        interfaces that have no logical port.
+      - site playbook - hosts without work run only two tasks, and the task names
+        list the roles that each play can run.
+      - site playbook - verify before any change that apt, dnf or pip can find the
+        missing packages, and print the command that enables the repository.
+      - status playbook - add the checks ``external-port-drift``, ``lxd-connection``
+        and ``lxd-restart``.
+      - status playbook - check the routes and DNS settings of running containers,
+        and warn if Docker does not know an address.
+      - status playbook - compare each host's system ID, addresses, southbound database
+        and port bindings with the inventory. Report cloned hosts, full connection
+        tables, unmanaged rules and host interfaces without a logical port.
+      - status playbook - send a packet through each network's router to the uplink's
+        gateway, and fail if the path is dead. ``ovn_status_probe_routers`` turns
+        this off, and ``ovn_status_skip`` excludes networks and instances from test
+        packets.
+      - status playbook - the check ``router-address`` reports addresses that do not
+        answer ARP or NDP, and ``uplink-capacity`` warns before an uplink has too
+        many networks.
+      - status playbook - with more than 33 chassis, test frames and path MTU probes
+        cover a sample of the tunnels, which the report describes. Set ``ovn_status_tunnel_peers``
+        to 0 to test all pairs.
+      - teardown playbook - with ``ovn_teardown_confirm=false``, it runs only in check
+        mode.
+      - uplink role - ``ovn_docker_firewall`` lets managed bridges pass Docker's firewall,
+        and lets instances reach published ports on a Docker host. It replaces the
+        hand-written drop-in for ``docker.service``.
+      release_summary: This release lets hundreds of networks share one uplink, gives
+        containers addresses from pools, validates inventories without hosts, and
+        tests the routed path in ``status``. It also corrects settings from templates
+        and imported playbooks that were silently ignored. The first run of ``site``
+        updates existing rows and keeps open connections. The update procedure is
+        in ``docs/docsite/rst/guide_installation.rst``.
+      security_fixes:
+      - awx playbook - ``ovn_awx_playbooks_url`` no longer defaults to a GitHub repository
+        that the project does not own. Without the variable, an existing AWX project
+        keeps its URL, unless it is that former default.
+      - roles - the suggested firewalld commands open ports only for the other OVN
+        hosts. Earlier releases suggested ``--add-port``, which opens Geneve and the
+        databases to the whole zone. If you ran that command, replace those ports
+        with rules for your hosts.
+    fragments:
+    - 0.3.0.yml
+    - awx.yml
+    - containers.yml
+    - copied-playbooks.yml
+    - deployment-and-releases.yml
+    - feature-survey.yml
+    - inventory-and-plan.yml
+    - inventory-tests.yml
+    - large-sites.yml
+    - many-hosts.yml
+    - platforms.yml
+    - rule-and-expectation-cost.yml
+    - status-real-path.yml
+    - traffic.yml
+    modules:
+    - description: Manage the containers of a test lab (internal)
+      name: _lab
+      namespace: ''
+    - description: Install ovsdbapp and pyroute2 from PyPI into a private directory
+        (internal)
+      name: _pypi_libraries
+      namespace: ''
+    - description: Make running UDP streams follow a changed forward, load balancer
+        or NAT address
+      name: udp_flush
+      namespace: ''
+    plugins:
+      connection:
+      - description: Run tasks in the containers of a test lab
+        name: lab
+        namespace: null
+    release_date: '2026-12-30'
