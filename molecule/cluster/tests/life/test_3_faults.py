@@ -176,5 +176,5 @@ def test_a_random_walk_of_faults(_small_disks, writer: Writer, record_property) 
     finally:
         while faulty:
             corrupted += mend(faulty, min(faulty))
-    record_property(f"50 steps of faults, seed {seed}", f"{len(writer.acknowledged)} tasks acknowledged; {corrupted} files spoilt; "
+    record_property(f"50 steps of faults, seed {seed}", f"{len(writer.acknowledged)} tasks acknowledged; {corrupted} files corrupt; "
                                                         f"{sum(len(each) > 1 for each in steps)} steps with two hosts at fault")
