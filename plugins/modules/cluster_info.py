@@ -117,6 +117,7 @@ configuration:
       description: The addresses of the RAFT members that ovn-northd connects to, in the configured order. IPv6 addresses are in brackets.
       type: list
       elements: str
+      version_added: 0.3.0
     root:
       description: Whether the module ran as root.
       type: bool

@@ -45,6 +45,7 @@ options:
     type: list
     elements: dict
     default: []
+    version_added: 0.3.0
     suboptions:
       name:
         description:

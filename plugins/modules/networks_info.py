@@ -239,6 +239,7 @@ tunnel_ports:
   description: The chassis on which each external tunnel of a network ends, by the name of its logical port. Null if the port is not bound.
   returned: with O(sb_connection), if a network has tunnels
   type: dict
+  version_added: 0.3.0
 published_ports:
   description: The option C(forwards) of M(overlay.ovn.published_ports) for each chassis that publishes ports.
   returned: unless O(document_only=true)

@@ -152,24 +152,29 @@ options:
               - The position among the container's NICs, from V(0) to V(2000). The first NIC that is not isolated has the default route.
             type: int
             default: 0
+            version_added: 0.3.0
           isolated:
             description:
               - Whether the network has no uplink. Its router is then used only if the container has no default route.
             type: bool
             default: false
+            version_added: 0.3.0
           compose_project:
             description:
               - The only Docker Compose project whose containers get the NIC.
             type: str
+            version_added: 0.3.0
           pool:
             description:
               - The pool to which the NIC belongs. Containers then get the NIC by its address instead of by their name.
             type: str
+            version_added: 0.3.0
           allow_published_ports:
             description:
               - Whether a Docker container in a pool may publish ports through Docker, which bypasses the NIC's ACLs.
             type: bool
             default: false
+            version_added: 0.3.0
       guest_name:
         description:
           - The name of the interface inside the container's network namespace.

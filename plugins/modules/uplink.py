@@ -140,7 +140,7 @@ options:
       - OVN's port on a Linux bridge also gets C(tc) filters, so that instances reach published ports although Docker enables C(br_netfilter).
     type: bool
     default: false
-    version_added: 0.2.0
+    version_added: 0.3.0
   force:
     description:
       - Whether to override the safety checks for removing or replacing an uplink.

@@ -91,7 +91,7 @@ argument_specs:
           - Whether to change a host even if it is a chassis or central host of another OVN deployment. Can be set per host.
         type: bool
         default: false
-        version_added: 0.2.0
+        version_added: 0.3.0
       ovn_pki_folder:
         description:
           - Directory on the CA host that stores the certificate authorities.

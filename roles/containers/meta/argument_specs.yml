@@ -16,6 +16,7 @@ argument_specs:
           - Blocks of addresses that any container of a host can use. Define the same list for all hosts, like C(ovn_instances).
         type: raw
         default: []
+        version_added: 0.3.0
         options:
           name:
             description:

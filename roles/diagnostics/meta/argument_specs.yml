@@ -32,6 +32,7 @@ argument_specs:
             separated by commas.
         type: raw
         default: ""
+        version_added: 0.3.0
       ovn_status_tunnel_peers:
         description:
           - The number of chassis, spread across the site, with which each chassis exchanges test frames and path MTU probes. Its active
@@ -45,6 +46,7 @@ argument_specs:
             OpenFlow flows on the gateway hosts.
         type: bool
         default: true
+        version_added: 0.3.0
       ovn_status_wait:
         description:
           - Number of seconds that a daemon or tunnel gets to reconnect or catch up before the C(status) playbook reports it.

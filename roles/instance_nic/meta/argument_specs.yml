@@ -108,7 +108,7 @@ argument_specs:
                 description:
                   - Reserves a NIC with C(type=docker) for this Compose project. The instance can then also be named C(PROJECT-SERVICE).
                 type: str
-                version_added: 0.2.0
+                version_added: 0.3.0
               host_name:
                 description:
                   - Name of the host-side interface of the NIC, at most 15 characters. By default, the name is derived from the logical port

@@ -331,7 +331,7 @@ argument_specs:
           - Whether to let the traffic of managed bridges pass Docker's firewall. See O(overlay.ovn.uplink#module:docker_firewall).
         type: bool
         default: false
-        version_added: 0.2.0
+        version_added: 0.3.0
       ovn_uplink_parents:
         description:
           - Selects the interface that connects this host to each uplink. Set it for hosts whose interface differs from the one in
