@@ -64,7 +64,10 @@ for origin, roles in (("inventory", OPTIONAL_ROLES), ("team b", ["metrics"])):
         print(run["line"])
 """
 FEATURES = """
-from ansible_collections.overlay.ovn.plugins.plugin_utils.features import record, registry
+try:
+    from ansible_collections.overlay.ovn.plugins.plugin_utils.contract import record, registry
+except ImportError:  # release 0.2.0
+    from ansible_collections.overlay.ovn.plugins.plugin_utils.features import record, registry
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site, Variables
 for origin, names in (("inventory", registry.FEATURES), ("team b", ["metrics"])):
     for name in names:
@@ -87,13 +90,23 @@ class Recorder:
 
     def __init__(self, commit: str, work: Path):
         self.work, self.output, self.source = work, work / "output", work / "ansible_collections/overlay/ovn"
-        self.facts = yaml.safe_load((TESTS / "site.yml").read_text())
+        # Network namespaces are named after the container NICs, and the tests of several releases run concurrently.
+        self.facts = yaml.safe_load((TESTS / "site.yml").read_text().replace("recorded-", f"recorded-{commit}-"))
         self.source.mkdir(parents=True)
         (self.output / "units").mkdir(parents=True)
         subprocess.run(["tar", "-xC", self.source], input=subprocess.check_output(["git", "-C", ROOT, "archive", commit]), check=True)
         self.format_4 = self.facts["format_4"] if (self.source / "roles/containers").exists() else {}
         for kind, resources in self.format_4.get("document", {}).items():
             self.facts["document"][kind] += resources
+        if (self.source / "plugins/modules/udp_flush.py").exists():
+            self._add_format_5(self.facts["format_5"])
+
+    def _add_format_5(self, added: dict) -> None:
+        nics = [{**added["pool_nic"], "instance": f"apps-10-10-0-{number}", "ipv4_address": f"10.10.0.{number}"} for number in range(65, 115)]
+        for kind, resources in {**added["document"], "network_nics": nics}.items():
+            self.facts["document"][kind] += resources
+        dict(self.format_4["host_tasks"])["uplink"].update(added["uplink_options"])
+        self.format_4["host_tasks"] += added["host_tasks"]
 
     def run(self, module: str, root: Path | None = None, /, **arguments: object) -> dict:
         done = subprocess.run([sys.executable, "-c", RUNNER, module, root or self.output], capture_output=True, text=True, check=False,
@@ -167,9 +180,9 @@ class Recorder:
         (root / "units").mkdir(parents=True)
         server = self._start_host(stack, self.format_4["host_setup"])
         for module, options in self.format_4["host_tasks"]:
-            result = self.run(module, root, **options, **({} if module == "published_ports" else {"ovs_connection": [server.endpoint]}))
-            if "container" in options:
-                stack.callback(netns.remove, f"overlay-{result['name']}")
+            self.run(module, root, **options, **({} if module == "published_ports" else {"ovs_connection": [server.endpoint]}))
+        for record in (root / "etc/containers").glob("*.json"):
+            stack.callback(netns.remove, json.loads(record.read_text())["netns"])
         subprocess.run([sys.executable, "-c", DOCKER_NETWORK, root], env={**os.environ, "PYTHONPATH": str(self.work)}, check=True)
         self.save(server, "container-host.db")
         make_relocatable(root, "@ROOT@")

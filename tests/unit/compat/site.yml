@@ -169,6 +169,37 @@ format_4:
         guest_config: {addresses: [10.7.0.3/24], routes: [{to: 0.0.0.0/0, via: 10.7.0.1}], nameservers: [10.8.0.1], search: [ovn]}
         wait: false
 
+# Since 0.3.0: shared external switches, ACL rules in several rows, container pools, Compose projects and rules for Docker's firewall.
+format_5:
+  document:
+    uplinks:
+      - {name: SHARED, shared_switch: true, ipv4_gateway: 198.18.5.1/24, ipv4_ovn_ranges: [198.18.5.100-198.18.5.199], ipv4_routes: [198.18.6.0/24]}
+    networks:
+      - &shared {name: shared1, network: SHARED, chassis: [host1, host2], ipv4_address: 10.10.0.1/24, ipv6_address: none, ipv4_nat: true}
+      - {<<: *shared, name: shared2, ipv4_address: 10.11.0.1/24}
+    network_acls:
+      - {name: apps, ingress: [{action: allow, source: apps}]}
+    network_forwards:
+      - {network: shared1, listen_address: 198.18.5.100, target_address: 10.10.0.2}
+      - {network: shared2, listen_address: 198.18.6.10, ports: [{protocol: udp, listen_port: "53", target_address: 10.11.0.2}]}
+  # The recorder adds so many copies of this NIC to the document that the rule of the ACL is split.
+  pool_nic: {network: shared1, name: pool.apps, port_security: true, security_acls: [apps]}
+  # Added to the options of the managed bridge's uplink.
+  uplink_options: {docker_firewall: true}
+  host_tasks:
+    - - nic
+      - iface_id: recorded-compose
+        hwaddr: "00:16:3e:00:07:04"
+        container: {runtime: docker, name: s3, network: secure, compose_project: shop, order: 1, isolated: true}
+        guest_config: {addresses: [10.7.0.4/24], routes: [{to: 0.0.0.0/0, via: 10.7.0.1}]}
+        wait: false
+    - - nic
+      - iface_id: recorded-pool
+        hwaddr: "00:16:3e:00:10:41"
+        container: {runtime: podman, name: recorded-apps-10-10-0-65, network: apps, pool: recorded-apps}
+        guest_config: {addresses: [10.10.0.65/24], routes: [{to: 0.0.0.0/0, via: 10.10.0.1}]}
+        wait: false
+
 # Only 7779d40 accepted all of these.
 questionable:
   uplinks:

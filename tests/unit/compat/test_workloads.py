@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Port security, migrations, published ports and container records of earlier releases stay usable."""
+"""Port security, migrations, published ports, shared switches and container records of earlier releases stay usable."""
 
 from __future__ import annotations
 
@@ -11,17 +11,20 @@ import shutil
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.containers import docker_driver, podman_plugin
-from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records import holding_namespace
-from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records import find_nic
+from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.splitting import is_split
 
 from ...support.chassis import Vswitchd
 from ...support.host_system import forwarding, sh, start
-from .conftest import WITH_CONTAINERS
+from .conftest import WITH_CONTAINERS, WITH_POOLS
 from .test_host import interfaces
 
-pytestmark = [pytest.mark.once, pytest.mark.parametrize("release", WITH_CONTAINERS, indirect=True)]
+pytestmark = pytest.mark.once
+# iptables never deletes a chain that it created.
+EMPTY_FORWARD_CHAIN = "table ip filter { chain FORWARD { type filter hook forward priority filter; policy accept; } }"
 
 
+@pytest.mark.parametrize("release", WITH_CONTAINERS, indirect=True)
 def test_a_recorded_migration_completes_and_port_security_can_be_disabled(release, northbound, database, run):
     def port():
         return next(row for row in database.rows("Logical_Switch_Port") if "vm1" in row["name"])
@@ -35,6 +38,31 @@ def test_a_recorded_migration_completes_and_port_security_can_be_disabled(releas
     assert not port()["port_security"]
 
 
+@pytest.mark.parametrize("release", WITH_POOLS, indirect=True)
+def test_a_recorded_shared_switch_takes_a_network_and_can_be_split_up(release, northbound, database, run):
+    def localnet_ports():
+        return [row for row in database.rows("Logical_Switch_Port") if row["options"].get("network_name") == "SHARED"]
+
+    release.load(northbound, "northbound.db")
+    document, (recorded,) = release.facts["format_5"]["document"], localnet_ports()
+    networks = [*document["networks"], {**document["networks"][0], "name": "shared3", "ipv4_address": "10.12.0.1/24"}]
+    assert run("networks", uplinks=document["uplinks"], networks=networks)["changed"]
+    assert localnet_ports() == [recorded]
+    run("networks", uplinks=[{**document["uplinks"][0], "shared_switch": False}], networks=networks)
+    assert len(localnet_ports()) == len(networks) and recorded not in localnet_ports()
+
+
+@pytest.mark.parametrize("release", WITH_POOLS, indirect=True)
+def test_a_new_nic_keeps_most_rows_of_a_recorded_split_rule(release, northbound, database, run):
+    def rows():
+        return {row["_uuid"] for row in database.rows("ACL") if is_split(row["match"])}
+
+    release.load(northbound, "northbound.db")
+    recorded = rows()
+    run("network_nic", **release.facts["format_5"]["pool_nic"], instance="apps-10-10-0-115", ipv4_address="10.10.0.115")
+    assert 0 < len(recorded - rows()) < len(recorded) / 2
+
+
 @pytest.fixture
 def tasks(release, host, monkeypatch):
     """Boot the recorded host, and yield its tasks. Only one test can use this, because the names of its namespaces are fixed."""
@@ -42,6 +70,7 @@ def tasks(release, host, monkeypatch):
     for path in filter(lambda each: each.is_file(), root.rglob("*")):
         path.write_text(path.read_text().replace("@ROOT@", str(host.folder)))
     shutil.copytree(root, host.folder, symlinks=True, dirs_exist_ok=True)
+    holding_namespaces = {json.loads(path.read_text())["netns"] for path in root.glob("etc/containers/*.json")}
     monkeypatch.setattr(docker_driver, "NETWORKS", host.folder / "networks")
     host.daemon.stop()
     sh("\n".join(facts["host_setup"]))
@@ -53,16 +82,23 @@ def tasks(release, host, monkeypatch):
                for module, options in facts["host_tasks"][1:]]
     finally:
         daemon.stop()
-        for runtime in ("docker", "podman"):
-            sh(f"ip netns delete {holding_namespace(nic_link(f'recorded-{runtime}'))} || true")
+        for name in holding_namespaces:
+            sh(f"ip netns delete {name} || true")
 
 
-def test_a_recorded_host_serves_containers_and_can_be_cleaned_up(host, tasks, namespaces, run):
+@pytest.mark.parametrize("release", WITH_CONTAINERS, indirect=True)
+def test_a_recorded_host_serves_containers_and_can_be_cleaned_up(release, host, tasks, namespaces, run):
     container = namespaces.add()
     request = {"container_name": "s2", "network": {"name": "secure"}, "network_options": {"interface_name": "eth0"}}
     assert podman_plugin.setup(request, f"/run/netns/{container}")["dns_server_ips"] == ["10.8.0.1"]
     endpoint = docker_driver.Driver(host.folder).answer("CreateEndpoint", {"NetworkID": "a", "EndpointID": "1", "Options": {"instance": "s1"}})
     assert endpoint["Interface"]["Address"] == "10.7.0.2/24"
+    if release.name in WITH_POOLS:
+        pooled = {**request, "network": {"name": "apps"}}, f"/run/netns/{namespaces.add()}"
+        assert podman_plugin.setup(*pooled)["interfaces"]["eth0"]["subnets"][0]["ipnet"] == "10.10.0.65/24"
+        podman_plugin.teardown(*pooled)
+        reserved = find_nic("docker", "secure", ["s3"], project="shop")
+        assert (reserved.compose_project, reserved.order, reserved.isolated) == ("shop", 1, True)
 
     links = interfaces()
     for module, options in tasks:
@@ -75,5 +111,6 @@ def test_a_recorded_host_serves_containers_and_can_be_cleaned_up(host, tasks, na
     podman_plugin.teardown(request, f"/run/netns/{container}")
     for module, options in reversed(tasks):
         assert run(module, **({"forwards": []} if module == "published_ports" else {**options, "state": "absent"}))["changed"]
-    assert host.names("Port") == {"br-int"} and not sh("nft list ruleset") and not forwarding()
+    assert host.names("Port") == {"br-int"} and not forwarding()
+    assert " ".join(sh("nft list ruleset").split()) == (EMPTY_FORWARD_CHAIN if release.name in WITH_POOLS else "")
     assert not [path for folder in ("etc", "units") for path in (host.folder / folder).rglob("*") if not path.is_dir()]
