@@ -24,6 +24,9 @@ CORRECTIONS = [
      "a central host, because its ansible_host is not an IP address and no default IPv4 address is known from facts",
      "The message named the wrong cause for a host that has facts but no default route."),
     ("status", '"not_checked":', '"tunnel_sample": {}, "not_checked":', "A new key reports which tunnels were tested on a large site."),
+    ("status", "end its evacuation with the overlay.ovn.return_to_service playbook and -e ovn_hosts=HOST.",
+     "end its evacuation with the overlay.ovn.return_to_service playbook and -e ovn_hosts=HOST. If another gateway is running, evacuate those that are down.",
+     "The remedy did not help when the last running gateway had given up the network."),
 ]
 
 

@@ -9,6 +9,11 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.causes import root_causes
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.data_plane import tunnels as tunnel_findings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.routers import Routers
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
+
 from .conftest import EMPTY, site_status, summary
 
 pytestmark = pytest.mark.once
@@ -32,6 +37,21 @@ def test_a_dead_host_explains_only_what_involves_it() -> None:
     assert summary(report["health"]) == ["error host-unreachable c", "error northd-down a"]
     assert [line.split()[1] for line in report["problems"]] == ["host-unreachable:", "ipsec-peer-down:", "tunnel-down:", "northd-down:"]
     assert "error tunnel-down c" in summary(site_status(INFO, observed, ["a"], HOSTS, ignore=["host-unreachable"])["health"])
+
+
+@pytest.mark.parametrize("gateways, stage, expected", [
+    ("ac", "ALLOWED", ("gateway-missing", "tunnel-down")), ("abc", "ALLOWED", ("router-path", "router-path")),
+    ("a", "ALLOWED", ("router-path", "router-path")), ("ac", "ENTERED", ("router-path", "router-path")),
+])
+def test_a_dead_standby_explains_a_path_that_the_last_gateway_gave_up(gateways, stage, expected) -> None:
+    """The southbound database still names a as the active gateway."""
+    network = {"name": "net1", "base_name": "overlay-net1", "active_chassis": "a", "chassis": [{"name": name} for name in gateways]}
+    probe = {"host": "a", "network": "net1", "family": "IPv4", "nat": False, "path": {"uplink": "UPLINK", "gateway": "198.18.1.1"}}
+    observed = {"a": {"health": {**tunnels(b="up", c="down"), "routers": [{"stage": stage}]}}, "b": {"health": tunnels(a="up", c="down")}}
+    shared = {"probes": [probe], "sync": {"diagnostics": {"policy_flows": {}, "mac_bindings": {}}}}
+    site = Site({**INFO, "networks": [network]}, observed, {}, {name: name for name in HOSTS}, shared)
+    findings = [*tunnel_findings(site), *Routers(site).findings()]
+    assert (findings[-1].id, findings[root_causes(findings, site)[-1]].id) == expected
 
 
 def test_the_cause_of_a_feature_finding_can_be_on_a_later_host() -> None:

@@ -17,6 +17,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import 
 
 from . import rules
 from .catalog import SITE
+from .data_plane import broken_tunnels
 from .site import Result, Site
 
 DEAD, UNCONFIRMED = "router-path", "router-path-unconfirmed"
@@ -42,6 +43,8 @@ class Verdict(NamedTuple):
     check: str = ""
     detail: str = ""
     remedy: str = ""
+    # Other hosts whose failure explains it.
+    related: tuple[str, ...] = ()
 
 
 class Routers:
@@ -52,6 +55,7 @@ class Routers:
         self._probes = [{**probe, **probe["path"], **result, "stage": Stage[result["stage"]]} for host, results in site.subsets("routers").items()
                         for probe, result in zip((each for each in site.probes if each.get("host") == host), results)]
         self._answering = {(each["uplink"], each["gateway"]) for each in self._probes if each["stage"] > Stage.SENT}
+        self._broken_tunnels = broken_tunnels(site)
         self._verdicts = [(each, self._verdict(each)) for each in sorted(self._probes, key=_label)]
 
     def lines(self) -> list[str]:
@@ -77,7 +81,8 @@ class Routers:
             blockers = [rule for each in probes if (rule := self._policy(each))]
             yield from (rules.blocking(self._site, rule) for rule in blockers)
             yield Finding(verdict.check, f"host {host}: path from {first_few(map(_label, probes))} to the uplink's gateway: {text}",
-                          verdict.remedy.replace("{bindings}", " ".join(map(self._binding, probes))), host=host, related=tuple(map(rules.location, blockers)))
+                          verdict.remedy.replace("{bindings}", " ".join(map(self._binding, probes))), host=host,
+                          related=(*map(rules.location, blockers), *verdict.related))
 
     def _unanswered(self) -> Iterator[Finding]:
         groups: dict[tuple[str, str], list[str]] = {}
@@ -104,7 +109,15 @@ class Routers:
             return self._silence(probe)
         if rule := min(self._suspects(probe), key=lambda each: each["declared"], default=None):
             return Verdict("" if rule["declared"] else DEAD, f"The {'declared' if rule['declared'] else 'unmanaged'} {rules.describe(rule)} may apply")
-        return Verdict(DEAD)
+        return self._released_gateway(probe) or Verdict(DEAD)
+
+    def _released_gateway(self, probe: Result) -> Verdict | None:
+        """A gateway that loses its tunnels to all others can give up a network before the southbound database shows it."""
+        members = (self._site.in_service.get(each["name"]) for each in self._site.networks[probe["network"]]["chassis"])
+        others = tuple(sorted(host for host in members if host and host != probe["host"]))
+        if probe["stage"] == Stage.ALLOWED and others and all(frozenset((probe["host"], host)) in self._broken_tunnels for host in others):
+            return Verdict("gateway-missing", "The host has no tunnel to another gateway, so it has probably given up the network", related=others)
+        return None
 
     def _neighbor_problem(self, probe: Result) -> Verdict | None:
         gateway, macs, used = probe["gateway"], probe.get("gateway_macs"), probe.get("sent_to")
