@@ -173,7 +173,8 @@ format_4:
 format_5:
   document:
     uplinks:
-      - {name: SHARED, shared_switch: true, ipv4_gateway: 198.18.5.1/24, ipv4_ovn_ranges: [198.18.5.100-198.18.5.199], ipv4_routes: [198.18.6.0/24]}
+      - {name: SHARED, shared_switch: true, ipv4_gateway: 198.18.5.1/24, ipv4_ovn_ranges: [198.18.5.100-198.18.5.199],
+         ipv4_routes: [198.18.6.0/24]}
     networks:
       - &shared {name: shared1, network: SHARED, chassis: [host1, host2], ipv4_address: 10.10.0.1/24, ipv6_address: none, ipv4_nat: true}
       - {<<: *shared, name: shared2, ipv4_address: 10.11.0.1/24}
