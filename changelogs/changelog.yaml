@@ -362,8 +362,8 @@ releases:
       - status playbook - an unmanaged ACL or router policy no longer excuses a lost
         ping.
       - status playbook - the remedy of ``gateway-missing`` covers a site with two
-        gateways, in which the crash of either one disconnects the networks without
-        an instance on a third chassis. The manual now recommends three gateways.
+        gateways, in which the crash of either one stops the external traffic of networks
+        without an instance on a third chassis. The manual now recommends three gateways.
       - topology - a rollback restores a reference by name that was already dangling
         before the change.
       - uplink - on a Docker host with a managed bridge, IPv4 forwarding is disabled

@@ -183,7 +183,7 @@ format_5:
     network_forwards:
       - {network: shared1, listen_address: 198.18.5.100, target_address: 10.10.0.2}
       - {network: shared2, listen_address: 198.18.6.10, ports: [{protocol: udp, listen_port: "53", target_address: 10.11.0.2}]}
-  # The recorder adds so many copies of this NIC to the document that the rule of the ACL is split.
+  # The recorder adds 50 NICs with these options, which splits the ACL rule into several rows.
   pool_nic: {network: shared1, name: pool.apps, port_security: true, security_acls: [apps]}
   # Added to the options of the managed bridge's uplink.
   uplink_options: {docker_firewall: true}

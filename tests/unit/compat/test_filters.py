@@ -25,8 +25,9 @@ CORRECTIONS = [
      "The message named the wrong cause for a host that has facts but no default route."),
     ("status", '"not_checked":', '"tunnel_sample": {}, "not_checked":', "A new key reports which tunnels were tested on a large site."),
     ("status", "end its evacuation with the overlay.ovn.return_to_service playbook and -e ovn_hosts=HOST.",
-     "end its evacuation with the overlay.ovn.return_to_service playbook and -e ovn_hosts=HOST. If another gateway is running, evacuate those that are down.",
-     "The remedy did not help when the last running gateway had given up the network."),
+     "end its evacuation with the overlay.ovn.return_to_service playbook and -e ovn_hosts=HOST. "
+     "If another gateway is running, run the overlay.ovn.evacuate playbook for each gateway that is down.",
+     "The remedy did not help when the last running gateway had stopped serving the network."),
 ]
 
 

@@ -66,7 +66,7 @@ CHECKS = {
     "configuration-invalid": Check(ERROR, f"Correct the resource in the inventory and run {SITE}."),
     "configuration-drift": Check(ERROR, f"Run {SITE} to repair the rows. The overlay.ovn.drift playbook shows the details."),
     "gateway-missing": Check(ERROR, "Start a gateway host, or end its evacuation with the overlay.ovn.return_to_service playbook and -e ovn_hosts=HOST. "
-                                    "If another gateway is running, evacuate those that are down."),
+                                    "If another gateway is running, run the overlay.ovn.evacuate playbook for each gateway that is down."),
     "unmanaged-drop": Check(ERROR, "Delete the rule, or declare it in the inventory instead."),
     "address-conflict": Check(ERROR, "Remove the address from that device, and keep the uplink's OVN ranges out of all other address pools."),
     "gateway-mac": Check(ERROR, "Delete the stale MAC binding."),

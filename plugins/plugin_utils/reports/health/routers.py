@@ -43,7 +43,7 @@ class Verdict(NamedTuple):
     check: str = ""
     detail: str = ""
     remedy: str = ""
-    # Other hosts whose failure explains it.
+    # Other hosts whose failure can explain the lost packet.
     related: tuple[str, ...] = ()
 
 
@@ -112,11 +112,12 @@ class Routers:
         return self._released_gateway(probe) or Verdict(DEAD)
 
     def _released_gateway(self, probe: Result) -> Verdict | None:
-        """A gateway that loses its tunnels to all others can give up a network before the southbound database shows it."""
+        """Return a verdict if the host has lost all other gateways. OVN can then release the network before the southbound database shows it."""
         members = (self._site.in_service.get(each["name"]) for each in self._site.networks[probe["network"]]["chassis"])
         others = tuple(sorted(host for host in members if host and host != probe["host"]))
         if probe["stage"] == Stage.ALLOWED and others and all(frozenset((probe["host"], host)) in self._broken_tunnels for host in others):
-            return Verdict("gateway-missing", "The host has no tunnel to another gateway, so it has probably given up the network", related=others)
+            return Verdict("gateway-missing", "The tunnels to all other gateways are down, so this host has probably stopped acting as the gateway",
+                           related=others)
         return None
 
     def _neighbor_problem(self, probe: Result) -> Verdict | None:
