@@ -13,6 +13,7 @@ description:
   - Deletes UDP entries from the connection tracking table of a chassis. The next packet of each stream gets the current translation.
   - The C(site) and C(undo) playbooks run this module when a network change needs it.
   - The module changes no configuration, so it never reports a change. If it cannot delete the entries, it warns.
+  - Open vSwitch before 3.1 cannot select the entries, so the module deletes none there.
 requirements:
   - Open vSwitch 3.1 or later, with the control socket of C(ovs-vswitchd) in the directory of the database socket
 author:

@@ -6,8 +6,12 @@
 from __future__ import annotations
 
 import time
+from dataclasses import replace
 
 import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.health.daemons import find_daemon
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import udp_flush
 
 from ...support.fabric import OUTSIDE
 from ...support.long import rounds
@@ -63,6 +67,19 @@ def test_udp_streams_follow_the_target_and_the_source_address(world, flavor):
     assert world.answer("a1h11", "udp", ADDRESS, 81, "hairpin")
     world.apply(network_forwards=forward(target_instance="a1h11"), network_nics=[nic("a1", 11)])
     assert receivers() == ("a1h11", "198.18.1.100") and world.answer("a1h11", "udp", ADDRESS, 81, "hairpin")
+
+
+def test_a_flush_deletes_no_other_connection(world, monkeypatch):
+    def tracked():
+        return {line.partition(",")[0] for line in world.gateway.appctl("dpctl/dump-conntrack").splitlines() if f"dst={ADDRESS}," in line}
+
+    start(world, [nic("a1", 10)], network_forwards=forward(target_instance="a1h10"))
+    assert all(world.answer(OUTSIDE, protocol, ADDRESS, 80, protocol) for protocol in ("tcp", "udp"))
+    options = {"streams": [{"destination": ADDRESS}], "nb_cfg": 0, "ovs_connection": [world.gateway.server.endpoint], "timeout": PATIENCE}
+    for version, left in (("2.17.12", {"tcp", "udp"}), ("3.0.7", {"tcp", "udp"}), ("3.1.0", {"tcp"})):
+        monkeypatch.setattr(udp_flush, "find_daemon", lambda *arguments, version=version: replace(find_daemon(*arguments), version=version))
+        assert (version in str(udp_flush.run_udp_flush(options, False).get("warnings"))) == ("udp" in left)
+        assert tracked() == left
 
 
 @pytest.mark.long

@@ -15,6 +15,7 @@ from ...arguments import OPEN_VSWITCH_CONNECTION
 from ...connect import Connection
 from ...errors import InvalidInput, OvnError, Refused
 from ...health.daemons import find_daemon
+from ...host.chassis.release import release
 from ...network.base import forms
 from ...network.base.ports import HIGHEST
 from ...network.base.reading import Reading
@@ -22,6 +23,8 @@ from ...ovsdb.transport import RpcError
 from ...ovsdb.watch import watch_until
 
 RUN_FOLDER = Path("/var/run/openvswitch")
+# Earlier releases ignore a partial tuple, and delete every tracked connection of the host.
+PARTIAL_TUPLES = (3, 1)
 # The field that each address option selects in the original and in the reply direction.
 DIRECTIONS = ({"source": "src", "destination": "dst"}, {"target": "src", "nat_source": "dst"})
 ADDRESSES = [option for direction in DIRECTIONS for option in direction]
@@ -74,6 +77,8 @@ def _flush(filters: list[list[str]], params: dict[str, Any]) -> None:
     vswitchd = find_daemon(str(folder), "ovs-vswitchd", params["timeout"])
     if not vswitchd:
         raise Refused(f"{folder} has no control socket of ovs-vswitchd.")
+    if release(vswitchd.version) < PARTIAL_TUPLES:
+        raise Refused(f"this needs Open vSwitch 3.1 or later, but ovs-vswitchd {vswitchd.version} is running.")
     # A cached datapath flow would create the old entry again. The first round may have begun before the change.
     with suppress(RpcError):  # the command needs a single datapath
         for _round in range(2):
