@@ -21,7 +21,7 @@ from .reasons import OFFSET, REFUSED
 from .signatures import STRING, Signatures
 from .topology import NORMAL, Port, Topology
 
-# The southbound columns that affect a trace, by table.
+# The southbound columns that affect a trace, by table. OVN 22.03 lacks port_security, and has logical flows instead.
 COLUMNS = {
     "Logical_Flow": ["logical_datapath", "logical_dp_group", "pipeline", "table_id", "priority", "match", "actions", "external_ids"],
     "Logical_DP_Group": ["_uuid", "datapaths"],
@@ -118,7 +118,7 @@ class Equivalence:
         keys = {row["_uuid"]: row["tunnel_key"] for row in self.tables["Datapath_Binding"]}
         names = {(keys[row["datapath"]], row["tunnel_key"]): json.dumps(row["logical_port"]) for row in bindings}
         for row in bindings:
-            yield (row["datapath"], row["type"]), ", ".join([json.dumps(row["logical_port"]), *sorted(row["port_security"])])
+            yield (row["datapath"], row["type"]), ", ".join([json.dumps(row["logical_port"]), *sorted(row.get("port_security", ()))])
         yield from ((("neighbor", row["logical_port"]), f"{row['ip']} {row['mac']}") for row in self.tables["MAC_Binding"] if row["datapath"] in scope)
         yield from (("FDB", f"{name} {row['mac']}") for row in self.tables["FDB"] if (name := names.get((row["dp_key"], row["port_key"]))))
 

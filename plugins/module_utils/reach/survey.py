@@ -117,8 +117,9 @@ class Survey:
 
 
 def _read(opened: Callable[[], Session], wanted: Mapping[str, list[str]]) -> dict[str, list[dict]]:
-    """Read columns by table. A table that the schema lacks is returned empty."""
+    """Read columns by table. A table that the schema lacks is returned empty, and a column that it lacks is omitted."""
     with READING, opened() as session:
-        there = [table for table in wanted if table in session.schema.tables]
-        found = dict(zip(there, session.read([op.select(table, [], wanted[table]) for table in there])))
+        there = {table: [name for name in columns if name == "_uuid" or session.schema.column(table, name)]
+                 for table, columns in wanted.items() if table in session.schema.tables}
+        found = dict(zip(there, session.read([op.select(table, [], columns) for table, columns in there.items()])))
     return {table: found.get(table, []) for table in wanted}

@@ -97,5 +97,7 @@ class Tracers(ExitStack):
         copies = self.enter_context(DatabaseCopies([], self._endpoints, self._tls))
         endpoints = [Endpoint("unix", copies.endpoint.removeprefix("unix:"))]
         with Session("OVN_Southbound", endpoints, option="sb_connection") as session:
-            session.commit([op.update("Port_Binding", [], {"port_security": ["set", []]}), op.update("Load_Balancer", [], {"vips": ["map", []]})])
+            # OVN 22.03 has port security in its logical flows, which ovn-trace evaluates correctly.
+            unsecured = [op.update("Port_Binding", [], {"port_security": ["set", []]})] if session.schema.column("Port_Binding", "port_security") else []
+            session.commit([*unsecured, op.update("Load_Balancer", [], {"vips": ["map", []]})])
         return endpoints

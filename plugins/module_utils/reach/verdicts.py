@@ -287,6 +287,8 @@ class VerdictEvaluator:
             so_far = solicitation.so_far
             # ovn-trace does not print which backend it picked, so continue with each one that no other branch accounts for.
             targets = [address_and_port(each) for each in so_far.targets or (str(pair.target.address),)]
+            # With l3only, each NIC has a route of its own, whose next hop identifies the backend.
+            targets = [each for each in targets if str(each[0]) == so_far.next_hop] or targets
             for address, port in [each for each in targets if str(each[0]) not in resolved] or targets:
                 service = replace(pair.service, port=port or pair.service.port)
                 packets = resolved_packets(solicitation, _as_seen(pair.source, so_far), Spot(address, pair.target.port), service,

@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+import json
+import subprocess
+
 import pytest
 import yaml
 
@@ -12,7 +15,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.reach import survey, tracer
 from ansible_collections.overlay.ovn.plugins.modules import reachability as module
 
-from .conftest import SITE
+from ...support.servers import SCHEMAS, Server
+from ...tools import recent_names
+from .conftest import SITE, Site
 
 pytestmark = pytest.mark.each_release
 TRUE = [
@@ -156,3 +161,34 @@ def test_the_examples_run(site):
     (example,) = yaml.safe_load(module.EXAMPLES)
     result = site.expect(*example["overlay.ovn.reachability"]["expectations"])
     assert "failed" not in result, result["msg"]
+
+
+def test_unresolved_backends_pass_their_own_port_security(site):
+    network = {"name": "routed", "network": "UPLINK", "ipv4_nat": True, "ipv4_address": "10.10.8.1/24", "ipv4_l3only": True, "port_security": True}
+    addresses = {"one": "10.10.8.11", "two": "10.10.8.12"}
+    balancer = {**SITE["network_load_balancers"][0], "network": "routed", "listen_address": "203.0.113.9",
+                "backends": [{"name": name, "target_address": address} for name, address in addresses.items()]}
+    for acls, met in (([], True), (["db"], False)):
+        site.networks(networks=[network], network_load_balancers=[balancer], wait="sb", network_nics=[
+            {"network": "routed", "instance": name, "ipv4_address": address, "security_acls": acls * (name == "two")} for name, address in addresses.items()])
+        (result,) = site.expect({"from": "outside", "to": "203.0.113.9", "port": 443})["expectations"]
+        assert result["met"] == met, result
+
+
+def test_the_oldest_southbound_columns_suffice(site, schema_root, short_path, monkeypatch, request):
+    schema = json.loads((schema_root / SCHEMAS["OVN_Southbound"]).read_text())
+    for name in json.loads(recent_names.RECORD.read_text())["columns"]:
+        schema["tables"]["Port_Binding"]["columns"].pop(name.removeprefix("ovn-sb:Port_Binding."), None)
+    folder = short_path / "old"
+    (path := folder / SCHEMAS["OVN_Southbound"]).parent.mkdir(parents=True)
+    path.write_text(json.dumps(schema))
+    old = Server(folder, folder, "OVN_Southbound")
+    request.addfinalizer(old.stop)
+    rows = subprocess.check_output(["ovsdb-client", "backup", site.southbound.endpoint])
+    (folder / "rows").write_bytes(rows)
+    subprocess.run(["ovsdb-tool", "convert", folder / "rows", path], check=True)
+    with (folder / "rows").open() as backup:
+        subprocess.run(["ovsdb-client", "restore", old.endpoint], stdin=backup, check=True)
+    monkeypatch.setattr(survey, "MAX_EXHAUSTIVE", 0)
+    results = Site(site.northbound, old).expect({"from": "c1", "to": "203.0.113.6", "port": 443}, {"from": "c1,c3", "to": "www", "port": 22})
+    assert [each["met"] for each in results["expectations"]] == [True, False], results
