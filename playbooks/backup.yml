@@ -25,6 +25,8 @@
         name: overlay.ovn.common
         tasks_from: check_deployment
         rolespec_validate: false
+      vars:
+        common_reads_only: true
 
     - name: Create a backup on each central host
       ansible.builtin.import_role:

@@ -36,6 +36,8 @@
         name: overlay.ovn.common
         tasks_from: check_deployment
         rolespec_validate: false
+      vars:
+        common_removes_hosts: true
 
     - name: Remove the selected hosts from the RAFT clusters
       ansible.builtin.import_role:

@@ -51,6 +51,8 @@
         name: overlay.ovn.common
         tasks_from: check_deployment
         rolespec_validate: false
+      vars:
+        common_removes_hosts: true
 
 - name: Verify that optional features no longer need the hosts
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"

@@ -22,6 +22,8 @@ from ..cluster.configuration import RESTORE_MARKER
 from ..cluster.files import CLUSTERED, read_file, read_log, records
 from ..cluster.places import ARGUMENTS as PLACES
 from ..errors import InvalidInput
+from ..model.marks import KIND_MARK, NETWORK_MARK, ORIGIN_MARK
+from ..model.stored_format import newer_format
 from ..ovsdb import operations as op
 from ..ovsdb.endpoint import Endpoint, Tls, parse_endpoints
 from ..ovsdb.transport import RpcError, TlsFileError, Transport
@@ -31,6 +33,9 @@ ARGUMENTS = {
     **TLS, **OPEN_VSWITCH_CONNECTION, **PLACES,
     "sb_connection": {"type": "list", "elements": "str", "default": []},
     "backup": {"type": "path"},
+    # Where to read the contents of the site's databases: on this host, or at nb_connection and sb_connection.
+    "contents": {"type": "str", "choices": ["local", "remote"]},
+    "nb_connection": {"type": "list", "elements": "str", "default": []},
     # Without these, the host's files are not read.
     "database_folder": {"type": "path"},
     "ovs_file": {"type": "path"},
@@ -40,11 +45,13 @@ TLS_FILES = ["ca_cert", "certificate", "private_key"]
 SWITCH = {"Open_vSwitch": ["external_ids"], "SSL": TLS_FILES, "Interface": ["external_ids"], "Port": ["external_ids"]}
 IDENTITY = {"SB_Global": ["_uuid"]}
 MEMBERS = {**IDENTITY, "Chassis": ["name", "other_config"], "Encap": ["chassis_name", "ip"], "Datapath_Binding": ["_uuid"]}
+RESOURCES = {**{table: ["external_ids"] for table in ("Logical_Switch", "Port_Group", "Load_Balancer")},
+             "HA_Chassis_Group": ["external_ids", "ha_chassis"], "HA_Chassis": ["_uuid", "chassis_name"]}
 CONNECT_SECONDS = 3
 
 
 def run_deployment(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
-    """Return the host's own `database`, its `chassis` settings, the `target` database at sb_connection, and the `backup`."""
+    """Return the host's own `database`, its `chassis` settings, the `target` database at sb_connection, the `backup` and the `contents`."""
     client, target = _Client(params["timeout"]), _endpoints(params["sb_connection"])
     switch = client.read(_endpoints(params["ovs_connection"]), "Open_vSwitch", SWITCH) or _read_switch_file(params["ovs_file"])
     # Like ovn-controller, these connections do not compare the server's name with its certificate.
@@ -55,6 +62,7 @@ def run_deployment(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
         "changed": False, "chassis": chassis, "database": database,
         "target": _describe(client.read(target, "OVN_Southbound", MEMBERS)) if needs_target else None,
         "backup": _describe(_read_southbound_file(Path(params["backup"]))) if params["backup"] else None,
+        "contents": _contents(params, client, database) if params["contents"] else None,
     }
 
 
@@ -130,6 +138,25 @@ def _local_database(params: dict[str, Any], client: _Client) -> dict[str, Any] |
     served = client.read([Endpoint("unix", f"{params['run_folder']}/ovnsb_db.sock")], "OVN_Southbound", MEMBERS)
     database = _describe(served or _read_southbound_file(Path(folder, "ovnsb_db.db")))
     return database and {**database, "running": bool(served)}
+
+
+def _contents(params: dict[str, Any], client: _Client, southbound: dict[str, Any] | None) -> dict[str, Any]:
+    """Return the registered `chassis`, the `origins` of the resources with their gateway chassis, and a `newer_format`."""
+    endpoints = [Endpoint("unix", f"{params['run_folder']}/ovnnb_db.sock")]
+    if params["contents"] == "remote":
+        endpoints = _endpoints(params["nb_connection"])
+        southbound = _describe(client.read(_endpoints(params["sb_connection"]), "OVN_Southbound", MEMBERS))
+    tables = client.read(endpoints, "OVN_Northbound", RESOURCES)
+    rows = [dict(row["external_ids"][1]) for table in tables.values() for row in table if "external_ids" in row]
+    origins: dict[str, set[str]] = {marks.get(ORIGIN_MARK, ""): set() for marks in rows if KIND_MARK in marks}
+    networks = {marks.get(NETWORK_MARK, ""): marks.get(ORIGIN_MARK, "") for marks in rows if marks.get(KIND_MARK) == "networks"}
+    names = {row["_uuid"][1]: row["chassis_name"] for row in tables.get("HA_Chassis", ())}
+    for group in tables.get("HA_Chassis_Group", ()):
+        if (network := dict(group["external_ids"][1]).get(NETWORK_MARK)) in networks:
+            members = group["ha_chassis"][1] if group["ha_chassis"][0] == "set" else [group["ha_chassis"]]
+            origins[networks[network]].update(names[uuid] for _type, uuid in members)
+    return {"chassis": southbound["chassis"] if southbound else [], "newer_format": newer_format(rows),
+            "origins": {origin: sorted(gateways) for origin, gateways in origins.items()}}
 
 
 def _describe(tables: Tables) -> dict[str, Any] | None:

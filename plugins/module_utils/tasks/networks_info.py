@@ -12,6 +12,7 @@ from ..connect import Connection, read_only
 from ..errors import Fault, InvalidInput, Unreachable
 from ..model.northbound import TABLES
 from ..model.rows import Want
+from ..model.stored_format import newer_format
 from ..network.base.memory import Remembered
 from ..network.base.names import PREFIX, Names
 from ..network.base.uses import Address
@@ -138,7 +139,9 @@ def _differences(outcome: Outcome | None, stored: list[Remembered]) -> dict:
         f"An earlier release of overlay.ovn created the networks, and {len(updates)} row(s) need a format update, which may include "
         "security fixes. This is not drift. Run the site playbook, or the tasks that manage the networks, to apply the update."
     )
-    return {"drift": drift, "format_updates": updates, **({"warnings": [warning]} if updates else {})}
+    if newer := newer_format(each.marks for each in stored):
+        warning = f"{newer} The reported differences may be wrong. Update the collection."
+    return {"drift": drift, "format_updates": updates, **({"warnings": [warning]} if updates or newer else {})}
 
 
 def _is_chosen(each: Remembered, params: dict) -> bool:

@@ -90,14 +90,18 @@ def _obstacle(run: Mapping[str, Any], tags: Collection[str], differing: str) -> 
     if differing:
         return f"{differing} is not the same on all chassis hosts; define it in group_vars"
     # A sliced job sees part of the inventory and cannot tell. Chassis that only the databases know are the evidence.
-    unknown = [name for name in run["known"] if name not in run["chassis"].values()
-               and not any(fnmatchcase(f"chassis {name}", pattern) for pattern in run["ignore"])]
+    unknown = [name for name in run["known"] if name not in run["chassis"].values() and not is_ignored_chassis(name, run["ignore"])]
     if unknown:
         return (
-            f"the inventory lacks chassis {first_few(unknown)} and may be incomplete, for example because of AWX job slicing. "
-            f"Use the full inventory, decommission the chassis, or add 'chassis {unknown[0]}' to ovn_prune_ignore"
+            f"the inventory lacks chassis {first_few(unknown)} and may be incomplete, for example because of a disabled host or job slicing in AWX. "
+            f"Use the full inventory, decommission the chassis if its host no longer exists, or add 'chassis {unknown[0]}' to ovn_prune_ignore"
         )
     return ""
+
+
+def is_ignored_chassis(name: str, patterns: Iterable[str]) -> bool:
+    """Return whether ovn_prune_ignore declares that a chassis is managed elsewhere."""
+    return any(fnmatchcase(f"chassis {name}", pattern) for pattern in patterns)
 
 
 def _differing_variable(hostvars: Mapping[str, Mapping[str, Any]], host: str, others: Iterable[str]) -> str:

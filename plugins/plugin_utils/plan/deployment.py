@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Stop a run before it changes a host that serves another OVN deployment."""
+"""Stop a run before it changes a host that serves another OVN deployment, or databases that do not fit the run."""
 
 from __future__ import annotations
 
@@ -19,14 +19,16 @@ from ..settings import contributions
 from ..settings.chassis import CERTIFICATES
 from ..settings.site import RoleSettings, Site
 from ..summary import journal
+from . import site_guards
+from .site_guards import FORCE
 
-FORCE = "ovn_deployment_force"
 REMEDY = (
     "Delete the host from this inventory. To move it here, first remove it with the decommission or central_remove playbook of the other "
     f"deployment. To continue anyway, and interrupt the other deployment's use of the host, add -e {FORCE}=true. {UNTOUCHED}"
 )
 MAX_HOSTS = 20
 REPORT: run_state.Key[dict[str, Any]] = run_state.Key("run/deployment.report")
+DELEGATE_REPORT: run_state.Key[dict[str, Any]] = run_state.Key("run/deployment.delegate")
 VERIFIED: run_state.Key[list[str]] = run_state.Key("run/deployment.verified")
 
 
@@ -47,13 +49,29 @@ def check(site: Site, backup: str | None = None) -> Check:
     # Another tool keeps its databases elsewhere, and those in the default places may be obsolete.
     if site.host.manages_services:
         files |= {"database_folder": "/var/lib/ovn", "ovs_file": None if connection else "/etc/openvswitch/conf.db"}
+    if site.host.name in site.hosts.central:
+        files |= {"contents": "local"} if site.host.manages_services else _remote_contents(site)
     (only,) = checks([files], "deployment", sb_connection=site.db.southbound, ovs_connection=connection, backup=backup)
     return {**only, "independent": True}
 
 
+def _remote_contents(site: Site) -> dict[str, Any]:
+    files = {option: path for option in CERTIFICATES if (path := site.db.credentials.get(f"OVN_{option.upper()}"))}
+    return {"contents": "remote", "nb_connection": site.db.northbound, **files}
+
+
+def inspect_databases(context: Context) -> None:
+    """Read the databases from the host for northbound tasks if no central host does, as with --limit."""
+    site = context.site
+    if set(site.hosts.central).isdisjoint(site.hosts.active):
+        survey = context.module("survey", {"checks": checks([_remote_contents(site)], "deployment", sb_connection=site.db.southbound, ovs_connection=[])})
+        contents = succeeded(survey["checks"][0]["result"]).get("contents")
+        run_state.save(DELEGATE_REPORT.of(site.hosts.site_id), {"contents": contents, "force": site.variables.flag(FORCE)})
+
+
 def record(site: Site, result: Result) -> None:
     """Save the result of a host's check."""
-    report = {key: succeeded(result).get(key) for key in ("database", "chassis", "target", "backup")}
+    report = {key: succeeded(result).get(key) for key in ("database", "chassis", "target", "backup", "contents")}
     run_state.save(REPORT.of(site.hosts.site_id, site.host.name), {**report, "force": site.variables.flag(FORCE)})
 
 
@@ -65,7 +83,7 @@ def inspect(context: Context) -> None:
 
 
 def verify(context: Context) -> None:
-    """Fail if an inspected host of this play serves another deployment, unless the user forces it."""
+    """Fail if an inspected host of this play serves another deployment, or if the databases do not fit, unless the user forces it."""
     site, hosts = context.site, context.site.hosts
     reports = {host: report for host in dict.fromkeys([*hosts.certified, *hosts.active]) if (report := run_state.load(REPORT.of(hosts.site_id, host)))}
     deployment = Deployment(reports, hosts.central, set(hosts.chassis), lambda: [address for each in hosts.identities for address in each["encap_ips"]],
@@ -76,6 +94,9 @@ def verify(context: Context) -> None:
     conflicts = {host: f"{host} serves another OVN deployment: {reason}." for host in affected if (reason := deployment.conflict(host))}
     if rejected := [host for host in conflicts if not reports[host]["force"]]:
         raise PlanError(" ".join([*(conflicts[host] for host in rejected[:MAX_HOSTS]), REMEDY]), hosts=rejected)
+    if not site.variables.flag("common_reads_only"):
+        sources = [*reports.values(), run_state.load(DELEGATE_REPORT.of(hosts.site_id), {})]
+        site_guards.verify(site, [each for each in sources if each.get("contents")], reports)
     for conflict in conflicts.values():
         warning = f"{conflict} The run continues because {FORCE} is set. Delete the host from the other inventory, and decommission it there."
         Display().warning(warning)

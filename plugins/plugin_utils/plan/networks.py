@@ -27,7 +27,7 @@ from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
 from ..summary.results import describe
-from . import approval, orphans, scale, stored
+from . import approval, deployment, orphans, scale, stored
 from .control_plane import has_no_databases
 
 PREDICTED_INPUT: run_state.Key[str] = run_state.Key("run/predicted-input")
@@ -65,6 +65,8 @@ def validate(context: Context) -> None:
     is_new = site.db.detected.get("reachable") and not site.db.detected["host"] and not site.variables.is_set("ovn_northbound_connection")
     read = {} if is_new and has_no_databases(site) else stored.read_all(context, timeout=2 if is_new else 5)
     networks, available = Networks(site), "document" in read
+    if available:
+        deployment.inspect_databases(context)
     # A dry run simulates later, when the gateways are known.
     simulates = site.run.simulation != "never" and available and not site.run.check_mode
     # The end of the run verifies the expectations, so unchanged networks are traced here only if that can prevent changes to hosts.

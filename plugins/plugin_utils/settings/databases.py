@@ -9,6 +9,7 @@ import os
 from functools import cached_property
 from typing import Any
 
+from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import ALLOW_DOWNGRADE
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import central_databases, northbound_hosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import manages
 
@@ -122,11 +123,16 @@ class Databases:
         from_awx = self._variables.value("ovn_northbound_host") == "localhost" and os.environ.get("OVN_CA_CERT")
         return CENTRAL_FILES if self.tls and "ssl:" in str(self._given("northbound", "ssl:")) and not from_awx else ""
 
+    @property
+    def allows_downgrade(self) -> bool:
+        return self._variables.flag("ovn_allow_downgrade")
+
     @exported
     def credentials(self) -> dict[str, str]:
         """The environment of northbound tasks."""
         values = {name: self._variables.value(name.lower(), self.client_files and self.client_files + file) for name, file in CREDENTIAL_FILES.items()}
         values["OVN_VERIFY_HOST"] = str(self._variables.value("ovn_verify_host", "")).lower()
+        values[ALLOW_DOWNGRADE] = "true" if self.allows_downgrade else ""
         return {name: value for name, value in values.items() if value}
 
     @property

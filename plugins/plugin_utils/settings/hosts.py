@@ -32,6 +32,10 @@ class Hosts:
     def group(self, group: str) -> list[str]:
         return list(self._variables["groups"].get(self.group_name(group), ()))
 
+    def is_empty(self, group: str) -> bool:
+        """Return whether a group exists without hosts, as it does after all of them were disabled in AWX."""
+        return self.group_name(group) in self._variables["groups"] and not self.group(group)
+
     @exported
     def central_group(self) -> str:
         return self.group_name("ovn_central")

@@ -89,9 +89,17 @@ argument_specs:
       ovn_deployment_force:
         description:
           - Whether to change a host even if it is a chassis or central host of another OVN deployment. Can be set per host.
+          - If set for all hosts, the playbooks also accept an inventory that lacks all chassis or all gateways of the databases.
         type: bool
         default: false
         version_added: 0.3.0
+      ovn_allow_downgrade:
+        description:
+          - Whether to change a site although a later release of the collection stored its networks in a newer format. This reverts
+            that release's changes, including security fixes.
+        type: bool
+        default: false
+        version_added: 0.4.0
       ovn_pki_folder:
         description:
           - Directory on the CA host that stores the certificate authorities.

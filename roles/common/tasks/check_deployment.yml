@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # common_backups: the sources of a restore. common_access_optional: true if the playbook also works without access to the hosts.
+# common_reads_only: true if the playbook does not change the site. common_removes_hosts: true if it removes the hosts in ovn_hosts.
 - name: Find the OVN deployment that the host serves
   overlay.ovn._plan:
     step: plan.deployment.inspect

@@ -11,12 +11,15 @@ UUIDs that follow from names, by references, by marks. Between two steps others 
 from __future__ import annotations
 
 import json
+import os
 import re
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from functools import partial
 
-from ...errors import sure
+from ansible.module_utils.parsing.convert_bool import boolean
+
+from ...errors import Fault, InvalidInput, sure
 from ...model import northbound as nb
 from ...model.marks import (
     ACL_MARK,
@@ -32,6 +35,7 @@ from ...model.marks import (
     PEER_MARK,
 )
 from ...model.rows import Ref
+from ...model.stored_format import ALLOW_DOWNGRADE, REMEDY, newer_format
 from ...model.table import Table
 from ...network.base.memory import Remembered, recalled
 from ...network.base.names import Names, base_name
@@ -82,16 +86,22 @@ def compiled(database: Database, change: DocumentChange, adopt: bool = False, *,
         memory = read_whole(database, adopt, in_pieces=True)
         memory.load_other_ports(change, adopt)
     made = ParseCache()
+
+    def attempt() -> Compiled:
+        if change != DocumentChange():
+            memory.require_supported_format()
+        return compile_change(change, memory.remembered(), memory.observed(), memory.known, made)
+
     for dummy in range(ROUNDS):
         try:
-            return compile_change(change, memory.remembered(), memory.observed(), memory.known, made)
+            return attempt()
         except Missing as exc:
             memory.load(exc.needs)
             if NICS in memory.known.kinds:
                 memory.load_other_ports(change, adopt)
     memory = read_whole(database, in_pieces=True)
     memory.load_other_ports(change, adopt)
-    return compile_change(change, memory.remembered(), memory.observed(), memory.known, made)
+    return attempt()
 
 
 def read_whole(database: Database, adopt: bool = False, *, in_pieces: bool = False) -> Recollection:
@@ -139,6 +149,12 @@ class Recollection:
     def is_marked(self) -> bool:
         """Whether all users of an entry can be found by their marks."""
         return self._settings is not None and MARKED in self._settings["external_ids"].items()
+
+    def require_supported_format(self) -> None:
+        """Raise InvalidInput if a later release wrote any of the rows that were read."""
+        newer = newer_format(home.marks for homes in self._homes.values() for home in homes.values())
+        if newer and not boolean(os.environ.get(ALLOW_DOWNGRADE, ""), strict=False):
+            raise InvalidInput([Fault("", f"{newer} {REMEDY}")])
 
     def is_most(self) -> bool:
         """Whether the change speaks of so many networks that all may be read as well."""

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
 
 from ...contract import surveyed
 from ...contract.feature import Event, Feature
@@ -95,8 +95,19 @@ class Interconnect(Feature):
     def gateway_chassis(self) -> list[str]:
         """The chassis that carry the peerings. One whose host is missing from the inventory stays until it is decommissioned."""
         names = self.site.hosts.system_ids
-        current = {each["name"] for port in self.site.stored.membership.get("gateways", ()) if not port["network"] for each in port["chassis"]}
-        return [*(names[host] for host in self.gateways), *sorted(current - set(names.values()))]
+        return [*(names[host] for host in self.gateways), *sorted(self._current_gateways - set(names.values()))]
+
+    @property
+    def _current_gateways(self) -> set[str]:
+        return {each["name"] for port in self.site.stored.membership.get("gateways", ()) if not port["network"] for each in port["chassis"]}
+
+    def _require_gateways(self) -> None:
+        """Raise InvalidInput if the site's gateways would take over only because all interconnection gateways left the inventory."""
+        hosts, current, group = self.site.hosts, self._current_gateways, "ovn_interconnect_gateways"
+        if hosts.is_empty(group) and current and current.isdisjoint(hosts.system_ids.values()):
+            raise InvalidInput([Fault(hosts.group_name(group), (
+                f"the group has no hosts and the inventory lacks chassis {first_few(sorted(current))}, so every gateway would become an "
+                "interconnection gateway. Add the missing host again (in AWX, enable it), or list the new gateways in the group."))])
 
     @property
     def former_gateways(self) -> list[dict[str, str]]:
@@ -134,6 +145,7 @@ class Interconnect(Feature):
     def validate(self) -> None:
         """Raise InvalidInput if the settings are invalid, or conflict with what the other sites have published."""
         site = self.site
+        self._require_gateways()
         validate_inventory(DatabaseHosts(self.databases, site.hostvars), site.hostvars, {
             "site": self.site_name,
             "peers": site.resources.given(PEERS) or [],

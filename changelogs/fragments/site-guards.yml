@@ -1,0 +1,10 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+bugfixes:
+  - playbooks - fail before any change if the managed databases serve only chassis that the inventory lacks. A copied inventory that still
+    named the original's central hosts could overwrite the original's networks and ACLs.
+  - playbooks - fail before any change if all hosts of ``ovn_gateways`` or ``ovn_interconnect_gateways`` have vanished from the inventory,
+    as hosts that are disabled in AWX do, instead of making other chassis gateways.
+  - playbooks and high-level modules - fail instead of reverting rows that a later release stored in a newer format.
+    ``ovn_allow_downgrade`` overrides this.
