@@ -20,6 +20,7 @@ from ..inventory.inventory_sources import awx_warnings
 from ..inventory.invocation import Invocation, invocation_error, is_imported, starts_at_task
 from ..inventory.role_input import corrected_settings, variable_warnings
 from ..runtime import run_state
+from ..runtime.awx_output import in_awx
 from ..settings import play_variables
 from ..settings.chassis import OVS_OBJECTS
 from ..settings.distributions import DISTRIBUTIONS
@@ -85,7 +86,10 @@ def inventory(context: Context) -> None:
     _warn(variable_warnings(site.hostvars.raw_get(site.host.name), site.variables))
     _require_host_settings(site)
     site.resources.validate()
-    _reject(inventory_errors(site))
+    errors = inventory_errors(site)
+    if errors and in_awx() and {each["host"] for each in site.resources.instances} - set(site.hosts.chassis):
+        raise PlanError(f"{InvalidInput(errors)} AWX omits disabled hosts. If a missing host is only disabled, enable it and keep its instances.")
+    _reject(errors)
 
 
 def inventory_errors(site: Site) -> list[Fault]:

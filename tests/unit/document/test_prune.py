@@ -138,3 +138,9 @@ def test_summary_and_rollback_data_name_only_resources_that_change(site):
     assert site.apply(same)["plan"]["entries"]["names"]["change"] == ["network net2"]
     result = site.apply({**same, "network_acls": [{"name": "db"}]}, return_previous=True)
     assert result["plan"]["entries"]["names"]["change"] == ["ACL db"] and list(result["previous"]) == ["network_acls"]
+
+
+def test_a_migrating_nic_is_pruned_only_if_both_chassis_take_part(site):
+    site.apply({"network_nics": [nic("vm", 20, requested_chassis="a", migrate_to="b")]}, origin="inventory")
+    for chassis, status in ((["a"], "chassis_excluded"), (["b"], "chassis_excluded"), (["a", "b"], "deleted")):
+        assert [each["status"] for each in site.apply(WHOLE, origin="inventory", prune={"delete": True, "chassis": chassis})["orphans"]] == [status]

@@ -68,3 +68,9 @@ def test_graph_has_one_item() -> None:
 ])
 def test_missing_resolver(comment: str, version: str, expected: bool) -> None:
     assert bypasses_ovn(f"nameserver 127.0.0.11\n# {comment}\n", version) == expected
+
+
+@pytest.mark.parametrize(("options", "secured"), [({}, True), ({"port_security": None}, True), ({"port_security": False}, False)])
+def test_port_security_is_on_by_default(options: dict[str, Any], secured: bool) -> None:
+    resources = Resources(Variables({"ovn_networks": [NETWORK], "ovn_container_pools": [{**POOL, **fixed("10.1.0.9"), **options}]}))
+    assert [each["nics"][0]["port_security"] for each in resources.instances] == [secured] * 4
