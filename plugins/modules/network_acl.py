@@ -21,6 +21,8 @@ notes:
   - B(Default actions.) A NIC with at least one ACL has a default action for each direction, set by C(security_acls_default_ingress_action)
     and C(security_acls_default_egress_action) on the NIC, or else on its network, or else V(reject). A NIC without ACLs has no rules and no
     default actions. A packet to which no rule and no default action applies is allowed.
+  - B(Empty lists.) An empty list of sources, destinations or ports matches everything, like an omitted option, and causes a warning.
+    To match nobody, disable the rule, or reference an address set, which may be empty.
   - B(Precedence.) Among the matching rules, V(drop) wins over V(reject), and V(reject) wins over V(allow) and V(allow-stateless). The rules of
     an ACL with O(flavor=incus) are reversed for a NIC whose default action in their direction is V(allow). The full order, highest first, is
     drop, reversed allow, reject, reversed drop, allow.

@@ -198,6 +198,14 @@ options:
       - The module applies the backup file instead of options such as O(networks). Each resource in the file returns to its saved
         configuration, even if other tasks have modified the resource since.
     type: str
+  host_addresses:
+    description:
+      - A dictionary that maps host names to lists of their own IP addresses. The C(network) role sets it from the inventory and the facts.
+      - Automatic subnets and the automatic addresses of routers, NICs, forwards and load balancers avoid these addresses. Existing
+        resources keep theirs.
+      - A range, subnet, external route, NAT address or listen address that contains one causes a warning.
+    type: dict
+    version_added: 0.4.0
   uplink_addresses:
     description:
       - A dictionary that maps network names to the IP addresses that their routers had on the uplink. A rollback uses it to restore those

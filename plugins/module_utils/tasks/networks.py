@@ -14,8 +14,10 @@ from ..arguments import NORTHBOUND, STATE, WAIT, merge
 from ..errors import Fault, InvalidInput
 from ..input.normalize import normalize
 from ..model.purge import PURGE, read_purge_limits
+from ..network.base.host_addresses import HostAddresses
 from ..network.document.announcements import announcements
 from ..network.document.compiler import NIC_ADDRESSES, UPLINK_ADDRESSES, Compiled, DocumentChange, Entry, compile_change
+from ..network.document.input_warnings import input_warnings
 from ..network.document.kinds import KINDS
 from ..network.document.orphans import DEFAULT_ORIGIN, UNKNOWN_ORIGIN, PruneScope
 from ..network.gateway.member_changes import combine_undo_options
@@ -41,6 +43,7 @@ ARGUMENTS = merge(
         "force": {"type": "bool", "default": False},
         UPLINK_ADDRESSES: {"type": "dict"},
         NIC_ADDRESSES: {"type": "dict"},
+        "host_addresses": {"type": "dict"},
         "restore_since": {"type": "bool", "default": False, "aliases": ["rollback_since"]},
         "origin": {"type": "str"},
         "prune": {"type": "dict", "options": {
@@ -108,7 +111,8 @@ def compile_networks(params: dict, _check_mode: bool) -> dict:
     """Compile the resources for an empty database without connecting to one. Return the NICs and the warnings, or raise InvalidInput."""
     params = {**params, **normalize(DOCUMENT, {kind: params[kind] for kind in DOCUMENT})}
     compiled = compile_change(_change(params), [], Observed())
-    return {"changed": False, nic.KIND: _nics(params, compiled), "warnings": list(map(str, compiled.want.warnings))}
+    warnings = [*map(str, compiled.want.warnings), *input_warnings(compiled.touched, compiled.document)]
+    return {"changed": False, nic.KIND: _nics(params, compiled), "warnings": warnings}
 
 
 def _taking_back(params: dict) -> dict:
@@ -172,7 +176,8 @@ def _change(params: dict) -> DocumentChange:
         limits=read_purge_limits(params),
         in_place=bool(params["restore"]),
         nic_addresses={port: _nic_address(port, text) for port, text in (params.get(NIC_ADDRESSES) or {}).items()},
-        uplink_addresses={name: _addresses(name, texts) for name, texts in (params.get(UPLINK_ADDRESSES) or {}).items()},
+        hosts=HostAddresses({name: _addresses(f"host_addresses.{name}", texts) for name, texts in (params.get("host_addresses") or {}).items()}),
+        uplink_addresses={name: _addresses(f"{UPLINK_ADDRESSES}.{name}", texts) for name, texts in (params.get(UPLINK_ADDRESSES) or {}).items()},
     )
 
 
@@ -194,11 +199,11 @@ def _prune_scope(params: dict) -> PruneScope | None:
     return PruneScope(params["owner"], params["origin"], allow_empty=params["allow_empty"], **params["prune"])
 
 
-def _addresses(network_name: str, texts: list) -> list:
+def _addresses(path: str, texts: list) -> list:
     try:
         return [ipaddress.ip_address(str(text)) for text in texts]
     except (TypeError, ValueError):
-        raise InvalidInput([Fault(f"{UPLINK_ADDRESSES}.{network_name}", f"{texts!r} is not a list of IP addresses.")]) from None
+        raise InvalidInput([Fault(path, f"{texts!r} is not a list of IP addresses.")]) from None
 
 
 def _nic_address(port: str, text: object) -> ipaddress.IPv4Address:

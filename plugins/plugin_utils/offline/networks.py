@@ -18,6 +18,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks, reachability
 
 from ..runtime.survey import without_nulls
+from ..settings.host_addresses import OwnAddresses
 from ..settings.networks import Networks
 from ..settings.site import Site
 from ..summary import journal
@@ -28,10 +29,11 @@ from .resources import Remaining, located
 class NewSite:
     """The input and result of the networks module, assuming that every chassis is registered and has its uplinks."""
 
-    def __init__(self, site: Site, remaining: Remaining) -> None:
+    def __init__(self, site: Site, remaining: Remaining, addresses: OwnAddresses) -> None:
         site.stored.membership = {"chassis": [{"name": name, "registered": True, "evacuated": False} for name in site.hosts.system_ids.values()]}
         self.site, self.networks, self._remaining, self._own_paths = site, Networks(site), remaining, remaining.paths()
         self.networks.attached_gateways = self.networks.assumed_gateways
+        self.networks.own_addresses = addresses
         self.result: dict[str, Any] = {}
 
     @cached_property

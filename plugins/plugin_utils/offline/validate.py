@@ -18,6 +18,7 @@ from ..inventory.inventory_sources import inventory_problem
 from ..inventory.role_input import variable_warnings
 from ..plan import scale, validation
 from ..runtime.bytecode import cached_imports
+from ..settings.host_addresses import OwnAddresses
 from ..settings.scale import Scale
 from ..summary import journal
 from . import hosts
@@ -60,7 +61,9 @@ class Validator:
         self._context, self._report = context, report
         self._snapshot = Snapshot(context.site, report)
         self._remaining = self._snapshot.remaining
-        self._new = NewSite(self._snapshot.site(), self._remaining)
+        # The snapshot has stand-ins for unknown addresses.
+        self._addresses = OwnAddresses(context.site)
+        self._new = NewSite(self._snapshot.site(), self._remaining, self._addresses)
 
     def run(self, mode: str) -> str:
         """Fill the report, and return a sentence with what was checked."""
@@ -71,8 +74,10 @@ class Validator:
         self._report.add(self._snapshot.independent(references))
         compiles = self._remaining.settle(self._compile)
         self._remaining.report_dependents()
-        for warning in self._new.result.get("warnings", ()):
+        for warning in (*self._new.result.get("warnings", ()), *self._addresses.bridge_warnings(self._new.site.resources.uplinks)):
             journal.warn(warning)
+        for host in (host for host, addresses in self._addresses.argument.items() if not addresses):
+            self._report.skip("whether a resource takes the host's address, which is unknown", host)
         self._report.add([*faults_of(lambda: Scale(self._new.site).max_gateways), *faults_of(partial(scale.review, self._new.networks))])
         has_nics = compiles and not any(each.path == "ovn_instances" for each in references)
         self._check_hosts(has_nics)
@@ -84,7 +89,7 @@ class Validator:
                 f"expectations met: {evaluated}.")
 
     def _read(self) -> list[Fault]:
-        self._new = NewSite(self._snapshot.site(), self._remaining)
+        self._new = NewSite(self._snapshot.site(), self._remaining, self._addresses)
         resources = self._new.site.resources
         return located(faults_of(resources.validate) or faults_of(lambda: resources.pools), self._remaining.paths())
 

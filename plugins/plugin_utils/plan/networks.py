@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import pooled_labels
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import format_of
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import manages
@@ -19,6 +20,7 @@ from ..contract import hooks
 from ..contract.step import Context, Result, StepResult, succeeded
 from ..inventory.prune import IDENTITY
 from ..runtime import run_state
+from ..runtime.survey import without_nulls
 from ..settings import contributions
 from ..settings.networks import APPLIED, DELETIONS, VALIDATION, Networks
 from ..settings.nics import PRUNED
@@ -79,6 +81,9 @@ def validate(context: Context) -> None:
     if "faults" in result or simulates and site.run.simulation == "required":
         succeeded(result)
     scale.review(networks)
+    if not site.run.removing:
+        for warning in (*networks.own_addresses.bridge_warnings(site.resources.uplinks), *(() if "plan" in result else _offline_warnings(networks))):
+            journal.warn(warning)
     if simulates:
         _report_simulation(context, result)
     if not available:
@@ -88,6 +93,17 @@ def validate(context: Context) -> None:
     hooks.record_prediction(site, result)
     run_state.save(VALIDATION, asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest)))
     networks.nics.distribute(result.get("network_nics", ()))
+
+
+def _offline_warnings(networks: Networks) -> list[str]:
+    """Return the warnings that the module cannot report without a database. The imports are local, because most runs have one."""
+    from ansible_collections.overlay.ovn.plugins.module_utils.run import Task
+    from ansible_collections.overlay.ovn.plugins.module_utils.runtime.nested import perform_nested
+    from ansible_collections.overlay.ovn.plugins.module_utils.tasks.networks import ARGUMENTS, compile_networks
+
+    with suppress(OvnError):  # the inventory may reference resources that exist only in the database
+        return perform_nested(Task(ARGUMENTS, compile_networks), without_nulls(networks.arguments(networks.resources)), True).get("warnings", [])
+    return []
 
 
 def _arguments(networks: Networks) -> dict[str, Any]:

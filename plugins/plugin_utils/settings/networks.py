@@ -16,6 +16,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks imp
 from ..inventory.prune import POOLS, VARIABLES, prune_scope, with_extra_origin
 from ..runtime import run_state
 from . import contributions
+from .host_addresses import OwnAddresses
 from .nics import Nics
 from .resources import Resource
 from .site import RoleSettings
@@ -42,6 +43,10 @@ class Networks(RoleSettings):
     @cached_property
     def work(self) -> Work:
         return Work(self.site)
+
+    @cached_property
+    def own_addresses(self) -> OwnAddresses:
+        return OwnAddresses(self.site)
 
     @property
     def applied(self) -> dict[str, Any]:
@@ -150,6 +155,7 @@ class Networks(RoleSettings):
             **{kind: with_extra_origin(listed, kind, value("ovn_extra")) for kind, listed in resources.items()}, **self.site.db.connections,
             "origin": self.origin, "state": value("ovn_state"), "adopt": self.site.resources.has_base_names,
             "wait": "none", "wait_timeout": value("ovn_wait_timeout"),
+            "host_addresses": {} if self.site.run.removing else self.own_addresses.argument,
         }
 
     @cached_property

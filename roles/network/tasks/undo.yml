@@ -19,6 +19,7 @@
     rollback: "{{ ovn_undo | default('?', true) }}"
     rollback_since: "{{ ovn_undo_since | default(omit) }}"
     return_stale_udp: true
+    host_addresses: "{{ lookup('overlay.ovn._settings', 'settings.host_addresses:OwnAddresses.argument') }}"
     backup: true
     backup_keep: "{{ __common_run.undo_keep }}"
     backup_dir: "{{ __common_run.undo_dir }}"

@@ -5,11 +5,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 from ...model import values
 from ..base.reading import Reading
-from ..state.acl import Rule, Subject
+from ..state.acl import Acl, Rule, Subject
 from .subjects import read_subject, without_host_bits
 
 DIRECTIONS = ("ingress", "egress")
@@ -42,6 +42,17 @@ def read_rule(reading: Reading, direction: str, index: int) -> Rule | None:
     _check_families(rule, reading)
     _check_protocol(rule, reading)
     return rule if len(reading.faults) == known else None
+
+
+def empty_list_warnings(acl: Acl) -> Iterator[str]:
+    """Yield a warning for each list that is set but empty, as a template can leave it. LXD's empty string counts as omitted."""
+    for rule in acl.enabled_rules:
+        for option in ("source", "destination", "source_port", "destination_port"):
+            value = acl.options[rule.direction][rule.index].get(option)
+            if value is not None and not _text(value).replace(",", "").strip():
+                nobody = "" if option.endswith("_port") else f", or use an address set ({option}: $NAME), which may be empty"
+                yield (f"ACL {acl.name}: {rule.where}.{option} is an empty list, so this {rule.action} rule matches every {option.replace('_', ' ')}. "
+                       f"To match nobody, set state: disabled on the rule{nobody}. To match all, omit the option.")
 
 
 def _each(reading: Reading, option: str, read: Callable) -> tuple:

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from functools import partial
+from ipaddress import ip_network
 from itertools import chain, product
 from typing import Any
 
@@ -22,6 +23,7 @@ from ..acl.members import outdated_acls
 from ..acl.rows import check_anchors, known_acls
 from ..acl.takeover import superseded
 from ..base.addresses import Address as IpAddress
+from ..base.host_addresses import NO_HOSTS, HostAddresses
 from ..base.memory import Remembered, text
 from ..base.reading import Reading
 from ..base.uses import Address, use_mark
@@ -42,6 +44,7 @@ from .combine import combine
 from .damage import damage
 from .destinations import NewRoute, RouterCheck
 from .guards import Guards
+from .input_warnings import input_warnings
 from .kinds import INSIDE, KINDS, marked_for, references_of
 from .orphans import (
     DEFAULT_ORIGIN,
@@ -94,6 +97,7 @@ class DocumentChange:
     # The origin to record for each resource, by its path in the task's input.
     origins: dict[str, str | None] = field(default_factory=dict)
     prune: PruneScope | None = None
+    hosts: HostAddresses = NO_HOSTS
 
 
 @dataclass(frozen=True)
@@ -175,6 +179,7 @@ class _Compiler:
             for kind in KINDS if self.renames else ():
                 self.looks.at_all(kind)
             touched = self._judged(document, former)
+            document.notices += input_warnings(self.given, document)
             rows, scopes = self._rows(document, former, touched)
             rows += self._told_rows(document, former, touched)
             self.looks.require()
@@ -445,7 +450,7 @@ class _Compiler:
                     entries[name][identity] = self.made.of(kind, reading, entries)
         networks = Entries("networks", self.looks, by_name=True)
         document = Document(entries, observed=self.observed, networks=networks, looks=self.looks, references_of=references_of,
-                            inside=INSIDE, force=self.change.force, outdated_acls=outdated_acls(self.homes))
+                            inside=INSIDE, force=self.change.force, outdated_acls=outdated_acls(self.homes), hosts=self.change.hosts)
         for (name,), settings in dict.items(entries["networks"]):
             document.networks[name] = Network(settings, present_addresses(settings, self.observed), self._members(settings))
         return document
@@ -489,17 +494,18 @@ class _Compiler:
         """Decide what is left to us: subnets, and addresses on the uplinks. Networks that are not touched keep theirs."""
         mine = sorted({identity[0] for kind, identity in touched if kind == "networks"})
         settled: dict[str, Settings] = {}
+        hosts = [ip_network(each) for each in document.hosts.names]
 
         def taken() -> list:
             self.looks.at_addresses()
             return [subnet for settings in (*(each.settings for each in document.networks.values()), *settled.values())
-                    for subnet in settings.subnets()]
+                    for subnet in settings.subnets()] + hosts
 
         for name in mine:
             settled[name] = allocate(document.networks[name].settings, taken, document.former_network((name,)), self.observed)
         gone = [known for kind, identity in self.removed if kind == "networks" and (known := document.former_network(identity))]
         readings = {name: self.readings["networks", (name,)] for name in mine}
-        outer = outer_addresses(settled, gone, self.observed, readings, self.looks, self.change.uplink_addresses)
+        outer = outer_addresses(settled, gone, self.observed, readings, self.looks, self.change.uplink_addresses, document.hosts.names)
         for name, settings in settled.items():
             document.entries["networks"][name,] = settings
             document.networks[name] = Network(settings, outer[name], self._members(settings))

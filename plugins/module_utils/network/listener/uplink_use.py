@@ -176,6 +176,7 @@ def _kept(listener: Listener, uplink: Uplink, found: list[Use], document: Docume
 def _first_free(listener: Listener, uplink: Uplink, found: list[Use], document: Document) -> Address | None:
     side = uplink.sides[listener.address.version]
     taken = [use.prefix for use in found if use.prefix.version == listener.address.version]
+    taken += [alone(each) for route in side.routes for each in document.hosts.within(route)]
     return next((free for route in side.routes if (free := _free_in(route, [*taken, *_given_out(side)]))), None)
 
 

@@ -85,10 +85,10 @@ def present_addresses(settings: Settings, observed: Observed) -> dict[int, Inter
 
 def outer_addresses(
     networks: dict[str, Settings], gone: Iterable[Settings], observed: Observed, readings: dict[str, Reading], looks: Looks,
-    earlier: Mapping[str, list[Address]],
+    earlier: Mapping[str, list[Address]], hosts: Iterable[Address],
 ) -> dict[str, dict[int, Interface]]:
     """The addresses that routers shall have on their uplinks, by network. C(gone) are networks whose routers go, C(earlier) addresses that
-    routers get back where they can.
+    routers get back where they can. C(hosts) are the hosts' own addresses, which a router has only if it had them or the user chose them.
 
     What a router has and what users chose is settled before the rest gets what is left, whatever the names of the networks.
     """
@@ -107,6 +107,8 @@ def outer_addresses(
             if address:
                 used.add(address)
                 found[name, version] = address
+        if decide is _chosen:
+            used.update(hosts)
     outer: dict[str, dict[int, Interface]] = {name: {} for name in networks}
     for name, version in sorted(found):
         gateway = gateway_of(networks[name], version) or never()

@@ -166,7 +166,7 @@ def _allocate(nics: list[Nic], settings: Settings, used: set[Address], document:
     stored = {each.address for each in all_references(settings.name, former) if each.grants} if former and references else set()
     withheld = {each.address: each for each in references if each.grants and each.address in stored}
     users = {each.address: each.user for each in references}
-    free = _free_addresses(settings, used)
+    free = (each for each in _free_addresses(settings, used) if each not in document.hosts.names)
     skipped: list[Reference] = []
     for nic in nics:
         while (address := next(free, None)) and address in withheld:

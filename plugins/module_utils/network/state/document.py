@@ -14,6 +14,7 @@ from ...model import northbound as nb
 from ...model.rows import Guard, Ref
 from ..base.addresses import Address as IpAddress
 from ..base.addresses import Interface
+from ..base.host_addresses import NO_HOSTS, HostAddresses
 from ..base.memory import Remembered
 from ..base.names import Names
 from ..base.uses import Address
@@ -171,6 +172,7 @@ class Document:
     allocated: dict[str, IpAddress | None] = field(default_factory=dict)
     # Warnings about the effects of valid input. The option strict does not turn them into errors.
     notices: list[str] = field(default_factory=list)
+    hosts: HostAddresses = NO_HOSTS
 
     def __post_init__(self) -> None:
         self._users: dict[str, dict[Address, list[tuple]]] = {}

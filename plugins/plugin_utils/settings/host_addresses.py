@@ -1,0 +1,85 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Collect the hosts' own addresses. This reads the variables of all hosts, so use it only in tasks that run once."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from functools import cached_property
+from ipaddress import ip_address, ip_interface
+
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, facts_of, reached_by, system_id, told
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.addresses import Address
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.host_addresses import HostAddresses
+
+from ..inventory import resolver
+from ..runtime import run_state
+from .resources import Resource
+from .site import RoleSettings
+
+RESOLVED: run_state.Key[dict[str, list[str]]] = run_state.Key("run/resolved-names")
+
+
+class OwnAddresses(RoleSettings):
+    """Addresses by inventory host."""
+
+    @cached_property
+    def gathered(self) -> dict[str, set[Address]]:
+        """The addresses in the facts. Every host of the site has an entry."""
+        facts = {host: facts_of(self.site.hostvars[host]) for host in (*self.site.hosts.certified, *self.site.hosts.dns)}
+        return {host: _usable([*own.get("all_ipv4_addresses", ()), *own.get("all_ipv6_addresses", ())]) for host, own in facts.items()}
+
+    @cached_property
+    def declared(self) -> dict[str, set[Address]]:
+        """The connection, tunnel and database addresses. Without facts, DNS and the registered chassis complete the inventory."""
+        tunnels = {each["name"]: [tunnel.split()[-1] for tunnel in each["tunnels"]] for each in self.site.stored.networks.get("chassis", ())}
+        found, names = {}, {}
+        for host, gathered in self.gathered.items():
+            variables = self.site.hostvars[host]
+            connection, encap = str(reached_by(host, variables)), told(variables, "ovn_encap_ip", "")
+            found[host] = _usable([connection, told(variables, "ovn_central_address"), *(encap if isinstance(encap, list) else str(encap).split(","))])
+            if not gathered:
+                found[host] |= _usable(tunnels.get(system_id(host, variables), ()))
+                # For other connections, such as podman, the name is not a DNS name.
+                if not ADDRESS.fullmatch(connection) and str(told(variables, "ansible_connection", "ssh")).endswith(("ssh", "paramiko", "smart")):
+                    names[host] = connection
+        resolved = _resolved(names.values())
+        return {host: own | _usable(resolved[names[host]] if host in names else ()) for host, own in found.items()}
+
+    @cached_property
+    def argument(self) -> dict[str, list[str]]:
+        """The option host_addresses of the networks module."""
+        return {host: sorted(map(str, own | self.gathered[host])) for host, own in self.declared.items()}
+
+    def bridge_warnings(self, uplinks: Iterable[Resource]) -> Iterator[str]:
+        """Yield a warning for each prefix of a managed bridge that contains a host. A bridge exists even if no network uses it."""
+        for uplink in (each for each in uplinks if each.get("managed") and each.get("state") != "absent"):
+            prefixes = [(option, text) for option in ("ipv4_address", "ipv6_address") if (text := uplink.get(option))]
+            own = _usable(text.partition("/")[0] for _option, text in prefixes)
+            prefixes += [(option, text) for option in ("ipv4_routes", "ipv6_routes") for text in uplink.get(option, ())]
+            hosts = HostAddresses({host: declared | self.gathered[host] - own for host, declared in self.declared.items()})
+            for option, text in prefixes:
+                with suppress(ValueError):  # the uplink's own validation reports an invalid prefix
+                    if found := hosts.within(ip_interface(text).network):
+                        yield (f"Uplink {uplink['name']}: {option} {text} contains a host's own address ({hosts.describe(found)}), which the "
+                               "gateways would route to the managed bridge. Choose a subnet that the hosts do not use.")
+
+
+def _usable(values: Iterable[object]) -> set[Address]:
+    """Return the values that are IP addresses, except those that no resource can have."""
+    found = set()
+    for value in values:
+        with suppress(ValueError):
+            found.add(ip_address(str(value).strip("[] ")))
+    return {each for each in found if not (each.is_loopback or each.is_link_local or each.is_unspecified)}
+
+
+def _resolved(names: Iterable[str]) -> dict[str, list[str]]:
+    """Resolve each name once in a run, so that the plan and the change use the same addresses."""
+    known = run_state.load(RESOLVED, {})
+    if missing := sorted(set(names) - known.keys()):
+        known |= {name: [] for name in missing} | resolver.resolve(missing)
+        run_state.save(RESOLVED, known)
+    return known

@@ -1,0 +1,84 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The site and validate playbooks compare the resources with every known address of the hosts."""
+
+from __future__ import annotations
+
+import pytest
+
+pytest.importorskip("ansible.cli")
+
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory import resolver  # noqa: E402
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state  # noqa: E402
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.host_addresses import OwnAddresses  # noqa: E402
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal  # noqa: E402
+
+from ....support.cloud import UPLINK  # noqa: E402
+from ....support.example import example_variables  # noqa: E402
+from ....support.planning import Inventory, SurveyedSite, trusted  # noqa: E402
+from ....support.validation import errors, lines  # noqa: E402
+
+BRIDGE = {"name": "nat", "type": "bridge", "managed": True, "parent": "nat0", "ipv4_address": "198.18.0.1/24", "ipv4_ovn_ranges": ["198.18.0.50-198.18.0.60"]}
+OPEN = {"name": "open", "ingress": [{"action": "allow", "source": []}]}
+IN_RANGE = UPLINK["ipv4_ovn_ranges"][0].partition("-")[0]
+
+
+@pytest.fixture
+def lookups(monkeypatch):
+    asked = []
+    monkeypatch.setattr(resolver, "resolve", lambda names: asked.extend(names) or {"named.test": ["198.18.1.100", "fd42::5", "127.0.1.1"]})
+    return asked
+
+
+def warned(*words):
+    return any(all(word in text for word in words) for text in run_state.items(journal.NOTICES))
+
+
+def test_the_resolver_omits_what_it_cannot_resolve():
+    found = resolver.resolve(["localhost", "fd42::1", "empty..label"])
+    assert "127.0.0.1" in found.pop("localhost") and found == {"fd42::1": ["fd42::1"]}
+
+
+def test_sources_of_addresses(lookups):
+    inventory = Inventory({
+        "literal": {"ansible_host": "198.18.0.1", "ovn_central_address": "198.18.0.2", "ovn_encap_ip": ["198.18.0.3", "fd42::3"]},
+        "surveyed": {},
+        "named.test": {}, "alias": {"ovn_encap_ip": trusted("{{ ansible_facts.eth1.ipv4.address }}")}, "container": {"ansible_connection": "podman"},
+    })
+    inventory.manager.set_host_facts("surveyed", {"all_ipv4_addresses": ["198.18.0.4"], "all_ipv6_addresses": ["fd42::4", "fe80::1"]})
+    inventory.site().stored.save_networks({"chassis": [{"name": "alias", "tunnels": ["geneve 198.18.0.6"]}]})
+    for _task in range(2):
+        assert OwnAddresses(inventory.site()).argument == {
+            "literal": ["198.18.0.1", "198.18.0.2", "198.18.0.3", "fd42::3"], "surveyed": ["198.18.0.4", "fd42::4"],
+            "named.test": ["198.18.1.100", "fd42::5"], "alias": ["198.18.0.6"], "container": []}
+    assert lookups == ["alias", "named.test"]
+
+
+@pytest.mark.parametrize(("connection", "count"), [("198.18.7.1", 0), ("198.18.0.1", 1)])
+def test_a_bridge_does_not_conflict_with_itself(connection, count):
+    inventory = Inventory({"h": {"ansible_host": connection}})
+    inventory.manager.set_host_facts("h", {"all_ipv4_addresses": [connection, "198.18.0.1"]})
+    assert len(list(OwnAddresses(inventory.site()).bridge_warnings([BRIDGE]))) == count
+
+
+def test_validate_warns(lookups):
+    given = example_variables()
+    assert errors(given) == [] and not warned("own address") and not lookups
+    given["ovn_uplinks"].append(BRIDGE)
+    given["ovn_network_acls"].append(OPEN)
+    given["ovn_networks"].append({"name": "stand-ins", "network": "none", "ipv4_address": "198.19.252.1/24"})
+    report = lines(given, host2={"ansible_host": "named.test"}, host3={"ansible_host": "alias"})
+    assert report[-1].startswith("No errors") and any("host3" in line and "host's address" in line for line in report), report
+    assert warned("ipv4_ovn_ranges", "198.18.1.100 of host2") and warned("nat", "198.18.0.11 of host1") and warned("ingress[0].source")
+    assert not warned("stand-ins")
+
+
+def test_site_warns_before_it_has_a_database():
+    site = SurveyedSite()
+    site.change = {"failed": True, "msg": "No database."}
+    site.variables["ovn_network_acls"].append(OPEN)
+    site.variables["ovn_uplinks"].append(BRIDGE)
+    site.manager.set_host_facts("h3", {"all_ipv4_addresses": [IN_RANGE, "198.18.0.9"]})
+    site.plan()
+    assert warned("ipv4_ovn_ranges", f"{IN_RANGE} of h3") and warned("nat", "198.18.0.9 of h3") and warned("ingress[0].source")
