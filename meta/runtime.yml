@@ -182,6 +182,7 @@ plugin_routing:
     _certificates: {action_plugin: overlay.ovn._launcher}
     _host_config: {action_plugin: overlay.ovn._launcher}
     _pypi_libraries: {action_plugin: overlay.ovn._launcher}
+    _underlay_firewall: {action_plugin: overlay.ovn._launcher}
     _listeners: {action_plugin: overlay.ovn._launcher}
     _ping_routers: {action_plugin: overlay.ovn._launcher}
     acl_log_info: {action_plugin: overlay.ovn._launcher}

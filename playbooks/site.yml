@@ -27,7 +27,7 @@
         common_tags: &stages
           [central, chassis, uplinks, networks, nics,
            ovn_backup_schedule, ovn_bgp, ovn_containers, ovn_external_ports, ovn_interconnect, ovn_ipsec, ovn_lxd,
-           ovn_metrics, ovn_published_ports]
+           ovn_metrics, ovn_published_ports, ovn_underlay_firewall]
         common_limit: true
 
 # The chassis come first, so that the resource lists are read from the same host as in the plays that apply them.
@@ -53,8 +53,8 @@
     gather_facts: false
   tasks:
     - name:
-        Run the planned roles (external_ports, ipsec, interconnect, containers, lxd, published_ports, bgp, backup_schedule, metrics,
-        uplink, common, central)  # noqa: key-order[task]
+        Run the planned roles (underlay_firewall, external_ports, ipsec, interconnect, containers, lxd, published_ports, bgp,
+        backup_schedule, metrics, uplink, common, central)  # noqa: key-order[task]
       <<: &planned_roles
         ansible.builtin.include_role:
           name: overlay.ovn.{{ __common_step.include.role }}
@@ -65,6 +65,13 @@
           label: "{{ __common_step.role }}/{{ __common_step.entry }}"
         # The hosts with work come first, and this ends the task after the last of them.
         run_once: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.is_last') }}"
+
+- name: Protect the OVN ports from masqueraded traffic  # noqa: key-order[play]
+  vars: {__common_play: first_features}
+  <<: *planned_hosts
+  tasks:
+    - name: Run the planned roles (common, underlay_firewall)  # noqa: key-order[task]
+      <<: *planned_roles
 
 - name: Configure TLS certificates  # noqa: key-order[play]
   vars: {__common_play: certificates}
@@ -118,7 +125,7 @@
   tasks:
     - name:
         Run the planned roles (common, external_ports, interconnect, containers, published_ports, bgp, backup_schedule,
-        metrics)  # noqa: key-order[task]
+        metrics, underlay_firewall)  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Remove obsolete gateways and uplinks  # noqa: key-order[play]

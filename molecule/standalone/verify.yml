@@ -4,4 +4,4 @@
 - name: Deploy, change, reboot and tear down the quick start
   ansible.builtin.import_playbook: ../lab/pytest.yml
   vars:
-    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/test_standalone.py"
+    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests"

@@ -65,6 +65,12 @@ chassis:
       description: The gateway ports on which this chassis is currently active, by their names in the southbound database.
       type: list
       elements: str
+tunnel_addresses:
+  description: The chassis name for each tunnel address, including the gateways of other interconnection zones.
+  returned: success
+  type: dict
+  version_added: 0.4.0
+  sample: {198.18.0.11: host1}
 gateways:
   description: All ports that have gateway chassis assigned.
   returned: success

@@ -83,7 +83,7 @@ class Cloud:
         self.strangers: list[str] = []
         self.variables = {
             "ansible_connection": "local", "ansible_python_interpreter": sys.executable, "ovn_wait": "none",
-            "ovn_backup": False, "ovn_tls": False,
+            "ovn_backup": False, "ovn_tls": False, "ovn_underlay_firewall": False,
             "ovn_northbound_connection": [self.northbound.endpoint], "ovn_southbound_connection": [self.northd.southbound.endpoint],
             "ovn_uplinks": [UPLINK], "ovn_network_acls": [ACL], "ovn_networks": [network(number) for number in range(networks)],
             "ovn_instances": [instance(number, hosts, networks) for number in range(instances)],

@@ -65,7 +65,7 @@ class SurveyedSite(Inventory):
     def __init__(self, chassis=4, instances=4, count=1):
         addresses = {f"h{number}": f"198.18.{number // 200 + 4}.{number % 200 + 1}" for number in range(chassis)}
         super().__init__({host: {"ansible_host": address} for host, address in addresses.items()}, ovn_tls=False, ovn_uplinks=[UPLINK],
-                         ovn_network_acls=[ACL], ovn_networks=[network(number) for number in range(count)],
+                         ovn_underlay_firewall=False, ovn_network_acls=[ACL], ovn_networks=[network(number) for number in range(count)],
                          ovn_instances=[instance(number, chassis, count) for number in range(instances)])
         self.inventory.get_host("h0").vars["ovn_manage_services"] = False
         self.add_group("ovn_gateways", self.hosts[:3])

@@ -266,6 +266,7 @@ def test_quick_start_survives_a_reboot() -> None:
     restart("host1")
     assert comes_true(lambda: source_address(C1), 60) == "198.18.0.11"
     assert_port_is_published()
+    assert "ovnbr0" in sh("nft list table inet overlay_ovn_underlay")
 
 
 def test_teardown_restores_the_host() -> None:
@@ -292,11 +293,16 @@ def blocked_tunnel(receiver: str) -> Iterator[None]:
         sh("ovs-ofctl del-flows br-underlay udp", receiver)
 
 
-@LONG
-def test_first_gateway_needs_no_tunnel_test() -> None:
+def prepare_tunnels() -> None:
+    """Move the address of host1 to an Open vSwitch bridge, as the tunnels of the userspace datapath require."""
     sh("systemctl start lab-underlay")
     for name in ("host1", "host2"):
         sh("ip route replace default via 198.18.0.1 && rm /etc/resolv.conf && echo nameserver 198.18.0.1 > /etc/resolv.conf", name)
+
+
+@LONG
+def test_first_gateway_needs_no_tunnel_test() -> None:
+    prepare_tunnels()
     assert "test packets" not in run("site", ovn_network_forwards=[]).text
     assert_host1_is_active("host1")
 

@@ -23,7 +23,7 @@ def rules_are_loaded(file: Path) -> bool | None:
     loaded, wanted = _content(command_output("nft", "--stateless", f"list {TABLE}")), _content(file.read_text(encoding="utf-8"))
     if not loaded or SOURCES.sub("", loaded) != SOURCES.sub("", wanted):
         return False
-    return all(_networks(text) in (None, _networks(listed)) for text, listed in zip(SOURCES.findall(wanted), SOURCES.findall(loaded)))
+    return all(source_networks(text) in (None, source_networks(listed)) for text, listed in zip(SOURCES.findall(wanted), SOURCES.findall(loaded)))
 
 
 def _content(ruleset: str) -> str:
@@ -31,7 +31,7 @@ def _content(ruleset: str) -> str:
     return " ".join(re.sub(r'#.*|"', "", ruleset.partition(f"{TABLE} {{")[2]).split())
 
 
-def _networks(sources: str) -> list[Any] | None:
+def source_networks(sources: str) -> list[Any] | None:
     """Return addresses, ranges and sets in one notation, because nft rewrites them. Return None for host names, which nft resolves."""
     networks: list[Any] = []
     try:

@@ -47,7 +47,7 @@ def run_sync_info(params: dict[str, Any], connection: Connection) -> dict[str, A
 def _diagnostics(northbound: Database, southbound: Database) -> dict[str, Any]:
     encaps = read_encaps(southbound)
     return {"rules": read_extra_rules(northbound), "listen_addresses": read_listen_addresses(northbound), **read_routing(southbound),
-            "contested": contested_chassis(southbound, encaps)}
+            "contested": contested_chassis(southbound, encaps), "tunnel_addresses": {address: name for name, address, _uuid in encaps}}
 
 
 def _global_row(database: Database, table: str) -> dict[str, Any]:

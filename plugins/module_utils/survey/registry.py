@@ -77,6 +77,12 @@ def _published_ports() -> dict[str, Task]:
     return {"published_ports": Task(published_ports.ARGUMENTS, published_ports.run_published_ports)}
 
 
+def _underlay_firewall() -> dict[str, Task]:
+    from ..tasks.host import underlay_firewall
+
+    return {"underlay_firewall": Task(underlay_firewall.ARGUMENTS, underlay_firewall.run_underlay_firewall)}
+
+
 def _bgp() -> dict[str, Task]:
     from ..features.bgp import speaker
 
@@ -137,6 +143,7 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     "lxd_connection": _lxd,
     "bgp_speaker": _bgp,
     "container_driver": _containers,
+    "underlay_firewall": _underlay_firewall,
     "published_ports": _published_ports,
     **dict.fromkeys(("backup_timer", "metrics_timer"), _timers),
 }

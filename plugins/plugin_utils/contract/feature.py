@@ -21,6 +21,7 @@ from ..runtime.survey import Check
 from ..settings.contributions import Contributor
 from ..settings.site import Site
 from ..settings.variables import require_resolved
+from . import surveyed
 from .step import Context, Result
 
 ROLES = Path(__file__).parents[3] / "roles"
@@ -45,6 +46,8 @@ class Event(Enum):
     BEFORE_ROTATION = "before_rotation"
     AFTER_ROTATION = "after_rotation"
     UPGRADED = "upgraded"
+    # The chassis, before the chassis role configures or removes them outside the site playbook
+    CHASSIS_ROLE = "chassis_role"
     # The hosts that join or leave
     HOST_RETURNING = "host_returning"
     BEFORE_DECOMMISSION = "before_decommission"
@@ -74,6 +77,8 @@ class Feature(Contributor, ABC):
     # Other tags of the site playbook that select the feature, and those that only validate it.
     tags: ClassVar[Collection[str]] = ()
     validation_tags: ClassVar[Collection[str]] = ()
+    # The role runs before all others, so it must work without OVN.
+    first: ClassVar[bool] = False
     # The role runs directly after the chassis role, instead of after networks and NICs.
     early: ClassVar[bool] = False
     # The role also runs on evacuated hosts that are reachable.
@@ -145,6 +150,18 @@ class Feature(Contributor, ABC):
     def hosts_agree(self, results: Mapping[str, Mapping[str, Result]]) -> bool:
         """Return whether a coordinated role can be skipped, given the results of all its hosts, each of which matches the inventory."""
         return True
+
+    def repeats_after(self, busy_features: Collection[str]) -> bool:
+        """Return whether the role's refresh.yml must follow the other features, given those that have work."""
+        return False
+
+    def status_check(self) -> dict[str, Any] | None:
+        """Return the arguments of the survey check named after the feature, if the status playbook runs it on all hosts before health()."""
+        return None
+
+    def record_check(self, result: Result) -> None:
+        """Keep this host's result of status_check()."""
+        surveyed.save_checks(self.name, self.site.host.name, {self.name: result})
 
     @abstractmethod
     def health(self, context: Context) -> Result | None:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -46,6 +47,23 @@ def select_for_status(site: Site, hosts: Sequence[str], sync: Result) -> None:
             failures[each.name] = {"failed": True, "msg": str(exc)}
     run_state.save(SELECTION, selection)
     run_state.save(FAILURES, failures)
+
+
+def status_checks(site: Site) -> dict[str, dict[str, Any]]:
+    """Return the arguments of the checks that this host's features add to its inspection. health() reports invalid settings."""
+    found = {}
+    for each in _selected(site):
+        with suppress(*ERRORS):
+            if (arguments := each.status_check()) is not None:
+                found[each.name] = arguments
+    return found
+
+
+def record_checks(site: Site, results: dict[str, Result]) -> dict[str, Result]:
+    """Pass the results of status_checks() to their features, and return the other results."""
+    for name in results.keys() & FEATURES.keys():
+        feature(site, name).record_check(results[name])
+    return {name: result for name, result in results.items() if name not in FEATURES}
 
 
 def health(context: Context) -> None:

@@ -43,6 +43,9 @@ def plan(context: Context) -> Removals:
     for feature in sorted(features(site), key=lambda each: each.blocks_removal)[::-1]:
         kept = site.hosts.central if playbook in feature.central_keeps_in and not removes_central else ()
         records = {host: recorded(site, host) for host in site.hosts.active if host not in kept}
-        steps = removal_steps(feature, records, all_origins=removes_central or not teardown or feature.blocks_removal)
-        (result["late"] if teardown and feature.outlasts_networks else result["steps"]).extend(map(asdict, steps))
+        # The late steps run only on the chassis.
+        late = {host: records.pop(host) for host in site.hosts.chassis if host in records and teardown and feature.outlasts_networks}
+        all_origins = removes_central or not teardown or feature.blocks_removal
+        result["steps"] += map(asdict, removal_steps(feature, records, all_origins))
+        result["late"] += map(asdict, removal_steps(feature, late, all_origins))
     return result

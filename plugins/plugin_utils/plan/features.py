@@ -74,9 +74,10 @@ def _is_available(feature: Feature, host: str) -> bool:
 
 @dataclass
 class FeatureWork:
-    """The steps that validate features, and those that apply them before and after the networks."""
+    """The steps that validate features, and those that apply them before all roles, before the networks and after them."""
 
     validate: list[Step] = field(default_factory=list)
+    first: list[Step] = field(default_factory=list)
     early: list[Step] = field(default_factory=list)
     late: list[Step] = field(default_factory=list)
     # The hosts with work, by feature. This is part of the plan ID, so it must not depend on check mode.
@@ -108,6 +109,11 @@ class FeaturePlanner:
                 self._add(feature, work)
             elif set(feature.validation_tags) & set(self.tags) and (hosts := feature.hosts(list(self.records))):
                 work.validate.append(Step(feature.name, "validate", hosts, {"validate_only": True}))
+        busy = [name for name, hosts in work.hosts.items() if hosts]
+        for name, wanted in self.wanted.items():
+            if (hosts := [host for host in wanted if host in self.records]) and registry.feature(self.site, name).repeats_after(busy):
+                # In check mode, the second run would only report the changes of the first one again.
+                work.late += [] if self.site.run.check_mode else [Step(name, "refresh", hosts)]
         return work
 
     def _add(self, feature: Feature, work: FeatureWork) -> None:
@@ -119,7 +125,7 @@ class FeaturePlanner:
         # The record is written first, so that a later run can remove whatever an interrupted run left.
         steps = [Step("common", "record_feature", unrecorded, {"feature": name, "line": line}), Step(name, hosts=apply),
                  *removal_steps(feature, {host: self.records[host] for host in leaving})]
-        (work.early if feature.early else work.late).extend(step for step in steps if step.hosts)
+        (work.first if feature.first else work.early if feature.early else work.late).extend(step for step in steps if step.hosts)
         work.late += self._refresh(feature, apply, available)
         if apply and (ROLES / name / "tasks/validate.yml").exists():
             work.validate.append(Step(name, "validate", apply))

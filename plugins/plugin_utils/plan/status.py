@@ -114,10 +114,11 @@ def inspect_host(context: Context) -> Inspection:
         checks["members"] = ("cluster_info", {})
     if site.variables.flag("ovn_tls", True):
         checks["certificates"] = ("pki_info", {})
+    checks.update({name: (name, arguments) for name, arguments in feature_inspection.status_checks(site).items()})
     survey = attempt(context, "survey", {"keep_going": True, "timeout": max(TIMEOUT, wait), "checks": [
         {"type": module, "item": name, "args": without_nulls(arguments)} for name, (module, arguments) in checks.items()]})
-    observations.save(host.name, expected=_expected(site) if tests else {},
-                      **({"health": survey} if survey.get("failed") else {each["item"]: each["result"] for each in survey["checks"]}))
+    results = {"health": survey} if survey.get("failed") else {each["item"]: each["result"] for each in survey["checks"]}
+    observations.save(host.name, expected=_expected(site) if tests else {}, **feature_inspection.record_checks(site, results))
     return {"reachable": not survey.get("failed")}
 
 

@@ -12,6 +12,7 @@ from typing import Any
 PACKAGE = "ansible_collections.overlay.ovn.plugins.plugin_utils.features"
 # The file and class of each feature, in the order in which the features are applied.
 FEATURES = {
+    "underlay_firewall": "underlay_firewall.feature:UnderlayFirewall",
     "external_ports": "external_ports:ExternalPorts",
     "ipsec": "ipsec.feature:Ipsec",
     "interconnect": "interconnect.feature:Interconnect",

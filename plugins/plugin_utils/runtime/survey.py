@@ -22,6 +22,7 @@ DIFFERENCES = {
     "interconnect_daemon": "ovn-ic is not running with the inventory's settings",
     "ipsec_host": "the IPsec services, files or policies differ from the inventory",
     "lxd_connection": "the OVN connection of LXD or Incus differs from the inventory",
+    "underlay_firewall": "the underlay firewall is missing or outdated",
     "nics": "the instance interfaces differ from the inventory",
 }
 

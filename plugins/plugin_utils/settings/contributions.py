@@ -34,6 +34,10 @@ class Contributor(RoleSettings):
         """Return the hosts that connect to the northbound database. The site playbook includes them."""
         return []
 
+    def database_endpoints(self) -> list[Any]:
+        """Return the endpoints of the feature's own databases, each as a string or a list."""
+        return []
+
 
 def _contributors(site: Site) -> list[Contributor]:
     return [each(site) for each in feature_classes()]
@@ -57,3 +61,7 @@ def certificates(site: Site) -> list[dict[str, Any]]:
 
 def northbound_clients(site: Site) -> list[str]:
     return [host for each in _contributors(site) for host in each.northbound_clients()]
+
+
+def database_endpoints(site: Site) -> list[Any]:
+    return [endpoint for each in _contributors(site) for endpoint in each.database_endpoints()]

@@ -11,6 +11,8 @@ import shlex
 import shutil
 import subprocess
 
+import forgery
+import yaml
 from conftest import HERE, comes_true, output, run
 
 INSTALL = HERE.parents[1] / "molecule/containers/files/install-runtimes"
@@ -23,6 +25,9 @@ RUN = "run --detach --runtime crun --network net1"
 VARIABLES = {"ovn_docker_firewall": False, "ovn_container_pools": [
     {"name": "apps", "host": "host1", "network": "net1", "ipv4_range": "10.173.1.64/26", "size": 6, "security_acls": ["web"],
      "fixed_addresses": [{"name": "proxy", "ipv4_address": "10.173.1.200"}]}]}
+EXAMPLE = {**yaml.safe_load((HERE / "containers/example.yml").read_text(encoding="utf-8"))["all"]["vars"],
+           **yaml.safe_load(INSTALL.with_name("named_nics.yml").read_text(encoding="utf-8"))}
+VARIABLES |= {"ovn_networks": [*EXAMPLE["ovn_networks"], forgery.NETWORK], "ovn_instances": [*EXAMPLE["ovn_instances"], forgery.INSTANCE]}
 DNS = "10.173.0.1"
 PROJECTS = ("blog", "shop")
 TRAEFIK = shutil.which("traefik")
@@ -60,6 +65,18 @@ def test_packets_before_and_after_a_restart() -> None:
         assert comes_true(lambda: run("host2", "curl -sf -m 5 http://198.18.0.11").stdout) == "client 198.18.0.12\n"
         assert comes_true(lambda: "client 10.173.1." in run("host1", "docker exec web timeout 10 wget -qO- db:6379").stdout)
         assert "(7)" in run("host1", "ip netns exec c1 curl -sS -m 10 db:6379").stderr
+
+
+def test_masqueraded_packets_enter_no_tunnel() -> None:
+    output("host1", "docker network create own")
+    senders = ["ip netns exec c1"]
+    for network in ("bridge", "own"):
+        output("host1", f"docker run --detach --name on-{network} --network {network} app")
+        senders.append("nsenter --net --target " + output("host1", f"docker inspect --format '{{{{.State.Pid}}}}' on-{network}").strip())
+    assert [forgery.arrives(output, sender) for sender in senders] == [False] * 3
+    output("host1", "nft delete table inet overlay_ovn_underlay")
+    assert [forgery.arrives(output, sender) for sender in senders] == [True] * 3
+    output("host1", "systemctl restart overlay-ovn-underlay-firewall && docker rm --force on-bridge on-own")
 
 
 def compose(project: str, services: dict) -> None:

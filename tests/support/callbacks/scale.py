@@ -46,6 +46,7 @@ ANSWERS = {
     "package_facts": {"ansible_facts": {"ovn_installed_packages": PACKAGES}},
     "stat": {"stat": {"exists": True, "isdir": False, "checksum": "0", "path": "", "mode": "0644"}},
     "_host_config": {"files": []},
+    "underlay_firewall": {"addresses": [], "forwards": False},
     "find": {"files": []},
     "undo_history": {"files": [], "records": {}},
     "cluster_info": {"databases": [{"name": each, "remotes": REMOTES, **DATABASE} for each in ("OVN_Northbound", "OVN_Southbound")],

@@ -143,7 +143,7 @@ def test_status_checks_ipsec_on_every_chassis_while_the_variable_is_unset(sync: 
 
 
 def test_a_failed_health_check_does_not_hide_the_next_feature() -> None:
-    site = Inventory({"h0": {}}, ovn_metrics=True, ovn_central_backup_schedule=True).site()
+    site = Inventory({"h0": {}}, ovn_metrics=True, ovn_central_backup_schedule=True, ovn_underlay_firewall=False).site()
     results = {"backup_timer": {"failed": True, "msg": "broken"}, "metrics_timer": {"findings": []}}
     feature_inspection.select_for_status(site, ["h0"], {})
     feature_inspection.health(Context(site, lambda module, _arguments: results[module]))

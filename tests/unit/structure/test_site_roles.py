@@ -24,6 +24,7 @@ def feature_roles():
     features = import_module(f"{PACKAGE}.contract.registry").features(settings.Site(settings.Variables({})))
     refresh = import_module(f"{PACKAGE}.contract.feature").Event.NETWORKS_CHANGED
     return {"self.features.validate": [each.name for each in features if (ROOT / f"roles/{each.name}/tasks/validate.yml").exists()],
+            "self.features.first": ["common", *(each.name for each in features if each.first)],
             "self.features.early": ["common", *(each.name for each in features if each.early)],
             "self.features.late": ["common", *(each.name for each in features if not each.early or refresh in each.events)]}
 

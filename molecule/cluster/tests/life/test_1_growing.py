@@ -40,7 +40,7 @@ def test_three_become_five_and_three_again() -> None:
 
 def test_all_members_restart_at_once() -> None:
     """The kernel has no rules then, as after a boot."""
-    command = "systemctl stop ovn-central ovn-ovsdb-server-sb && nft flush ruleset && systemctl start ovn-central"
+    command = "systemctl stop ovn-central ovn-ovsdb-server-sb && nft delete table inet overlay_ovn_central && systemctl start ovn-central"
     with unnoticed("all members restart"), ThreadPoolExecutor() as pool:
         list(pool.map(lambda name: host(name).check_output(command), CHASSIS))
     assert all(host(name).run("nft list table inet overlay_ovn_central").rc == 0 for name in CHASSIS)

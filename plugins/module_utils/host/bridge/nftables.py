@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import hashlib
 import re
+from collections.abc import Mapping
 
 from ...system.commands import command_output
 from ..links.actions import Step
@@ -38,14 +39,15 @@ def ruleset(bridge: Bridge) -> str:
     return table_script(bridge.names, chains)
 
 
-def table_script(names: Names, chains: dict[str, list[str]]) -> str:
-    """Return an nft script that replaces a table with these rules, by hook. It is empty if there are no chains."""
+def table_script(names: Names, chains: dict[str, list[str]], hooks: Mapping[str, str] | None = None) -> str:
+    """Return an nft script that replaces a table with these rules, by chain. It is empty if there are no chains."""
     table = f"table inet {names.table}"
     lines = [HEADER, table, f"delete {table}", f"{table} {{"]
     for chain, rules in chains.items():
         # nft rewrites rules when it lists them, so the loaded rules are recognized by a checksum in their comment.
         commented = (f'    {rule} comment "{hashlib.sha256(rule.encode()).hexdigest()[:12]}"' for rule in rules)
-        lines += [f"  chain {chain} {{", f"    {HOOKS[chain]}; policy accept;", *commented, "  }"]
+        hook = (hooks or HOOKS).get(chain)
+        lines += [f"  chain {chain} {{", *([f"    {hook}; policy accept;"] if hook else []), *commented, "  }"]
     return "\n".join([*lines, "}"]) if chains else ""
 
 

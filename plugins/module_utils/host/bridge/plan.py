@@ -33,6 +33,7 @@ from .forwarding import DOCKER_WILL_DROP, forwarding_steps
 from .nftables import load_rules, nftables_steps, ruleset
 from .spec import Bridge, Names
 from .systemd import unit_removal_steps
+from .underlay import bridge_steps
 
 
 @dataclass
@@ -96,7 +97,7 @@ def plan_bridge(links: Links, bridge: Bridge, userspace: bool) -> BridgePlan:
         *unit_steps(_boot_unit(bridge, setup, at_boot)),
         *dnsmasq_steps(names, configuration(bridge), restart=bool(addresses)),
     ]
-    first = forwarding if record else recording + forwarding
+    first = forwarding if record else [*recording, *bridge_steps(bridge.name, present=True), *forwarding]
     # The interface of an Open vSwitch bridge exists only after the transaction.
     return BridgePlan(first, steps, warnings) if settings.is_ovs else BridgePlan(first + steps, [], warnings)
 
@@ -167,7 +168,7 @@ def plan_removal(links: Links, uplink: str, new_parent: str | None) -> BridgePla
     unit = unit_removal_steps(names.boot_unit)
     steps = [
         *dnsmasq_steps(names, ""), *unit, *forwarding, *nftables_steps(names, ""), *_deletion_steps(links, names, record["name"]),
-        *docker_steps(names, None), *record_steps(names.file("json"), {}),
+        *docker_steps(names, None), *bridge_steps(record["name"], present=False), *record_steps(names.file("json"), {}),
     ]
     # With a new parent, traffic moves there first. Otherwise the bridge mapping is deleted last, because later runs look for it.
     return BridgePlan([], steps, warnings) if new_parent else BridgePlan(steps, [], warnings)

@@ -36,7 +36,7 @@ class SetFile:
             return DeleteFile(str(self.path)).command()
         return f"mkdir -p {shlex.quote(str(self.path.parent))} && {WriteFile(str(self.path), self.text).command()}"
 
-    def perform(self, _links: Links) -> None:
+    def perform(self, _links: Links | None = None) -> None:
         if self.text:
             try:
                 create_directory(self.path.parent)

@@ -30,8 +30,10 @@ from .actions import (
     Step,
     WriteFile,
 )
+from .config_files import SetFile
 from .files import add_symlink, delete_file, write_file
 from .links import Gone, HostError, Links, add_netns, delete_netns, may_change_links, refusal, write_sysctl
+from .programs import Run
 
 VERBS: dict[type, Callable] = {
     AddPair: Links.add_pair,
@@ -49,7 +51,7 @@ VERBS: dict[type, Callable] = {
 UNDONE = " The changes that this task had made were rolled back."
 OTHERS: dict[type, Callable] = {
     SetSysctl: write_sysctl, WriteFile: write_file, AddSymlink: add_symlink, DeleteFile: delete_file, AddNetns: add_netns,
-    DeleteNetns: delete_netns,
+    DeleteNetns: delete_netns, SetFile: SetFile.perform, Run: Run.perform,
 }
 
 

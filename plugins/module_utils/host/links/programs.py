@@ -24,7 +24,7 @@ class Run:
     def command(self) -> str:
         return shlex.join(self.argv)
 
-    def perform(self, _links: Links) -> None:
+    def perform(self, _links: Links | None = None) -> None:
         try:
             run(*self.argv, timeout=TIMEOUT)
         except CommandError as exc:

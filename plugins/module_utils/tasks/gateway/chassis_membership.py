@@ -129,11 +129,14 @@ def read_membership(connection: Connection) -> dict:
     with connection.northbound() as session:
         gateways = read_gateways(session, registered)
         ipsec = read_ipsec(session)
+    with connection.southbound() as session:
+        encaps = session.read([op.select("Encap", [], ["chassis_name", "ip"])])[0]
     return {
         **ipsec,
         "chassis": [{**_chassis(name, gateways, active), "remote": name in remote} for name in gateways.known()],
         "gateways": [_gateway(place, port, active) for place in gateways.places for port in place.ports],
         "evacuated": sorted(gateways.evacuated),
+        "tunnel_addresses": {row["ip"]: row["chassis_name"] for row in encaps},
     }
 
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import cached_property
 from typing import Any
 
@@ -16,6 +17,7 @@ from ...contract.feature import Event, Feature
 from ...contract.step import Context, PlanError, Result
 from ...runtime.survey import Check, checks
 from ...settings.exports import exported
+from ...settings.site import Site
 from ...summary.recorder import with_unreachable
 from .plan import GROUP, PEERS, SITE, DatabaseHosts, Request, plan_databases, validate_inventory
 from .status import interconnect_status
@@ -232,6 +234,13 @@ class Interconnect(Feature):
 
     def chassis_options(self) -> dict[str, Any]:
         return {"is_interconn": True} if self.switched_on and self.site.host.name in self.gateways else {}
+
+    def database_endpoints(self) -> list[Any]:
+        endpoints = [each for host in self.hosts(self.site.hosts.central) for each in Interconnect(Site(self.site.hostvars[host])).external_endpoints]
+        if hosts := self.database_hosts:
+            with suppress(InvalidInput):
+                endpoints += DatabaseHosts([{"item": host, "unreachable": True} for host in hosts], self.site.hostvars).endpoints
+        return endpoints
 
     def upgraded_hosts(self) -> list[str]:
         return self.database_hosts

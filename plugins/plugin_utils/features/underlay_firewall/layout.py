@@ -1,0 +1,98 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The addresses and ports of a site that the underlay firewall protects."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from ipaddress import ip_address
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.firewall import source_networks
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import ADMIN_PORT, CLUSTER_PORTS, IC_CLUSTER_PORTS, PORTS
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ports import TUNNEL_PORTS
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import reached_by, told, tunnel_addresses
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Endpoint, parse_endpoints
+
+from ...contract.feature import SYNC
+from ...inventory.lists import names
+from ...runtime import run_state
+from ...settings import contributions
+from ...settings.site import Site
+
+# The addresses that each inspected host has.
+Observed = Mapping[str, Sequence[str]]
+
+
+@dataclass(frozen=True)
+class Layout:
+    """What the inventory and the southbound database show. The hosts report their other addresses themselves."""
+
+    # The hosts that get the firewall.
+    members: list[str]
+    addresses: list[str]
+    # The inventory host of each registered tunnel address, or an empty string for another chassis.
+    registered: dict[str, str]
+    # Whether the southbound database was read, and has no chassis of this site that the inventory lacks.
+    knows_all_chassis: bool
+    clients: list[str]
+    ports: list[str]
+
+    def protected(self, observed: Observed) -> set[str]:
+        """Return the addresses to protect. The registered address of an inspected host may be the one that this run replaces."""
+        return {*self.addresses, *(address for address, host in self.registered.items() if host not in observed),
+                *(address for own in observed.values() for address in own)}
+
+    def is_complete(self, observed: Observed) -> bool:
+        """Return whether all hosts are known, so that any other address can leave the rules."""
+        return self.knows_all_chassis and observed.keys() >= set(self.members)
+
+    def uses_family_of(self, address: str) -> bool:
+        """Return whether a tunnel or database of the site may use the IP version of an address."""
+        return ":" not in address or any(":" in each for each in (*self.addresses, *self.registered))
+
+
+def read_layout(site: Site, members: list[str]) -> Layout:
+    """Read the variables of all hosts. While the site switches to TLS, the database ports count as unencrypted."""
+    hosts, variables, membership = site.hosts, site.hostvars, site.stored.membership
+    endpoints = list(_endpoints([*site.db.connections.values(), *site.db.current.connections.values(), *contributions.database_endpoints(site)]))
+    plain = {each.port for each in endpoints if each.scheme == "tcp"}
+    if not (site.db.tls and site.db.current.tls) and site.db.options_files:
+        plain.update(PORTS.values())
+    encapsulations = {"geneve", *(name for host in hosts.chassis for name in names(told(variables[host], "ovn_encap_type")))}
+    host_of = {name: host for host, name in hosts.system_ids.items()}
+    registered = (run_state.load(SYNC, {}).get("diagnostics") or membership).get("tunnel_addresses", {})
+    clients = (*hosts.clients, *hosts.dns, *contributions.northbound_clients(site)) if plain else ()
+    admitted = {str(network) for host in hosts.central for each in variables[host].optional("ovn_central_admitted", [])
+                for network in source_networks(str(each)) or ()}
+    return Layout(
+        members=members,
+        addresses=_literal([*(reached_by(host, variables[host]) for host in (*hosts.central, *hosts.chassis)), *site.db.central["addresses"].values(),
+                            *(each for host in hosts.chassis for each in names(tunnel_addresses(host, variables[host]))),
+                            *(each.host for each in endpoints)]),
+        registered={address: host_of.get(name, "") for text, name in registered.items() for address in _literal([text])},
+        knows_all_chassis="chassis" in membership and all(each["name"] in host_of or each["remote"] for each in membership["chassis"]),
+        clients=[*sorted(admitted), *_literal(reached_by(host, variables[host]) for host in clients)],
+        ports=[*(port for name, port in TUNNEL_PORTS.items() if name in encapsulations),
+               *(f"{port}/tcp" for port in sorted({*plain, *CLUSTER_PORTS.values(), *IC_CLUSTER_PORTS.values(), ADMIN_PORT}))],
+    )
+
+
+def _endpoints(settings: Iterable[Any]) -> Iterator[Endpoint]:
+    """Yield the valid endpoints. The roles that use the settings report the others."""
+    for text in (text for setting in settings for text in names(setting)):
+        with suppress(InvalidInput):
+            yield from parse_endpoints([text], "")
+
+
+def _literal(values: Iterable[Any]) -> list[str]:
+    """Return the values that are IP addresses of remote machines, in canonical form."""
+    found = set()
+    for value in values:
+        with suppress(ValueError):
+            found.add(ip_address(str(value).partition("%")[0]))
+    return sorted(str(each) for each in found if not (each.is_loopback or each.is_unspecified or each.is_link_local and each.version == 6))
