@@ -107,3 +107,13 @@ def test_unusable_options_are_rejected(site: Site, of_network: dict, of_nic: dic
     with pytest.raises(InvalidInput) as error:
         site.document(networks=[network("a1", **of_network)], network_nics=[nic("a1", 10, **of_nic)])
     assert [fault.path for fault in error.value.faults] == [f"network_nics[0].{path}"]
+
+
+def test_an_exempted_nic_leaves_the_filters_of_its_network(site: Site) -> None:
+    site.document(networks=[network("a1", port_security=True)], network_nics=[nic("a1", 10), nic("a1", 11)])
+    site.document(network_nics=[nic("a1", 11, port_security=False)])
+    (secured,) = [row for row in site.rows("Logical_Switch_Port") if row["port_security"]]
+    (group,) = [row for row in site.rows("Port_Group") if row["name"].startswith("port_security")]
+    assert "10.0.1.10" in min(secured["port_security"]) and group["ports"] == {secured["_uuid"]}
+    filters = " ".join(row["match"] for table in ("ACL", "QoS") for row in site.rows(table) if group["name"] in row["match"])
+    assert all(match in filters for match in ("udp.dst == 68", "udp.dst == 546", "icmp6.type == 134"))
