@@ -8,3 +8,4 @@ bugfixes:
     as hosts that are disabled in AWX do, instead of making other chassis gateways.
   - playbooks and high-level modules - fail instead of reverting rows that a later release stored in a newer format.
     ``ovn_allow_downgrade`` overrides this.
+  - chassis_membership, decommission - no longer time out when a dead host is forced out as the last gateway of a network.

@@ -226,6 +226,15 @@ def test_waiting_until_the_gateway_has_moved(cluster):
     assert not cluster.run("membership", name="host1", state="evacuated", wait=True)["changed"]
 
 
+def test_a_dead_last_gateway_is_not_waited_for(cluster):
+    for name in ("host2", "host3"):
+        cluster.run("membership", name=name, state="absent")
+    cluster.bind(GATEWAY, "host1")
+    result = cluster.run("membership", name="host1", state="absent", force=True, wait=True, wait_timeout=5)
+    assert {"name": "network net1", "port": GATEWAY, "chassis": "host1"} in result["gateways"]
+    assert cluster.run("removal", name="host1", settle=0)["changed"]
+
+
 def test_waiting_in_vain_names_the_gateways_that_did_not_move(cluster):
     cluster.bind(GATEWAY, "host1")
     message = rf"after 1 s these gateways are still on host1, .*: network net1 \({GATEWAY}; members: host2, host3\)\. .* was updated"

@@ -144,7 +144,8 @@ class Leaving:
 
     def is_done(self, place: GatewayGroup, chassis: str | None) -> bool:
         """Whether the gateway of a place is where it should be, when it is on C(chassis)."""
-        return chassis != self.name and (chassis in place.members or not place.members)
+        # Without members, no chassis takes the port over, and a dead one never releases it.
+        return not place.members or chassis != self.name and chassis in place.members
 
     @property
     def goal(self) -> str:
