@@ -14,6 +14,7 @@
   hosts: localhost
   connection: local
   gather_facts: false
+  strategy: linear
   tags: [always]
   vars_files: [vars/awx.yml]
   vars:

@@ -10,15 +10,19 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
+      vars:
+        common_playbook: backup
 
 - name: Back up the OVN databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
@@ -43,6 +47,7 @@
 - name: Summarize the changes
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

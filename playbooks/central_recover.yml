@@ -8,17 +8,21 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
+      vars:
+        common_playbook: central_recover
 
 - name: Gather host facts
   hosts: &certified >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -29,6 +33,7 @@
 - name: Plan the recovery of database clusters that lost their quorum
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks:
     - name: Select the database cluster members that have the most recent data
@@ -40,6 +45,7 @@
 - name: Configure TLS certificates
   hosts: *certified
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks:
     - name: Check that no host serves another deployment
@@ -56,6 +62,7 @@
 - name: Rebuild the databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks:
     - name: Rebuild the database clusters from the members with the most recent data
@@ -74,6 +81,7 @@
 - name: Summarize the changes
   hosts: *certified
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

@@ -7,6 +7,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -16,6 +17,7 @@
 - name: Inspect the OVN databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
+  strategy: linear
   tasks:
     # Unreachable hosts are named in the report.
     - name: Gather host addresses and MTUs
@@ -40,6 +42,7 @@
 - name: Compare the chassis hosts with the inventory
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Find the evacuated chassis
       ansible.builtin.import_role:
@@ -75,6 +78,7 @@
 - name: Report configuration drift
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
+  strategy: linear
   tasks:
     - name: List the differences between the inventory and the deployment
       ansible.builtin.import_role:

@@ -7,12 +7,14 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
       vars:
+        common_playbook: graph
         common_needs_root: false
         common_offline: &offline "{{ ovn_graph_source | default('databases') != 'databases' }}"
 
@@ -20,6 +22,7 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: "{{ ovn_graph_source | default('databases') == 'databases' }}"
   gather_subset: ["!all", min, network]
+  strategy: linear
   vars:
     common_offline: *offline
   tasks:

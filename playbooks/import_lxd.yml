@@ -8,6 +8,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
+  strategy: linear
   vars:
     common_offline: true
     __lxd_hosts: &hosts >-
@@ -17,6 +18,8 @@
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
+      vars:
+        common_playbook: import_lxd
 
     - name: Require at least one LXD or Incus host from the inventory
       ansible.builtin.assert:
@@ -30,6 +33,7 @@
 - name: Import the network configuration of LXD or Incus
   hosts: *hosts
   gather_facts: false
+  strategy: linear
   vars:
     common_offline: true  # The import does not need the OVN databases.
   tasks:

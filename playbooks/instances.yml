@@ -9,6 +9,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -21,6 +22,7 @@
 - name: Find the hosts of the selected instances
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Validate the inventory and look up the instances named in the variable ovn_only
       ansible.builtin.import_role:
@@ -34,6 +36,7 @@
     {{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'settings.work:Work.pattern')
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts') }}
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
@@ -45,6 +48,7 @@
   vars: {__common_play: instances}
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.pattern') }}"
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Apply the NICs and the changes that depend on them
       block:
@@ -53,6 +57,10 @@
             name: overlay.ovn.instance_nic
             tasks_from: apply
             rolespec_validate: false
+
+        - name: Record that the host finished its planned work
+          overlay.ovn._plan:
+            step: plan.summary.record_progress
       # The database has changed even if a NIC could not be attached.
       always:
         - name: Update the optional features that depend on NICs
@@ -67,6 +75,7 @@
   vars: {__common_play: summary}
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.pattern') }}"
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

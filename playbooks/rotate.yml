@@ -7,17 +7,21 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
+      vars:
+        common_playbook: rotate
 
 - name: Gather host facts
   hosts: &certified >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -34,6 +38,7 @@
 - name: Check the health of the OVN databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks:
     - name: Require all RAFT members to be healthy
@@ -51,6 +56,7 @@
 - name: Rotate TLS certificates
   hosts: *certified
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks:
     - name: Replace the TLS keys and certificates
@@ -62,6 +68,7 @@
 - name: Load the new certificates into database clients
   hosts: *certified
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Update the optional features that connect to the databases
       ansible.builtin.import_role:
@@ -74,6 +81,7 @@
 - name: Restart central services after a CA rotation
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks:
     - name: Find services that still trust a retired CA
@@ -96,6 +104,7 @@
 - name: Summarize the changes
   hosts: *certified
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

@@ -18,12 +18,14 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
       vars:
+        common_playbook: site
         common_tags: &stages
           [central, chassis, uplinks, networks, nics,
            ovn_backup_schedule, ovn_bgp, ovn_containers, ovn_external_ports, ovn_interconnect, ovn_ipsec, ovn_lxd,
@@ -39,6 +41,7 @@
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   tags: *stages
   gather_facts: false
+  strategy: linear
   roles:
     - role: overlay.ovn.survey
 
@@ -51,6 +54,7 @@
     hosts: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.pattern') }}"
     tags: *stages
     gather_facts: false
+    strategy: linear
   tasks:
     - name:
         Run the planned roles (underlay_firewall, external_ports, ipsec, interconnect, containers, lxd, published_ports, bgp,
@@ -63,8 +67,6 @@
         loop_control:
           loop_var: __common_step
           label: "{{ __common_step.role }}/{{ __common_step.entry }}"
-        # The hosts with work come first, and this ends the task after the last of them.
-        run_once: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.is_last') }}"
 
 - name: Protect the OVN ports from masqueraded traffic  # noqa: key-order[play]
   vars: {__common_play: first_features}
@@ -91,7 +93,7 @@
 
 - name: Configure Open vSwitch and ovn-controller  # noqa: key-order[play]
   vars: {__common_play: chassis}
-  serial: "{{ ovn_serial | default('100%') }}"
+  serial: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.serial') }}"
   <<: *planned_hosts
   tasks:
     - name: Run the planned roles (chassis)  # noqa: key-order[task]
@@ -106,7 +108,7 @@
 
 - name: Configure uplinks on gateway hosts  # noqa: key-order[play]
   vars: {__common_play: uplinks}
-  serial: "{{ ovn_serial | default('100%') }}"
+  serial: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.serial') }}"
   <<: *planned_hosts
   tasks:
     - name: Run the planned roles (uplink)  # noqa: key-order[task]
@@ -141,3 +143,4 @@
   tasks:
     - name: Run the planned roles (common, network)  # noqa: key-order[task]
       <<: *planned_roles
+      run_once: true  # noqa: run-once[task]

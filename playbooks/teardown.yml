@@ -12,15 +12,19 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
+      vars:
+        common_playbook: teardown
 
 - name: Gather host facts
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Require a confirmation if ovn_teardown_confirm is set
       ansible.builtin.assert:
@@ -57,6 +61,7 @@
 - name: Verify that the networks can be deleted
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
+  strategy: linear
   vars:
     ovn_state: absent
   tasks:
@@ -69,6 +74,7 @@
 - name: Remove optional features
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}:{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
+  strategy: linear
   vars:
     ovn_state: absent
   tasks:
@@ -82,6 +88,7 @@
 - name: Delete instance NICs, networks and uplinks
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
+  strategy: linear
   vars:
     ovn_state: absent
   tasks:
@@ -113,6 +120,7 @@
 - name: Delete the upgrade records
   hosts: "{{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')] }}"
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Delete the record and the temporary files of the last OVN upgrade
       overlay.ovn.upgrade_step:
@@ -124,6 +132,7 @@
 - name: Remove the chassis configuration
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
+  strategy: linear
   vars:
     ovn_state: absent
   roles:
@@ -132,6 +141,7 @@
 - name: Remove the OVN central services if requested
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
+  strategy: linear
   vars:
     ovn_state: absent
   tasks:
@@ -143,6 +153,7 @@
 - name: Summarize the changes
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

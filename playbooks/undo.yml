@@ -10,17 +10,21 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
+      vars:
+        common_playbook: undo
 
 - name: Check the deployment of the hosts
   hosts: >-
     {{ [ovn_central_group | default('ovn_central')]
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts') }}
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
@@ -31,6 +35,7 @@
 - name: Roll back a network change
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -54,6 +59,7 @@
 - name: Summarize the changes
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

@@ -10,17 +10,21 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
+      vars:
+        common_playbook: upgrade
 
 - name: Plan the upgrade
   hosts: &all >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.upgraded_hosts') }}
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   pre_tasks:
     - name: Gather facts
@@ -40,6 +44,7 @@
 - name: Prepare the upgrade
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.hosts') }}"
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks:
     - name: Create a backup and record the installed versions
@@ -54,6 +59,7 @@
   hosts: &hosts "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').hosts }}"
   serial: &serial "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').serial }}"
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks: &phase
     - name: Run the upgrade phase and check the health of the site
@@ -61,12 +67,19 @@
         name: overlay.ovn.upgrade
         tasks_from: phase
 
+    - &record_progress
+      name: Record that the host finished its planned work
+      overlay.ovn._plan:
+        step: plan.summary.record_progress
+        phase: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').step }}"
+
 - name: Upgrade phase 2 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
     __upgrade_position: 1
   hosts: *hosts
   serial: *serial
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks: *phase
 
@@ -76,6 +89,7 @@
   hosts: *hosts
   serial: *serial
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks: *phase
 
@@ -85,6 +99,7 @@
   hosts: *hosts
   serial: *serial
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks: *phase
 
@@ -94,6 +109,7 @@
   hosts: *hosts
   serial: *serial
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks: *phase
 
@@ -103,6 +119,7 @@
   hosts: *hosts
   serial: *serial
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks: *phase
 
@@ -112,6 +129,7 @@
   hosts: *hosts
   serial: *serial
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks:
     - name: Move gateways away, run the user's tasks and restart Open vSwitch
@@ -119,9 +137,12 @@
         name: overlay.ovn.upgrade
         tasks_from: host
 
+    - *record_progress
+
 - name: Upgrade optional features
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.finishing_central') }}"
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks:
     - name: Restart the services of optional features and convert their databases
@@ -134,8 +155,14 @@
 - name: Finish the upgrade
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.finishing') }}"
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks:
+    - name: Verify that all planned phases ran
+      overlay.ovn._plan:
+        step: plan.summary.require_finished
+      run_once: true  # noqa: run-once[task]
+
     - name: Check the health of the site and record the end of the upgrade
       ansible.builtin.import_role:
         name: overlay.ovn.upgrade
@@ -152,6 +179,7 @@
 - name: Summarize the changes
   hosts: *all
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

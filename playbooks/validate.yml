@@ -7,6 +7,7 @@
 - name: Validate the inventory offline
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   gather_facts: false
+  strategy: linear
   any_errors_fatal: true
   tasks:
     - name: Load the variables of the wrapper role without running it

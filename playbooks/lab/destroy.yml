@@ -4,6 +4,7 @@
 - name: Delete the lab
   hosts: localhost
   gather_facts: false
+  strategy: linear
   tasks:
     - name: Delete the containers
       overlay.ovn._lab:

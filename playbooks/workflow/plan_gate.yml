@@ -6,6 +6,7 @@
   hosts: localhost
   connection: local
   gather_facts: false
+  strategy: linear
   vars:
     ansible_become: false
   tasks:

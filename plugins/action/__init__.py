@@ -10,8 +10,6 @@ host, and its collection loader caches no bytecode, so every worker would compil
 from __future__ import annotations
 
 import atexit
-import gc
-import os
 import pkgutil
 from contextlib import suppress
 from importlib import import_module
@@ -19,7 +17,6 @@ from pathlib import Path
 
 from ansible.plugins.loader import lookup_loader
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.bytecode import cached_imports
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.aborted import print_unreported
 
 PLUGINS = "ansible_collections.overlay.ovn.plugins"
@@ -37,14 +34,10 @@ def _preload() -> None:
     lookup_loader.get("overlay.ovn._settings", class_only=True)
     import_module(f"{PLUGINS}.plugin_utils.inventory.role_input").declared_variables()
     import_module(f"{PLUGINS}.plugin_utils.actions.launcher").packed_module_utils()
-    # Otherwise the garbage collector of every worker scans all of this code, and so copies its memory pages.
-    gc.freeze()
-    # A worker that packs a module parses hundreds of files, and frequent collections would take a third of that time.
-    os.register_at_fork(after_in_child=lambda: gc.set_threshold(100_000))
 
 
 atexit.register(print_unreported)
 
 # Preloading is only an optimisation. The task that needs a file reports why it cannot be imported.
-with suppress(Exception), cached_imports():
-    import_module(f"{PLUGINS}.module_utils.run").uncollected(_preload)()
+with suppress(Exception):
+    _preload()

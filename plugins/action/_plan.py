@@ -12,6 +12,7 @@ from importlib import import_module
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible.utils.vars import load_extra_vars
 from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
@@ -26,6 +27,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables imp
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder
 
 STEPS = "ansible_collections.overlay.ovn.plugins.plugin_utils"
+LINEAR_STRATEGIES = ("linear", "debug", "mitogen", "mitogen_linear")
 
 
 class ActionModule(ActionBase):
@@ -37,7 +39,8 @@ class ActionModule(ActionBase):
         file, _dot, function = options.pop("step").rpartition(".")
         context = Context(Site(Variables(task_vars or {}, self._templar)), partial(self._run_module, task_vars or {}, result), options,
                           tags=list(self._task.tags), with_defaults=lambda name, arguments: self._subtask(name, arguments).args,
-                          play_variables=self._task.get_play().vars)
+                          play_variables=self._task.get_play().vars, concurrent_strategy=self._concurrent_strategy(),
+                          extra_variables=list(load_extra_vars(self._loader)))
         try:
             require_started(context.site)
             result.update(require_resolved(getattr(import_module(f"{STEPS}.{file}"), function)(context) or {}))
@@ -53,6 +56,12 @@ class ActionModule(ActionBase):
             result.update(msg=context.lines, _ansible_verbose_always=True)
         display_long_result(self._task, (task_vars or {}).get("inventory_hostname", ""), result)
         return result
+
+    def _concurrent_strategy(self) -> str:
+        """Return the play's strategy, unless it is known to keep the hosts in step or each batch has only one host."""
+        play = self._task.get_play()
+        name = str(self._templar.template(play.strategy))
+        return "" if name.rpartition(".")[2] in LINEAR_STRATEGIES or plain(self._templar.template(play.serial)) in (1, "1", [1], ["1"]) else name
 
     def _run_module(self, task_vars: dict[str, Any], own_result: Result, name: str, arguments: Mapping[str, Any]) -> Result:
         """Run a module in check mode, and pass its warnings and the discovered Python interpreter on to `own_result`."""

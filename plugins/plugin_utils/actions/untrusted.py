@@ -14,7 +14,6 @@ from functools import wraps
 from typing import Any
 
 from ansible import template
-from ansible.utils import unsafe_proxy
 from jinja2 import pass_context
 
 TRUSTS_BY_DEFAULT = not hasattr(template, "trust_as_template")
@@ -23,7 +22,11 @@ Filters = dict[str, Callable[..., Any]]
 
 def untrusted(value: Any) -> Any:
     """Return `value` with all its strings marked as text."""
-    return unsafe_proxy.wrap_var(value) if TRUSTS_BY_DEFAULT else value
+    if not TRUSTS_BY_DEFAULT:
+        return value
+    # Newer versions of ansible-core may remove this module.
+    from ansible.utils.unsafe_proxy import wrap_var
+    return wrap_var(value)
 
 
 def text_filters(filters: Filters, returning_templates: tuple[str, ...] = ()) -> Filters:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, TypedDict
 
@@ -54,6 +54,16 @@ class Context:
     with_defaults: Callable[[str, Mapping[str, Any]], Result] = field(default=lambda _module, arguments: dict(arguments))
     # The `vars` of the play and of its import, before templating.
     play_variables: Mapping[str, Any] = field(default_factory=dict)
+    # The name of the play's strategy if it lets hosts run different tasks at the same time, and otherwise an empty string.
+    concurrent_strategy: str = ""
+    # The names of the variables that were passed with -e.
+    extra_variables: Collection[str] = ()
+
+    def require_linear(self, action: str, hosts: Collection[str]) -> None:
+        """Fail if several of `hosts` could perform `action` independently, because the strategy ignores run_once and the order of tasks."""
+        if self.concurrent_strategy and len(set(hosts).intersection(self.site.hosts.selected)) > 1:
+            raise PlanError(f"Cannot {action} with the strategy {self.concurrent_strategy}, because the hosts would not wait for each other. "
+                            "Add 'strategy: linear' to this play, and run it again.")
 
     def module(self, name: str, arguments: Mapping[str, Any]) -> Result:
         """Run a module in check mode and return its result, or fail the task with its error. Null arguments are omitted."""

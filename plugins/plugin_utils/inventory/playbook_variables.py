@@ -25,6 +25,29 @@ PLAYBOOK_VARIABLES = frozenset({
     "ovn_undo",
 })
 
+# The variables that only some playbooks read with Jinja's default filter. Their templates may need input that only those playbooks get.
+PLAYBOOK_ARGUMENTS = {
+    "ovn_central_backup_fetch_dir": ("backup", "upgrade"),
+    "ovn_central_backup_name": ("backup",),
+    "ovn_central_compact": ("backup", "upgrade"),
+    "ovn_decommission_confirm": ("decommission",),
+    "ovn_evacuate_ha_chassis_groups": ("decommission", "evacuate", "upgrade"),
+    "ovn_evacuate_nics": ("evacuate",),
+    "ovn_evacuate_router_ports": ("decommission", "evacuate", "upgrade"),
+    "ovn_evacuate_services": ("evacuate",),
+    "ovn_expectations": ("site",),
+    "ovn_graph_source": ("graph",),
+    "ovn_hosts": ("import_lxd",),
+    "ovn_restore_convert": ("central_recover", "central_restore"),
+    "ovn_rotate": ("rotate",),
+    "ovn_teardown_central": ("teardown",),
+    "ovn_teardown_confirm": ("teardown",),
+    "ovn_undo": ("undo",),
+    "ovn_undo_confirm": ("undo",),
+    "ovn_undo_since": ("undo",),
+    "ovn_wrapper_role": ("validate",),
+}
+
 # The variables that the collection sets. They can reach a later playbook, where they are no misspellings.
 PROVIDED_VARIABLES = frozenset({
     # Facts, and artifacts that AWX passes to the next job of a workflow.

@@ -17,7 +17,6 @@ from ..contract.step import Context, PlanError
 from ..inventory.inventory_sources import inventory_problem
 from ..inventory.role_input import variable_warnings
 from ..plan import scale, validation
-from ..runtime.bytecode import cached_imports
 from ..settings.host_addresses import OwnAddresses
 from ..settings.scale import Scale
 from ..summary import journal
@@ -44,8 +43,7 @@ def run(context: Context) -> None:
     if site.hosts.central and site.hosts.chassis:
         for warning in variable_warnings(site.hostvars.raw_get(site.hosts.chassis[0])):
             journal.warn(warning)
-        with cached_imports():
-            summary = Validator(context, report).run(mode)
+        summary = Validator(context, report).run(mode)
     elif not report.errors:
         report.add([f"The groups {site.hosts.central_group} and {site.hosts.chassis_group} must each have a host. Check the path of the inventory."])
     report.skip(ALWAYS_UNCHECKED)

@@ -95,6 +95,8 @@ def plan(context: Context) -> ClusterWork:
     planned = cluster_plan(members, running=site.hosts.active, **Central(site).plan_arguments)
     if faults := planned["faults"]:
         raise PlanError(faults.replace(UNTOUCHED, "Changes made earlier in this run remain in place.") if waited else faults)
+    if planned["restarts"] or planned["rejoins"] or any(planned["steps"].values()):
+        context.require_linear("restart or change the members of the database cluster", site.hosts.central)
     for member in (each for each in members if each["item"] in site.hosts.active):
         if waited == "all" and not member.get("ready"):
             raise PlanError(f"The central services on {member['item']} are not ready after {READY_TIMEOUT} s. {_problems(member)}. See: journalctl -u 'ovn-*'")

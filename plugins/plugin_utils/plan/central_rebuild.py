@@ -47,6 +47,7 @@ def _valid(plan: Result) -> Sources:
 def confirm(context: Context) -> None:
     """Show the expected data loss, including the `previews` of database_restore, and require confirmation."""
     site, previews = context.site, context.options["previews"]
+    context.require_linear("rebuild the database cluster", site.hosts.central)
     if not site.variables.is_set("ovn_tls") and site.db.tls and not site.db.detected.get("host") and not all(each["tls"] for each in previews):
         raise PlanError(
             "ovn_tls: cannot determine whether to use TLS, because no central host is configured yet and the backup was created without TLS "

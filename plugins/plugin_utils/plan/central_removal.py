@@ -25,6 +25,7 @@ class MemberRemoval(StepResult):
 def members(context: Context) -> MemberRemoval:
     """Plan how the hosts in ovn_hosts leave the clusters. Fail if data or the quorum would be lost."""
     site = context.site
+    context.require_linear("remove members of the database cluster", site.hosts.selected)
     removal = cluster_removal(read_members(site), site.db.central["places"], site.hosts.named)
     if removal["faults"]:
         raise PlanError(removal["faults"])

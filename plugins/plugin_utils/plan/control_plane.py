@@ -9,24 +9,18 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
-from ansible.errors import AnsibleError
-from jinja2 import UndefinedError
-
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.files import ABSENT
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 
 from ..cluster.plans import cluster_plan, pki_plan
-from ..contract.step import Context, PlanError, Result
+from ..contract.step import Context, Result
 from ..runtime import run_state
 from ..runtime.survey import checks
 from ..settings.central import CLUSTER, Central
 from ..settings.pki import CA_PLAN, CA_RESULTS, SURVEYED, Pki
-from ..settings.site import RoleSettings, Site
+from ..settings.site import Site
 from ..settings.variables import require_resolved
 
 KEY: run_state.Key[dict[str, Any]] = run_state.Key("run/control-plane")
-READERS: run_state.Key[dict[str, str]] = run_state.Key("run/control-plane.readers")
-FAILURES: run_state.Log[tuple[str, str]] = run_state.Log("run/control-plane.failures")
 CLUSTER_WORK = ("faults", "moves", "restarts", "rejoins", "failing", "listeners")
 HOST: run_state.Key[dict[str, Any]] = run_state.Key("run/control-plane.host")
 
@@ -48,44 +42,9 @@ class ControlPlane:
         return cls(**run_state.load(KEY, {}))
 
 
-class Reader(RoleSettings):
-    """The first hosts of the play each read one central or CA host, so that the reads are parallel and the other hosts need no task."""
-
-    @property
-    def target(self) -> str:
-        return run_state.load(READERS, {}).get(self.site.host.name, self.site.host.name)
-
-    @property
-    def is_last(self) -> bool:
-        return self.site.host.name not in list(run_state.load(READERS, {}))[:-1]
-
-
-def assign(site: Site) -> None:
-    """Save which host reads each central or CA host of the play. A host that is among the readers reads itself."""
-    named = {site.hostvars[host].optional("ovn_pki_host") for host in (site.host.name, *site.hosts.central)}
-    targets = [host for host in site.hosts.active if host in named or host in site.hosts.central]
-    readers = site.hosts.active[:len(targets)]
-    others = (host for host in targets if host not in readers)
-    run_state.save(READERS, {host: host if host in targets else next(others) for host in readers})
-
-
 def read(context: Context) -> None:
-    """Read the host to which the task is delegated. A failure would stop all hosts, so it is saved for require_read()."""
-    site, target = context.site, Reader(context.site).target
-    try:
-        _read(context, site if target == site.host.name else Site(site.hostvars[target]))
-    except (AnsibleError, OvnError, PlanError, UndefinedError) as exc:
-        run_state.append(FAILURES, (target, str(exc)))
-
-
-def require_read(host: str) -> None:
-    """Fail on a host that read() could not read. An unreachable host fails with its next module."""
-    if (error := dict(run_state.items(FAILURES)).get(host)) and host not in run_state.items(run_state.UNREACHABLE):
-        raise PlanError(error)
-
-
-def _read(context: Context, site: Site) -> None:
     """Save the state of a central or CA host, and its settings, because ovn_rbac and others may be defined only for its group."""
+    site = context.site
     central, pki = Central(site), Pki(site)
     if site.host.name not in pki.ca_hosts:
         return

@@ -21,6 +21,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central impo
 
 from ..contract.hooks import Hooks
 from ..contract.step import Context, PlanError, Result, StepResult, succeeded
+from ..inventory.playbook_variables import PLAYBOOK_ARGUMENTS
 from ..inventory.role_input import defaulted_names, known_names
 from ..runtime import run_state
 from ..runtime.survey import checks
@@ -99,8 +100,10 @@ class Facts(RoleSettings):
         """Raise UndefinedError for a setting that fails on all hosts, and that a task file would replace with its default."""
         hosts: dict[str, list[str]] = {}
         unreachable = set(run_state.items(WITHOUT_FACTS))
+        playbook = self.variables.value("common_playbook")
+        checked = defaulted_names() - {name for name, playbooks in PLAYBOOK_ARGUMENTS.items() if playbook not in playbooks}
         for host, name, _words in self.templated:
-            if name in defaulted_names() and host not in unreachable:
+            if name in checked and host not in unreachable:
                 hosts.setdefault(name, []).append(host)
         for name, defining in hosts.items():
             if all(isinstance(self.site.hostvars[host][name], Undefined) for host in defining):

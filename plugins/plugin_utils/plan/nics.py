@@ -18,7 +18,7 @@ from ..runtime import run_state
 from ..settings.networks import Networks
 from ..settings.nics import SETTLED, SHARE, HostNics, Nics
 from ..settings.work import Play, SitePlan, Work
-from ..summary import journal
+from ..summary import journal, progress
 from . import stored, validation
 from .networks import has_applied_ports, must_simulate
 
@@ -41,6 +41,8 @@ def select_instances(context: Context) -> None:
     stored.report_evacuated(context, hosts)
     plays = {"instances": Play(hosts, [], skips_evacuated=True), "summary": Play([*hosts, site.hosts.central_group], [])}
     SitePlan(plays, hosts, {"instance_nic": hosts}, stored_is_current=True).save()
+    in_service = [host for host in hosts if host not in site.stored.evacuated]
+    progress.Planned({"instances": {"instance_nic": in_service}}, check_mode=site.run.check_mode).save()
 
 
 def require_registered(nics: Nics, hosts: Sequence[str]) -> None:

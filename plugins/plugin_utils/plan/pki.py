@@ -29,6 +29,8 @@ def select_ca_host(context: Context) -> None:
             "Run the playbook when all hosts are reachable. To rotate anyway, add -e ovn_central_force=true. These hosts then cannot connect "
             f"to OVN until you run the site playbook on them. {UNTOUCHED}")
     plan = _plan(pki, {"results": with_unreachable(context.options["results"]), **pki.plan_arguments})
+    if rotation == "authorities" or plan["missing"]:
+        context.require_linear("create or replace the certificate authorities (CAs)", context.site.hosts.certified)
     if rotation and (not plan["keeper"] or plan["missing"]):
         raise PlanError("No reachable host stores the certificate authorities (CAs). Run the site playbook first. It creates the CAs or "
                         f"reports why it cannot. {UNTOUCHED}")

@@ -30,6 +30,7 @@ from ..summary import journal
 from ..summary.progress import Planned, provisional_artifact
 from ..summary.results import resource_phrases
 from . import approval, deployment, features, gateways, orphans, packages, stored
+from .batches import batch_sizes
 from .control_plane import ControlPlane, has_no_databases
 from .hosts import PORTS
 from .networks import Validation, save_deletions
@@ -127,7 +128,8 @@ class Planner:
             # The expectations follow the summary, because a failed one ends the run although the changes were applied.
             "summary": self._play(everyone, [Step("common", "summary"), *([Step("network", "expect")] if expects else [])], ()),
         }
-        return SitePlan({name: play for name, play in plays.items() if play.steps}, everyone, work, self.stored_is_valid and not work["chassis"])
+        return SitePlan({name: play for name, play in plays.items() if play.steps}, everyone, work, self.stored_is_valid and not work["chassis"],
+                        batch_sizes(self.site))
 
     def _play(self, members: list[str], steps: Iterable[Step], affected: Collection[str] | None = None) -> Play:
         """Return a play of some hosts. `affected` are those that the steps without hosts of their own can change, by default all."""
@@ -236,13 +238,17 @@ class Planner:
             yield f"Gateways or uplinks to remove: {first_few(each['name'] for each in self.removals)}."
 
     def intentions(self, plan: SitePlan) -> Planned:
-        """Return what the summary lists as not applied if the run ends early."""
-        work = {**self.work, **self.features.hosts}
-        roles = {name: {step.role: work[step.role] for step in play.steps if work.get(step.role) and step.entry != "ping_routers"}
-                 for name, play in plan.plays.items() if name not in ("validation", "removal")}
+        """Return the work that must finish for the run to succeed."""
+        roles: dict[str, dict[str, list[str]]] = {}
+        for name, play in plan.plays.items():
+            for step in () if name in ("validation", "removal") else play.steps:
+                hosts = [host for host in (self.work.get(step.role, ()) if step.hosts is None else step.hosts) if host in self.states]
+                if hosts and step.entry != "ping_routers":
+                    roles.setdefault(name, {}).setdefault(step.options.get("feature", step.role), []).extend(hosts)
+        removes = {"uplinks", "networks"} <= self.tags and self.hosts["instance_nic"]
         writes = "networks" in self.tags and self.hosts["instance_nic"] and self.validation.differs
         return Planned(roles, resource_phrases(self.validation.plan) if writes else [],
-                       [f"remove gateway or uplink {each['name']}" for each in self.removals if {"uplinks", "networks"} <= self.tags], self.site.run.check_mode)
+                       [f"remove gateway or uplink {each['name']}" for each in self.removals if removes], self.site.run.check_mode)
 
     def identity(self) -> dict[str, Any]:
         """Return everything that the plan ID covers. It does not depend on the order of the inventory's hosts."""

@@ -22,18 +22,34 @@ def publish(context: Context) -> Summary:
     """Return the summary as the custom statistic ovn_plan, which AWX stores as a job artifact, and the `lines` to print."""
     site = context.site
     hosts = [host for host in site.hosts.active if host != "localhost" or host in site.hosts.certified]
-    if Work(site).plan:
+    work = Work(site)
+    work.require_finished()
+    if work.plan:
         report_interfaces(site)
     recorded, lost = journal.read(), set(site.hosts.lost) & set(site.hosts.selected)
-    remaining = progress.not_applied(lost, recorded.networks_checked or site.db.missing) if lost else []
+    remaining = progress.not_applied(work.networks_applied)
     plan = summarize(recorded, hosts, lost, site.run.check_mode or journal.is_preview(), remaining)
     run_state.discard(journal.UNREPORTED)
+    run_state.discard(progress.PLANNED)
     approval = {"ovn_plan_id": plan["id"]} if "id" in plan and site.run.publishes_plan_id else {}
     lines = plan["lines"]
     if awx_output.in_awx():
         plan["disruptions"] = disruptions(recorded.changes)
         lines = _display_for_approval(plan)
     return {"ansible_stats": {"data": {"ovn_plan": plan, **approval}, "per_host": False, "aggregate": False}, "lines": lines}
+
+
+def record_progress(context: Context) -> None:
+    """Record that the task's host has finished the current play, or the option `phase` of a playbook that has no site plan."""
+    work = Work(context.site)
+    if not (phase := context.options.get("phase")):
+        work.require_plan()
+    progress.finish(phase or work.play_name, context.site.host.name)
+
+
+def require_finished(context: Context) -> None:
+    """Fail if planned work was skipped."""
+    Work(context.site).require_finished()
 
 
 def _display_for_approval(plan: Result) -> list[str]:

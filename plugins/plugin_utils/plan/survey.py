@@ -71,10 +71,9 @@ class HostState:
 
 
 def validate(context: Context) -> None:
-    """Fail if a chassis lacks root privileges or the inventory is invalid. Then decide which hosts read the control plane."""
+    """Fail if a chassis lacks root privileges or the inventory is invalid."""
     require_root(sorted(run_state.items(UNPRIVILEGED)))
     validation.inventory(context)
-    control_plane.assign(context.site)
 
 
 def select(context: Context) -> None:
@@ -107,7 +106,6 @@ def compare(context: Context) -> None:
     """Run the checks of one host, and save its state and the results that later roles need."""
     site, scope = context.site, Scope.load()
     host = site.host.name
-    control_plane.require_read(host)
     stages = [stage for stage in scope.surveyed if host in scope.hosts[stage]]
     optional = features.survey_checks(site, scope.features) if "central" in scope.surveyed else {}
     checks = [{**check, "stage": stage} for stage in stages for check in STAGES[stage][0](site).checks()]

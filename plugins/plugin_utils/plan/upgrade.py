@@ -14,7 +14,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import
 from ..contract.step import Context, PlanError, StepResult
 from ..runtime import run_state
 from ..settings.upgrade import PLAN, Upgrade
-from ..summary import journal
+from ..summary import journal, progress
 from ..upgrade.planner import upgrade_plan
 
 
@@ -49,6 +49,8 @@ def plan(context: Context) -> StepResult:
         raise PlanError([*planned["errors"], "No upgrade step was started."])
     context.lines += planned["summary"]
     run_state.save(PLAN, {} if site.run.check_mode else planned)
+    if not site.run.check_mode:
+        progress.Planned({phase["step"]: {f"upgrade phase {phase['step']}": phase["hosts"]} for phase in planned["phases"]}).save()
     predicted = planned["hosts"] if site.run.check_mode else []
     for host in predicted:
         phases = [phase["step"] for phase in planned["phases"] if host in phase["hosts"]]

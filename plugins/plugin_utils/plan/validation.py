@@ -54,6 +54,7 @@ def invocation(context: Context) -> Preparation:
         central_group=hosts.central_group, chassis_group=hosts.chassis_group, strings=texts_for_lists(site.hostvars, site.host.name),
     ), site.hostvars):
         raise PlanError(error)
+    _require_selectable_groups(context, tags)
     raw = [site.hostvars.of_inventory(host) for host in hosts.selected]
     _warn({warning for variables in raw for warning in variable_warnings(variables)})
     _warn(awx_warnings(site.hostvars))
@@ -72,6 +73,20 @@ def invocation(context: Context) -> Preparation:
     needed["find_central.yml"] = needed["detect_site.yml"] and len(hosts.central) > 1 and set(hosts.central) - set(hosts.selected)
     needed["identify.yml"] = needed["gather_facts.yml"]
     return {"tasks": [name for name, condition in needed.items() if condition]}
+
+
+def _require_selectable_groups(context: Context, tags: list[str]) -> None:
+    """Report group names from the inventory, with which the plays would skip hosts. They work only in the user's own plays."""
+    site, groups = context.site, context.site.variables["groups"]
+    for default, group in (("ovn_central", site.hosts.central_group), ("ovn_chassis", site.hosts.chassis_group)):
+        variable = f"{default}_group"
+        if variable in (*context.play_variables, *context.extra_variables) or set(groups[group]) <= set(groups.get(default, ())):
+            continue
+        reason = f"is set to {group} in the inventory, which Ansible does not read when it selects the hosts of a play. Pass -e {variable}={group}."
+        # Many playbooks have no play for the chassis.
+        if not site.variables.flag("common_offline") and (default == "ovn_central" or "chassis" in tags):
+            raise InvalidInput([Fault(variable, reason)])
+        journal.warn(f"{variable} {reason}")
 
 
 def require_started(site: Site) -> None:

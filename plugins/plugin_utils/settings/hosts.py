@@ -69,7 +69,7 @@ class Hosts:
         """The hosts to which the site playbook issues certificates."""
         return list(dict.fromkeys([*self.central, *self.chassis, *self.clients]))
 
-    @exported
+    @cached_property
     def named(self) -> list[str]:
         """The hosts in the variable ovn_hosts."""
         return names(self._variables.value("ovn_hosts"))

@@ -11,15 +11,16 @@ from dataclasses import asdict, dataclass, field
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, OvnError
 
 from ..runtime import run_state
-from ..summary import progress
+from ..summary import journal, progress
 from .site import RoleSettings
 
 # The variable in which each role registers its main result.
 REGISTERS = {"chassis": "__chassis_registered", "uplink": "__uplink_wired", "instance_nic": "__instance_nic_attached"}
-NOT_PLANNED = Fault("--start-at-task", "the tasks that plan the changes were skipped. Run the whole playbook, which repeats no finished work.")
+NOT_PLANNED = Fault("playbook", "the tasks that plan the changes were skipped, by --start-at-task or by a condition that differs between hosts. "
+                                "Run the whole playbook, which repeats no finished work, and select hosts with --limit.")
 SCOPE: run_state.Key[dict[str, Any]] = run_state.Key("run/scope")
 SURVEY_RESULTS: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/surveyed")
 PLAN: run_state.Key[dict[str, Any]] = run_state.Key("run/plan")
@@ -42,8 +43,7 @@ class Play:
     """The host pattern and the steps of one play.
 
     The pattern names whole groups, because Ansible ends the playbook when all hosts of a play fail, and because the steps must know which
-    hosts have failed. To spare the other hosts a process per task, the `participants` come first, and site.yml sets run_once on the last
-    of them, which ends Ansible's loop over the hosts.
+    hosts have failed. Only the `participants` include the steps.
     """
 
     pattern: list[str]
@@ -64,6 +64,8 @@ class SitePlan:
     work: dict[str, list[str]]
     # Whether the network configuration that was read for planning is still valid when the networks are applied.
     stored_is_current: bool
+    # The batch sizes of the plays that can interrupt traffic.
+    serial: list[str] = field(default_factory=list)
 
     def save(self) -> None:
         run_state.save(PLAN, asdict(self))
@@ -109,9 +111,7 @@ class Work(RoleSettings):
             return [self.site.hosts.central_group, self.site.hosts.chassis_group]
         if not (play := self.plan.plays.get(self.play_name)):
             return ["!all"]
-        # Another order would change which hosts are interrupted together.
-        first = () if self.variables.is_set("ovn_serial") else play.participants or ()
-        return [*first, *play.pattern, *(f"!{host}" for host in self.site.stored.evacuated if play.skips_evacuated)]
+        return [*play.pattern, *(f"!{host}" for host in self.site.stored.evacuated if play.skips_evacuated)]
 
     @cached_property
     def participants(self) -> list[str]:
@@ -122,19 +122,40 @@ class Work(RoleSettings):
         return [host for host in batch if host in planned]
 
     @property
-    def is_last(self) -> bool:
-        """Whether no later host of the batch has steps."""
-        return self.participants[-1:] == [self.site.host.name]
+    def serial(self) -> list[str]:
+        return self.plan.serial if self.plan and self.plan.serial else ["100%"]
 
     @property
     def steps(self) -> list[dict[str, Any]]:
-        """The task files that the host includes in this play. Reading them records that its batch has reached the play."""
-        steps, host = self.require_plan().plays[self.play_name].steps, self.site.host.name
+        """The task files that the host includes in this play. Ansible also reads them for an import whose `when` is false."""
+        host, finish = self.site.host.name, self._include(Step("common", "record_progress"))
+        if not self.plan:
+            # This step fails without a plan, unless it is skipped too.
+            return [finish]
+        if self.play_name == "summary":
+            # A condition that skipped the work could also skip a task that checks it.
+            self.require_finished()
         if host not in self.participants:
             return []
-        if host == self.participants[0]:
-            for each in self.variables["ansible_play_batch"]:
-                progress.start(self.play_name, host, each, self.site.hosts.lost if each == host else ())
+        includes = self._includes(self.plan.plays[self.play_name].steps, host)
+        return [*includes, finish] if includes and progress.Planned.load().tracks(self.play_name) else includes
+
+    def require_finished(self) -> None:
+        """Raise OvnError for planned work that did not run, unless a failed host explains it and already makes the run fail."""
+        # If the survey could not read the databases, the plan includes evacuated hosts.
+        if self.plan and (evacuated := self.site.stored.evacuated):
+            for name in (name for name, play in self.plan.plays.items() if play.skips_evacuated):
+                progress.withdraw(name, evacuated)
+        failed = set(self.site.hosts.selected) - set(self.site.hosts.active)
+        if skipped := progress.not_applied(self.networks_applied, excused=failed):
+            raise OvnError(f"Planned work did not run: {'; '.join(skipped)}. Run the playbook again. If you import it with a condition, "
+                           "the condition must have the same value for all hosts and tasks. To select hosts, use --limit.")
+
+    @property
+    def networks_applied(self) -> bool:
+        return run_state.load(journal.NETWORKS_CHECKED, False) or not progress.Planned.load().networks or self.site.db.missing
+
+    def _includes(self, steps: list[Step], host: str) -> list[dict[str, Any]]:
         if len(steps) == 1:
             return [self._include(step) for step in steps if step.hosts is None or host in step.hosts]
         # Ansible keeps the order of included files only if all hosts include the same ones.

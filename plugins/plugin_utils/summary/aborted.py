@@ -19,6 +19,6 @@ def print_unreported() -> None:
     """Write the changes that no summary has shown to standard error, because standard output may be JSON."""
     if multiprocessing.parent_process() is None and run_state.load(journal.UNREPORTED):
         recorded = journal.read()
-        remaining = progress.not_applied({*recorded.failures, *recorded.unreachable}, recorded.networks_checked)
+        remaining = progress.not_applied(recorded.networks_checked)
         lines = summarize(replace(recorded, plan_id=""), (), recorded.failures, progress.Planned.load().check_mode, remaining)["lines"]
         print("Summary of the changes before the playbook ended:", *wrapped(lines), sep="\n  ", file=sys.stderr)

@@ -19,7 +19,7 @@
   loop: "{{ __central_removal.steps }}"
   loop_control:
     label: "{{ item.name }} {{ item.address }}"
-  delegate_to: "{{ item.member }}"
+  delegate_to: "{{ item.member | default(inventory_hostname) }}"
   run_once: true
 
 - name: Stop the central services and delete the databases on removed hosts

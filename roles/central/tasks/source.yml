@@ -7,7 +7,7 @@
     src: "{{ item.src }}"
     convert: "{{ ovn_restore_convert | default(omit) }}"
     force: true
-  loop: "{{ __central_rebuild.own | selectattr('src') }}"
+  loop: "{{ __central_rebuild.own | selectattr('src') if __central_sources is not skipped else [] }}"
   loop_control:
     label: "{{ item.name }}"
 
@@ -16,4 +16,4 @@
     name: "{{ item }}"
     state: standalone
     force: true
-  loop: "{{ __central_rebuild.own | rejectattr('src') | map(attribute='name') }}"
+  loop: "{{ __central_rebuild.own | rejectattr('src') | map(attribute='name') if __central_sources is not skipped else [] }}"

@@ -13,6 +13,6 @@
   ansible.builtin.add_host:
     name: "{{ item }}"
     groups: ovn_chosen
-  loop: "{{ __common_hosts.named | intersect(__common_hosts.chassis) }}"
+  loop: "{{ query('overlay.ovn._settings', 'hosts.chosen')[0] }}"
   changed_when: false
   run_once: true

@@ -19,6 +19,12 @@
       overlay.ovn._plan:
         step: features.lxd.feature.require_cluster
 
+- name: Verify that the strategy of the play restarts one member at a time
+  overlay.ovn._plan:
+    step: features.lxd.feature.allow_restart
+    arguments: "{{ __lxd_arguments | combine({'state': ovn_state | default('present')}) }}"
+  when: __common_play is not defined
+
 # Includes with different loop items run one after another. With throttle, the next member would restart even after a failure.
 - name: Configure one LXD or Incus host at a time
   ansible.builtin.include_tasks: connect.yml

@@ -5,6 +5,7 @@
 - name: Verify that each host in ovn_hosts is a known chassis
   overlay.ovn._plan:
     step: plan.maintenance.start_decommissioning
+  register: __network_verified
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
 
@@ -20,7 +21,7 @@
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
     nb_connection: "{{ __common_db.northbound }}"
     sb_connection: "{{ __common_db.southbound }}"
-  loop: "{{ __network_maintenance.chassis }}"
+  loop: "{{ [] if __network_verified | default({}) is skipped else __network_maintenance.chassis }}"
   check_mode: "{{ __network_maintenance.dry_run }}"
   diff: true
   delegate_to: "{{ __common_db.host }}"

@@ -31,7 +31,7 @@
   check_mode: "{{ __network_planned.dry_run }}"
   diff: true
   run_once: true
-  delegate_to: "{{ __network_planned.host }}"
+  delegate_to: "{{ __network_planned.host | default(inventory_hostname) }}"
   environment: "{{ __common_db.credentials }}"
   register: __network_result
 

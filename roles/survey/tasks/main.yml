@@ -15,8 +15,6 @@
   overlay.ovn._plan:
     step: plan.control_plane.read
   when: ansible_run_tags is not subset(['uplinks', 'networks', 'nics'])
-  delegate_to: "{{ lookup('overlay.ovn._settings', 'plan.control_plane:Reader.target') }}"
-  run_once: "{{ lookup('overlay.ovn._settings', 'plan.control_plane:Reader.is_last') }}"
 
 - name: Validate the network and NIC configuration
   ansible.builtin.import_role:

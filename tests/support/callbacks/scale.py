@@ -135,6 +135,8 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
     # The variable names a module, or one step of a module in one play.
     if (task_vars or {}).get("scale_failing") in (name, f"{name}:{given.get('step')}:{self._task.get_play().get_name().partition(' (')[0]}"):
         return {"failed": True, "msg": "Simulated failure."}
+    if name.endswith(".cluster_info") and "scale_members" in task_vars:
+        return {**answer(name, given), **task_vars["scale_members"].get(self._task.delegate_to or task_vars["inventory_hostname"], {})}
     return {**answer(name, given), **override(name, task_vars or {})}
 
 

@@ -270,4 +270,6 @@ def plan_changes(context: Context) -> Result:
         plan = feature.plan(pki, action)
     except InvalidInput as exc:
         raise PlanError(f"{exc.reason} The interconnection was not changed.") from None
+    if plan["calls"]:
+        context.require_linear("change the interconnection databases", site.hosts.selected)
     return plan if feature.database_hosts else {**plan, "endpoints": feature.external_endpoints}  # pylint: disable=using-constant-test

@@ -106,6 +106,12 @@ def require_cluster(context: Context) -> None:
         raise PlanError(f"{group}: {error} The daemon's configuration was not changed.")
 
 
+def allow_restart(context: Context) -> None:
+    """Fail if lxd_connection with the option `arguments` could restart several Incus members at once."""
+    if context.concurrent_strategy and context.module("lxd_connection", context.options["arguments"]).get("restarted"):
+        context.require_linear("restart Incus", context.site.hosts.selected)
+
+
 def cluster_error(results: Mapping[str, Result], host: str, force: bool) -> str:
     """Return why a host's daemon must not be connected in this run, or an empty string. `results` come from lxd_connection."""
     servers = {name: result["server"] for name, result in results.items() if "server" in result}

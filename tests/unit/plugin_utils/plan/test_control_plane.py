@@ -22,21 +22,13 @@ def inventory():
     return inventory
 
 
-def test_the_first_hosts_read_the_central_hosts_and_the_ca_host(inventory):
-    inventory.inventory.groups["ovn_central"].vars["ovn_pki_host"] = "h2"
-    control_plane.assign(inventory.site())
-    readers = [control_plane.Reader(inventory.site(host)) for host in inventory.hosts[:3]]
-    assert [(each.target, each.is_last) for each in readers] == [("h0", False), ("h4", False), ("h2", True)]
-
-
 @pytest.mark.parametrize(("second", "variables", "expected"), [
     (ABSENT, {}, True), ({**ABSENT, "model": "clustered"}, {}, False), ({**ABSENT, "running": True}, {}, False), (None, {}, False),
     (ABSENT, {"ovn_southbound_connection": "tcp:198.18.9.9:6642"}, False),
 ])
 def test_stopped_unread_and_external_databases_may_have_data(inventory, second, variables, expected):
     inventory.variables.update(variables)
-    control_plane.assign(inventory.site())
-    for host, database in (("h0", ABSENT), ("h1", second)):
-        result = {"failed": not database, "checks": [{"type": "cluster_info", "converged": True, "result": {"databases": [database]}}]}
+    for host, database in (("h0", ABSENT), ("h4", second))[:2 if second else 1]:
+        result = {"checks": [{"type": "cluster_info", "converged": True, "result": {"databases": [database]}}]}
         control_plane.read(Context(inventory.site(host), lambda _name, _arguments, result=result: result))
     assert control_plane.has_no_databases(inventory.site()) is expected

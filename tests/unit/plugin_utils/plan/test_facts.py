@@ -56,7 +56,7 @@ def test_a_misspelt_reference_is_not_an_unset_variable(name):
 
 def test_a_misspelt_reference_in_a_playbook_option_is_not_its_default():
     with pytest.raises(UndefinedError, match="ovn_evacuate_nics"):
-        facts.Facts(inventory(ovn_evacuate_nics=trusted("{{ typo }}")).site()).require_evaluated()
+        facts.Facts(inventory(common_playbook="evacuate", ovn_evacuate_nics=trusted("{{ typo }}")).site()).require_evaluated()
 
 
 def test_a_dedicated_central_host_need_not_evaluate_chassis_settings():

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""After the survey, the site playbook starts no task for hosts without work. The databases are real, and the hosts simulated."""
+"""After the survey, the site playbook includes no role for hosts without work. The databases are real, and the hosts simulated."""
 
 import re
 
@@ -23,13 +23,13 @@ def cloud(short_path, schema_root):
 
 
 def tasks_of(run, host):
-    return sum(map(int, re.search(rf"^{host} +: ok=(\d+).*skipped=(\d+)", run.text, re.MULTILINE).groups()))
+    return int(re.search(rf"^{host} +: ok=(\d+)", run.text, re.MULTILINE)[1])
 
 
-def test_a_host_without_work_runs_two_tasks(cloud):
+def test_a_host_without_work_runs_only_the_survey(cloud):
     run = cloud.play("site.yml")
     assert run.status == 0 and run.on("chassis") == run.on("nics") == ["h6"], run.text
-    assert tasks_of(run, "h4") == tasks_of(run, "h5") == 2
+    assert tasks_of(run, "h4") == tasks_of(run, "h5") == 3
 
 
 @pytest.mark.long
@@ -43,8 +43,8 @@ def test_the_run_continues_if_the_first_host_is_down_and_the_only_busy_host_fail
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("options", [("--limit", "h6"), ("--limit", "h4,h5,h6"), ("-e", "ovn_serial=3")])
-def test_limits_and_batches(cloud, options):
+@pytest.mark.parametrize("options", [("--limit", "h6"), ("--limit", "h4,h5,h6")])
+def test_limits(cloud, options):
     run = cloud.play("site.yml", *options)
     assert run.status == 0 and run.on("chassis") == run.on("nics") == ["h6"], run.text
 
@@ -58,7 +58,7 @@ def test_a_failed_task_that_runs_once_ends_the_playbook(cloud):
 
 
 @pytest.mark.long
-def test_a_central_host_with_a_bad_setting_fails_instead_of_the_host_that_reads_it(cloud):
+def test_only_the_central_host_with_a_bad_setting_fails(cloud):
     cloud.centrals["central"]["ovn_rbac"] = "{{ 'perhaps' }}"
     run = cloud.play("site.yml", "--tags", "central")
     assert run.status == 2 and re.findall(r"^fatal: \[(\w+)", run.text, re.MULTILINE) == ["central"] and "ovn_rbac" in run.text, run.text

@@ -101,8 +101,6 @@ def test_a_new_host_involves_only_the_first_host_and_hosts_with_ufw():
     assert participants(site) == {"validation": ["h0", "h4"], "chassis": ["h0", "h6"], "uplinks": ["h0", "h6"],
                                   "networks": ["h0", "h6"], "removal": ["h0", "h6"], "summary": ["h0"]}
     site.play["__common_play"] = "chassis"
-    assert Work(site.site()).pattern == ["h0", "h6", "ovn_chassis"]
-    site.variables["ovn_serial"] = 2
     assert Work(site.site()).pattern == ["ovn_chassis"]
 
 
