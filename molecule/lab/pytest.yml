@@ -26,6 +26,8 @@
           - --durations=5
           - "{{ lab_tests }}"
       environment:
+        # LAB_ANSIBLE_BIN selects another ansible-core for the playbooks that the tests run.
+        PATH: "{{ query('ansible.builtin.env', 'LAB_ANSIBLE_BIN', 'PATH') | select | join(':') }}"
         PYTHONPATH: "{{ lab_python }}:{{ lookup('ansible.builtin.env', 'ANSIBLE_COLLECTIONS_PATH') }}"
       register: lab_pytest
       changed_when: false
