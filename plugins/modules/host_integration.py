@@ -15,6 +15,7 @@ description:
   - That file is not written on a host that has neither apt nor needrestart.
   - On a chassis, also adds a drop-in to C(ovs-vswitchd.service), which deletes a C(flow-restore-wait) flag that ovn-controller has set.
     With that flag, no bridge forwards packets after a reboot until the host reaches the southbound database.
+  - The drop-in also disables BFD on OVN's tunnels until ovn-controller enables it, so that a booting gateway attracts no traffic.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A flow-restore-wait flag that ovn-controller has left does not stop the bridges when ovs-vswitchd starts."""
+"""The flow-restore-wait flag and the BFD settings that ovn-controller has left are deleted when ovs-vswitchd starts."""
 
 from __future__ import annotations
 
@@ -21,6 +21,13 @@ def set_flag(host, by_controller):
     subprocess.run(["ovs-vsctl", f"--db={host.server.endpoint}", "--no-wait", "set", "Open_vSwitch", ".", *keys], check=True)
 
 
+def run_drop_in(host, state):
+    (host.folder / "db.sock").symlink_to(host.server.socket)
+    for command in DROP_IN.split("ExecStartPre=-")[1:]:
+        shell, option, script = shlex.split(command.replace("\\\n", " "), comments=True)
+        subprocess.run([shell, option, f"systemctl() {{ echo {state}; }}; {script}"], env={**os.environ, "OVS_RUNDIR": str(host.folder)}, check=True)
+
+
 def has_flag(host):
     return FLAG in host.rows("Open_vSwitch", "other_config")[0]["other_config"]
 
@@ -28,9 +35,7 @@ def has_flag(host):
 @pytest.mark.parametrize("by_controller, state, kept", [(True, "inactive", False), (True, "reloading", True), (False, "inactive", True)])
 def test_the_drop_in_deletes_only_the_flag_of_ovn_controller(host, by_controller, state, kept):
     set_flag(host, by_controller)
-    (host.folder / "db.sock").symlink_to(host.server.socket)
-    shell, option, script = shlex.split(DROP_IN.partition("ExecStartPre=-")[2].replace("\\\n", " "))
-    subprocess.run([shell, option, f"systemctl() {{ echo {state}; }}; {script}"], env={**os.environ, "OVS_RUNDIR": str(host.folder)}, check=True)
+    run_drop_in(host, state)
     assert has_flag(host) == kept
 
 
@@ -39,3 +44,12 @@ def test_removing_the_chassis_deletes_the_flag_of_ovn_controller(host, by_contro
     set_flag(host, by_controller)
     host.run("chassis", state="absent")
     assert has_flag(host) != by_controller and MANAGED_RESTORE not in host.external_ids
+
+
+@pytest.mark.parametrize("state, kept", [("inactive", {"other"}), ("reloading", {"other", "ovn-a-0", "ovn-b-0"})])
+def test_the_drop_in_disables_bfd_only_on_the_tunnels_of_ovn(host, state, kept):
+    commands = ["add-br br0", *(f"add-port br0 ovn-{name}-0 external_ids:ovn-chassis-id={name}@198.18.0.1" for name in "ab"), "add-port br0 other",
+                *(f"set Interface {name} bfd:enable=true" for name in ("other", "ovn-a-0", "ovn-b-0"))]
+    subprocess.run(["ovs-vsctl", f"--db={host.server.endpoint}", "--no-wait", *" -- ".join(commands).split()], check=True)
+    run_drop_in(host, state)
+    assert {row["name"] for row in host.rows("Interface", "name", "bfd") if row["bfd"]} == kept
