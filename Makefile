@@ -17,7 +17,7 @@ endif
 T := tests/tools
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-down test test-integration test-long lint docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel bench bench-bgp bench-containers bench-engine bench-scale clean setup
+.PHONY: help demo demo-down test test-integration test-long lint docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel bench bench-bgp bench-containers bench-engine bench-failover bench-scale clean setup
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-17s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -89,10 +89,13 @@ bench-containers: ## compare container start times on OVN and on the runtime's b
 bench-engine: ## benchmark the modules against ovn-nbctl and raw transactions, without containers
 	@$(T)/bench-engine
 
+bench-failover: ## measure gateway failovers, and count false ones under CPU load (not part of make bench)
+	@$(T)/bench-failover $(ARGS)
+
 bench-scale: ## measure controller time and memory for 100 simulated hosts and 1,000 instances (not part of make bench)
 	@$(T)/bench-scale
 
-bench bench-bgp bench-containers: setup-lab
+bench bench-bgp bench-containers bench-failover: setup-lab
 bench-engine bench-scale table unit: setup-unit
 release: setup-lint
 

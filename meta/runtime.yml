@@ -21,6 +21,7 @@ action_groups:
     - survey
     - transit_switch
     - undo_history
+    - uplink_failover
   # Options of the connection to OVN's databases, once for all:
   #   module_defaults:
   #     group/overlay.ovn.northbound: {nb_connection: ["tcp:198.18.0.11:6641"]}
@@ -231,3 +232,4 @@ plugin_routing:
     upgrade_info: {action_plugin: overlay.ovn._launcher}
     upgrade_step: {action_plugin: overlay.ovn._launcher}
     uplink: {action_plugin: overlay.ovn._launcher}
+    uplink_failover: {action_plugin: overlay.ovn._launcher}

@@ -29,7 +29,7 @@
         common_tags: &stages
           [central, chassis, uplinks, networks, nics,
            ovn_backup_schedule, ovn_bgp, ovn_containers, ovn_external_ports, ovn_interconnect, ovn_ipsec, ovn_lxd,
-           ovn_metrics, ovn_published_ports, ovn_underlay_firewall]
+           ovn_metrics, ovn_published_ports, ovn_underlay_firewall, ovn_uplink_failover]
         common_limit: true
 
 # The chassis come first, so that the resource lists are read from the same host as in the plays that apply them.
@@ -58,7 +58,7 @@
   tasks:
     - name:
         Run the planned roles (underlay_firewall, external_ports, ipsec, interconnect, containers, lxd, published_ports, bgp,
-        backup_schedule, metrics, uplink, common, central)  # noqa: key-order[task]
+        uplink_failover, backup_schedule, metrics, uplink, common, central)  # noqa: key-order[task]
       <<: &planned_roles
         ansible.builtin.include_role:
           name: overlay.ovn.{{ __common_step.include.role }}
@@ -126,8 +126,8 @@
   <<: *planned_hosts
   tasks:
     - name:
-        Run the planned roles (common, external_ports, interconnect, containers, published_ports, bgp, backup_schedule,
-        metrics, underlay_firewall)  # noqa: key-order[task]
+        Run the planned roles (common, external_ports, interconnect, containers, published_ports, bgp, uplink_failover,
+        backup_schedule, metrics, underlay_firewall)  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Remove obsolete gateways and uplinks  # noqa: key-order[play]

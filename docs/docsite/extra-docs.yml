@@ -27,6 +27,7 @@ sections:
       - guide_changes
       - guide_pruning
       - guide_maintenance
+      - guide_failure_detection
       - guide_cluster
       - guide_health
       - guide_backup

@@ -95,7 +95,7 @@ membership:
   returned: when O(membership=true) and the southbound database is reachable
   type: dict
 northd_options:
-  description: The probe and backoff intervals of ovn-northd in C(NB_Global). An unset key is null, and one that OVN does not support is omitted.
+  description: The timers of ovn-northd and of BFD in C(NB_Global). An unset key is null, and one that OVN does not support is omitted.
   returned: when O(document_only=true)
   type: dict
   sample: {northd_probe_interval: "60000", northd-backoff-interval-ms: null}
@@ -190,7 +190,9 @@ networks:
       description: The router's IPv6 address on the uplink.
       type: str
     chassis:
-      description: The gateway chassis of the network, with their failover priorities.
+      description:
+        - The gateway chassis of the network, with their normal failover priorities.
+        - A chassis that M(overlay.ovn.uplink_failover) currently ranks last also has C(demoted=true).
       type: list
       elements: dict
     active_chassis:

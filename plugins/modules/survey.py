@@ -55,7 +55,7 @@ options:
                   pki_info, pki_certificate, cluster_info, deployment, health_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
                   ovs_patch, ovs_manager, uplink, nics, managed_bridges, ufw, firewall, installable, rpm_releases, addresses,
                   external_ports, interconnect, interconnect_daemon, ipsec_host, ipsec_info, lxd_connection,
-                  bgp_speaker, container_driver, underlay_firewall, published_ports, backup_timer, metrics_timer]
+                  bgp_speaker, container_driver, underlay_firewall, published_ports, backup_timer, metrics_timer, uplink_failover]
       args:
         description:
           - The arguments of the check, such as the package names for a V(packages) check. If O(checks[].type) is a module name, pass the

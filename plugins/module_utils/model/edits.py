@@ -99,13 +99,14 @@ class Entries(Edit):
     """Entries of a text that is a list or a map, such as C(ovn-bridge-mappings) (physnet:bridge,physnet:bridge).
 
     C(items) maps a name to its value, or to True for an entry without one, or to None for an entry that shall go.
-    Entries that are not named keep their text and their place; with C(exact) they go.
+    Entries that are not named keep their text and their place; with C(exact) they go, unless they are in C(kept).
     """
 
     items: dict = field(default_factory=dict)
     pair: str = ":"
     separator: str = ","
     exact: bool = False
+    kept: tuple[str, ...] = ()
 
     def apply(self, old: str | None) -> str | None:
         left = {name: self._join(name, value) for name, value in self.items.items() if value is not None}
@@ -114,7 +115,7 @@ class Entries(Edit):
             name = part.partition(self.pair)[0]
             if name in self.items:
                 part = left.pop(name, "")
-            elif self.exact:
+            elif self.exact and name not in self.kept:
                 continue
             entries += [part] if part else []
         return self.separator.join([*entries, *left.values()]) or None

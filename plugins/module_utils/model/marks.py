@@ -38,6 +38,8 @@ UPLINK_MARK = "overlay_uplink"
 ENTRY_MARKS = frozenset((NETWORK_MARK, NIC_MARK, ACL_MARK, ADDRESS_SET_MARK, FORWARD_MARK, LOAD_BALANCER_MARK, PEER_MARK, INTERCONNECT_MARK, UPLINK_MARK))
 # On the port of a NIC without static addresses: the addresses that were allocated to it.
 ADDRESSES_MARK = "overlay_addresses"
+# On an HA_Chassis row whose priority the uplink failover service has overridden: its normal priority.
+PRIORITY_MARK = "overlay_priority"
 # The network that a NIC's or an ACL's row belongs to.
 NIC_NETWORK_MARK = "overlay_nic_network"
 ACL_NETWORK_MARK = "overlay_acl_network"
@@ -84,6 +86,8 @@ BEFORE_MARK = "overlay_before:"
 PORT_BEFORE_MARK = "overlay_before"
 # The uplinks that are mapped to unmanaged bridges, in ovn-bridge-mappings format.
 MAPPED_MARK = "overlay_uplinks"
+# An item of ovn-cms-options: the uplinks without carrier, separated by colons.
+FAILED_UPLINKS = "overlay_failed_uplinks"
 # On the port of a temporarily closed interface: the interface type to restore.
 TYPE_MARK = "overlay_type"
 # On the port of an external interface or tunnel: the settings that the interface had before it was attached, as JSON.

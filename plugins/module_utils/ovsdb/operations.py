@@ -27,6 +27,11 @@ def mutate(table: str, where: list, mutations: list) -> dict:
     return {"op": "mutate", "table": table, "where": where, "mutations": mutations}
 
 
+def set_external_id(table: str, where: list, key: str, value: str | None) -> dict:
+    """Set one key of external_ids, or delete it if the value is None."""
+    return mutate(table, where, [["external_ids", "delete", key], ["external_ids", "insert", ["map", [] if value is None else [[key, value]]]]])
+
+
 def delete(table: str, where: list) -> dict:
     return {"op": "delete", "table": table, "where": where}
 

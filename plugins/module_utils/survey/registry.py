@@ -126,6 +126,12 @@ def _timers() -> dict[str, Task]:
     return {"backup_timer": Task(backup.ARGUMENTS, backup.run_backup_timer), "metrics_timer": Task(metrics.ARGUMENTS, metrics.run_metrics_timer)}
 
 
+def _uplink_failover() -> dict[str, Task]:
+    from ..features.uplink_failover import task
+
+    return {"uplink_failover": Task(task.ARGUMENTS, task.run_uplink_failover)}
+
+
 LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     **dict.fromkeys(("packages", "services", "file", "port", "host_config", "host_integration"), _system),
     **dict.fromkeys(("pki_info", "pki_certificate"), _certificates),
@@ -146,4 +152,5 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     "underlay_firewall": _underlay_firewall,
     "published_ports": _published_ports,
     **dict.fromkeys(("backup_timer", "metrics_timer"), _timers),
+    "uplink_failover": _uplink_failover,
 }

@@ -16,11 +16,12 @@ def gateway_moves(compiled: Compiled) -> list[dict[str, str]]:
     for row in compiled.want.rows:
         if row.ref.table is nb.HA_CHASSIS and row.state == "present":
             desired.setdefault(row.place.parent.key[0], []).append(row)
+    observed = compiled.document.observed
     moves = []
     # The dictionary's own method does not add all networks to the read set.
     for name, network in sorted(dict.items(compiled.document.networks)):
         group = network.settings.names.chassis_group
-        before = compiled.document.observed.members.get(group)
+        before = {**observed.members.get(group, {}), **observed.priority_overrides.get(group, {})}
         after = {row.ref.key[0]: row.columns["priority"] for row in desired.get(group, ())}
         if before and after and _preferred(before) != _preferred(after):
             moves.append({"network": name, "from": _preferred(before), "to": _preferred(after)})

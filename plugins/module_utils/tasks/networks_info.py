@@ -20,6 +20,7 @@ from ..network.document.allocations import address_usage
 from ..network.document.compiler import DocumentChange, survey
 from ..network.document.damage import damage
 from ..network.document.kinds import KINDS
+from ..network.gateway.demotion import demoted
 from ..network.listener.published import published_ports
 from ..network.state.document import Document, Network
 from ..network.state.nic import Nic
@@ -78,7 +79,7 @@ def _stored(params: dict, connection: Connection) -> dict:
     with connection.northbound() as session:
         memory = read_memory(session)
         counters = session.read([op.select("NB_Global", [], ["nb_cfg", "sb_cfg", "hv_cfg", "options"])])[0]
-        keys = {"northd_probe_interval", "northd-backoff-interval-ms"} - unsupported_keys(session)
+        keys = {"northd_probe_interval", "northd-backoff-interval-ms", "bfd-min-rx", "bfd-min-tx", "bfd-mult"} - unsupported_keys(session)
     pending = [stage for row in counters for stage in ("sb", "hv") if row[f"{stage}_cfg"] < row["nb_cfg"]]
     return {"changed": False, "pending": pending, "northd_options": {key: row["options"].get(key) for row in counters for key in keys},
             "document": _document([each for each in memory if _is_chosen(each, params)])}
@@ -106,7 +107,7 @@ def _all(params: dict, connection: Connection) -> dict:
         **_differences(outcome, seen["stored"]),
         **({"strangers": others, "wrong_mac_bindings": wrong_mac_bindings(connection, document)} if params["strangers"] else {}),
         "findings": [*map(str, [*seen["compiled"].findings, *faults]), *map(damage, document.observed.unread)],
-        "networks": [_network(network, south) for name, network in sorted(document.networks.items()) if _named(name, params)],
+        "networks": [_network(network, document, south) for name, network in sorted(document.networks.items()) if _named(name, params)],
         "nics": [_nic(nic, document, south) for nic in nics if _of_instance(nic.instance, nic.network, params)],
         **address_usage(document, params["names"]),
         "published_ports": published_ports(document),
@@ -176,8 +177,9 @@ def _document(memory: list[Remembered]) -> dict[str, list[dict]]:
     return {kind: document.get(kind, []) for kind in KINDS}
 
 
-def _network(network: Network, south: dict) -> dict:
+def _network(network: Network, document: Document, south: dict) -> dict:
     settings = network.settings
+    failed = demoted(network.members, document.observed.priority_overrides.get(network.names.chassis_group, {}))
     return {
         "name": network.name,
         "base_name": network.names.base,
@@ -186,7 +188,8 @@ def _network(network: Network, south: dict) -> dict:
         **{f"ipv{version}_address": _text(side.interface) for version, side in settings.sides.items()},
         **{f"uplink_ipv{version}_address": str(network.outer[version].ip) if version in network.outer else None for version in (4, 6)},
         "active_chassis": south["bound"].get(f"cr-{network.names.external_router_port}", {}).get("chassis"),
-        "chassis": [{"name": name, "priority": number} for name, number in sorted(network.members.items())],
+        "chassis": [{"name": name, "priority": number, **({"demoted": True} if name in failed else {})}
+                    for name, number in sorted(network.members.items())],
     }
 
 

@@ -20,6 +20,8 @@ from .variables import require_resolved
 # The key in NB_Global and the smallest value of each variable.
 NORTHD = {"ovn_northd_probe_interval": ("northd_probe_interval", 1000), "ovn_northd_backoff_interval": ("northd-backoff-interval-ms", 0)}
 LARGEST = 2**31 - 1
+# BFD declares a chassis down after this many intervals without a packet. The detection time is in milliseconds.
+BFD_MULTIPLIER, SHORTEST_DETECTION, LONGEST_DETECTION = 3, 300, 60000
 
 
 class Scale(RoleSettings):
@@ -31,7 +33,11 @@ class Scale(RoleSettings):
 
     @exported
     def northd_options(self) -> dict[str, str]:
-        return {key: str(value) for name, (key, least) in NORTHD.items() if (value := self._number(name, least)) is not None}
+        options = {key: self._number(name, least) for name, (key, least) in NORTHD.items()}
+        if detection := self._number("ovn_gateway_detection_time", SHORTEST_DETECTION, LONGEST_DETECTION):
+            interval = detection // BFD_MULTIPLIER
+            options |= {"bfd-min-rx": interval, "bfd-min-tx": interval, "bfd-mult": BFD_MULTIPLIER}
+        return {key: str(value) for key, value in options.items() if value is not None}
 
     @property
     def stored_northd_options(self) -> dict[str, str | None]:
@@ -63,8 +69,8 @@ class Scale(RoleSettings):
         return [entry if "chassis" in given else limit.apply(entry, [chassis for network, chassis in published if network == entry["name"]])
                 for given, entry in zip(site.resources.networks, entries)]
 
-    def _number(self, name: str, least: int) -> int | None:
+    def _number(self, name: str, least: int, most: int = LARGEST) -> int | None:
         value = require_resolved(self.variables.get(name))
-        if value is not None and not (str(value).isdecimal() and least <= int(value) <= LARGEST):
-            raise InvalidInput([Fault(name, f"{value!r} is not an integer from {least} to {LARGEST}. Correct the value, or remove the variable.")])
+        if value is not None and not (str(value).isdecimal() and least <= int(value) <= most):
+            raise InvalidInput([Fault(name, f"{value!r} is not an integer from {least} to {most}. Correct the value, or remove the variable.")])
         return None if value is None else int(value)

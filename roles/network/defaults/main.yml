@@ -7,6 +7,7 @@ ovn_gateway_tunnel_test: true  # noqa: var-naming[no-role-prefix]
 # ovn_max_gateways: 5
 # ovn_northd_probe_interval: 60000
 # ovn_northd_backoff_interval: 300
+# ovn_gateway_detection_time: 3000
 ovn_prune: false  # noqa: var-naming[no-role-prefix]
 ovn_prune_ignore: []  # noqa: var-naming[no-role-prefix]
 ovn_prune_max_deletes: 20  # noqa: var-naming[no-role-prefix]

@@ -47,6 +47,13 @@ argument_specs:
           - If the variable is unset, the current value stays. OVN's default is V(0).
         type: int
         version_added: 0.3.0
+      ovn_gateway_detection_time:
+        description:
+          - Time, in milliseconds, after which the chassis consider a silent gateway failed. It must be from V(300) to V(60000).
+          - Sets C(bfd-min-rx), C(bfd-min-tx) and C(bfd-mult) for the whole site. A short time can cause false failovers on busy hosts.
+          - If the variable is unset, the current values stay. OVN's default is V(3000).
+        type: int
+        version_added: 0.4.0
       ovn_central_address: &central_address
         description:
           - IP address on which the OVN databases of a central host listen. Set it per host.

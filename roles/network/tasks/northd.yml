@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Set the timers of ovn-northd
+- name: Set the timers of ovn-northd and BFD
   overlay.ovn.nb_global:
     options: "{{ lookup('overlay.ovn._settings', 'settings.scale:Scale.northd_options') }}"
     nb_connection: "{{ __common_db.northbound }}"

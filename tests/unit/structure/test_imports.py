@@ -75,7 +75,7 @@ ALLOWED = {
     "runtime/nested": "errors input/normalize run",
     # Execution of many read-only host checks in one module run
     "survey": "features/containers features/bgp features/interconnect features/ipsec features/lxd features/timers runtime/nested "
-              "services/host_config services/host_integration errors firewall input/normalize run cluster health pki tasks",
+              "features/uplink_failover services/host_config services/host_integration errors firewall input/normalize run cluster health pki tasks",
     # Validation of planned changes against the OVN release, the RBAC permissions and the OVN template variables
     "prerequisites": "errors ovsdb model reconcile connect",
     # Code that writes the desired rows to the northbound database
@@ -146,6 +146,9 @@ ALLOWED = {
     "prerequisites/pinning": "errors ovsdb connect",
     # The systemd timers for metrics and backups, and the packaging of their programs
     "features/timers": "errors finding services/host_changes cluster pki health features/metrics",
+    # The services that demote gateways whose uplink has no carrier, and their installation
+    "features/uplink_failover": "errors finding ovsdb model arguments connect network/base/memory network/gateway/demotion host/links/names "
+                                "services/host_changes features/timers/program features/timers/timer",
     # The network drivers for Docker and Podman, and their installation
     "features/containers": "network/base/pool_names errors finding host/links/names services/host_changes features/timers/program "
                            "features/timers/timer",

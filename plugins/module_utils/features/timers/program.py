@@ -33,7 +33,7 @@ except (OSError, OvnError) as error:
 def build_program(function: Callable[..., object], main: str = MAIN) -> bytes:
     """Return an application that calls the function with the content of a JSON file. The same source always gives the same bytes.
 
-    The function's file, and the files that it imports, may use only the standard library. `main` is the template of the entry point.
+    The function's file, and the files that it imports, must not import Ansible. `main` is the template of the entry point.
     """
     files = {name.replace(MODULE_UTILS, PACKAGE).replace(".", "/") + ".py": source for name, source in _sources(function.__module__).items()}
     files |= {f"{parent}/__init__.py": "" for path in files for parent in PurePosixPath(path).parents if parent.name}

@@ -36,6 +36,8 @@ class GatewayGroup:
     rows: tuple[str, ...] = ()
     marks: dict[str, str] = field(default_factory=dict)
     on_managed_bridge: bool = False
+    # The members whose uplink has failed. C(members) has their normal priorities.
+    demoted: frozenset[str] = frozenset()
 
     @property
     def name(self) -> str:
@@ -154,9 +156,11 @@ class Leaving:
     def _last(self, place: GatewayGroup, gateways: Gateways) -> Fault | None:
         """Nobody else could carry the traffic, which this chassis may be carrying now."""
         others = sorted(set(place.members) - {self.name})
-        if self.name not in gateways.registered or not place.ports or gateways.registered & set(others):
+        usable = gateways.registered if self.name in place.demoted else gateways.registered - place.demoted
+        if self.name not in gateways.registered or not place.ports or usable & set(others):
             return None
-        rest = f"its other gateway chassis ({', '.join(others)}) are not registered in the southbound database" if others else "it has no other gateway chassis"
+        problem = "are demoted because of a failed uplink" if place.demoted & set(others) else "are not registered in the southbound database"
+        rest = f"its other gateway chassis ({', '.join(others)}) {problem}" if others else "it has no other gateway chassis"
         return Fault("name", (
             f"{self.name} is the last gateway of {place}: {rest}. Without this chassis, {place} would lose its uplink. "
             "Add another gateway chassis first, or set force: true (-e ovn_evacuate_force=true)."

@@ -10,7 +10,7 @@ from dataclasses import replace
 from ...errors import sure
 from ...model import northbound as nb
 from ...model.edits import Merge
-from ...model.marks import NETWORK_MARK
+from ...model.marks import NETWORK_MARK, PRIORITY_MARK
 from ...model.rows import Guard, Ref, Row, Scope, row
 from ..acl.log_meter import meter_rows, meter_scopes
 from ..acl.rows import acl_network_scopes, layout_mark, network_acl_rows
@@ -27,7 +27,6 @@ from ..nic.dhcp import dhcp_rows
 from ..nic.port_security import port_security_rows, port_security_scopes
 from ..nic.shared_addresses import shared_addresses
 from ..state.document import Document, Network, Observed
-from ..state.evacuation import Left
 from ..state.nic_addressing import addressing
 from ..state.settings import Settings
 from .baseline import baseline_rows
@@ -40,7 +39,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
     """The rows of a network as it shall be; rows of its that do not follow from the settings any more go with its scopes."""
     network, refs = document.networks[settings.name], Refs(settings.names)
     former = document.former_network(settings.identity)
-    rows = [*_chassis_group(network, refs, former, document.observed.evacuated, publishing_hosts(settings.name, document)),
+    rows = [*_chassis_group(network, refs, former, document.observed, publishing_hosts(settings.name, document)),
             *switch_rows(network, refs, reserved(settings.name, document), shared_addresses(settings.name, document))]
     if settings.has_router:
         rows += [*router_rows(settings, refs, network.outer, document.observed), *dhcp_rows(settings, refs), *shared_rows(network, document)]
@@ -103,12 +102,12 @@ def _behind(settings: Settings, document: Document) -> list[Prefix]:
     return [prefix for nic in document.nics_of(settings.name) for prefix in addressing(nic, document).prefixes]
 
 
-def _chassis_group(network: Network, refs: Refs, former: Settings | None, evacuated: dict[str, Left], publishers: set[str]) -> list[Row]:
+def _chassis_group(network: Network, refs: Refs, former: Settings | None, observed: Observed, publishers: set[str]) -> list[Row]:
     """The group, the chassis that are in it, and by name those that leave."""
     settings = network.settings
     if settings.uplink is None and not settings.is_incus:
         return []
-    joining, leaving = member_changes(network, former, evacuated)
+    joining, leaving = member_changes(network, former, observed.evacuated)
     staying = {name: number for name, number in network.members.items() if name not in leaving}
     assign = standby_priorities if settings.uplink and settings.uplink.bridge else priorities
     numbers = assign(settings.names.chassis_group, joining, staying, settings.chassis_order)
@@ -116,9 +115,10 @@ def _chassis_group(network: Network, refs: Refs, former: Settings | None, evacua
     ranked = sorted(numbers, key=numbers.__getitem__, reverse=True)
     if not settings.chassis_order and (best := next((name for name in ranked if name in publishers), None)) and best != ranked[0]:
         numbers = assign(settings.names.chassis_group, joining, staying, (best,))
+    overrides = observed.priority_overrides.get(settings.names.chassis_group, {})
     return [
         _group(settings, refs),
-        *(_member(settings, refs, name, number) for name, number in sorted(numbers.items())),
+        *(_member(settings, refs, name, number, overrides.get(name)) for name, number in sorted(numbers.items())),
         *(row(nb.HA_CHASSIS, (name,), state="absent", parent=refs.chassis_group) for name in leaving),
     ]
 
@@ -134,6 +134,8 @@ def _group(settings: Settings, refs: Refs) -> Row:
     return row(nb.HA_CHASSIS_GROUP, refs.chassis_group.key, {"external_ids": network_marks(settings.names)})
 
 
-def _member(settings: Settings, refs: Refs, name: str, number: int) -> Row:
+def _member(settings: Settings, refs: Refs, name: str, number: int, override: int | None) -> Row:
     columns = {"priority": number, "external_ids": network_marks(settings.names)}
+    if override is not None:
+        columns = {"priority": override, "external_ids": Merge({**network_marks(settings.names).items, PRIORITY_MARK: str(number)})}
     return row(nb.HA_CHASSIS, (name,), columns, parent=refs.chassis_group)

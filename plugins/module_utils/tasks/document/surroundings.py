@@ -8,13 +8,14 @@ from __future__ import annotations
 from ...model import northbound as nb
 from ...network.base.names import Names, base_name
 from ...network.document.takeover import is_interface, is_mac
+from ...network.gateway.demotion import current_overrides, normal_priority
 from ...network.state.document import Group
 from ...ovsdb import operations as op
 from .questions import Questions
 
 ROUTER_PORT = ("name", "networks", "mac")
 GROUP = ("_uuid", "name", "ha_chassis")
-CHASSIS = ("_uuid", "chassis_name", "priority")
+CHASSIS = ("_uuid", "chassis_name", "priority", "external_ids")
 # Of more networks than these it costs less to ask for all.
 MANY = 50
 
@@ -30,7 +31,7 @@ class Surroundings:
         self._ports: dict[str, list[str]] = {}
         self._macs: dict[str, str] = {}
         self._groups: dict[str, dict] = {}
-        self._chassis: dict[str, tuple[str, int]] = {}
+        self._chassis: dict[str, dict] = {}
         self._translated: frozenset[str] = frozenset()
 
     def ask(self, options: dict) -> None:
@@ -69,7 +70,8 @@ class Surroundings:
             "ports": dict(self._ports),
             "macs": dict(self._macs),
             "translated": self._translated,
-            "members": {name: dict(each) for name, each in members.items()},
+            "members": {name: {row["chassis_name"]: normal_priority(row) for row in rows} for name, rows in members.items()},
+            "priority_overrides": {name: current_overrides(rows) for name, rows in members.items()},
             "groups": {name: Group(row["_uuid"], row["ha_chassis"]) for name, row in self._groups.items()},
         }
 
@@ -86,4 +88,4 @@ class Surroundings:
             self.questions.ask(nb.HA_CHASSIS, [op.by_uuid(uuid)], CHASSIS, self._take_chassis)
 
     def _take_chassis(self, rows: list[dict]) -> None:
-        self._chassis.update((row["_uuid"], (row["chassis_name"], row["priority"])) for row in rows)
+        self._chassis.update((row["_uuid"], row) for row in rows)

@@ -14,6 +14,7 @@ from ...model.marks import ENTRY_MARKS, KIND_MARK, NETWORK_MARK, OWNER_MARK
 from ...model.rows import Ref
 from ...network.base.memory import recalled
 from ...network.base.names import Names, base_name
+from ...network.gateway.demotion import current_overrides, demoted, failed_uplinks, normal_priority
 from ...network.gateway.membership import GatewayGroup, Gateways, Joining, Leaving
 from ...network.state.document import Notes
 from ...network.state.evacuation import evacuated
@@ -37,7 +38,7 @@ def read_gateways(database: Database, registered: frozenset[str]) -> Gateways:
         op.select("Logical_Switch", [NETWORK], ["external_ids"]),
         op.select("Copp", [UPLINK], ["external_ids"]),
         op.select("HA_Chassis_Group", [], ["_uuid", "name", "ha_chassis", "external_ids"]),
-        op.select("HA_Chassis", [], ["_uuid", "chassis_name", "priority"]),
+        op.select("HA_Chassis", [], ["_uuid", "chassis_name", "priority", "external_ids"]),
         op.select("Logical_Router_Port", [], ["_uuid", "name", "ha_chassis_group", "gateway_chassis", "external_ids"]),
         op.select("Gateway_Chassis", [], ["_uuid", "chassis_name", "priority", "external_ids"]),
         op.select("Logical_Switch_Port", [["type", "==", "external"]], ["name", "ha_chassis_group"]),
@@ -81,15 +82,17 @@ def _network_marks(marks: dict) -> dict[str, str]:
 
 
 def _members(uuids, standing: dict) -> dict[str, int]:
-    return {standing[uuid]["chassis_name"]: standing[uuid]["priority"] for uuid in uuids if uuid in standing}
+    return {standing[uuid]["chassis_name"]: normal_priority(standing[uuid]) for uuid in uuids if uuid in standing}
 
 
 def _group(each: dict, standing: dict, users: dict, networks: dict) -> GatewayGroup:
     name, order, on_managed_bridge = networks.get(each["name"], (None, (), False))
+    members = _members(each["ha_chassis"], standing)
     return GatewayGroup(
-        Ref(nb.HA_CHASSIS_GROUP, (each["name"],)), _members(each["ha_chassis"], standing), tuple(sorted(users.get(each["_uuid"], ()))),
+        Ref(nb.HA_CHASSIS_GROUP, (each["name"],)), members, tuple(sorted(users.get(each["_uuid"], ()))),
         name, order, _is_ours(each["external_ids"]), each["_uuid"], tuple(sorted(each["ha_chassis"])),
         _network_marks(each["external_ids"]), on_managed_bridge,
+        demoted=demoted(members, current_overrides(standing[uuid] for uuid in each["ha_chassis"] if uuid in standing)),
     )
 
 
@@ -134,11 +137,14 @@ def await_gateways(connection: Connection, timeout: float, request: Joining | Le
         bound = {row.logical_port: row.chassis[0].name if row.chassis else None for row in tables["Port_Binding"]}
         # A port that ovn-northd has not made has no gateway that could be waited for.
         waiting = {port: place for port, place in places.items() if port in bound and not request.is_done(place, bound[port])}
+        # A preferred gateway that reports a failed uplink is demoted as soon as it joins.
+        failed = {row.name for row in tables["Chassis"] if failed_uplinks(row.other_config)}
+        waiting = {port: place for port, place in waiting.items() if not (place.leader() in failed and bound[port] in place.members)}
         return not waiting
 
     if not places:
         return
-    columns = {"Port_Binding": ["logical_port", "chassis"], "Chassis": ["name"]}
+    columns = {"Port_Binding": ["logical_port", "chassis"], "Chassis": ["name", "other_config"]}
     only = {"Port_Binding": ["type", "==", "chassisredirect"]} if all(port.startswith(REDIRECT) for port in places) else {}
     PROGRESS.begin(f"waiting up to {timeout} s for the gateways of {len(places)} routers")
     with connection.southbound() as session:

@@ -84,6 +84,8 @@ CHECKS = {
     "certificate-expiring": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
     "backup-age": Check(ERROR, "Run the overlay.ovn.backup playbook, and check the job that should create the backups."),
     "router-path-unconfirmed": Check(WARNING, "Test the connection from an instance."),
+    "gateway-demoted": Check(WARNING, "Check the cable and the switch port. The gateway returns when the carrier is stable. "
+                                      "If ovn_uplink_failover is off, evacuate the host and return it to service."),
     "uplink-capacity": Check(WARNING, "Move some networks to another uplink."),
     "unmanaged-rule": Check(WARNING, "Delete the rule, or declare it in the inventory instead."),
     "nic-orphaned": Check(WARNING, f"Add the instance to ovn_instances, with state: absent to remove its interface, and run {SITE}."),

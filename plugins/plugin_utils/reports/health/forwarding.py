@@ -66,7 +66,7 @@ def nics(site: Site) -> Iterator[Finding]:
 
 
 def uplinks(site: Site) -> Iterator[Finding]:
-    """Yield the gateways, active or not, that cannot use an uplink. OVN does not fail over because of an uplink."""
+    """Yield the gateways, active or not, that cannot use an uplink."""
     required = required_uplinks(site.info)
     answers: dict[str, dict[str, bool]] = {}
     for host, state in site.subsets("forwarding").items():
@@ -84,6 +84,17 @@ def uplinks(site: Site) -> Iterator[Finding]:
                 answers.setdefault(name, {})[host] = uplink["gateway_answers"]
     for name, by_host in answers.items():
         yield from _silent_router(name, by_host)
+
+
+def demotions(site: Site) -> Iterator[Finding]:
+    """Yield the gateways that uplink failover ranks last. A demotion is reported even if the feature has been turned off since."""
+    networks: dict[str, list[str]] = {}
+    for network in site.info.get("networks", ()):
+        for gateway in network["chassis"]:
+            if gateway.get("demoted"):
+                networks.setdefault(gateway["name"], []).append(network["name"])
+    for chassis, names in networks.items():
+        yield Finding("gateway-demoted", f"gateway {chassis} is demoted for {first_few(names)}, because its uplink lost its carrier", related=(chassis,))
 
 
 def _outage(uplink: Result | None, host: str) -> tuple[str, str] | None:

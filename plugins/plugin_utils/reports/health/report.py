@@ -21,7 +21,7 @@ from .site import Site
 EVALUATORS = (
     control_plane.quorum, control_plane.databases, control_plane.daemons, control_plane.progress, control_plane.versions,
     data_plane.tunnels, data_plane.tunnel_mtu, data_plane.address_ranges, data_plane.reachability,
-    forwarding.flows, forwarding.nics, forwarding.uplinks, hosts.access, hosts.certificates, hosts.disks, hosts.features,
+    forwarding.flows, forwarding.nics, forwarding.uplinks, forwarding.demotions, hosts.access, hosts.certificates, hosts.disks, hosts.features,
     forwarding.conntrack, identity.settings, identity.duplicates, identity.addresses, identity.ports, rules.unmanaged, capacity.uplinks,
 )
 SEVERITIES = (ERROR, UNKNOWN, WARNING)

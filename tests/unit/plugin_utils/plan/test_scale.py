@@ -45,6 +45,11 @@ def test_invalid_values(name, value):
     assert [each.path for each in caught.value.faults] == [name]
 
 
+@pytest.mark.parametrize("value", [3, "1s", 60001])
+def test_invalid_detection_times(value):
+    test_invalid_values("ovn_gateway_detection_time", value)
+
+
 def membership(active, *members, evacuated=()):
     chassis = [{"name": name, "priority": 100 - index} for index, name in enumerate(members)]
     return {"gateways": [{"network": "a", "group": "overlay-a", "active_chassis": active, "chassis": chassis}],

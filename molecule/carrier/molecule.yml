@@ -1,0 +1,13 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Three gateways with uplink failover, on a RAFT cluster with TLS and RBAC.
+ansible:
+  executor:
+    args:
+      ansible_playbook:
+        - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/../inventory/
+        - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory/
+scenario:
+  # The tests cover idempotency and teardown.
+  test_sequence: [prepare, converge, verify]

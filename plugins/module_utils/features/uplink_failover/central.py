@@ -1,0 +1,139 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The service on a central host. It demotes the gateways that report a failed uplink, and restores their priorities afterwards.
+
+All instances are active, so the loss of one needs no election. They cannot contradict each other: the replicas only wake them, and each
+decision uses fresh rows from the RAFT leaders and commits only if the members are unchanged.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator, Mapping
+from contextlib import closing, suppress
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from ...connect import Connection
+from ...errors import Conflict
+from ...model.marks import KIND_MARK, NETWORK_MARK, PRIORITY_MARK
+from ...network.base.memory import recalled
+from ...network.gateway.demotion import desired_overrides, failed_uplinks, normal_priority
+from ...ovsdb import operations as op
+from ...ovsdb.session import Session
+from .daemon import Watch, log, report_working, run_forever
+
+MEMBER = ["chassis_name", "priority", "external_ids"]
+CHASSIS = ["name", "other_config"]
+# The switches store the uplink of each network.
+NORTHBOUND = {"HA_Chassis": MEMBER, "Logical_Switch": ["external_ids"]}
+# Each running instance holds or awaits this OVSDB lock, so an instance that has stopped can tell whether it was the last one.
+LOCK = "overlay_ovn_uplink_failover"
+# Seconds to wait for the reports of other gateways. If a shared switch restarts, they all fail and recover together, and nothing should move.
+FAILURE_DELAY, RECOVERY_DELAY = 0.2, 2.0
+# The longest time, in seconds, for which a northbound change goes unnoticed.
+POLL = 0.2
+
+# Pairs of a chassis and its failed uplink.
+Failures = set[tuple[str, str]]
+
+
+@dataclass(frozen=True)
+class Group:
+    """The HA chassis group of a network, with its HA_Chassis rows by chassis. `uplink` is None if the network must not move."""
+
+    name: str
+    uplink: str | None
+    members: Mapping[str, Mapping[str, Any]]
+
+
+def serve(settings: dict[str, Any]) -> None:
+    """Run the service."""
+    run_forever(partial(_watch, Connection.of(settings)))
+
+
+def withdraw(settings: dict[str, Any]) -> None:
+    """Restore all priorities, unless another instance is running to keep them current."""
+    with Connection.of(settings).northbound() as session, closing(Watch(session, {"NB_Global": ["name"]})) as watch:
+        watch.idl.set_lock(LOCK)
+        while not watch.idl.is_lock_contended:
+            if watch.idl.has_lock and _apply(session, _read_groups(session), set()):
+                return
+            watch.changed(POLL)
+
+
+def update_priorities(northbound: Session, southbound: Session) -> bool:
+    """Apply the reports of the chassis. Return False if another client changed a member in the meantime."""
+    # In this order, the reports are never older than the priorities that another instance has written.
+    groups = _read_groups(northbound)
+    chassis = southbound.read([op.select("Chassis", [], CHASSIS)])[0]
+    return _apply(northbound, groups, {(row["name"], uplink) for row in chassis for uplink in failed_uplinks(row["other_config"])})
+
+
+def _watch(connection: Connection) -> None:
+    with connection.northbound() as nb, closing(Watch(nb, NORTHBOUND)) as north, \
+            connection.southbound() as sb, closing(Watch(sb, {"Chassis": CHASSIS})) as south:
+        north.idl.set_lock(LOCK)
+        failures = _failures(south)
+        due: float | None = 0
+        while True:
+            if due is not None and time.monotonic() >= due and update_priorities(nb, sb):
+                due = None
+            report_working()
+            if south.changed(POLL) and (current := _failures(south)) != failures:
+                due = time.monotonic() + (FAILURE_DELAY if current - failures else RECOVERY_DELAY)
+                failures = current
+            if north.changed(0) and due is None and (failures or any(PRIORITY_MARK in row.external_ids for row in north.rows("HA_Chassis"))):
+                due = 0
+
+
+def _failures(south: Watch) -> Failures:
+    return {(row.name, uplink) for row in south.rows("Chassis") for uplink in failed_uplinks(row.other_config)}
+
+
+def _read_groups(session: Session) -> list[Group]:
+    """Return the groups of this collection's networks."""
+    groups, members, switches, uplinks = session.read([
+        op.select("HA_Chassis_Group", [], ["name", "ha_chassis", "external_ids"]), op.select("HA_Chassis", [], ["_uuid", *MEMBER]),
+        *(op.select(table, [["external_ids", "includes", ["map", [[KIND_MARK, kind]]]]], ["external_ids"])
+          for table, kind in (("Logical_Switch", "networks"), ("Copp", "uplinks"))),
+    ])
+    # Each host has its own managed bridge, whose ports do not lead to the external network.
+    managed = {options.get("name") for options in map(_stored_options, uplinks) if options.get("managed")}
+    uplink_of = {row["external_ids"].get(NETWORK_MARK): uplink for row in switches if (uplink := _stored_options(row).get("network")) not in managed}
+    rows = {row["_uuid"]: row for row in members}
+    return [Group(group["name"], uplink_of.get(base), {rows[uuid]["chassis_name"]: rows[uuid] for uuid in group["ha_chassis"]})
+            for group in groups if (base := group["external_ids"].get(NETWORK_MARK))]
+
+
+def _stored_options(row: Mapping[str, Any]) -> dict[str, Any]:
+    return recalled(row["external_ids"], {"name": {"type": "str"}, "network": {"type": "str"}}) or {}
+
+
+def _apply(session: Session, groups: list[Group], failures: Failures) -> bool:
+    """Write all changes in one transaction, and return whether the groups are now current."""
+    changes = [change for group in groups for change in _changes(group, failures)]
+    with suppress(Conflict):
+        if changes:
+            session.commit([operation for _message, operations in changes for operation in operations])
+            log("\n".join(message for message, _operations in changes))
+        return True
+    return False
+
+
+def _changes(group: Group, failures: Failures) -> Iterator[tuple[str, list[dict[str, Any]]]]:
+    """Yield a log message and the operations for each member whose row is outdated."""
+    normal = {name: normal_priority(row) for name, row in group.members.items()}
+    overrides = desired_overrides(normal, {chassis for chassis, uplink in failures if uplink == group.uplink})
+    for name, row in group.members.items():
+        priority, saved = (overrides[name], str(normal[name])) if name in overrides else (normal[name], None)
+        if (priority, saved) != (row["priority"], row["external_ids"].get(PRIORITY_MARK)):
+            where = [op.by_uuid(row["_uuid"])]
+            before = {"priority": row["priority"], "external_ids": ["map", list(row["external_ids"].items())]}
+            yield f"{group.name}: {name} has the {'temporary' if saved else 'normal'} priority {priority}.", [
+                op.expect("HA_Chassis", where, list(before), [before]),
+                op.update("HA_Chassis", where, {"priority": priority}),
+                op.set_external_id("HA_Chassis", where, PRIORITY_MARK, saved),
+            ]

@@ -1,0 +1,94 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The service on a gateway. It lists uplinks without carrier in ovn-cms-options, which ovn-controller copies to the southbound database."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterable, Sequence
+from contextlib import closing
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from ...connect import Connection
+from ...host.links.names import uplink_pair
+from ...model.edits import Entries
+from ...model.marks import FAILED_UPLINKS
+from ...network.gateway.demotion import CMS_OPTIONS, failed_uplinks
+from ...ovsdb import operations as op
+from ...ovsdb.session import Session
+from .daemon import TICK, Watch, log, report_working, run_forever
+from .damping import Damper
+
+COLUMNS = {"Open_vSwitch": ["external_ids"], "Bridge": ["name", "ports"], "Port": ["interfaces", "external_ids"],
+           "Interface": ["name", "type", "link_state", "error"]}
+# The types of Open vSwitch interfaces that have a carrier. The dummy datapath simulates one.
+PHYSICAL = ("", "system", "dpdk", "afxdp", "afxdp-nonpmd", "dummy")
+
+
+def serve(settings: dict[str, Any]) -> None:
+    """Run the service."""
+    run_forever(partial(_watch, Connection.of(settings), settings["hold_time"], {}))
+
+
+def withdraw(settings: dict[str, Any]) -> None:
+    """Delete the report, which nothing would keep current."""
+    with Connection.of(settings).open_vswitch() as session:
+        _report(session, ())
+
+
+def watched_interfaces(watch: Watch) -> dict[str, list[Any]]:
+    """Return the Interface rows that connect each uplink to its network. The list is empty if their carrier does not show a failure."""
+    bridges = {bridge.name: bridge for bridge in watch.rows("Bridge")}
+    found = {}
+    for mapping in _external_ids(watch).get("ovn-bridge-mappings", "").split(","):
+        uplink, _colon, bridge = mapping.strip().partition(":")
+        if bridge in bridges:
+            interfaces = [each for port in bridges[bridge].ports if "ovn-localnet-port" not in port.external_ids
+                          for each in port.interfaces if each.type != "internal"]
+            hidden = any(each.type not in PHYSICAL or each.name in uplink_pair(uplink) or _is_vlan_of(each.name, bridges) for each in interfaces)
+            found[uplink] = [] if hidden else interfaces
+    return found
+
+
+def _is_vlan_of(interface: str, bridges: Iterable[str]) -> bool:
+    return any(Path("/sys/class/net", interface, f"lower_{bridge}").exists() for bridge in bridges)
+
+
+def _carrier(interfaces: Sequence[Any]) -> bool | None:
+    """Return whether any interface has a carrier, or None until ovs-vswitchd has reported it. A missing device has only an error."""
+    if any(each.link_state == ["up"] for each in interfaces):
+        return True
+    return False if all(each.link_state or each.error for each in interfaces) else None
+
+
+def _external_ids(watch: Watch) -> dict[str, str]:
+    return next((row.external_ids for row in watch.rows("Open_vSwitch")), {})
+
+
+def _watch(connection: Connection, hold_time: int, dampers: dict[str, Damper]) -> None:
+    with connection.open_vswitch() as session, closing(Watch(session, COLUMNS)) as watch:
+        while True:
+            reported, now = failed_uplinks(_external_ids(watch)), time.monotonic()
+            carriers = {uplink: _carrier(interfaces) for uplink, interfaces in watched_interfaces(watch).items() if interfaces}
+            for uplink in dampers.keys() - carriers.keys():
+                del dampers[uplink]
+            for uplink, carrier in carriers.items():
+                dampers.setdefault(uplink, Damper(hold_time, uplink in reported)).update(carrier, now)
+            if (failed := {uplink for uplink, damper in dampers.items() if damper.failed}) != reported:
+                _report(session, sorted(failed))
+            report_working()
+            watch.changed(min([TICK, *(damper.deadline - now for damper in dampers.values())]))
+
+
+def _report(session: Session, uplinks: Sequence[str]) -> None:
+    """Replace this service's item of ovn-cms-options. Raise Conflict if another client changes external_ids at the same time."""
+    for row in session.read([op.select("Open_vSwitch", [], ["external_ids"])])[0]:
+        before = row["external_ids"]
+        if failed_uplinks(before) != set(uplinks):
+            options = Entries({FAILED_UPLINKS: ":".join(uplinks) or None}, pair="=").apply(before.get(CMS_OPTIONS))
+            session.commit([op.expect("Open_vSwitch", [], ["external_ids"], [{"external_ids": ["map", list(before.items())]}]),
+                            op.set_external_id("Open_vSwitch", [], CMS_OPTIONS, options)])
+            log(f"Failed uplinks: {', '.join(uplinks) or 'none'}.")

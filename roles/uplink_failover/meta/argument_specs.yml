@@ -1,0 +1,28 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+argument_specs:
+  main:
+    short_description: Move gateways away from an uplink that has lost its carrier
+    version_added: 0.4.0
+    description:
+      - Installs or removes the services of M(overlay.ovn.uplink_failover). Apply the role to the central hosts and the gateways.
+    author:
+      - overlay.ovn contributors
+    options:
+      ovn_uplink_failover:
+        description:
+          - Whether the C(site) playbook installs the services. Set it for the central hosts and the gateways. Off by default.
+        type: bool
+      ovn_uplink_failover_hold_time:
+        description:
+          - Number of seconds, from V(1) to V(3600), for which a failed uplink must keep its carrier before it is used again.
+          - Repeated failures double the time, up to 16 times this value.
+        type: int
+        default: 30
+      ovn_state:
+        description:
+          - Whether the services are installed or removed.
+        type: str
+        choices: [present, absent]
+        default: present

@@ -1,0 +1,7 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Remove the uplink failover services
+  overlay.ovn.uplink_failover:
+    gateway: false
+    central: false

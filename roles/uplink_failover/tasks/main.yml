@@ -1,0 +1,14 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Configure the uplink failover services
+  overlay.ovn.uplink_failover:
+    gateway: "{{ __uplink_failover_options.gateway and ovn_state | default('present') == 'present' }}"
+    central: "{{ __uplink_failover_options.central and ovn_state | default('present') == 'present' }}"
+    hold_time: "{{ __uplink_failover_options.hold_time }}"
+    ovs_connection: "{{ __uplink_failover_options.ovs_connection | default(omit) }}"
+    nb_connection: "{{ __uplink_failover_options.nb_connection | default(omit) }}"
+    sb_connection: "{{ __uplink_failover_options.sb_connection | default(omit) }}"
+    ca_cert: "{{ __uplink_failover_options.ca_cert | default(omit) }}"
+    certificate: "{{ __uplink_failover_options.certificate | default(omit) }}"
+    private_key: "{{ __uplink_failover_options.private_key | default(omit) }}"
