@@ -67,7 +67,8 @@ options:
     description:
       - The inactivity probe interval of the southbound database connection, in milliseconds. Use at least V(1000), or V(0) to disable
         probes.
-      - OVN's default is V(5000). Use a higher value, such as V(60000), for busy servers or many chassis.
+      - OVN's default is V(5000). A higher value suits busy servers or many chassis. However, if a gateway crashes together with a
+        database server, the failover can take twice this interval.
     type: int
   openflow_probe_interval:
     description:
@@ -352,7 +353,6 @@ EXAMPLES = r"""
       - 198.18.0.21
       - 198.18.64.21
     encap_ip_default: 198.18.0.21
-    remote_probe_interval: 60000
     monitor_all: true
     garp_max_timeout_sec: 30
 

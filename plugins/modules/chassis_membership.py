@@ -16,6 +16,8 @@ description:
     and are removed only if O(ha_chassis_groups) or O(router_ports) lists them.
   - The memberships of an evacuated chassis are recorded in C(NB_Global:external_ids:overlay_evacuated_NAME). While that record exists,
     M(overlay.ovn.network) and M(overlay.ovn.networks) do not add the chassis as a gateway.
+  - If a network loses its last gateway and has a cold standby, that chassis is the gateway until the evacuated one returns. If the chassis
+    is a witness, the next candidate replaces it. See the options C(chassis_standby) and C(chassis_witnesses) of M(overlay.ovn.network).
 notes:
   - With O(state=absent), names in O(networks) that do not exist are ignored. An evacuated chassis remains evacuated and does not rejoin the
     listed networks later.
@@ -74,6 +76,12 @@ options:
         affected networks lose their uplink connectivity.
     type: bool
     default: false
+  keep_witness:
+    description:
+      - Whether the chassis can still be a witness after O(state=absent) has removed it as a gateway. O(networks) implies this.
+    type: bool
+    default: false
+    version_added: 0.4.0
   wait:
     description:
       - Whether to wait for gateway failover to complete. With O(state=present), the module waits until the chassis is the active gateway of

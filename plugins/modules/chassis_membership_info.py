@@ -97,6 +97,20 @@ gateways:
     active_chassis:
       description: The active gateway chassis, or null if there is none.
       type: str
+    standby:
+      description: The network's cold standbys, including one that currently substitutes for an evacuated gateway.
+      type: list
+      elements: str
+      version_added: 0.4.0
+    witness:
+      description: The network's witness, or null if there is none.
+      type: str
+      version_added: 0.4.0
+    witness_candidates:
+      description: The chassis that can be the witness, in order of preference.
+      type: list
+      elements: str
+      version_added: 0.4.0
 ipsec:
   description: Whether the last run of the C(ipsec) role C(requested) tunnel encryption, and whether it is C(enabled) in the database.
   returned: if the C(ipsec) role has configured the site

@@ -347,6 +347,24 @@ options:
       - This option only sets priorities. Use O(chassis) to add a gateway chassis.
     type: list
     elements: str
+  chassis_standby:
+    description:
+      - The system IDs of the network's cold standbys, in order of preference. They must be attached to the uplink.
+      - OVN does not fail over to a cold standby. M(overlay.ovn.chassis_membership) makes one the gateway when it removes the last gateway,
+        until that gateway returns.
+      - If you omit this option, the current list stays unless the network moves to another uplink. An empty list removes it.
+    type: list
+    elements: str
+    version_added: 0.4.0
+  chassis_witnesses:
+    description:
+      - The system IDs of the chassis that can be the network's witness. The first one that is not evacuated is used.
+      - Two gateways need a third chassis as a witness, or the crash of either one can take the network offline. The witness binds a
+        disabled port of the network, and needs no uplink.
+      - If you omit this option, the current list stays. An empty list removes the witness.
+    type: list
+    elements: str
+    version_added: 0.4.0
   bridge_hwaddr:
     description:
       - The MAC address of the network's router. By default it is generated from the name prefix of the network's OVN objects

@@ -198,6 +198,15 @@ networks:
     active_chassis:
       description: The network's active gateway chassis. Null without O(sb_connection), or if no gateway is active.
       type: str
+    standby:
+      description: The network's cold standbys, including one that currently substitutes for an evacuated gateway.
+      type: list
+      elements: str
+      version_added: 0.4.0
+    witness:
+      description: The chassis that has bound the network's witness port. Null without O(sb_connection), or if there is none.
+      type: str
+      version_added: 0.4.0
 nics:
   description: The addresses and port state of each NIC.
   returned: unless O(document_only=true)

@@ -30,7 +30,8 @@ KEYS = ("type", "elements", "required", "choices", "default")
 # More follows from these where a role does its part on the hosts.
 ROLES_SAY_MORE = {"type", "parent", "mtu", "vlan", "chassis_order"}
 # Options that roles derive themselves.
-ROLES_GIVE = {"ovn_networks": {"chassis", "chassis_absent"}, "ovn_instances": {"base_name", "instance", "instance_id", "requested_chassis", "migrate_to"}}
+ROLES_GIVE = {"ovn_networks": {"chassis", "chassis_absent", "chassis_standby", "chassis_witnesses"},
+              "ovn_instances": {"base_name", "instance", "instance_id", "requested_chassis", "migrate_to"}}
 
 
 def written(role: str) -> str:

@@ -85,7 +85,8 @@ SITES = (
 
 def gateway_members() -> set[str]:
     """Return the chassis in the HA chassis group of the network."""
-    return {row["chassis_name"] for row in rows("ovn-nbctl", "HA_Chassis", "chassis_name")}
+    members = " ".join(row["ha_chassis"] for row in rows("ovn-nbctl", "HA_Chassis_Group", "name", "ha_chassis") if ":witness" not in row["name"])
+    return {row["chassis_name"] for row in rows("ovn-nbctl", "HA_Chassis", "_uuid", "chassis_name") if row["_uuid"] in members}
 
 
 def chassis_records() -> set[str]:

@@ -348,6 +348,17 @@ def test_evacuated_host_returns_only_with_a_working_tunnel() -> None:
 
 
 @LONG
+def test_cold_standby_takes_over_during_an_evacuation() -> None:
+    assert "ovn_max_gateways: 1" in run("site", *TWO_HOSTS, "--check").text
+    assert "A crash of" not in run("site", *TWO_HOSTS, ovn_max_gateways=1).text
+    assert_host1_is_active("host1")
+    run("evacuate", *TWO_HOSTS, ovn_hosts="host1", ovn_max_gateways=1)
+    assert comes_true(lambda: source_address(C1) == "198.18.0.12")
+    run("return_to_service", *TWO_HOSTS, ovn_hosts="host1", ovn_max_gateways=1)
+    assert_host1_is_active("host1")
+
+
+@LONG
 def test_failover_changes_the_source_address() -> None:
     run("site", *TWO_HOSTS, ovn_networks=[{**NETWORK, "chassis_order": ["host2", "host1"]}])
     assert comes_true(lambda: source_address(C1) == "198.18.0.12", 60)

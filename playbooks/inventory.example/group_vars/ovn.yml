@@ -7,7 +7,6 @@
 
 # ovn-controller settings for all chassis. A host variable replaces the whole dictionary. Omitted settings are not changed.
 # ovn_chassis_settings:
-#   remote_probe_interval: 60000
 #   monitor_all: true
 #   garp_max_timeout_sec: 30
 #   hw_offload: true

@@ -45,6 +45,9 @@ NIC_NETWORK_MARK = "overlay_nic_network"
 ACL_NETWORK_MARK = "overlay_acl_network"
 # The uplink or network on which a listen address is allocated, followed by the address.
 LISTENER_MARK = "overlay_listener"
+# On a network's HA chassis group: its cold standbys and the candidates for its witness, each as a JSON list.
+STANDBY_MARK = "overlay_standby"
+WITNESSES_MARK = "overlay_witnesses"
 
 # On the row that stores a resource's configuration.
 

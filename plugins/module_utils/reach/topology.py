@@ -15,6 +15,7 @@ from functools import cached_property
 from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, CONFIG_MARK, FORWARD_MARK, KIND_MARK, LISTENER_MARK, NIC_MARK
 from ..network.base.addresses import Address, Interface, Prefix, address_and_port, eui64
 from ..network.base.memory import recalled
+from ..network.base.names import WITNESS_PORT
 from .trace import LOCALNET
 
 # The northbound columns to read, by table.
@@ -352,7 +353,7 @@ def read_topology(tables: Mapping[str, list[dict]]) -> Topology:
     """Build a Topology from the rows of the tables in COLUMNS."""
     router_ports = {row["name"]: RouterPort(row["name"], row["mac"], tuple(_read(ipaddress.ip_interface, sorted(row["networks"]))), row["peer"])
                     for row in tables["Logical_Router_Port"]}
-    switch_ports = {row["_uuid"]: row for row in tables["Logical_Switch_Port"]}
+    switch_ports = {row["_uuid"]: row for row in tables["Logical_Switch_Port"] if not (row["type"] == "external" and row["name"].endswith(WITNESS_PORT))}
     acls = {row["external_ids"][ACL_MARK]: entry["name"] for row in tables["Port_Group"]
             if (entry := _entry(row, "network_acls", NAMED)) and ACL_MARK in row["external_ids"]}
     members = _members(tables["Port_Group"], acls)

@@ -190,6 +190,8 @@ def _network(network: Network, document: Document, south: dict) -> dict:
         "active_chassis": south["bound"].get(f"cr-{network.names.external_router_port}", {}).get("chassis"),
         "chassis": [{"name": name, "priority": number, **({"demoted": True} if name in failed else {})}
                     for name, number in sorted(network.members.items())],
+        "standby": list(document.observed.reserves(network.names).standby),
+        "witness": south["bound"].get(network.names.witness_port, {}).get("chassis"),
     }
 
 

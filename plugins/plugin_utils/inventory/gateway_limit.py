@@ -10,15 +10,14 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import PREFIX
 from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.priorities import priorities
 
-Resource = Mapping[str, Any]
+from .gateway_groups import GatewayGroups, Resource, listed, ranked
 
 
 @dataclass(frozen=True)
 class GatewayLimit:
-    """Current members keep their places in the order of their priorities, so the limit never moves an active gateway."""
+    """Current members keep their places in the order of their priorities, so the limit itself moves no active gateway."""
 
     limit: int
     # The inventory's gateway chassis by uplink, including those outside the run.
@@ -27,29 +26,47 @@ class GatewayLimit:
     membership: Resource
 
     def apply(self, network: Resource, publishers: Collection[str]) -> dict[str, Any]:
-        """Return a network's options with fewer `chassis`. The hosts that publish its ports and those in chassis_order always stay."""
-        group = self._groups.get(network["name"]) or self._groups.get(network.get("renamed_from"), {})
-        name = group.get("group") or network.get("base_name") or PREFIX + network["name"]
-        absent = list(map(str, network.get("chassis_absent") or ()))
-        eligible = set(self.eligible.get(network.get("network", ""), ())) - set(absent)
-        members = _ranked({each["name"]: each["priority"] for each in group.get("chassis", ()) if each["name"] in eligible})
-        evacuated = [chassis for chassis, groups in self._evacuated.items() if name in groups and chassis in eligible]
-        joining = _ranked(priorities(name, sorted(eligible.intersection(network.get("chassis", ()))), {}))
-        required = eligible & {*(members or joining)[:1], group.get("active_chassis"), *map(str, network.get("chassis_order") or ()), *publishers}
-        chosen = list(dict.fromkeys([*required, *members, *evacuated, *joining]))[:max(self.limit, len(required))]
-        options = {"chassis": [each for each in network["chassis"] if each in chosen]} if "chassis" in network else {}
+        """Return a network's options with fewer `chassis`. `publishers` are the hosts that publish its ports."""
+        groups, absent = self._groups, listed(network, "chassis_absent")
+        eligible = [name for name in self.eligible.get(network.get("network", ""), ()) if name not in absent]
+        members = [name for name in ranked(groups.members(network)) if name in eligible]
+        options: dict[str, list[str]] = {}
+        if self.limit == 1:
+            chosen, options["chassis_standby"] = self._single(network, eligible, members, publishers)
+        else:
+            chosen = self._several(network, set(eligible), members, publishers)
+        if "chassis" in network:
+            options["chassis"] = [each for each in network["chassis"] if each in chosen]
         if surplus := sorted(set(members) - set(chosen)):
             options["chassis_absent"] = [*absent, *surplus]
         return {**network, **options}
 
-    @cached_property
-    def _groups(self) -> dict[str | None, Resource]:
-        return {each["network"]: each for each in self.membership.get("gateways", ()) if each["network"]}
+    def _several(self, network: Resource, eligible: set[str], members: list[str], publishers: Collection[str]) -> list[str]:
+        """Return the gateways. The hosts that publish ports and those in chassis_order always stay."""
+        groups = self._groups
+        evacuated = [name for name in groups.away(network) if name in eligible]
+        joining = ranked(priorities(groups.name(network), sorted(eligible.intersection(network.get("chassis", ()))), {}))
+        required = eligible & {*(members or joining)[:1], groups.of(network).get("active_chassis"), *listed(network, "chassis_order"), *publishers}
+        return list(dict.fromkeys([*required, *members, *evacuated, *joining]))[:max(self.limit, len(required))]
+
+    def _single(self, network: Resource, eligible: list[str], members: list[str], publishers: Collection[str]) -> tuple[list[str], list[str]]:
+        """Return at most one gateway, and the cold standbys. New networks are not spread, so that a standby's crash affects none."""
+        groups, order = self._groups, listed(network, "chassis_order")
+        stored, active = groups.of(network).get("standby", ()), groups.of(network).get("active_chassis")
+        # An evacuated host attaches its uplinks before it returns.
+        attached = {*members, *stored, *network.get("chassis", ()), *groups.evacuated}
+        # Only a host that this run has seen may replace a gateway.
+        available = [name for name in (*members, *eligible) if name in members or name in network.get("chassis", ()) and name not in groups.evacuated]
+
+        def preference(name: str) -> tuple[int, bool]:
+            return order.index(name) if name in order else len(order), name not in publishers
+
+        chosen = sorted(available, key=lambda name: (preference(name), name != active or name not in members))[:1]
+        # While standbys substitute for an evacuated gateway, that one remains the regular gateway.
+        away = [name for name in groups.away(network) if name in eligible and name not in stored] if set(members) <= set(stored) else []
+        regular = away[:1] or chosen
+        return chosen, sorted((name for name in eligible if name in attached and name not in regular), key=lambda name: (preference(name), name))
 
     @cached_property
-    def _evacuated(self) -> dict[str, set[str]]:
-        return {each["name"]: set(each["left"]) for each in self.membership.get("chassis", ()) if each["evacuated"]}
-
-
-def _ranked(numbers: Mapping[str, int]) -> list[str]:
-    return sorted(numbers, key=lambda name: (-numbers[name], name))
+    def _groups(self) -> GatewayGroups:
+        return GatewayGroups(self.membership)

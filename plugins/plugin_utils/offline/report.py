@@ -30,6 +30,8 @@ class Report:
 
     errors: dict[str, list[str]] = field(default_factory=dict)
     unchecked: dict[str, list[str]] = field(default_factory=dict)
+    # What the crash of one host would cost.
+    availability: list[str] = field(default_factory=list)
 
     def add(self, faults: Iterable[Fault | str], host: str = "") -> None:
         for fault in faults:

@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import
 from ..contract.step import Context, PlanError
 from ..inventory.inventory_sources import inventory_problem
 from ..inventory.role_input import variable_warnings
-from ..plan import scale, validation
+from ..plan import availability, scale, validation
 from ..settings.host_addresses import OwnAddresses
 from ..settings.scale import Scale
 from ..summary import journal
@@ -49,7 +49,7 @@ def run(context: Context) -> None:
     report.skip(ALWAYS_UNCHECKED)
     if report.errors:
         raise PlanError(f"Errors in the inventory: {len(report.errors)}.", report=report.lines(), _ansible_verbose_always=True)
-    context.lines += [*report.lines(), f"No errors found. {summary}"]
+    context.lines += [*report.lines(), *report.availability, f"No errors found. {summary}"]
 
 
 class Validator:
@@ -82,6 +82,8 @@ class Validator:
         evaluated = self._evaluate(mode, has_nics and self._remaining.complete) if self._remaining.items.get("ovn_expectations") else 0
         if mode == "required" and not self._context.site.variables.is_resolved("ovn_expectations"):
             self._report.add([Fault(MODE, "the value is required, but some expectations are unknown. Use literal values in ovn_expectations.")])
+        if compiles and not self._report.errors:
+            self._report.add(faults_of(lambda: self._report.availability.extend(availability.lines(availability.planned(self._new.site)))))
         resources = self._new.site.resources
         return (f"Hosts: {len(self._snapshot.hosts)}, networks: {len(resources.networks)}, instances: {len(resources.instances)}, "
                 f"expectations met: {evaluated}.")

@@ -17,6 +17,7 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ports import opening_commands
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
 
+from ..inventory.gateway_groups import listed
 from ..runtime.survey import HostVars
 
 # Hosts outside the play are tested one after another, so only this many are tested besides the active and joining gateways.
@@ -40,8 +41,9 @@ class Run:
 
     def joins(self) -> Iterator[tuple[str, str, tuple[str, ...]]]:
         """Yield each inventory chassis that joins a working group, with the group's active gateway and members."""
-        wanted = {name: set(map(str, each.get("chassis") or ())) for each in self.networks if each.get("state") != "absent"
+        wanted = {name: {*listed(each, "chassis"), *listed(each, "chassis_standby")} for each in self.networks if each.get("state") != "absent"
                   for name in (each["name"], each.get("renamed_from")) if name}
+        promoted = {each["name"]: listed(each, "chassis") for each in self.networks}
         left = {each["name"]: each["left"] for each in self.membership.get("chassis", ()) if each["evacuated"]}
         eligible = {self.system_ids.get(host) for host in self.hosts} if self.returning else set(self.system_ids.values()) - set(left)
         for group in self.membership.get("gateways", ()):
@@ -49,6 +51,9 @@ class Run:
             former = {name for name, groups in left.items() if (group["group"] or group["port"].removeprefix("cr-")) in groups}
             if group["active_chassis"] in members:
                 joining = ((wanted.get(group["network"], set()) | former) & eligible) - set(members)
+                # A cold standby is tested when it is added, and again when it returns or joins the group.
+                if not self.returning:
+                    joining -= set(group.get("standby", ())).difference(promoted.get(group["network"], ()))
                 yield from ((name, group["active_chassis"], members) for name in joining)
 
 

@@ -22,6 +22,7 @@ from ..inventory.prune import IDENTITY
 from ..runtime import run_state
 from ..runtime.survey import without_nulls
 from ..settings import contributions
+from ..settings.gateway_layout import GatewayLayout
 from ..settings.networks import APPLIED, DELETIONS, VALIDATION, Networks
 from ..settings.nics import PRUNED
 from ..settings.scale import Scale
@@ -29,7 +30,7 @@ from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
 from ..summary.results import describe
-from . import approval, deployment, orphans, scale, stored
+from . import approval, availability, deployment, orphans, scale, stored
 from .control_plane import has_no_databases
 
 PREDICTED_INPUT: run_state.Key[str] = run_state.Key("run/predicted-input")
@@ -84,6 +85,7 @@ def validate(context: Context) -> None:
     if not site.run.removing:
         for warning in (*networks.own_addresses.bridge_warnings(site.resources.uplinks), *(() if "plan" in result else _offline_warnings(networks))):
             journal.warn(warning)
+    availability.warn(site)
     if simulates:
         _report_simulation(context, result)
     if not available:
@@ -107,8 +109,10 @@ def _offline_warnings(networks: Networks) -> list[str]:
 
 
 def _arguments(networks: Networks) -> dict[str, Any]:
-    """Return the module arguments for all resources, with at most ovn_max_gateways for each network."""
-    return {**networks.site_arguments, "networks": Scale(networks.site).limited(networks.site_arguments["networks"])}
+    """Return the module arguments for all resources, with the gateways of each network. If the memberships are unknown, the witnesses stay."""
+    layout = GatewayLayout(networks.site)
+    select = layout.complete if networks.site.stored.membership else layout.scale.limited
+    return {**networks.site_arguments, "networks": select(networks.site_arguments["networks"])}
 
 
 def save_deletions(found: Iterable[dict[str, Any]]) -> None:
@@ -138,10 +142,9 @@ def prepare(context: Context) -> NetworkWork:
     if site.db.missing:
         context.lines.append(f"The northbound database on {site.db.central_host} is not set up yet, so this run skips the networks.")
         return {"arguments": {}, "changed": not site.run.removing and _predict(networks)}
-    if not (networks.work.plan and networks.work.plan.stored_is_current):
-        stored.networks(context)
-        if Scale(site).max_gateways:
-            stored.membership(context)
+    has_gateways = networks.work.plan and networks.work.plan.stored_is_current or stored.networks_and_gateways(context)
+    if not has_gateways and Scale(site).max_gateways:
+        stored.membership(context)
     arguments = {**_arguments(networks), **networks.write_arguments}
     if site.run.check_mode and site.run.simulation != "never" or must_simulate(site):
         arguments.update(networks.simulation_arguments)

@@ -70,7 +70,8 @@ def _timers(scale: Scale, networks: int) -> Iterator[str]:
         return
     options = {**(scale.stored_northd_options or {"northd_probe_interval": None}), **scale.northd_options}
     unset = [f"{name}: {RECOMMENDED[name]}" for name, (key, _least) in NORTHD.items() if key in options and options[key] is None]
-    active = set(site.hosts.active)
+    # If a gateway crashes together with a database server, the failover can take two probe intervals.
+    active = set(site.hosts.active) if set(site.hosts.gateways).isdisjoint(site.hosts.central) else set()
     if hosts := [host for host in site.hosts.chassis
                  if host in active and (site.hostvars[host].value("ovn_chassis_settings") or {}).get("remote_probe_interval") is None]:
         unset.append(f"remote_probe_interval: 60000 in ovn_chassis_settings of {first_few(hosts)}")

@@ -30,7 +30,7 @@ from ..runtime.survey import without_nulls
 from ..settings.diagnostics import OUTPUT, Diagnostics
 from ..settings.site import Site
 from ..settings.variables import require_resolved
-from . import feature_inspection
+from . import availability, feature_inspection
 
 DATABASES: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/status-databases")
 SENDERS: run_state.Key[bool] = run_state.Key("run/status-senders")
@@ -171,6 +171,9 @@ def report(context: Context) -> None:
         observed.shared["ping_traces"] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations, "details": True})
     result = build_report(observed, settings.names("ovn_status_ignore"), settings.number("ovn_status_backup_max_age"))
     context.lines += result.pop("lines")
+    if observed.is_readable:
+        down = [host for host, health in observed.health.items() if health.get("unreachable") and host in (*observed.central, *observed.system_ids)]
+        context.lines += availability.lines(availability.deployed(site, observed.info, down))
     run_state.save(VERDICT, result)
     run_state.save(OUTPUT, {"artifacts": {"ovn_faults": result["faults"], "ovn_health": result["health"]}, "path": settings.path("ovn_status_json"),
                             "content": json.dumps(result["health"], indent=4, sort_keys=True) + "\n"})

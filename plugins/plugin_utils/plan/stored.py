@@ -18,6 +18,17 @@ def networks(context: Context) -> None:
     site.stored.save_networks(context.module("networks_info", {"instances": site.run.only or None, "document_only": True, **site.db.connections}))
 
 
+def networks_and_gateways(context: Context) -> bool:
+    """Read the network configuration, and return whether the memberships were read too. They need the southbound database."""
+    site = context.site
+    needed = len(site.hosts.chassis) > 1 and not site.run.removing
+    result = context.module("networks_info", {"instances": site.run.only or None, "document_only": True, "membership": needed, **site.db.connections})
+    if found := result.pop("membership", None):
+        site.stored.save_membership(found)
+    site.stored.save_networks(result)
+    return bool(found)
+
+
 def membership(context: Context) -> None:
     """Read which chassis are gateways and which are evacuated."""
     context.site.stored.save_membership(context.module("chassis_membership_info", context.site.db.connections))

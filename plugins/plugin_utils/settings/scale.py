@@ -29,7 +29,7 @@ class Scale(RoleSettings):
 
     @property
     def max_gateways(self) -> int | None:
-        return self._number("ovn_max_gateways", 2)
+        return self._number("ovn_max_gateways", 1)
 
     @exported
     def northd_options(self) -> dict[str, str]:
@@ -58,15 +58,23 @@ class Scale(RoleSettings):
                 found.setdefault(uplink["name"], []).append(site.hosts.system_ids.get(host, host))
         return found
 
+    @cached_property
+    def publishers(self) -> dict[str, set[str]]:
+        """The chassis that publish ports, by network."""
+        site = self.site
+        found: dict[str, set[str]] = {}
+        for each in (*site.resources.canonical("ovn_network_forwards"), *site.stored.document.get("network_forwards", ())):
+            if each.get("host"):
+                found.setdefault(each["network"], set()).add(site.hosts.system_ids.get(each["host"], each["host"]))
+        return found
+
     def limited(self, entries: list[Resource]) -> list[Resource]:
         """Apply ovn_max_gateways to a result of network_entries() for the inventory's networks."""
         if not self.max_gateways:
             return entries
         site = self.site
         limit = GatewayLimit(self.max_gateways, self.gateways, site.stored.membership)
-        forwards = (*site.resources.canonical("ovn_network_forwards"), *site.stored.document.get("network_forwards", ()))
-        published = {(each["network"], site.hosts.system_ids.get(each["host"], each["host"])) for each in forwards if each.get("host")}
-        return [entry if "chassis" in given else limit.apply(entry, [chassis for network, chassis in published if network == entry["name"]])
+        return [entry if "chassis" in given else limit.apply(entry, self.publishers.get(entry["name"], ()))
                 for given, entry in zip(site.resources.networks, entries)]
 
     def _number(self, name: str, least: int, most: int = LARGEST) -> int | None:

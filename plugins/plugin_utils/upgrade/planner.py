@@ -218,12 +218,14 @@ class Planner:
         """Return the gateway hosts that can be evacuated, and those that are the only gateway of a router port."""
         ports = list(filter(self._is_moved, self.membership["gateways"]))
         registered = {each["name"] for each in self.membership["chassis"] if each["registered"]}
-        groups = [{each["name"] for each in port["chassis"]} & registered for port in ports]
+        in_service = registered - set(self.membership["evacuated"])
+        groups = [{each["name"] for each in port["chassis"]} & registered | in_service.intersection(port.get("standby", ())) for port in ports]
         members = {name for group in groups for name in group} - set(self.membership["evacuated"])
         unfinished = {host for host in self.chassis if self.states[host]["progress"]["evacuated"]}
         # A host that an interrupted run has evacuated returns to its groups before the next host leaves them.
         returning = {self.chassis[host] for host in unfinished}
         refilled = {name for each in self.membership["chassis"] if each["name"] in returning for name in each["left"]}
+        refilled |= {gateway_name(port) for port in ports if returning.intersection(port.get("standby", ()))}
         irreplaceable = {name for port, group in zip(ports, groups) for name in group if len(group) == 1 and gateway_name(port) not in refilled}
         alone = {host for host, name in self.chassis.items() if name in irreplaceable}
         return ({host for host, name in self.chassis.items() if name in members} - alone) | unfinished, alone

@@ -3,6 +3,7 @@
 ---
 # meta/argument_specs.yml describes every variable. Defaults that several roles share are in the common role.
 ovn_gateway_tunnel_test: true  # noqa: var-naming[no-role-prefix]
+ovn_gateway_witness: true  # noqa: var-naming[no-role-prefix]
 # Undefined by default. Recommended for large sites:
 # ovn_max_gateways: 5
 # ovn_northd_probe_interval: 60000

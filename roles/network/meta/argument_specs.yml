@@ -30,11 +30,21 @@ argument_specs:
         default: ovn_gateways
       ovn_max_gateways:
         description:
-          - Maximum number of gateways, at least V(2), for each network that does not set C(chassis). By default, there is no limit.
+          - Maximum number of gateways for each network that does not set C(chassis). By default, there is no limit.
           - The standby gateways with the lowest priorities leave. The active gateway, the hosts in C(chassis_order) and hosts that publish
             ports of the network always stay. If you raise or remove the limit, a joining host can become the active gateway.
+          - With V(1), only one host stays, and the others are cold standbys for evacuations. The gateway is the first host
+            in C(chassis_order), or else a host that publishes ports of the network, the current gateway or the first gateway host. Use
+            this value if you have only two chassis.
         type: int
         version_added: 0.3.0
+      ovn_gateway_witness:
+        description:
+          - Whether a third chassis becomes the witness of each network that has exactly two gateways. Without a witness, the crash of
+            either gateway can take the network offline. V(false) removes existing witnesses.
+        type: bool
+        default: true
+        version_added: 0.4.0
       ovn_northd_probe_interval:
         description:
           - Inactivity probe interval of the database connections of ovn-northd, in milliseconds. It must be at least V(1000).

@@ -13,6 +13,7 @@
     name: "{{ item.name }}"
     state: absent
     networks: "{{ item.networks | default(omit) }}"
+    keep_witness: true
     # In check mode, the new gateways have not joined.
     force: "{{ ansible_check_mode or __network_maintenance.force }}"
     wait: "{{ __common_run.wait != 'none' }}"

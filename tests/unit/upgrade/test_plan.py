@@ -54,6 +54,13 @@ def test_rolling_upgrade_paths(old: str, new: str, rolling: bool) -> None:
     assert supports_rolling(old, new) is rolling
 
 
+@pytest.mark.parametrize(("evacuated", "expected"), [("", ({"d", "e"}, set())), ("e", (set(), {"d"}))])
+def test_a_gateway_is_evacuated_if_its_cold_standby_is_in_service(evacuated: str, expected: tuple[set[str], set[str]]) -> None:
+    planned = planner(site("25.03.0", "26.03.1", "a", "de"), gateways="d", evacuated=evacuated)
+    planned.membership["gateways"][0]["standby"] = ["e"]
+    assert planned.gateways == expected
+
+
 @pytest.mark.parametrize("chassis", ["abcde", "de"])
 @pytest.mark.parametrize(("old", "new", "central", "order"), [
     ("23.03.1", "25.03.0", "abc", "install databases schemas northd controllers settings hosts"),

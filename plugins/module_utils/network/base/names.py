@@ -11,6 +11,8 @@ from dataclasses import dataclass
 PREFIX = "overlay-"
 # The prefixes of base names: ours and those of the daemons that networks are taken over from.
 MAKERS = re.compile(r"^(overlay|lxd|incus)-")
+# No base name contains a colon, so a witness group cannot have the name of another network's group.
+WITNESS_GROUP, WITNESS_PORT = ":witness", "-ls-int-lsp-witness"
 BASE = re.compile(r"[a-zA-Z][a-zA-Z0-9_.-]*")
 
 
@@ -23,6 +25,14 @@ class Names:
     @property
     def chassis_group(self) -> str:
         return self.base
+
+    @property
+    def witness_group(self) -> str:
+        return self.base + WITNESS_GROUP
+
+    @property
+    def witness_port(self) -> str:
+        return self.base + WITNESS_PORT
 
     @property
     def router(self) -> str:

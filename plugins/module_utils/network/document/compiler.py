@@ -37,6 +37,7 @@ from ..state.document import Document, Network, Observed
 from ..state.known import Known, Missing
 from ..state.looks import WHOLE, Entries, Looks
 from ..state.nic_addresses import is_dynamic
+from ..state.reserves import Reserves
 from ..state.settings import Settings
 from .changes import entry_changes, way_back
 from .clashes import check_bases, check_leaving, check_names, look_at_names
@@ -223,9 +224,9 @@ class _Compiler:
 
     def _gateways_back(self, document: Document, former: Document, name: str) -> dict:
         if ("networks", (name,)) in self.removed:
-            return {"chassis": sorted(former.networks[name].members)}
+            return {"chassis": sorted(former.networks[name].members), **self.observed.reserves(former.networks[name].names).options(Reserves())}
         before = document.former_network((name,))
-        return undo_options(document.networks[name], before, self.observed.evacuated) if before else {}
+        return undo_options(document.networks[name], before, self.observed) if before else {}
 
     def _look_ahead(self) -> None:
         """What is read of the memory before anything is made of it."""

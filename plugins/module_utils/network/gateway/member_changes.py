@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Container
 
-from ..state.document import Network
+from ..state.document import Network, Observed
+from ..state.reserves import RESERVE_OPTIONS, Reserves
 from ..state.settings import Settings
 
 
@@ -21,10 +22,23 @@ def member_changes(network: Network, former: Settings | None, evacuated: Contain
     if not settings.has_gateway:
         return [], sorted(members)
     named = {name for name in settings.chassis if name not in evacuated}
-    has_moved = bool(former and former.uplink and settings.uplink and former.uplink.name != settings.uplink.name)
-    leaving = members - named if has_moved and named else members & set(settings.chassis_absent)
+    leaving = members - named if _has_moved(settings, former) and named else members & set(settings.chassis_absent)
     is_served = named or members - leaving or settings.may_have_no_chassis
     return sorted(named - members), sorted(leaving) if is_served else []
+
+
+def desired_reserves(settings: Settings, former: Settings | None, observed: Observed) -> Reserves:
+    """Return the lists after a change. An omitted one stays, except that cold standbys may not be attached to a new uplink."""
+    if not settings.has_gateway:
+        return Reserves()
+    stored = observed.reserves(settings.names)
+    standby = () if _has_moved(settings, former) else stored.standby
+    return Reserves(standby if settings.chassis_standby is None else settings.chassis_standby,
+                    stored.witnesses if settings.chassis_witnesses is None else settings.chassis_witnesses)
+
+
+def _has_moved(settings: Settings, former: Settings | None) -> bool:
+    return bool(former and former.uplink and settings.uplink and former.uplink.name != settings.uplink.name)
 
 
 def kept(network: Network, former: Settings | None, evacuated: Container[str]) -> list[str]:
@@ -34,18 +48,23 @@ def kept(network: Network, former: Settings | None, evacuated: Container[str]) -
             "Add another gateway to chassis, or set chassis: [] for a network without gateways."] if staying else []
 
 
-def undo_options(network: Network, former: Settings, evacuated: Container[str]) -> dict[str, list[str]]:
+def undo_options(network: Network, former: Settings, observed: Observed) -> dict[str, list[str]]:
     """Return the network options that undo this change to the gateways, or nothing if the gateways do not change."""
-    joining, leaving = member_changes(network, former, evacuated)
+    joining, leaving = member_changes(network, former, observed.evacuated)
     has_moved = (former.uplink and former.uplink.name) != (network.settings.uplink and network.settings.uplink.name)
     back = {"chassis_absent": joining} if joining else {}
     if has_moved or leaving or joining and not network.members:
         back["chassis"] = sorted(network.members) if has_moved else leaving
-    return back
+    stored = observed.reserves(former.names)
+    if has_moved and stored.standby:
+        back["chassis_standby"] = list(stored.standby)
+    return {**back, **stored.options(desired_reserves(network.settings, former, observed))}
 
 
 def combine_undo_options(later: dict, earlier: dict) -> dict[str, list[str]]:
     """Combine the undo options of two consecutive gateway changes."""
     joining = {*later.get("chassis", ()), *earlier.get("chassis", ())} - {*earlier.get("chassis_absent", ())}
     leaving = {*later.get("chassis_absent", ()), *earlier.get("chassis_absent", ())} - joining
-    return {**({"chassis": sorted(joining)} if joining or earlier.get("chassis") == [] else {}), **({"chassis_absent": sorted(leaving)} if leaving else {})}
+    reserves = {option: each[option] for each in (later, earlier) for option in RESERVE_OPTIONS if option in each}
+    return {**reserves, **({"chassis": sorted(joining)} if joining or earlier.get("chassis") == [] else {}),
+            **({"chassis_absent": sorted(leaving)} if leaving else {})}

@@ -5,16 +5,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from dataclasses import dataclass, field
+from collections.abc import Container, Iterable
+from dataclasses import dataclass, field, replace
+from functools import cached_property
 
 from ...errors import Fault
 from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.rows import Guard, Ref, Row, Want, row
+from ..base.names import Names
 from ..state.document import Notes
 from ..state.evacuation import Left, mark
+from ..state.reserves import Reserves
 from .priorities import priorities, standby_priorities
+from .witness import witness_rows
 
 
 @dataclass(frozen=True)
@@ -38,6 +42,23 @@ class GatewayGroup:
     on_managed_bridge: bool = False
     # The members whose uplink has failed. C(members) has their normal priorities.
     demoted: frozenset[str] = frozenset()
+    # Only for a network's group: its external_ids, and the members of its witness group.
+    external_ids: dict[str, str] = field(default_factory=dict)
+    witnessed_by: tuple[str, ...] = ()
+
+    @cached_property
+    def reserves(self) -> Reserves:
+        return Reserves.stored(self.external_ids)
+
+    @property
+    def reserve_chassis(self) -> tuple[str, ...]:
+        return (*self.reserves.standby, *self.reserves.witnesses)
+
+    def reserve_rows(self, reserves: Reserves, evacuated: Container[str]) -> list[Row]:
+        """Return the rows that store new lists and select the witness from them."""
+        stored = [Row(self.ref, {"external_ids": Merge(reserves.marks())})] if reserves != self.reserves else []
+        witness = reserves.witness(evacuated)
+        return stored if (witness,) == self.witnessed_by else [*stored, *witness_rows(Names(self.name), witness, self.witnessed_by)]
 
     @property
     def name(self) -> str:
@@ -68,7 +89,8 @@ class GatewayGroup:
         """Nobody joins or leaves meanwhile."""
         members = ("set", tuple(("uuid", each) for each in self.rows))
         where = (("_uuid", "==", ("uuid", self.uuid)), (self.column, "==", members))
-        return Guard(self.ref.table.name, where, frozenset([self.uuid]))
+        marks = [("external_ids", "==", ("map", tuple(sorted(self.external_ids.items()))))] if self.external_ids else []
+        return Guard(self.ref.table.name, (*where, *marks), frozenset([self.uuid]))
 
     def __str__(self) -> str:
         if self.network:
@@ -89,7 +111,7 @@ class Gateways:
 
     def known(self) -> list[str]:
         """Every chassis that is spoken of anywhere."""
-        return sorted({*self.registered, *self.evacuated, *(name for place in self.places for name in place.members)})
+        return sorted({*self.registered, *self.evacuated, *(name for place in self.places for name in (*place.members, *place.reserve_chassis))})
 
     def of(self, name: str) -> list[GatewayGroup]:
         return [place for place in self.places if name in place.members]
@@ -114,6 +136,7 @@ class Leaving:
     noted: bool = True
     force: bool = False
     networks: tuple[str, ...] | None = None
+    keep_witness: bool = False
 
     def is_meant(self, place: GatewayGroup) -> bool:
         ours = place.is_ours if self.networks is None else place.network in self.networks
@@ -122,15 +145,37 @@ class Leaving:
     def want(self, gateways: Gateways) -> tuple[Want, list[Fault]]:
         """The rows, and what speaks against them."""
         left = [place for place in gateways.of(self.name) if self.is_meant(place)]
-        faults = [] if self.force else [fault for place in left if (fault := self._last(place, gateways))]
+        substitutes = {place.ref: name for place in left if (name := self._substitute(place, gateways))}
+        faults = [] if self.force else [fault for place in left if place.ref not in substitutes and (fault := self._last(place, gateways))]
         rows = [place.left_by(self.name) for place in left]
+        rows += [place.member(name, priorities(place.name, [name], {}, place.order)[name]) for place in left if (name := substitutes.get(place.ref))]
+        backed = [place for place in gateways.places if place.reserve_chassis and self.is_meant(place)]
+        evacuated = {*gateways.evacuated, self.name} if self.noted else gateways.evacuated
+        for place in backed:
+            rows += place.reserve_rows(self._reserves(place, gateways, substitutes.get(place.ref)), evacuated)
         before = gateways.evacuated.get(self.name)
         if self.noted:
             groups, ports = ({place.name: place.members[self.name] for place in left if place.is_group is kind} for kind in (True, False))
             rows.append(_note(self.name, Left(groups, ports).beside(before or Left()).text()))
         elif before:
             rows.append(_note(self.name, self._rest(before, gateways)))
-        return Want(rows, guards=gateways.unchanged(self.name, left)), faults
+        return Want(rows, guards=gateways.unchanged(self.name, [*left, *backed])), faults
+
+    def _substitute(self, place: GatewayGroup, gateways: Gateways) -> str | None:
+        """Return the cold standby that takes over, if no registered member would be left."""
+        available = gateways.registered - {self.name, *gateways.evacuated}
+        return next((name for name in place.reserves.standby if name in available), None) if available.isdisjoint(place.members) else None
+
+    def _reserves(self, place: GatewayGroup, gateways: Gateways, substitute: str | None) -> Reserves:
+        """Return a group's lists afterwards. If its regular gateway leaves permanently, the substitute becomes the regular gateway."""
+        stored = place.reserves
+        if self.noted:
+            return stored
+        was_member = self.name in place.members or gateways.evacuated.get(self.name, Left()).has(True, place.name)
+        promoted = {*place.members, substitute} if was_member and self.name not in stored.standby else set()
+        stays = self.keep_witness or self.networks is not None
+        return Reserves(tuple(name for name in stored.standby if name != self.name and name not in promoted),
+                        tuple(name for name in stored.witnesses if name != self.name or stays))
 
     def _rest(self, before: Left, gateways: Gateways) -> str | None:
         """The note of a chassis that stays evacuated, and will not come back to these networks."""
@@ -184,14 +229,24 @@ class Joining:
         ]
         before = gateways.evacuated.get(self.name)
         left = before or Left()
-        joined = [
-            place for place in gateways.places
-            if self.name not in place.members
-            and (left.has(place.is_group, place.name) or (place.network and place.network in self.networks))
-        ]
-        rows = [place.member(name, number) for place in joined for name, number in self._priorities(place, left).items()]
+        joined = [place for place in gateways.places if self.name not in place.members and self._joins(place, left)]
+        rows = [each for place in joined for each in self._member_rows(place, left)]
+        witnessed = [place for place in gateways.places if self.name in place.reserves.witnesses]
+        rows += [each for place in witnessed for each in place.reserve_rows(place.reserves, gateways.evacuated.keys() - {self.name})]
         notes = [] if before is None else [_note(self.name, None)]
-        return Want([*rows, *notes], guards=gateways.unchanged(self.name, joined)), faults
+        return Want([*rows, *notes], guards=gateways.unchanged(self.name, [*joined, *witnessed])), faults
+
+    def _joins(self, place: GatewayGroup, left: Left) -> bool:
+        """A cold standby joins only a group without members."""
+        if self.name in place.reserves.standby:
+            return not place.members
+        return left.has(place.is_group, place.name) or place.network in self.networks
+
+    def _member_rows(self, place: GatewayGroup, left: Left) -> list[Row]:
+        """Return the rows with which the chassis joins, and with which the cold standbys that substituted for it leave."""
+        regular = replace(place, members={name: number for name, number in place.members.items() if name not in place.reserves.standby})
+        return [*(place.member(name, number) for name, number in self._priorities(regular, left).items()),
+                *(place.left_by(name) for name in place.members if name not in regular.members)]
 
     def places(self, before: Gateways, after: Gateways) -> list[GatewayGroup]:
         """Where it is a member now."""

@@ -15,6 +15,7 @@ from ..base import forms
 from ..base.addresses import Address, Prefix, in_subnet, last_usable, parse_range, stable_mac
 from ..base.names import Names, base_name
 from ..base.reading import Reading
+from ..state.reserves import RESERVE_OPTIONS
 from ..state.settings import (
     ARP_PROXY,
     DNAT_AND_SNAT,
@@ -38,7 +39,7 @@ DEFAULT_DOMAIN = "ovn"
 UNDERLAY_RANGE = range(MTU_RANGE.start + max(OVERHEAD.values()), 65537)
 TUNNEL_RANGES = {"port": range(65536), "id": range(2**24), "ttl": range(256)}
 # What a task says of hosts and not of the network: it is not remembered.
-PASSING = ("chassis", "chassis_absent")
+PASSING = ("chassis", "chassis_absent", *RESERVE_OPTIONS)
 
 
 def read_network(reading: Reading, entries: dict | None = None) -> Settings:
@@ -79,6 +80,8 @@ class _NetworkReader:
             chassis=self._chassis("chassis"),
             chassis_absent=self._chassis("chassis_absent"),
             may_have_no_chassis=self.get("chassis") == [],
+            chassis_standby=None if self.get("chassis_standby") is None else self._chassis("chassis_standby"),
+            chassis_witnesses=None if self.get("chassis_witnesses") is None else self._chassis("chassis_witnesses"),
             chassis_order=self._chassis("chassis_order"),
             nameservers=tuple(self._list("dns_nameservers", forms.address)),
             dns_mode=self.get("dns_mode", "managed"),
@@ -165,7 +168,7 @@ class _NetworkReader:
         for index, name in enumerate(names):
             if not name.strip():
                 self.reading.fault(f"{option}[{index}]", "the chassis name is empty. Set it to the system ID of a chassis.")
-            elif name in names[:index] and option == "chassis_order":
+            elif name in names[:index] and option in ("chassis_order", *RESERVE_OPTIONS):
                 self.reading.fault(f"{option}[{index}]", f"{name} is listed twice. Remove the duplicate.")
             elif name in self.get("chassis", ()) and option == "chassis_absent":
                 self.reading.fault(f"{option}[{index}]", (

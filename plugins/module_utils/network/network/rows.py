@@ -17,8 +17,9 @@ from ..acl.rows import acl_network_scopes, layout_mark, network_acl_rows
 from ..base.addresses import Prefix
 from ..base.names import Names, base_name
 from ..base.refs import NETWORK_TABLES, Refs, network_marks, refs_of
-from ..gateway.member_changes import member_changes
+from ..gateway.member_changes import desired_reserves, member_changes
 from ..gateway.priorities import priorities, standby_priorities
+from ..gateway.witness import witness_rows
 from ..listener.addresses import reserved
 from ..listener.port_addresses import port_address_rows
 from ..listener.published import publishing_hosts
@@ -45,6 +46,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         rows += [*router_rows(settings, refs, network.outer, document.observed), *dhcp_rows(settings, refs), *shared_rows(network, document)]
     return [
         *rows,
+        *_reserve_rows(settings, refs, former, document.observed),
         *address_set_rows(settings, refs, _behind(settings, document)),
         row(nb.PORT_GROUP, refs.port_group.key, {"external_ids": network_marks(settings.names)}),
         *network_acl_rows(network, document),
@@ -123,10 +125,18 @@ def _chassis_group(network: Network, refs: Refs, former: Settings | None, observ
     ]
 
 
+def _reserve_rows(settings: Settings, refs: Refs, former: Settings | None, observed: Observed) -> list[Row]:
+    """Return the rows of the cold standbys and the witness. The network's scopes delete a witness that is no longer wanted."""
+    names, reserves = settings.names, desired_reserves(settings, former, observed)
+    rows = [Row(refs.chassis_group, {"external_ids": Merge(reserves.marks())})] if settings.uplink or settings.is_incus else []
+    witness = reserves.witness(observed.evacuated)
+    return [*rows, *witness_rows(names, witness, observed.members.get(names.witness_group, {}))] if witness else rows
+
+
 def gateway_guards(settings: Settings, observed: Observed) -> list[Guard]:
     """Nobody joins or leaves meanwhile, as the rows of all who are in are wanted; nor is evacuated or back who shall join."""
     group = observed.groups.get(settings.names.chassis_group)
-    notes = observed.notes if settings.chassis else None
+    notes = observed.notes if settings.chassis or settings.chassis_witnesses or observed.reserves(settings.names).witnesses else None
     return [each.unchanged() for each in (group, notes) if each]
 
 

@@ -24,6 +24,7 @@ from .listener import Listener
 from .looks import ByName, Looks
 from .nic import Nic
 from .peer import Peer
+from .reserves import Reserves
 from .settings import Settings
 from .switch_port import SwitchPort
 
@@ -38,10 +39,12 @@ class Group:
 
     uuid: str
     members: frozenset[str]
+    marks: tuple[tuple[str, str], ...] = ()
 
     def unchanged(self) -> Guard:
         members = ("set", tuple(("uuid", each) for each in sorted(self.members)))
-        return Guard(nb.HA_CHASSIS_GROUP.name, (("_uuid", "==", ("uuid", self.uuid)), ("ha_chassis", "==", members)), frozenset([self.uuid]))
+        where = ("_uuid", "==", ("uuid", self.uuid)), ("ha_chassis", "==", members), ("external_ids", "==", ("map", self.marks))
+        return Guard(nb.HA_CHASSIS_GROUP.name, where, frozenset([self.uuid]))
 
 
 @dataclass(frozen=True)
@@ -103,6 +106,11 @@ class Observed:
     adopted: dict[Ref, Ref] = field(default_factory=dict)
     # All rules, where ACLs of LXD or Incus may be taken over.
     rules: list[dict] = field(default_factory=list)
+
+    def reserves(self, names: Names) -> Reserves:
+        """Return the stored cold standbys and witness candidates of a network."""
+        group = self.groups.get(names.chassis_group)
+        return Reserves.stored(dict(group.marks)) if group else Reserves()
 
     def supported(self, options: dict[str, Any]) -> dict[str, Any]:
         """Return the options that this release of OVN supports."""

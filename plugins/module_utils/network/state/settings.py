@@ -96,6 +96,9 @@ class Settings:
     chassis: tuple[str, ...] = ()
     chassis_absent: tuple[str, ...] = ()
     may_have_no_chassis: bool = False
+    # None keeps the stored list.
+    chassis_standby: tuple[str, ...] | None = None
+    chassis_witnesses: tuple[str, ...] | None = None
     # Those that shall be the gateway before all others, the first of them first.
     chassis_order: tuple[str, ...] = ()
     nameservers: tuple[Address, ...] = ()

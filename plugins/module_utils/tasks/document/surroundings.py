@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from ...model import northbound as nb
+from ...model.marks import WITNESSES_MARK
 from ...network.base.names import Names, base_name
 from ...network.document.takeover import is_interface, is_mac
 from ...network.gateway.demotion import current_overrides, normal_priority
@@ -14,8 +15,8 @@ from ...ovsdb import operations as op
 from .questions import Questions
 
 ROUTER_PORT = ("name", "networks", "mac")
-GROUP = ("_uuid", "name", "ha_chassis")
 CHASSIS = ("_uuid", "chassis_name", "priority", "external_ids")
+GROUP = ("_uuid", "name", "ha_chassis", "external_ids")
 # Of more networks than these it costs less to ask for all.
 MANY = 50
 
@@ -72,7 +73,7 @@ class Surroundings:
             "translated": self._translated,
             "members": {name: {row["chassis_name"]: normal_priority(row) for row in rows} for name, rows in members.items()},
             "priority_overrides": {name: current_overrides(rows) for name, rows in members.items()},
-            "groups": {name: Group(row["_uuid"], row["ha_chassis"]) for name, row in self._groups.items()},
+            "groups": {name: Group(row["_uuid"], row["ha_chassis"], tuple(sorted(row["external_ids"].items()))) for name, row in self._groups.items()},
         }
 
     def _take_ports(self, rows: list[dict]) -> None:
@@ -86,6 +87,9 @@ class Surroundings:
         self._groups.update((row["name"], row) for row in rows)
         for uuid in (each for row in rows for each in row["ha_chassis"]) if not self._has_groups else ():
             self.questions.ask(nb.HA_CHASSIS, [op.by_uuid(uuid)], CHASSIS, self._take_chassis)
+        for row in rows if not self._has_groups else ():
+            if WITNESSES_MARK in row["external_ids"]:
+                self.questions.ask_named(nb.HA_CHASSIS_GROUP, Names(row["name"]).witness_group, GROUP, self._take_groups)
 
     def _take_chassis(self, rows: list[dict]) -> None:
         self._chassis.update((row["_uuid"], row) for row in rows)

@@ -29,6 +29,7 @@ ARGUMENTS = merge(
         "ha_chassis_groups": TEXTS,
         "router_ports": TEXTS,
         "force": {"type": "bool", "default": False},
+        "keep_witness": {"type": "bool", "default": False},
         "wait": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 60},
     },
@@ -76,7 +77,7 @@ def _request(params: dict) -> Joining | Leaving:
     groups, ports = (tuple(params[option] or ()) for option in ("ha_chassis_groups", "router_ports"))
     # No networks are none of them, and not all.
     networks = None if params["state"] == "evacuated" or params["networks"] is None else tuple(params["networks"])
-    return Leaving(params["name"], groups, ports, params["state"] == "evacuated", params["force"], networks)
+    return Leaving(params["name"], groups, ports, params["state"] == "evacuated", params["force"], networks, params["keep_witness"])
 
 
 def _faults(params: dict, gateways: Gateways) -> list[Fault]:
@@ -168,4 +169,7 @@ def _gateway(place, port: str, active: dict) -> dict:
         "group": place.name if place.is_group else None,
         "chassis": [{"name": name, "priority": number} for name, number in sorted(place.members.items())],
         "active_chassis": active.get(port),
+        "standby": list(place.reserves.standby),
+        "witness": min(place.witnessed_by, default=None),
+        "witness_candidates": list(place.reserves.witnesses),
     }

@@ -13,7 +13,7 @@ from ...model import northbound as nb
 from ...model.marks import ENTRY_MARKS, KIND_MARK, NETWORK_MARK, OWNER_MARK
 from ...model.rows import Ref
 from ...network.base.memory import recalled
-from ...network.base.names import Names, base_name
+from ...network.base.names import WITNESS_GROUP, WITNESS_PORT, Names, base_name
 from ...network.gateway.demotion import current_overrides, demoted, failed_uplinks, normal_priority
 from ...network.gateway.membership import GatewayGroup, Gateways, Joining, Leaving
 from ...network.state.document import Notes
@@ -50,7 +50,9 @@ def read_gateways(database: Database, registered: frozenset[str]) -> Gateways:
         users.setdefault(port["ha_chassis_group"], []).append(REDIRECT + port["name"])
     for port in external:
         users.setdefault(port["ha_chassis_group"], []).append(port["name"])
-    places = [_group(each, standing, users, networks) for each in groups]
+    witnesses = {each["name"]: tuple(sorted(_members(each["ha_chassis"], standing))) for each in groups
+                 if each["name"].endswith(WITNESS_GROUP) and NETWORK_MARK in each["external_ids"]}
+    places = [_group(each, standing, users, networks, witnesses) for each in groups if each["name"] not in witnesses]
     places += [_router_port(each, standing) for each in ports]
     notes = Notes(settings[0]["_uuid"], tuple(sorted(settings[0]["external_ids"].items()))) if settings else None
     return Gateways(
@@ -85,7 +87,7 @@ def _members(uuids, standing: dict) -> dict[str, int]:
     return {standing[uuid]["chassis_name"]: normal_priority(standing[uuid]) for uuid in uuids if uuid in standing}
 
 
-def _group(each: dict, standing: dict, users: dict, networks: dict) -> GatewayGroup:
+def _group(each: dict, standing: dict, users: dict, networks: dict, witnesses: dict[str, tuple[str, ...]]) -> GatewayGroup:
     name, order, on_managed_bridge = networks.get(each["name"], (None, (), False))
     members = _members(each["ha_chassis"], standing)
     return GatewayGroup(
@@ -93,6 +95,7 @@ def _group(each: dict, standing: dict, users: dict, networks: dict) -> GatewayGr
         name, order, _is_ours(each["external_ids"]), each["_uuid"], tuple(sorted(each["ha_chassis"])),
         _network_marks(each["external_ids"]), on_managed_bridge,
         demoted=demoted(members, current_overrides(standing[uuid] for uuid in each["ha_chassis"] if uuid in standing)),
+        external_ids=each["external_ids"] if name else {}, witnessed_by=witnesses.get(each["name"] + WITNESS_GROUP, ()),
     )
 
 
@@ -114,7 +117,8 @@ def read_southbound(connection: Connection) -> tuple[frozenset[str], dict[str, s
             op.select("Port_Binding", [], ["logical_port", "type", "chassis"]),
         ])
     names = {row["_uuid"]: row["name"] for row in chassis}
-    active = {row["logical_port"]: names.get(row["chassis"]) for row in ports if row["type"] in ("chassisredirect", "external")}
+    active = {row["logical_port"]: names.get(row["chassis"]) for row in ports
+              if row["type"] in ("chassisredirect", "external") and not row["logical_port"].endswith(WITNESS_PORT)}
     remote = frozenset(row["name"] for row in chassis if row["other_config"].get("is-remote") == "true")
     return frozenset(names.values()), active, remote
 

@@ -34,6 +34,8 @@ OPTIONS = {
     "chassis": TEXTS,
     "chassis_absent": TEXTS,
     "chassis_order": TEXTS,
+    "chassis_standby": TEXTS,
+    "chassis_witnesses": TEXTS,
     "bridge_hwaddr": TEXT,
     "bridge_mtu": NUMBER,
     "encap_mtu": NUMBER,

@@ -21,7 +21,7 @@ STATES = {"down": "is down", "missing": "does not exist", "no carrier": "has no 
 
 
 def required_uplinks(info: Result) -> dict[str, dict[str, Result]]:
-    """Return the stored options of the uplinks for which each chassis is a gateway. `mtu` is the largest that a network needs."""
+    """Return the stored options of the uplinks for which each chassis is a gateway or cold standby. `mtu` is the largest that a network needs."""
     document = info.get("document", {})
     stored = {each["name"]: each for each in document.get("uplinks", ())}
     by_network = {each["name"]: stored.get(each.get("network")) for each in document.get("networks", ())}
@@ -29,8 +29,8 @@ def required_uplinks(info: Result) -> dict[str, dict[str, Result]]:
     for network in sorted(info.get("networks", ()), key=lambda each: each["mtu"] or 0):
         if uplink := by_network.get(network["name"]):
             mtu = min(network["mtu"] or 0, uplink.get("mtu") or ETHERNET_MTU)
-            for gateway in network["chassis"]:
-                required.setdefault(gateway["name"], {})[uplink["name"]] = {**uplink, "mtu": mtu}
+            for gateway in (*(each["name"] for each in network["chassis"]), *network.get("standby", ())):
+                required.setdefault(gateway, {})[uplink["name"]] = {**uplink, "mtu": mtu}
     return required
 
 

@@ -47,7 +47,7 @@ def test_consequences_are_listed_as_not_checked(variable, option):
     ({"ovn_integration_bridge": "a/b"}, "ovn_integration_bridge"),
     ({"ovn_uplink_parents": {"UPLINK": {"vlan": 5000}}}, "vlan"),
     ({"ovn_central_options": ["verbose"]}, "ovn_central_options"),
-    ({"ovn_max_gateways": 1}, "ovn_max_gateways"),
+    ({"ovn_max_gateways": 0}, "ovn_max_gateways"),
     ({"ovn_ipsec": True, "ovn_tls": False}, "ovn_tls"),
     ({"ovn_interconnect_site": "east"}, "ovn_interconnect"),
     ({"ovn_metrics": True, "ovn_metrics_interval": 1}, "interval"),

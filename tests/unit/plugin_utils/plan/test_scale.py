@@ -36,7 +36,8 @@ def test_site_warns(monkeypatch, gateways, networks, variables, expected):
     assert len(warnings) == len(expected) and all(option in text for option, text in zip(expected, warnings)), warnings
 
 
-@pytest.mark.parametrize(("name", "value"), [("ovn_max_gateways", 1), ("ovn_northd_probe_interval", 60), ("ovn_northd_backoff_interval", "300ms")])
+@pytest.mark.parametrize(("name", "value"), [("ovn_max_gateways", 0), ("ovn_gateway_witness", "maybe"),
+                                             ("ovn_northd_probe_interval", 60), ("ovn_northd_backoff_interval", "300ms")])
 def test_invalid_values(name, value):
     site = SurveyedSite()
     site.variables[name] = value

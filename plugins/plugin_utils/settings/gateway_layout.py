@@ -1,0 +1,95 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Decide which chassis are the gateways, cold standbys and witnesses of each network. Use it only in tasks that run once."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from functools import cached_property
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.priorities import priorities
+
+from ..inventory.gateway_groups import GatewayGroups, listed, ranked
+from ..inventory.lists import names
+from ..runtime import run_state
+from .networks import REJECTED_GATEWAYS
+from .resources import Resource
+from .scale import Scale
+from .site import RoleSettings
+
+# The witness, and one that replaces it during its evacuation.
+WITNESS_CANDIDATES = 2
+
+
+class GatewayLayout(RoleSettings):
+    """Completes the networks of the inventory, based on the current memberships."""
+
+    @cached_property
+    def scale(self) -> Scale:
+        return Scale(self.site)
+
+    @cached_property
+    def groups(self) -> GatewayGroups:
+        return GatewayGroups(self.site.stored.membership)
+
+    @cached_property
+    def uses_witness(self) -> bool:
+        return self.variables.flag("ovn_gateway_witness", True)
+
+    def complete(self, entries: list[Resource]) -> list[Resource]:
+        """Apply ovn_max_gateways and ovn_gateway_witness to a result of network_entries() for the inventory's networks."""
+        return [self._with_reserves(entry, given) for given, entry in zip(self.site.resources.networks, self.scale.limited(entries))]
+
+    def gateways(self, entry: Resource, given: Resource) -> set[str]:
+        """Return a network's gateways after the run and after all evacuations have ended. `given` is the network in the inventory."""
+        if entry.get("state") == "absent" or entry.get("network", "none") == "none":
+            return set()
+        eligible = self.scale.gateways.get(entry["network"], ())
+        returning = self.groups.away(entry) if self.scale.max_gateways or "chassis" in given else self.groups.evacuated
+        # The run removes former gateways later, but only those that the inventory knows.
+        staying = [name for name in self.groups.members(entry) if name in eligible or name not in self.hosts]
+        members = {*staying, *listed(entry, "chassis"), *(name for name in returning if name in eligible)}
+        return members - {*listed(entry, "chassis_absent"), *listed(entry, "chassis_standby")}
+
+    @cached_property
+    def hosts(self) -> dict[str, str]:
+        """The inventory host of each chassis."""
+        return {name: host for host, name in self.site.hosts.system_ids.items()}
+
+    def chassis_settings(self, chassis: str) -> Mapping[str, Any]:
+        """Return ovn_chassis_settings of a chassis, or nothing if it is unknown."""
+        settings = self.site.hostvars[self.hosts[chassis]].optional("ovn_chassis_settings") if chassis in self.hosts else None
+        return settings if isinstance(settings, Mapping) else {}
+
+    def _with_reserves(self, entry: Resource, given: Resource) -> Resource:
+        group, gateways = self.groups.of(entry), self.gateways(entry, given)
+        options: dict[str, list[str]] = {"chassis_standby": []} if group.get("standby") else {}
+        witnesses = self._witnesses(entry, gateways) if self.uses_witness and len(gateways) == 2 else []
+        if witnesses or group.get("witness_candidates"):
+            options["chassis_witnesses"] = witnesses
+        return {**options, **entry}
+
+    def _witnesses(self, entry: Resource, gateways: Collection[str]) -> list[str]:
+        """Return the candidates. Current ones stay, and new ones are spread, because a witness loads the flows of its networks."""
+        stored = [name for name in self.groups.of(entry).get("witness_candidates", ()) if name in self.hosts]
+        working = [name for name in stored if name in self.usable or name in self.groups.evacuated]
+        others = ranked(priorities(self.groups.name(entry), list(self.usable), {}))
+        evacuated = [name for name in self.groups.evacuated if name in self.hosts]
+        return [name for name in dict.fromkeys([*working, *others, *stored, *evacuated])
+                if name not in gateways and all(self._zones[name] & self._zones.get(each, self._zones[name]) for each in gateways)][:WITNESS_CANDIDATES]
+
+    @cached_property
+    def usable(self) -> set[str]:
+        """The chassis in service that are registered, or that this run registers."""
+        site = self.site
+        registered = {each["name"] for each in site.stored.membership.get("chassis", ()) if each["registered"]}
+        new = set(site.hosts.active) if {"all", "chassis"} & set(site.run.tags) else set()
+        excluded = {*self.groups.evacuated, *run_state.load(REJECTED_GATEWAYS, [])}
+        return {name for name, host in self.hosts.items() if name in registered or host in new} - excluded
+
+    @cached_property
+    def _zones(self) -> dict[str, set[str]]:
+        """The transport zones of each chassis. Chassis have a tunnel if they share a zone, or if neither has one."""
+        return {name: set(names(self.chassis_settings(name).get("transport_zones"))) or {""} for name in self.hosts}
