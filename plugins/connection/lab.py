@@ -34,6 +34,7 @@ from typing import Any
 from ansible import constants
 from ansible.errors import AnsibleConnectionFailure
 from ansible.plugins.connection import ConnectionBase
+from ansible.release import __version__
 
 PATIENCE = 10
 MODULE_CACHE = os.environ.get("LAB_MODULE_CACHE")
@@ -46,8 +47,10 @@ ENVIRONMENT = (
 )
 
 if MODULE_CACHE:
+    # A packed module works only with the ansible-core that packed it.
+    os.makedirs(_cache := os.path.join(MODULE_CACHE, __version__), exist_ok=True)
     with suppress(FileExistsError):
-        os.symlink(MODULE_CACHE, os.path.join(constants.DEFAULT_LOCAL_TMP, "ansiballz_cache"))
+        os.symlink(_cache, os.path.join(constants.DEFAULT_LOCAL_TMP, "ansiballz_cache"))
 
 
 def _is_systemd(pid: int) -> bool:
