@@ -21,7 +21,6 @@ action_groups:
     - survey
     - transit_switch
     - undo_history
-    - uplink_failover
   # Options of the connection to OVN's databases, once for all:
   #   module_defaults:
   #     group/overlay.ovn.northbound: {nb_connection: ["tcp:198.18.0.11:6641"]}
@@ -184,6 +183,7 @@ plugin_routing:
     _host_config: {action_plugin: overlay.ovn._launcher}
     _pypi_libraries: {action_plugin: overlay.ovn._launcher}
     _underlay_firewall: {action_plugin: overlay.ovn._launcher}
+    _uplink_failover: {action_plugin: overlay.ovn._launcher}
     _listeners: {action_plugin: overlay.ovn._launcher}
     _ping_routers: {action_plugin: overlay.ovn._launcher}
     acl_log_info: {action_plugin: overlay.ovn._launcher}
@@ -232,4 +232,3 @@ plugin_routing:
     upgrade_info: {action_plugin: overlay.ovn._launcher}
     upgrade_step: {action_plugin: overlay.ovn._launcher}
     uplink: {action_plugin: overlay.ovn._launcher}
-    uplink_failover: {action_plugin: overlay.ovn._launcher}

@@ -192,7 +192,7 @@ networks:
     chassis:
       description:
         - The gateway chassis of the network, with their normal failover priorities.
-        - A chassis that M(overlay.ovn.uplink_failover) currently ranks last also has C(demoted=true).
+        - A chassis that uplink failover currently ranks last also has C(demoted=true).
       type: list
       elements: dict
     active_chassis:

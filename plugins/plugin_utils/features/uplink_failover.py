@@ -33,7 +33,7 @@ class UplinkFailover(Feature):
 
     @exported
     def arguments(self) -> dict[str, Any]:
-        """The options of the uplink_failover module. The central service connects to the databases as ovn-northd does."""
+        """The options of the _uplink_failover module. The central service connects to the databases as ovn-northd does."""
         host, db = self.site.host, self.site.db
         options = {"gateway": host.is_gateway, "central": host.is_central, "hold_time": self.setting(HOLD_TIME)}
         if host.ovs_connection:
@@ -60,7 +60,7 @@ class UplinkFailover(Feature):
         return checks([self.arguments], self.name)
 
     def health(self, context: Context) -> Result:
-        result = context.module(self.name, self.arguments)
+        result = context.module("_uplink_failover", self.arguments)
         lines = [f"uplink {name}: " + (f"watching the carrier of {', '.join(interfaces)}" if interfaces else "the carrier cannot be watched")
                  for name, interfaces in result["uplinks"].items()]
         return {"lines": lines, "findings": result["findings"]}

@@ -6,7 +6,8 @@ argument_specs:
     short_description: Move gateways away from an uplink that has lost its carrier
     version_added: 0.4.0
     description:
-      - Installs or removes the services of M(overlay.ovn.uplink_failover). Apply the role to the central hosts and the gateways.
+      - Installs or removes the systemd services C(overlay-ovn-uplink-monitor) on the gateways and C(overlay-ovn-uplink-failover) on the
+        central hosts. Apply the role to both groups.
     author:
       - overlay.ovn contributors
     options:

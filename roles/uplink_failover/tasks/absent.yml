@@ -2,6 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Remove the uplink failover services
-  overlay.ovn.uplink_failover:
+  overlay.ovn._uplink_failover:
     gateway: false
     central: false

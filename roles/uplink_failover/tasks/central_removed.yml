@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Remove the central uplink failover service
-  overlay.ovn.uplink_failover:
+  overlay.ovn._uplink_failover:
     central: false
 
 - name: Record that the host has no uplink failover service

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Configure the uplink failover services
-  overlay.ovn.uplink_failover:
+  overlay.ovn._uplink_failover:
     gateway: "{{ __uplink_failover_options.gateway and ovn_state | default('present') == 'present' }}"
     central: "{{ __uplink_failover_options.central and ovn_state | default('present') == 'present' }}"
     hold_time: "{{ __uplink_failover_options.hold_time }}"

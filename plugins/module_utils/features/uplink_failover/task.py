@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The uplink_failover module: install, inspect and remove the two services."""
+"""The _uplink_failover module: install, inspect and remove the two services."""
 
 from __future__ import annotations
 

@@ -51,6 +51,8 @@ def test_consequences_are_listed_as_not_checked(variable, option):
     ({"ovn_ipsec": True, "ovn_tls": False}, "ovn_tls"),
     ({"ovn_interconnect_site": "east"}, "ovn_interconnect"),
     ({"ovn_metrics": True, "ovn_metrics_interval": 1}, "interval"),
+    ({"ovn_uplink_failover": True, "ovn_uplink_failover_hold_time": 0}, "ovn_uplink_failover_hold_time"),
+    ({"ovn_gateway_detection_time": 3}, "ovn_gateway_detection_time"),
 ])
 def test_rules_of_the_roles(changes, path):
     assert errors({**example_variables(), **changes}) == [path]

@@ -6,12 +6,13 @@
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: uplink_failover
-short_description: Move gateways away from an uplink that has lost its carrier
+module: _uplink_failover
+short_description: Move gateways away from an uplink that has lost its carrier (internal)
 version_added: 0.4.0
 author:
   - overlay.ovn contributors (@overlay-ovn)
 description:
+  - This module is internal to the C(uplink_failover) role and can change in any release.
   - Installs or removes two systemd services. On a gateway, C(overlay-ovn-uplink-monitor) reports uplinks without carrier through
     ovn-controller. On a central host, C(overlay-ovn-uplink-failover) ranks those gateways last in the networks of the failed uplink.
   - Only the networks of M(overlay.ovn.network) and M(overlay.ovn.networks) move.
@@ -23,12 +24,6 @@ extends_documentation_fragment:
   - overlay.ovn.northbound
   - overlay.ovn.southbound
   - overlay.ovn.open_vswitch
-attributes:
-  action_group:
-    description: Use C(group/overlay.ovn.ovn) in C(module_defaults) to set O(timeout) once.
-    support: full
-    membership:
-      - overlay.ovn.ovn
 options:
   gateway:
     description:
@@ -54,7 +49,7 @@ options:
 
 EXAMPLES = r"""
 - name: Enable uplink failover in a site with one central host
-  overlay.ovn.uplink_failover:
+  overlay.ovn._uplink_failover:
     gateway: "{{ 'ovn_gateways' in group_names }}"
     central: "{{ 'ovn_central' in group_names }}"
 """
