@@ -68,19 +68,19 @@
           loop_var: __common_step
           label: "{{ __common_step.role }}/{{ __common_step.entry }}"
 
-- name: Protect the OVN ports from masqueraded traffic  # noqa: key-order[play]
-  vars: {__common_play: first_features}
-  <<: *planned_hosts
-  tasks:
-    - name: Run the planned roles (common, underlay_firewall)  # noqa: key-order[task]
-      <<: *planned_roles
-
 - name: Configure TLS certificates  # noqa: key-order[play]
   vars: {__common_play: certificates}
   any_errors_fatal: true
   <<: *planned_hosts
   tasks:
     - name: Run the planned roles (pki)  # noqa: key-order[task]
+      <<: *planned_roles
+
+- name: Protect the OVN ports from masqueraded traffic  # noqa: key-order[play]
+  vars: {__common_play: first_features}
+  <<: *planned_hosts
+  tasks:
+    - name: Run the planned roles (common, underlay_firewall)  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Configure the OVN databases and ovn-northd  # noqa: key-order[play]

@@ -13,4 +13,6 @@ minor_changes:
     that looks redundant and is not.
 bugfixes:
   - site playbook - do not recommend a ``remote_probe_interval`` of 60000 if a gateway is also a central host, because that can delay a
-    failover by two minutes. If you followed this advice on such a site, set it to 5000.
+    failover by two minutes.
+breaking_changes:
+  - If a gateway is also a central host and you set ``remote_probe_interval`` to 60000, as earlier releases recommended, set it to 5000.

@@ -161,7 +161,7 @@
   stage: tunnels
   by_hand: {host3: ip address add 198.18.0.33/24 dev br-underlay}
   edit: {encap3: 198.18.0.33}
-  changes: [host3]
+  changes: [host1, host2, host3]
   loss: {m: 5}
   long: true
 

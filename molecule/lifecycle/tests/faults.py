@@ -74,7 +74,8 @@ STALE_MAC = (f"for row in $({SBCTL} --bare --columns=_uuid find MAC_Binding ip=1
              f"""{SBCTL} set MAC_Binding $row 'mac="02:00:00:00:00:99"' timestamp=$(date -d 1hour +%s000); done""")
 QUIET_ROUTER = ("outside", "for last in 100 101; do ip neighbor change 198.18.1.$last dev eth1 nud permanent; done", "ip neighbor flush dev eth1 nud all")
 ANNOUNCE = _background("while sleep 0.2; do ip neighbor flush dev eth1; ping -c1 -W1 198.18.1.1 || :; done >/dev/null &")
-TAKE_ADDRESS = ("host3", f"ip link set eth1 up; ip address add 198.18.1.100/24 dev eth1; {ANNOUNCE}", f"{STOP}; ip address delete 198.18.1.100/24 dev eth1")
+TAKE_ADDRESS = ("host3", f"ip link set eth1 up; ip address add 198.18.1.100/24 dev eth1 scope link; {ANNOUNCE}",
+                f"{STOP}; ip address delete 198.18.1.100/24 dev eth1")
 # A second set of daemons with the host's settings and certificate.
 CLONE = _background(
     _database("db", "openvswitch/vswitch"), "pki=/etc/ovn/pki/chassis/current",

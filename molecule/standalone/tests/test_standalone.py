@@ -200,6 +200,7 @@ def test_service_restarts_keep_outbound_access(command: str) -> None:
 def test_reboot_with_two_bridges() -> None:
     restart("host1")
     assert_both_bridges_work()
+    run("site", "--tags=ovn_underlay_firewall", **TWO_BRIDGES)  # a restarted container has new MAC and IPv6 addresses
     assert run("site", **TWO_BRIDGES).changed["host1"] == 0
 
 

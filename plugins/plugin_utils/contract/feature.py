@@ -46,8 +46,9 @@ class Event(Enum):
     BEFORE_ROTATION = "before_rotation"
     AFTER_ROTATION = "after_rotation"
     UPGRADED = "upgraded"
-    # The chassis, before the chassis role configures or removes them outside the site playbook
+    # The chassis, at the end of the chassis role and before the changes of the uplink role
     CHASSIS_ROLE = "chassis_role"
+    UPLINK_ROLE = "uplink_role"
     # The hosts that join or leave
     HOST_RETURNING = "host_returning"
     BEFORE_DECOMMISSION = "before_decommission"
@@ -77,7 +78,7 @@ class Feature(Contributor, ABC):
     # Other tags of the site playbook that select the feature, and those that only validate it.
     tags: ClassVar[Collection[str]] = ()
     validation_tags: ClassVar[Collection[str]] = ()
-    # The role runs before all others, so it must work without OVN.
+    # The role runs before the central and chassis roles, so it must work without OVN.
     first: ClassVar[bool] = False
     # The role runs directly after the chassis role, instead of after networks and NICs.
     early: ClassVar[bool] = False

@@ -116,8 +116,8 @@ class Planner:
         expects = self.site.variables.value("ovn_expectations") and self.tags & {"networks", "nics"}
         plays = {
             "validation": self._play(everyone, self._validation_steps()),
-            "first_features": self._play(everyone, self.features.first),
             "certificates": self._play(hosts.certified, [Step("pki")] if work["pki"] else [], work["pki"]),
+            "first_features": self._play(everyone, self.features.first),
             "databases": Play([hosts.central_group if work["central"] else hosts.chassis_group], list(self._database_steps())),
             "chassis": self._chassis_play([Step("chassis", hosts=work["chassis"])] if work["chassis"] else []),
             "early_features": self._play(everyone, self.features.early),

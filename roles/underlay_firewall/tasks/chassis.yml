@@ -9,5 +9,5 @@
     common_feature: underlay_firewall
   when: __underlay_firewall_wanted
 
-- name: Install or remove the underlay firewall together with the chassis
+- name: Install or remove the underlay firewall
   ansible.builtin.include_tasks: "{{ 'refresh' if __underlay_firewall_wanted else 'remove' }}.yml"

@@ -20,6 +20,13 @@
     common_packages: "{{ __uplink_planned.packages }}"
   when: __uplink_planned.packages | length > 0
 
+- name: Update the features that managed bridges need, unless the site playbook plans them
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: feature_event
+  vars:
+    common_event: uplink_role
+
 # The network role makes a host a gateway only if this result shows that all its uplinks are attached.
 - name: Attach or detach the uplinks of the gateway host  # noqa: args[module]
   overlay.ovn.uplink:

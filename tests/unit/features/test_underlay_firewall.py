@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.feature import SYNC
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.feature import SYNC, Event
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.underlay_firewall import feature
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
@@ -66,6 +66,25 @@ def test_a_managed_bridge_turns_it_on_where_another_tool_runs_ovn():
     assert feature.UnderlayFirewall(site.site()).hosts(site.hosts) == site.hosts
 
 
+def test_a_missing_bridge_does_not_remove_it():
+    site = Protected()
+    site.reports["h0"] = {}
+    assert site.work() == []
+
+
+def test_the_uplink_role_installs_it_for_a_managed_bridge_unless_another_role_has():
+    def hosts():
+        return feature.UnderlayFirewall(site.site("h1")).event_hosts(Event.UPLINK_ROLE, ["h1"])
+
+    site = Protected()
+    del site.play["__common_play"]
+    assert not hosts()
+    site.variables["ovn_uplinks"] = [{"name": "ovnbr0", "managed": True}]
+    assert hosts()
+    site.inspect()
+    assert not hosts()
+
+
 @pytest.mark.parametrize("addresses", [ALL[2:3], [*ALL[2:], "fd42:18::3"]])
 def test_all_hosts_follow_the_addresses_of_one(addresses):
     site = Protected()
@@ -114,6 +133,7 @@ def test_invalid_lists(key, value):
 @pytest.mark.parametrize(("host", "report", "expected"), [
     ("h1", {}, []), ("h1", {"hosts": [*ALL, "198.18.9.9"]}, []), ("h1", {"changed": True}, ["error"]), ("h1", {"hosts": ALL[:3]}, ["error"]),
     ("h1", {"changed": True, "forwards": False}, ["warning"]), ("h2", {"addresses": ["fd42:18::3"]}, ["warning"]),
+    ("h1", {"hosts": ["198.18.0.0/16"]}, []),
 ])
 def test_status(host, report, expected):
     site = Protected()
@@ -131,7 +151,7 @@ def test_status_fails_for_a_new_gateway_of_another_site():
 @pytest.mark.parametrize(("book", "hosts"), [
     ("site.yml", ["central", "h0", "h1"]), ([{"hosts": "ovn_chassis", "roles": ["overlay.ovn.chassis"]}], ["h0", "h1"]),
 ])
-def test_the_playbook_and_the_chassis_role_load_the_rules_first(tmp_path, schema_root, book, hosts):
+def test_the_playbook_and_the_chassis_role_load_the_rules(tmp_path, schema_root, book, hosts):
     cloud = Cloud(tmp_path, schema_root, hosts=2, instances=0, networks=1)
     try:
         del cloud.variables["ovn_underlay_firewall"]
@@ -140,5 +160,5 @@ def test_the_playbook_and_the_chassis_role_load_the_rules_first(tmp_path, schema
         cloud.stop()
     modules = [each["module"].rpartition(".")[2] for each in run.modules]
     assert (run.status, sorted(run.on("_underlay_firewall"))) == (0, hosts), run.text
-    assert modules.index("_underlay_firewall") < modules.index("chassis")
+    assert book != "site.yml" or modules.index("_underlay_firewall") < modules.index("chassis")
     assert {"198.18.4.1", "198.18.4.2"} <= set(run.modules[modules.index("_underlay_firewall")]["args"]["hosts"])

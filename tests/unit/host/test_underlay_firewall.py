@@ -142,7 +142,7 @@ def test_an_unknown_bridge_is_filtered_fully_once_it_is_named_or_managed(host, l
     assert not lab.exposures("198.18.0.", "10.9.0.") and not apply()["changed"]
 
 
-@pytest.mark.parametrize("bridge", ["br-vm", "virbr1", 'br-"x'])
+@pytest.mark.parametrize("bridge", ["br-data", "virbr1", 'br-a"x'])
 def test_hosts_on_a_bridge_without_an_address_reach_each_other(lab, bridge):
     sh(f"ip link add '{bridge}' up type bridge; sysctl --ignore -w net.bridge.bridge-nf-call-iptables=1")
     for space, number in ((lab.guest, 13), (lab.peer, 12)):

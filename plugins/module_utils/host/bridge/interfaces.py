@@ -14,7 +14,7 @@ from ...system.commands import run
 from ..links.config_files import etc, read_record
 
 # How Docker, Podman, libvirt, LXC, LXD and Incus name their NAT bridges. nftables can match only the start of a name.
-PREFIXES = ("br-", "cni-podman", "docker", "incusbr", "lxcbr", "lxdbr", "podman", "virbr")
+PREFIXES = (*(f"br-{digit:x}" for digit in range(16)), "cni-podman", "docker", "incusbr", "lxcbr", "lxdbr", "podman", "virbr")
 CONTAINER_BRIDGE = re.compile(r"docker0|docker_gwbridge|br-[0-9a-f]{12}|(cni-)?podman\d+")
 MACHINE_BRIDGE = re.compile(r"(incus|lxc|lxd|vir)br\d+")
 # This interface has the address of every Kubernetes service.

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict
 from functools import cached_property
-from ipaddress import ip_network
+from ipaddress import ip_address, ip_network
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -41,7 +41,7 @@ class UnderlayFirewall(Feature):
 
     name = "underlay_firewall"
     switch = "ovn_underlay_firewall"
-    tags = ("central", "chassis", "uplinks")
+    tags = ("central", "chassis", "uplinks", "ovn_interconnect")
     # A new host behind a bridge must be admitted before it joins, and any other must be protected before it has tunnels.
     first = True
     while_evacuated = True
@@ -49,7 +49,8 @@ class UnderlayFirewall(Feature):
     coordinated = True
     outlasts_networks = True
     central_keeps_in = ("decommission",)
-    events = {Event.CHASSIS_ROLE: "chassis", Event.CENTRAL_REMOVED: "remove"}
+    events = {Event.CHASSIS_ROLE: "chassis", Event.UPLINK_ROLE: "chassis", Event.CENTRAL_REMOVED: "remove"}
+    offline_findings = ("underlay-firewall",)
 
     @cached_property
     def layout(self) -> Layout:
@@ -95,13 +96,22 @@ class UnderlayFirewall(Feature):
         run_state.save(LAYOUT, asdict(read_layout(self.site, members)))
 
     def event_hosts(self, event: Event, among: Sequence[str]) -> list[str]:
-        """A host keeps the firewall while it is a chassis or a central host."""
+        """The roles maintain the firewall only in plays that do not plan their features, as site, teardown and decommission do."""
+        site, variables = self.site, self.variables
         if event is Event.CENTRAL_REMOVED:
-            return [] if self.is_in("ovn_chassis") else list(among)
-        if self.variables.is_set("__common_play"):
-            return []
-        stays_central = self.site.run.removing and self.is_in("ovn_central") and self.site.host.name in self.site.hosts.chosen
-        return list(among) if (self.is_default or self.variables.is_set(self.switch)) and not stays_central else []
+            needed = not self.is_in("ovn_chassis")
+        elif variables.is_set("__common_play") or site.run.removing and variables.is_set("__common_removals"):
+            needed = False
+        elif event is Event.UPLINK_ROLE:
+            needed = self.is_wanted and ManagedBridges(site).enabled() and site.host.name not in self.observed
+        else:
+            needed = self.is_default or variables.is_set(self.switch)
+        return list(among) if needed else []
+
+    def reason_to_keep(self) -> str:
+        """The managed bridge that turned the firewall on may belong to another inventory, or may not have been pruned."""
+        keeps = self.is_in("ovn_chassis") and not self.variables.is_set(self.switch)
+        return f"the host may still have a managed bridge. Set {self.switch} to true or false" if keeps else ""
 
     def missing_input(self) -> str:
         return ""
@@ -137,7 +147,7 @@ class UnderlayFirewall(Feature):
     def record_check(self, result: Result) -> None:
         super().record_check(result)
         if "addresses" in result:
-            is_new = "hosts" in result and not set(result["addresses"]) <= set(result["hosts"])
+            is_new = "hosts" in result and bool(_unprotected(result["addresses"], result["hosts"]))
             run_state.append(INSPECTED, (self.site.hosts.site_id, self.site.host.name, result["addresses"], is_new))
 
     def inspect(self, context: Context) -> Result:
@@ -158,18 +168,24 @@ class UnderlayFirewall(Feature):
 
     def _findings(self, result: Result, observed: Observed) -> Iterator[Finding]:
         """Only a host that forwards packets can masquerade them."""
-        exposed, remedy = result["forwards"], "Run the overlay.ovn.site playbook without --limit."
+        exposed, remedy = result["forwards"], ""
+        missing: list[str] = []
         if "hosts" not in result:
-            problem, remedy = "is missing" if exposed else "", f"Install the package nftables. {remedy}"
+            problem, remedy = "is missing" if exposed else "", "Install the package nftables, and run the overlay.ovn.site playbook."
         elif result["changed"]:
             problem = "is missing or differs from the inventory"
         else:
-            missing = sorted(self.layout.protected(observed) - set(result["hosts"]))
+            missing = _unprotected(self.layout.protected(observed), result["hosts"])
             problem = f"does not protect {first_few(missing)}" if missing else ""
             exposed = exposed and any(map(self.layout.uses_family_of, missing))
         if problem:
             yield Finding("underlay-firewall", f"The underlay firewall {problem}{f', so {EXPOSURE}' if exposed else ''}.", remedy,
-                          ERROR if exposed else WARNING)
+                          ERROR if exposed else WARNING, related=tuple(host for host, own in observed.items() if set(own) & set(missing)))
+
+
+def _unprotected(addresses: Collection[str], installed: Collection[str]) -> list[str]:
+    subnets = [ip_network(each) for each in installed if "/" in each]
+    return sorted(each for each in set(addresses) - set(installed) if not any(ip_address(each) in subnet for subnet in subnets))
 
 
 def _subnet(path: str, text: str) -> str:

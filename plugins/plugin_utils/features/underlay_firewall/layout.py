@@ -22,6 +22,7 @@ from ...contract.feature import SYNC
 from ...inventory.lists import names
 from ...runtime import run_state
 from ...settings import contributions
+from ...settings.central import Central
 from ...settings.site import Site
 
 # The addresses that each inspected host has.
@@ -37,8 +38,8 @@ class Layout:
     addresses: list[str]
     # The inventory host of each registered tunnel address, or an empty string for another chassis.
     registered: dict[str, str]
-    # Whether the southbound database was read, and has no chassis of this site that the inventory lacks.
-    knows_all_chassis: bool
+    # Whether the databases were read, and show no chassis or cluster member that the inventory lacks.
+    knows_all_hosts: bool
     clients: list[str]
     ports: list[str]
 
@@ -49,7 +50,7 @@ class Layout:
 
     def is_complete(self, observed: Observed) -> bool:
         """Return whether all hosts are known, so that any other address can leave the rules."""
-        return self.knows_all_chassis and observed.keys() >= set(self.members)
+        return self.knows_all_hosts and observed.keys() >= set(self.members)
 
     def uses_family_of(self, address: str) -> bool:
         """Return whether a tunnel or database of the site may use the IP version of an address."""
@@ -75,7 +76,8 @@ def read_layout(site: Site, members: list[str]) -> Layout:
                             *(each for host in hosts.chassis for each in names(tunnel_addresses(host, variables[host]))),
                             *(each.host for each in endpoints)]),
         registered={address: host_of.get(name, "") for text, name in registered.items() for address in _literal([text])},
-        knows_all_chassis="chassis" in membership and all(each["name"] in host_of or each["remote"] for each in membership["chassis"]),
+        knows_all_hosts=("chassis" in membership and all(each["name"] in host_of or each["remote"] for each in membership["chassis"])
+                         and not Central(site).cluster["plan"].get("faults")),
         clients=[*sorted(admitted), *_literal(reached_by(host, variables[host]) for host in clients)],
         ports=[*(port for name, port in TUNNEL_PORTS.items() if name in encapsulations),
                *(f"{port}/tcp" for port in sorted({*plain, *CLUSTER_PORTS.values(), *IC_CLUSTER_PORTS.values(), ADMIN_PORT}))],

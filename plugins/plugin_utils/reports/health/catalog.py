@@ -81,6 +81,7 @@ CHECKS = {
     "expectation-unmet": Check(ERROR, "Trace the connection with the overlay.ovn.explain playbook and -e ovn_from=SOURCE -e ovn_to=TARGET."),
     "ping-failed": Check(ERROR, "Check the addresses and routes in the instance."),
     "firewall-missing": Check(ERROR, f"Run {SITE}, and make sure that no other tool flushes the nftables rules of the host."),
+    "underlay-firewall": Check(ERROR, f"Run {SITE} without --limit."),
     "certificate-expiring": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
     "backup-age": Check(ERROR, "Run the overlay.ovn.backup playbook, and check the job that should create the backups."),
     "router-path-unconfirmed": Check(WARNING, "Test the connection from an instance."),

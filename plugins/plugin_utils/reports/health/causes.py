@@ -64,6 +64,7 @@ LOCAL = {
     "host-traffic": TRAFFIC,
     "nic-down": TRAFFIC,
     "ping-failed": "ping-failed",
+    "firewall-missing": "underlay-firewall",
 }
 # What a finding can cause anywhere in the site, if it concerns a central host or no particular host.
 SITE_WIDE = {

@@ -93,4 +93,4 @@ def features(site: Site) -> Iterator[Finding]:
         if "findings" not in result or result.get("failed"):
             yield not_evaluated(FEATURE, f"the {role} role", reason(result), host)
         for each in result.get("findings", ()):
-            yield Finding(each["id"], f"host {host}: {each['message']}", each["remedy"], each["severity"], host)
+            yield Finding(each["id"], f"host {host}: {each['message']}", each["remedy"], each["severity"], host, tuple(each.get("related", ())))
