@@ -7,14 +7,17 @@ from __future__ import annotations
 
 import re
 import subprocess
+import time
+from ipaddress import ip_address, ip_network
 from pathlib import Path
 
-from lab import LAB, PROJECT, Instance, Run, comes_true, host, rows, run_playbook_command
+from lab import LAB, PROJECT, Instance, Run, comes_true, host, rows, run_playbook_command, underlay
 from loss import pinging
 
 SCENARIO = Path(__file__).parents[1]
 EAST, WEST = Instance("c1", "host1", "web", "c1"), Instance("c2", "outside", "web", "c2")
 FAMILIES, MEMBERS = ("inet", "inet6"), ("outside", "host1", "host3")
+CENTRAL = (*MEMBERS, "host2")
 CLUSTER, ONLY = f"--inventory={SCENARIO / 'cluster'}", "--tags=ovn_interconnect"
 IDENTITY = "/etc/ovn/pki/central/current"
 
@@ -52,6 +55,24 @@ def learned_routes(central: str) -> list[str]:
     return sorted(each["ip_prefix"] for each in routes if "ic-learned-route" in each["external_ids"])
 
 
+def protected_hosts(name: str) -> set[str]:
+    """Return the lab hosts to which a host's underlay firewall drops masqueraded traffic."""
+    (rule,) = re.findall(r"ip daddr (.*) counter .* drop", host(name).check_output("nft list chain inet overlay_ovn_underlay masqueraded"))
+    ranges = [(ip_network(first)[0], ip_network(last or first)[-1]) for first, last in re.findall(r"([\d./]+)-?([\d.]*)", rule)]
+    return {each for each in CENTRAL for first, last in ranges if first <= ip_address(underlay(each)) <= last}
+
+
+def daemons_are_connected() -> bool:
+    """Return whether every ovn-ic has a connection to both interconnection databases. One to a RAFT follower lasts only a moment."""
+    def connections() -> set[str]:
+        command = "ss -Htnp state established dport = 6645 or dport = 6646 | awk '/\"ovn-ic\"/ { print $3, $4 }'"
+        return {line for name in CENTRAL for line in host(name).check_output(command).splitlines()}
+
+    before = connections()
+    time.sleep(1)
+    return len(before & connections()) == 2 * len(CENTRAL)
+
+
 def test_check_mode_on_new_hosts_changes_nothing() -> None:
     play("east", "site", "--check", "--diff")
     assert not any(host(name).file("/etc/overlay-ovn/interconnect").exists for name in MEMBERS)
@@ -72,6 +93,13 @@ def test_the_second_site_completes_the_peering() -> None:
     assert comes_true(lambda: len(EAST.addresses()) == len(WEST.addresses()) == 2, 90)
     assert is_connected() and WEST.pings(EAST.address("inet")) and EAST.pings("198.18.1.1")
     assert learned_routes("host2") == ["10.10.1.0/24", "fd42:10:1::/64"]
+
+
+def test_the_underlay_firewalls_protect_the_gateways_of_the_other_site() -> None:
+    play("east", "site")
+    assert protected_hosts("host1") >= {"host2", "host3"}
+    assert all("host1" in protected_hosts(name) for name in ("host2", "host3", "outside"))
+    assert is_connected()
 
 
 def test_acls_apply_to_untranslated_addresses() -> None:
@@ -140,7 +168,9 @@ def test_a_backup_can_be_fetched_and_restored(tmp_path: Path) -> None:
 
 
 def test_evacuation_moves_the_gateway() -> None:
-    assert west_gateway_is("host3")
+    # The CA rotation has restarted the databases. ovn-ic waits up to 8 s between attempts to find their leaders, and until it succeeds,
+    # site east would keep sending to the evacuated gateway.
+    assert comes_true(daemons_are_connected, 60) and west_gateway_is("host3")
     with pinging(EAST, targets(), "evacuation") as loss:
         play("west", "evacuate", CLUSTER, "-e", "ovn_hosts=host3")
         assert west_gateway_is("host2") and is_connected()
@@ -172,6 +202,6 @@ def test_disabling_the_last_site_removes_all_services() -> None:
     play("west", "site", CLUSTER, ONLY, "-e", "ovn_interconnect_site=")
     assert rows("ovn-nbctl", "logical_router", "name", on="host2") == [{"name": "overlay-web-lr"}]
     assert "is-interconn" not in host("host3").check_output("ovs-vsctl get Open_vSwitch . external_ids")
-    for name in (*MEMBERS, "host2"):
+    for name in CENTRAL:
         assert host(name).run("pgrep -f 'ovn[-_]ic'").rc == 1
         assert not host(name).run("find /etc/systemd/system /etc/overlay-ovn -name 'ovn*-ic*' -o -path '*/interconnect/*'").stdout
