@@ -52,7 +52,9 @@ def deployed(site: Site, info: Mapping[str, Any], down: Collection[str]) -> Site
     networks = []
     for each in info["networks"]:
         members = sorted(ranked({member["name"]: member["priority"] for member in each["chassis"]}), key=lambda name: name != each["active_chassis"])
-        roles = members, [name for name in each.get("standby", ()) if name not in members], [each.get("witness"), *bound.get(each["name"], ())]
+        demoted = [member["name"] for member in each["chassis"] if member.get("demoted") and member["name"] != each["active_chassis"]]
+        roles = ([name for name in members if name not in demoted], [name for name in each.get("standby", ()) if name not in members],
+                 [each.get("witness"), *bound.get(each["name"], ()), *demoted], demoted)
         networks.append(NetworkLayout(each["name"], *(_hosts(layout, filter(chassis.__contains__, names)) for names in roles)))
     return replace(_site_layout(layout, networks, chassis), evacuated=_hosts(layout, info["evacuated"]), down=sorted(down))
 

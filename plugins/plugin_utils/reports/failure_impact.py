@@ -27,6 +27,8 @@ class NetworkLayout:
     standby: Sequence[str] = ()
     # The hosts that have the witness port or an instance of the network.
     witnesses: Collection[str] = ()
+    # Further members of the group, which cannot take over because their uplink has failed.
+    demoted: Sequence[str] = ()
 
 
 class Impact(NamedTuple):
@@ -83,7 +85,7 @@ class SiteLayout:
         if len(gateways) == 1:
             yield Impact(f"A crash of {gateways[0]} takes {NETWORKS} offline. {self._single_gateway_remedy(network)}")
         elif len(gateways) == 2 and set(network.witnesses) <= set(gateways):
-            yield Impact(f"A crash of either {' or '.join(sorted(gateways))} takes {NETWORKS} offline, because two gateways need a third chassis "
+            yield Impact(f"A crash of either {' or '.join(sorted(gateways))} can take {NETWORKS} offline, because two gateways need a third chassis "
                          f"as a witness. {self._witness_remedy(network)}", True)
         elif gateways and gateways[0] in self._critical:
             yield Impact(f"A crash of {gateways[0]} can take {NETWORKS} offline, because it also stops the databases, which a failover needs. "
@@ -96,6 +98,8 @@ class SiteLayout:
 
     def _single_gateway_remedy(self, network: NetworkLayout) -> str:
         gateway = network.gateways[0]
+        if network.demoted:
+            return f"Repair the uplink of {first_few(network.demoted)}."
         if network.standby and gateway in self._critical:
             return (f"The cold standby {network.standby[0]} cannot take over then, because overlay.ovn.evacuate needs the databases. "
                     + self._separation_remedy(network.standby))

@@ -57,6 +57,13 @@ def test_status_judges_the_deployed_site(witness, instance, evacuated, down, saf
     assert availability.deployed(site("abc", "ab", "abd"), info, list(down)).impacts()[0].unexpected is not safe
 
 
+def test_a_demoted_gateway_cannot_take_over():
+    members = [{"name": "a", "priority": 2, "demoted": True}, {"name": "b", "priority": 1}]
+    info = {"chassis": [{"name": name} for name in "abc"], "evacuated": [], "nics": [],
+            "networks": [{"name": "web", "active_chassis": "b", "witness": "c", "chassis": members}]}
+    assert "uplink of a" in availability.deployed(site("abc", "ab", "abc"), info, ()).impacts()[0].text
+
+
 @pytest.mark.parametrize("chassis", [2, 3])
 def test_site_adds_a_witness_or_warns(monkeypatch, chassis):
     surveyed, warnings, requests = SurveyedSite(chassis=chassis), [], []
