@@ -6,7 +6,8 @@
 import time
 
 import pytest
-from carrier_lab import claims, gateway, pinging, play, powered_off, serves, unplugged
+from carrier_lab import claims, gateway, pinging, play, serves
+from hardware import powered_off, unplugged
 from lab import CHASSIS, comes_true, host, rows
 
 MONITOR, CENTRAL = "overlay-ovn-uplink-monitor", "overlay-ovn-uplink-failover"

@@ -1,0 +1,113 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The failover table of the manual. host2 fails while the instances on host1 exchange packets with the outside."""
+
+from contextlib import ExitStack
+
+import pytest
+from hardware import powered_off, set_ports, switch_port, unplugged
+from lab import host
+from matrix_lab import DOWN, LAYOUTS, VARIES, databases_stopped, suspended, use_southbound_on
+
+# Limits in seconds, with a margin for a busy machine. SLOW includes the time that a chassis needs to abandon a dead database server.
+NONE, PLANNED, FAILOVER, SLOW = 0, 4, 8, 30
+CLUSTERS = ["witness", "three_gateways"]
+in_clusters = pytest.mark.parametrize("layout", CLUSTERS)
+in_recommended_layouts = pytest.mark.parametrize("layout", ["cold_standby", *CLUSTERS])
+
+
+def fail_and_repair(site, event, failure, active, standby):
+    """Measure a failure, and then the failback of the flows that have failed over."""
+    with ExitStack() as repair:
+        with site.measuring(event, active, standby):
+            repair.enter_context(failure)
+        if site.layout in CLUSTERS:
+            with site.measuring(f"{event}, repaired", active, standby):
+                repair.close()
+                site.await_health()
+    site.await_health()
+
+
+@pytest.mark.parametrize("layout, active, standby", [
+    ("no_witness", DOWN, DOWN), ("witness", FAILOVER, NONE), ("three_gateways", FAILOVER, NONE),
+])
+def test_power_loss(site, active, standby):
+    if site.layout in CLUSTERS:
+        use_southbound_on("host1", "host3")
+        site.await_health()
+    fail_and_repair(site, "power loss", powered_off("host2"), active, standby)
+
+
+@pytest.mark.parametrize("layout", ["cold_standby"])
+def test_power_loss_and_evacuation(site):
+    with ExitStack() as repair:
+        with site.measuring("power loss", DOWN, NONE):
+            repair.enter_context(powered_off("host2"))
+        site.play("evacuate", "-e", "ovn_hosts=host2")
+        with site.measuring("the evacuated host boots", PLANNED, NONE):
+            repair.close()
+    with site.measuring("return_to_service", PLANNED, NONE):
+        site.play("return_to_service", "-e", "ovn_hosts=host2")
+        site.await_health()
+
+
+@in_clusters
+def test_power_loss_of_the_database_leader(site):
+    """A new neighbor makes host1 write to the dead server, and ovn-controller cannot take over while it waits for the reply."""
+    neighbor = f"198.18.1.3{list(LAYOUTS).index(site.layout)}"
+    host("outside").check_output(f"ip address replace {neighbor}/24 dev eth1")
+    use_southbound_on("host2")
+    site.await_health()
+    with ExitStack() as repair, site.measuring("power loss of the database leader", SLOW, NONE):
+        set_ports([switch_port("host2", each) for each in ("eth0", "eth1")], "down")
+        host("host1").run(f"ip netns exec c2 ping -c 1 -W 1 {neighbor}")
+        repair.enter_context(powered_off("host2"))
+    site.await_health()
+
+
+@pytest.mark.parametrize("layout", ["witness"])
+def test_power_loss_of_the_witness(site):
+    fail_and_repair(site, "power loss of the witness", powered_off("host3"), NONE, NONE)
+
+
+@in_recommended_layouts
+def test_uplink_cable(site):
+    """The managed bridge does not use this cable."""
+    active = {"physical": FAILOVER if site.layout in CLUSTERS else DOWN, "bridge": NONE}
+    fail_and_repair(site, "uplink cable", unplugged("host2"), active, NONE)
+
+
+@in_recommended_layouts
+def test_underlay_cable(site):
+    """The isolated host keeps its physical uplink, where it can compete with the new gateway."""
+    limits = ({"physical": VARIES, "bridge": SLOW}, {"physical": VARIES, "bridge": NONE}) if site.layout in CLUSTERS else (DOWN, NONE)
+    with ExitStack() as repair, site.measuring("underlay cable", *limits):
+        repair.enter_context(unplugged("host2", interface="eth0"))
+    site.await_health()
+
+
+@in_recommended_layouts
+def test_ovn_controller_hangs_and_is_killed(site):
+    """Open vSwitch answers ARP requests itself, but needs ovn-controller for neighbor solicitations."""
+    with ExitStack() as repair, site.measuring("ovn-controller hangs", {4: NONE, 6: DOWN}, NONE):
+        repair.enter_context(suspended("host2", "ovn-controller"))
+        host("outside").check_output("ip neighbor flush dev eth1")
+        host("host2").check_output("ip neighbor flush dev ovnbr0")
+    site.await_health()
+    with site.measuring("ovn-controller is killed and restarts", PLANNED, NONE):
+        host("host2").check_output("kill -KILL $(cat /run/ovn/ovn-controller.pid)")
+        site.await_health()
+
+
+@in_recommended_layouts
+def test_database_outage(site):
+    with ExitStack() as outage:
+        with site.measuring("databases down", NONE, NONE):
+            outage.enter_context(databases_stopped(site.central))
+        with ExitStack() as repair:
+            with site.measuring("power loss without databases", DOWN, NONE):
+                repair.enter_context(powered_off("host2"))
+            with site.measuring("boot without databases", DOWN, NONE):
+                repair.close()
+    site.await_health()
