@@ -26,7 +26,7 @@ def explain(result: dict, hostvars: Mapping[str, Mapping], system_ids: Mapping[s
     if not expectation["connections"]:
         return [f"{expectation['expectation']}: the source or the target has no NIC, so there is no connection to trace."]
     first = expectation["connections"][0]
-    hosts = {name: said for host, name in system_ids.items() if (said := hostvars[host].get("__diagnostics_host_seen"))}
+    hosts = {name: said for host, name in system_ids.items() if (said := hostvars[host].get("__diagnostics_host_seen")) and not said.get("skipped")}
     sections = {
         "Trace result": _verdicts(expectation),
         "Indirect paths": [f"{each['from']} reaches {each['to']} through {', '.join(each['via'])}."

@@ -133,6 +133,12 @@ def test_every_combination_of_ecmp_members_is_traced(site):
         assert first["partial"] and all(not each["met"] and each["connections"] == [first] for each in results)
 
 
+def test_a_chassis_off_the_path_does_not_change_the_explanation(site):
+    result = site.expect({"from": "lonely", "to": "outside"}, details=True)
+    skipped = {"other": {"__diagnostics_host_seen": {"changed": False, "skipped": True}}}
+    assert explain(result, skipped, {"other": "other"}, []) == explain(result, {}, {}, [])
+
+
 def test_a_missing_snat_rule_is_reported(site):
     expectation = {"from": "lonely", "to": "outside"}
     assert site.expect(expectation, details=True)["expectations"][0]["connections"][0]["uplink_source"].startswith("198.18.1.10")
