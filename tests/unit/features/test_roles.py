@@ -107,7 +107,7 @@ def test_rotation_and_upgrade_of_the_interconnection(cloud: Cloud) -> None:
     answers = {"interconnect_database_info": {**state(1), "ca_cert": ""}}
     run = play(cloud, "central", [role("interconnect", "rotate"), role("interconnect", "upgrade")], answers, **INTERCONNECT)
     assert (run.status, calls(run, "interconnect_database", "renew", "convert")) == (0, [[True, False], [False, True]]), run.text
-    assert calls(run, "pki_authority", "folder") == [["/etc/overlay-ovn/interconnect/database"]] * 2
+    assert calls(run, "pki_authority", "folder") == [["/etc/overlay-ovn/interconnect/database"]] * 2 and "databases may restart" in run.text
 
 
 @pytest.mark.parametrize("complete", [True, pytest.param(False, marks=pytest.mark.long)])

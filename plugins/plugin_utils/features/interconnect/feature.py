@@ -18,6 +18,7 @@ from ...contract.step import Context, PlanError, Result
 from ...runtime.survey import Check, checks
 from ...settings.exports import exported
 from ...settings.site import Site
+from ...summary import journal
 from ...summary.recorder import with_unreachable
 from .plan import GROUP, PEERS, SITE, DatabaseHosts, Request, plan_databases, validate_inventory
 from .status import interconnect_status
@@ -272,4 +273,7 @@ def plan_changes(context: Context) -> Result:
         raise PlanError(f"{exc.reason} The interconnection was not changed.") from None
     if plan["calls"]:
         context.require_linear("change the interconnection databases", site.hosts.selected)
+        if action in ("renew", "convert"):
+            journal.warn("The interconnection databases may restart. Afterwards, wait a minute before you move a gateway in any site, or its "
+                         "peerings are interrupted until ovn-ic has reconnected.")
     return plan if feature.database_hosts else {**plan, "endpoints": feature.external_endpoints}  # pylint: disable=using-constant-test
