@@ -15,6 +15,7 @@ from contextlib import suppress
 from importlib import import_module
 from pathlib import Path
 
+from ansible import context
 from ansible.plugins.loader import lookup_loader
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.aborted import print_unreported
@@ -40,4 +41,6 @@ atexit.register(print_unreported)
 
 # Preloading is only an optimisation. The task that needs a file reports why it cannot be imported.
 with suppress(Exception):
-    _preload()
+    # A syntax check starts no worker, and ansible-lint runs one for every playbook.
+    if not context.CLIARGS.get("syntax"):
+        _preload()
