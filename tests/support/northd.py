@@ -26,8 +26,10 @@ class Northd:
             "ovn-northd", f"--ovnnb-db={northbound.endpoint}", f"--ovnsb-db={self.southbound.endpoint}",
             f"--unixctl={folder}/northd.ctl", f"--log-file={self.log}", "-vconsole:off",
         ])
-        while not northbound.session().read([op.select("NB_Global", [], ["_uuid"])])[0]:
-            time.sleep(0.02)
+        # ovn-sbctl would create a missing SB_Global row itself, and its "create" command aborts if that transaction has to be retried.
+        for server, table in ((northbound, "NB_Global"), (self.southbound, "SB_Global")):
+            while not server.session().read([op.select(table, [], ["_uuid"])])[0]:
+                time.sleep(0.02)
 
     def complaints(self) -> list[str]:
         """What it says of values that it cannot read. Of addresses that it assigns itself it may say that they are set twice."""
