@@ -451,6 +451,12 @@ options:
     type: str
     choices: [managed, none]
     default: managed
+  dns_ipv4_mapped:
+    description:
+      - Whether OVN answers an AAAA query for an instance without IPv6 with its IPv4-mapped address, such as C(::ffff:10.10.1.2). Enabled by default.
+      - Programs that use musl, as on Alpine Linux, cannot resolve the name otherwise. Connections use IPv4 in both cases.
+    type: bool
+    version_added: 0.4.0
   dns_zone_forward:
     description:
       - The forward DNS zones in which to publish the instance names. The zone names are stored for M(overlay.ovn.network_zone), which

@@ -373,6 +373,7 @@ argument_specs:
           security_acls_default_log_rate_limit: *int
           encap_ipsec: *bool
           port_security: *bool
+          dns_ipv4_mapped: *bool
       ovn_instances:
         description: *see
         type: raw

@@ -640,6 +640,13 @@ argument_specs:
               - See P(overlay.ovn.network_nic#module) for the effects.
             type: bool
             version_added: 0.2.0
+          dns_ipv4_mapped:
+            description:
+              - Whether OVN answers an AAAA query for an instance without IPv6 with its IPv4-mapped address, such as C(::ffff:10.10.1.2).
+                Enabled by default.
+              - Programs that use musl, as on Alpine Linux, cannot resolve the name otherwise. Connections use IPv4 in both cases.
+            type: bool
+            version_added: 0.4.0
       ovn_instances:
         description:
           - List of instances (containers and virtual machines) and their NICs.

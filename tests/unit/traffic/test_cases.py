@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import shutil
+import subprocess
 import time
 from dataclasses import replace
 
@@ -25,6 +27,15 @@ from .world import PATIENCE, Machine
 FLAVORS = pytest.mark.parametrize("flavor", ["lxd", "incus"][:rounds(1, 2)])
 LONG = pytest.mark.skipif(not rounds(0, 1), reason="runs with every release in make test-long")
 ADDRESS = "198.18.1.200"
+GETADDRINFO = """
+#include <netdb.h>
+#include <stdio.h>
+int main(int argc, char **argv) {
+    struct addrinfo *found;
+    char text[64];
+    return getaddrinfo(argv[1], 0, 0, &found) || getnameinfo(found->ai_addr, found->ai_addrlen, text, 64, 0, 0, NI_NUMERICHOST) || puts(text) < 0;
+}
+"""
 
 
 def start(world, nics, flavor="lxd", **resources):
@@ -108,6 +119,17 @@ def test_names_with_one_address_family_resolve_without_a_server(world):
         world.apply(networks=[network(name, **{other: "none"}, ipv6_dhcp_stateful=version == 6)], network_nics=[nic(name, 10, **{other: None})])
         own = world.model.nics[f"{name}h10"]
         assert world.machines[own["instance"]].resolve(own["instance"], own["guest_config"]) == [own[f"ipv{version}_address"]]
+
+
+@LONG
+@pytest.mark.skipif(not shutil.which("musl-gcc"), reason="needs musl-tools")
+def test_musl_resolves_names_without_ipv6(world, tmp_path):
+    subprocess.run(["musl-gcc", "-static", "-o", tmp_path / "resolve", "-xc", "-"], input=GETADDRINFO, text=True, check=True)
+    world.machines[OUTSIDE].call("serve_dns")
+    for mapped, expected in ((False, []), (None, ["10.0.1.10"])):
+        world.apply(uplinks=[UPLINK], network_nics=[nic("a1", 10, ipv6_address=None)],
+                    networks=[network("a1", **uplinked(nat=True), ipv6_address="none", ipv6_dhcp_stateful=False, dns_ipv4_mapped=mapped)])
+        assert world.machines["a1h10"].resolve("a1h10", world.model.nics["a1h10"]["guest_config"], str(tmp_path / "resolve")) == expected
 
 
 @LONG

@@ -54,11 +54,11 @@ class Machine(Guest):
             self._script = script
             self.run(f"cd /proc/sys/net; echo 0 | tee ipv6/icmp/ratelimit ipv4/icmp_ratelimit ipv4/conf/*/send_redirects; echo '{script}' | ip -batch -")
 
-    def resolve(self, name: str, settings: dict) -> list[str]:
+    def resolve(self, name: str, settings: dict, client: str = "getent -s dns ahosts") -> list[str]:
         """Return the addresses from getaddrinfo(3). The result is empty if the resolver would have to wait for a timeout."""
         self._resolver.write_text("".join(f"nameserver {each}\n" for each in settings["nameservers"])
                                   + f"search {' '.join(settings['search'])}\noptions timeout:30\n")
-        output = self.run(f"unshare --mount sh -ec 'mount --bind {self._resolver} /etc/resolv.conf; timeout 10 getent -s dns ahosts {name}'", check=False)
+        output = self.run(f"unshare --mount sh -ec 'mount --bind {self._resolver} /etc/resolv.conf; timeout 10 {client} {name}'", check=False)
         return list(dict.fromkeys(line.split()[0].removeprefix("::ffff:") for line in output.splitlines()))
 
 

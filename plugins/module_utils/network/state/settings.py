@@ -103,6 +103,7 @@ class Settings:
     chassis_order: tuple[str, ...] = ()
     nameservers: tuple[Address, ...] = ()
     dns_mode: str = "managed"
+    dns_mapped: bool = True
     advertised: bool = True
     lease: Lease = Lease()
     # None: as OVN does it unasked.

@@ -48,6 +48,7 @@ OPTIONS = {
     "dns_search": TEXTS,
     "dns_nameservers": TEXTS,
     "dns_mode": {"type": "str", "choices": ["managed", "none"], "default": "managed"},
+    "dns_ipv4_mapped": FLAG,
     "dns_zone_forward": TEXTS,
     "dns_zone_reverse_ipv4": TEXT,
     "dns_zone_reverse_ipv6": TEXT,
