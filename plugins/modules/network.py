@@ -146,6 +146,12 @@ options:
         description:
           - The static MAC address of the uplink's IPv4 gateway. OVN routers use it instead of resolving the gateway through ARP.
         type: str
+      ipv4_subnet:
+        description:
+          - The IPv4 subnet of the routers' addresses on a physical uplink, in CIDR notation. The default is the subnet of the gateway.
+          - Set it if the gateway is outside that subnet, such as V(198.18.9.254/32) at a hosting provider.
+        type: str
+        version_added: 0.4.0
       ipv4_ovn_ranges:
         description:
           - The IPv4 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink. Required if the uplink has
@@ -186,6 +192,12 @@ options:
           - The static MAC address of the uplink's IPv6 gateway. OVN routers use it instead of resolving the gateway through neighbor
             discovery.
         type: str
+      ipv6_subnet:
+        description:
+          - The IPv6 subnet of the routers' addresses on a physical uplink, in CIDR notation. The default is the subnet of the gateway.
+          - Set it if the gateway is outside that subnet, such as V(fe80::1/64) at a hosting provider.
+        type: str
+        version_added: 0.4.0
       ipv6_ovn_ranges:
         description:
           - The IPv6 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink.
@@ -424,6 +436,7 @@ options:
     description:
       - Whether to enable multicast (IGMP and MLD) snooping on the network's switch. The default is V(true) with O(flavor=incus), and OVN's
         default otherwise.
+      - With snooping, OVN also sends the queries that keep memberships alive.
     type: bool
   bridge_multicast_relay:
     description:
@@ -501,6 +514,12 @@ options:
         V(0.0.0.0/0,10.10.1.1).
     type: list
     elements: str
+  ipv4_dhcp_options:
+    description:
+      - Additional DHCPv4 options by their names in OVN, such as C(next_server), C(bootfile_name) and C(ntp_server). See M(overlay.ovn.dhcp_options).
+      - Options that the network derives from its other settings, such as C(dns_server), are not allowed.
+    type: dict
+    version_added: 0.4.0
   ipv4_l3only:
     description:
       - Whether IPv4 traffic between instances goes through the router (layer 3 only mode). DHCP then advertises a /32 netmask.
@@ -518,6 +537,12 @@ options:
       - The IPv4 address to use for source NAT instead of the router's address on the uplink. Requires an uplink with
         C(ovn_ingress_mode=routed).
     type: str
+  ipv4_nat_routes:
+    description:
+      - Whether O(ipv4_nat) also applies to the C(ipv4_routes) of the network's NICs, such as the clients of a VPN server.
+      - By default, it applies only on a managed bridge, and only to prefixes outside the uplink's C(ipv4_routes).
+    type: bool
+    version_added: 0.4.0
   ipv6_address:
     description:
       - The router's IPv6 address and the network's subnet in CIDR notation, such as V(fd42:10:1::1/64). V(none) disables IPv6.
@@ -536,6 +561,12 @@ options:
       - Whether instances get their IPv6 addresses through stateful DHCPv6 instead of stateless address autoconfiguration (SLAAC).
     type: bool
     default: false
+  ipv6_dhcp_options:
+    description:
+      - Additional DHCPv6 options by their names in OVN, such as C(bootfile_name). See M(overlay.ovn.dhcp_options).
+      - Options that the network derives from its other settings, such as C(dns_server), are not allowed.
+    type: dict
+    version_added: 0.4.0
   ipv6_l3only:
     description:
       - Whether IPv6 traffic between instances goes through the router (layer 3 only mode). Requires O(ipv6_dhcp_stateful=true) if
@@ -552,6 +583,12 @@ options:
       - The IPv6 address to use for source NAT instead of the router's address on the uplink. Requires an uplink with
         C(ovn_ingress_mode=routed).
     type: str
+  ipv6_nat_routes:
+    description:
+      - Whether O(ipv6_nat) also applies to the C(ipv6_routes) of the network's NICs, such as the clients of a VPN server.
+      - By default, it applies only on a managed bridge, and only to prefixes outside the uplink's C(ipv6_routes).
+    type: bool
+    version_added: 0.4.0
   ipv6_ra:
     description:
       - Whether the network's router sends IPv6 router advertisements.
@@ -564,7 +601,7 @@ options:
       - V(dnat_and_snat) creates a NAT rule that maps each proxied address to itself. This is the default with O(flavor=lxd), and is
         recommended for networks with several gateway chassis.
       - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. This is the default with O(flavor=incus).
-        For subnets and IPv6, it requires OVN 23.06 or later.
+        It requires OVN 23.06 or later.
       - On an uplink with C(shared_switch), the router always uses V(dnat_and_snat).
     type: str
     choices: [dnat_and_snat, arp_proxy]

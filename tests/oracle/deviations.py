@@ -194,6 +194,11 @@ DEVIATIONS = [
         _without_mapped,
     ),
     Deviation(
+        "Logical_Switch",
+        "With multicast snooping, the collection sets the source addresses of IGMP and MLD queries. Without queries, memberships expire.",
+        _without_keys("other_config", lambda key: key in ("mcast_eth_src", "mcast_ip4_src", "mcast_ip6_src")),
+    ),
+    Deviation(
         "Port_Group",
         "LXD and Incus mistake an IP address in an ACL rule for an unknown ACL name and create unused port groups such as `lxd_acl0`. "
         "The collection does not create the unused port groups.",

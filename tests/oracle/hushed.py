@@ -1,18 +1,22 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A deviation that no single row shows: a rule of ours that keeps routers silent inside, and how many rules a switch has."""
+"""Deviations that span several rows: the ARP filter of a switch, and the policies of a router against loops."""
 
 from __future__ import annotations
 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.network.baseline import HUSHED_PRIORITY
+from ansible_collections.overlay.ovn.plugins.module_utils.network.network.loops import LOOP_PRIORITY, OWN_REPLY_PRIORITY
 
 
 def unhushed(tables: dict[str, list[dict]]) -> dict[str, list[dict]]:
-    """Our rows without it."""
+    """Our rows without them."""
     rules = {row["_uuid"] for row in tables["ACL"] if row["priority"] == HUSHED_PRIORITY}
+    policies = {row["_uuid"] for row in tables["Logical_Router_Policy"] if row["priority"] in (LOOP_PRIORITY, OWN_REPLY_PRIORITY)}
     return {
         **tables,
+        "Logical_Router_Policy": [row for row in tables["Logical_Router_Policy"] if row["_uuid"] not in policies],
+        "Logical_Router": [{**row, "policies": row["policies"] - policies} for row in tables["Logical_Router"]],
         "ACL": [row for row in tables["ACL"] if row["_uuid"] not in rules],
         "Logical_Switch": [{**row, "acls": row["acls"] - rules} for row in tables["Logical_Switch"]],
     }

@@ -59,7 +59,7 @@ LAZY = ("Port_Group, ACL", "The collection creates the port groups of an ACL as 
 # Upstream report: canonical/lxd#17672
 HUSHED = ("ACL, Logical_Switch", "With `ovn_ingress_mode: l2proxy`, `dnat_and_snat` rules make the router answer address resolution "
           "requests on behalf of instances. In LXD, the router also answers inside the network, so the instances' duplicate address "
-          "detection fails. The collection adds an ACL that keeps duplicate address detection probes from reaching the router.")
+          "detection fails. The collection adds an ACL that keeps ARP requests for these addresses from reaching the router.")
 # What is chosen, allowed or refused: no row of a recording shows it, or all of them do.
 BESIDE = [
     ("Port_Group, ACL", "The collection writes a separate copy of some ACL rules for each network, in a port group named "
@@ -76,6 +76,9 @@ BESIDE = [
      "In Incus, a stateful rule of another NIC makes OVN drop the replies."),
     ("Logical_Router_Policy", "For a network that uses ACLs, routers drop packets from the uplink that have one of the network's source "
      "addresses or arrive through a peer, and packets to link-local addresses."),
+    ("Logical_Router_Policy", "Policies at priorities 1 and 2 drop packets for the uplink's routes that the router would send back to the uplink."),
+    ("NAT", "On a managed bridge, or with `ipv4_nat_routes` and `ipv6_nat_routes`, the internal routes of NICs have SNAT rules."),
+    ("Logical_Router_Port", "A router without an IPv6 uplink advertises a low preference if its network has external interfaces or tunnels."),
     ("Logical_Switch_Port", "`port_security` and `shared_addresses` have no equivalent on the OVN networks of LXD and Incus."),
     ("Logical_Switch", "If a peered network cannot reach a forward or load balancer through the uplink, the collection also attaches the "
      "OVN load balancer to the peered network's switch."),

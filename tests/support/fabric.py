@@ -138,6 +138,12 @@ class Fabric:
             chassis.appctl("tnl/neigh/set", "br-phys", other.address, other.mac)
             chassis.appctl("revalidator/purge")
 
+    def attach_external(self, interface: str, port: str) -> None:
+        """Plug the logical port of an external interface into the gateway chassis."""
+        chassis = self._hosts[interface] = self._hosts[OUTSIDE]
+        chassis.plug({interface: port})
+        chassis.wait_installed([interface])
+
     def learn(self, neighbors: Iterable[tuple[dict, str]]) -> None:
         """Replace the routers' neighbor caches with these NICs and addresses, because no instance answers ARP or ND. Call it before attach()."""
         wait_for_chassis(self.northbound)

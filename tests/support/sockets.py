@@ -11,6 +11,7 @@ from __future__ import annotations
 import json
 import select
 import socket
+import struct
 import sys
 import time
 from contextlib import suppress
@@ -19,8 +20,6 @@ from threading import Thread
 
 KINDS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
 RESEND = 2
-# A packet for an unused port of a listen address bounces between the router and its gateway, which would overload the dummy datapath.
-HOPS = 6
 
 
 def _udp_server(port: int) -> socket.socket:
@@ -35,6 +34,7 @@ class Agent:
         self.name, self.serial = name, count()
         self.servers: dict[int, list[socket.socket]] = {}
         self.streams: dict[str, socket.socket] = {}
+        self.groups: dict[str, socket.socket] = {}
         # No port is used twice, because connection tracking would take the new socket for the old one.
         self.ports = count(first_port)
 
@@ -59,6 +59,35 @@ class Agent:
 
         server = _udp_server(53)
         Thread(target=deny, daemon=True).start()
+
+    def join(self, group: str, port: int) -> None:
+        """Join a multicast group, and count its datagrams for received()."""
+        family, index = socket.AF_INET6 if ":" in group else socket.AF_INET, struct.pack("i", socket.if_nametoindex("eth0"))
+        member = self.groups[group] = socket.socket(family, socket.SOCK_DGRAM)
+        member.bind((group, port))
+        if ":" in group:
+            member.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_JOIN_GROUP, socket.inet_pton(family, group) + index)
+        else:
+            member.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, socket.inet_pton(family, group) + bytes(4) + index)
+
+    def received(self) -> list[str]:
+        """Return the groups that received a datagram since the last call."""
+        found = set()
+        for group, member in self.groups.items():
+            while select.select([member], [], [], 0)[0]:
+                member.recv(99)
+                found.add(group)
+        return sorted(found)
+
+    def discover(self, mac: str) -> str:
+        """Return the answer to a DHCPDISCOVER in hexadecimal."""
+        with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as client:
+            client.setsockopt(socket.SOL_SOCKET, socket.SO_BROADCAST, 1)
+            client.bind(("", 68))
+            client.settimeout(30)
+            header = struct.pack("!4BIHH16x208s", 1, 1, 6, 0, 1, 0, 0x8000, bytes.fromhex(mac.replace(":", "")))
+            client.sendto(header + bytes.fromhex("63825363 350101 ff"), ("255.255.255.255", 67))
+            return client.recv(1500).hex()
 
     def _answer(self, message: bytes, own: socket.socket, peer: tuple) -> bytes:
         return f"{message.decode().strip()} {self.name} {own.getsockname()[1]} {peer[0].removeprefix('::ffff:')}\n".encode()
@@ -98,7 +127,6 @@ class Agent:
         if client is None:
             client = socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, KINDS[protocol])
             client.settimeout(seconds)
-            client.setsockopt(*((socket.IPPROTO_IPV6, socket.IPV6_UNICAST_HOPS) if ":" in address else (socket.IPPROTO_IP, socket.IP_TTL)), HOPS)
             client.bind(("", next(self.ports)))
             client.connect((address, port))
             if stream:

@@ -53,12 +53,18 @@ class Merge(Edit):
 
 @dataclass(frozen=True, **SLOTS)
 class Default(Edit):
-    """As a value in a Merge: set the key only if it is unset."""
+    """As a value in a Merge: set the key only if it is unset, or still has the C(previous) default. The value None deletes the key."""
 
-    value: str
+    value: str | None
+    previous: str | None = None
 
-    def apply(self, old: str | None) -> str:
-        return self.value if old is None else old
+    def apply(self, old: str | None) -> str | None:
+        return self.value if old in (None, self.previous) else old
+
+
+def defaults(current: dict[str, str], previous: dict[str, str]) -> dict[str, Default]:
+    """Return the items of a Merge that replace the previous defaults with the current ones, and keep other values."""
+    return {key: Default(current.get(key), previous.get(key)) for key in {**current, **previous}}
 
 
 @dataclass(frozen=True, **SLOTS)

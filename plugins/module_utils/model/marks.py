@@ -38,6 +38,8 @@ UPLINK_MARK = "overlay_uplink"
 ENTRY_MARKS = frozenset((NETWORK_MARK, NIC_MARK, ACL_MARK, ADDRESS_SET_MARK, FORWARD_MARK, LOAD_BALANCER_MARK, PEER_MARK, INTERCONNECT_MARK, UPLINK_MARK))
 # On the port of a NIC without static addresses: the addresses that were allocated to it.
 ADDRESSES_MARK = "overlay_addresses"
+# On a DHCP_Options row: the additional options that its network declares, separated by spaces.
+DHCP_KEYS_MARK = "overlay_dhcp_keys"
 # On an HA_Chassis row whose priority the uplink failover service has overridden: its normal priority.
 PRIORITY_MARK = "overlay_priority"
 # The network that a NIC's or an ACL's row belongs to.
@@ -57,7 +59,7 @@ CONFIG_MARK = "overlay_config"
 # Key prefix, followed by each resource that this one references.
 USES_MARK = "overlay_uses_"
 # On resources of these types whose rows have the current format (tasks/format_updates.py).
-FORMAT = ("overlay_format", "4")
+FORMAT = ("overlay_format", "5")
 FORMAT_KINDS = ("networks", "network_forwards", "network_load_balancers")
 # Which source defines the resource, such as an inventory. Missing on resources that an earlier release created.
 ORIGIN_MARK = "overlay_origin"

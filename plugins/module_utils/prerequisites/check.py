@@ -9,6 +9,7 @@ from ..connect import Connection
 from ..errors import Fault
 from ..ovsdb.database import Database
 from ..reconcile.state.change import Plan
+from .dhcp import reverted_options
 from .rbac import blocked_by_rbac
 from .releases import unsupported_settings
 from .routes import overlapping_routes
@@ -20,4 +21,5 @@ def missing_prerequisites(plan: Plan, northbound: Database, connection: Connecti
     warnings = unsupported_settings(plan, northbound, compiled)
     if compiled:  # the network compiler has validated the rest
         return warnings
-    return [*warnings, *undefined_variables(plan, northbound), *blocked_by_rbac(plan, northbound, connection), *overlapping_routes(plan, northbound)]
+    return [*warnings, *undefined_variables(plan, northbound), *blocked_by_rbac(plan, northbound, connection), *overlapping_routes(plan, northbound),
+            *reverted_options(plan, northbound)]

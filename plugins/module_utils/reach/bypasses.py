@@ -93,8 +93,7 @@ def spoofed(source: Spot, target: Spot, service: Service, topology: Topology) ->
 def _from_uplink(source: Address, usual: list[Path], topology: Topology) -> Iterator[Path]:
     """A host on the uplink can use a router as its next hop for internal addresses, even if they are behind SNAT or in a peer network."""
     for door, path in product([door for door in topology.doors if door.beside.is_on_link(source)], usual):
-        has_route = door.has_inside(path.address) or any(prefix.prefixlen and path.address in prefix for prefix, _hop in door.router.routes)
-        if has_route and door not in topology.doors_to(path.address):
+        if door.leads_to(path.address) and door not in topology.doors_to(path.address):
             yield replace(path, label=f"a route to {path.address} via router {door.router.name}", hop=door, source=source)
 
 

@@ -46,7 +46,8 @@ class Connections:
 
     def pair(self, position: tuple[int, int, int]) -> Pair:
         """Return the connection at a position."""
-        return Pair(self.sources[position[1]], self.targets[position[2]], self.service)
+        source = self.sources[position[1]]
+        return Pair(source, self.targets[position[2]], self.service, assumes_route=not (self.is_forbidden or source.port))
 
 
 @dataclass(frozen=True, eq=False)

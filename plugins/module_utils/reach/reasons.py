@@ -20,6 +20,8 @@ from .trace import Flow, Trace
 OFFSET = 1000
 # The comment that ends each row of a split rule.
 RULE_LABEL = re.compile(r"\) /\* \S+ \*/")
+# The router policy against loops (network/network/loops.py).
+RETURNS_TO_UPLINK = re.compile(r'inport == ("[^"]+") && outport == \1')
 REFUSED = {"drop": "drops", "reject": "rejects"}
 NOBODY = ("no port in the network has the destination address", "Check that the destination address is assigned to a NIC.")
 # The drop reason and remedy for each pipeline stage, by stage name suffix (ovn-northd(8), Logical Flow Table Structure).
@@ -81,6 +83,8 @@ class Reasons:
             return Obstacle(*NOBODY)
         if "_acl" in trace.last.stage and trace.acl:
             return self._refused(trace.acl)._replace(is_policy=True, flow=trace.acl)
+        if trace.last.stage == "lr_in_policy" and RETURNS_TO_UPLINK.match(trace.last.match):
+            return Obstacle(*STAGES["admission", "ip_input"])
         said, remedy = next((words for ends, words in STAGES.items() if trace.last.stage.endswith(ends)), ("the packet is dropped", DRIFT_REMEDY))
         is_policy = trace.last.stage == "lr_in_policy"
         return Obstacle(f"{said} (in {trace.last.stage}, {trace.last.match})", remedy, is_policy, flow=trace.last if is_policy else None)

@@ -153,6 +153,10 @@ class Door:
         families = {each.version for each in self.beside.interfaces} | {prefix.version for prefix, _hop in self.router.routes if not prefix.prefixlen}
         return address.version in families and not self.router.hides(address)
 
+    def leads_to(self, address: Address) -> bool:
+        """Return whether the router has a route to the address, other than its default route."""
+        return self.has_inside(address) or any(prefix.prefixlen and address in prefix for prefix, _hop in self.router.routes)
+
     def has_inside(self, address: Address) -> bool:
         return any(port.is_on_link(address) for port in self.router.ports if port != self.beside and not port.peer)
 
@@ -248,6 +252,12 @@ class Topology:
             return answering
         exposed = [door for door in self.doors if door.is_routable(address)]
         return [door for door in exposed if door.has_inside(address)] or [door for door in exposed if self._routes_inward(door, address)]
+
+    def neighbor_door(self, source: Address, target: Address, port: Port | None) -> Door | None:
+        """Return the gateway that a host on the uplink can use as its next hop to an unexposed address. The target's own router comes first."""
+        own = set(self.gateways.get(port.switch, ())) if port else set()
+        doors = [door for door in self.doors if door.beside.is_on_link(source) and door.leads_to(target)]
+        return min(doors, key=lambda door: own.isdisjoint(door.router.ports)) if doors and not self.doors_to(target) else None
 
     def _routes_inward(self, door: Door, address: Address) -> bool:
         """Return whether a gateway has a static route to the address that the outside can be assumed to use."""

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 
 from ..runtime.progress import PROGRESS
 from .endpoints import ANYWHERE, Spot
-from .packet import Packet, Service, Unsendable, packet, resolved_packets
+from .packet import ICMP, Packet, Service, Unsendable, packet, resolved_packets
 from .paths import Path
 from .placement import Placement
 from .reasons import NO_WAY, ONE_WAY, OTHER_SITE, OUTAGE, UNDECIDED, Obstacle, Reasons
@@ -32,6 +32,8 @@ class Pair:
     target: Spot
     service: Service
     via: Path | None = None
+    # A source on the uplink has a route to the target's router. For a forbidden connection, that route is a bypass instead.
+    assumes_route: bool = False
 
     @property
     def as_sent(self) -> Pair:
@@ -228,10 +230,17 @@ class VerdictEvaluator:
         return None
 
     def _missing_snat(self, source: Spot, trace: Trace, door: Door) -> Obstacle | None:
-        """Detect a packet that leaves a NAT network with its internal source address."""
+        """Detect a packet that leaves a NAT network with its internal source address, or with a link-local one."""
         version = source.address.version
+        if version == 6 and trace.source and ipaddress.ip_address(trace.source).is_link_local:
+            return Obstacle(f"the packet leaves with the link-local source address {trace.source}, which the gateway does not forward",
+                            f"Set ipv6_subnet of uplink {door.port.network} to your own prefix.", caveat=ONE_WAY)
         if trace.source or door.router.hides(source.address) or not (source.port and self.topology.expects_snat(source.port, version)):
             return None
+        if source.address not in source.port.addresses and self.topology.is_routed_to(source.address, source.port):
+            return None if self.topology.doors_to(source.address) else Obstacle(
+                f"the packet leaves through uplink {door.port.network} with the untranslated source address {source.address}, which is in a route "
+                f"of {source.port}", f"Set ipv{version}_nat_routes: true on network {source.port.network}, and run the site playbook.", caveat=ONE_WAY)
         return Obstacle(f"the packet leaves through uplink {door.port.network} with the untranslated source address {source.address}: network "
                         f"{source.port.network} has ipv{version}_nat enabled, but the SNAT rule on router {door.router.name} is missing",
                         "Run the site playbook to recreate the SNAT rule.", caveat=ONE_WAY)
@@ -258,6 +267,9 @@ class VerdictEvaluator:
             obstacles = [self.reasons.of(trace, sent.source) for trace in traces if not self._is_there(trace, sent.source)]
         except Unsendable as exc:
             traces, obstacles = [], [Obstacle(str(exc), NO_WAY)]
+        if sent.service.protocol != ICMP and self._assumed_door(sent):
+            obstacles += [Obstacle(f"this OVN release translates its source address to {trace.source}", "Upgrade OVN, or connect through a forward.")
+                          for trace in traces if trace.source]
         if not obstacles:
             return verdict
         if OTHER_SITE in obstacles:
@@ -276,7 +288,7 @@ class VerdictEvaluator:
     def _leg(self, tracer: Tracers, pair: Pair, is_answer: bool) -> Iterator[Trace]:
         """Trace a packet until it leaves OVN. Where a router sends an ARP or ND request, as with l3only, assume that the NIC replies."""
         state = ANSWER if is_answer else FIRST
-        sent = packet(pair.source, pair.target, pair.service, self.topology, is_answer=is_answer, hop=pair.via.hop if pair.via else None)
+        sent = packet(pair.source, pair.target, pair.service, self.topology, is_answer=is_answer, hop=pair.via.hop if pair.via else self._assumed_door(pair))
         traces = [self._toward_neighbor_router(trace, pair.target) for trace in tracer.follow(sent, state)]
         resolved = {trace.resolved for trace in traces if not trace.solicitation}
         for trace in traces:
@@ -294,6 +306,9 @@ class VerdictEvaluator:
                 packets = resolved_packets(solicitation, _as_seen(pair.source, so_far), Spot(address, pair.target.port), service,
                                            self.topology, is_answer=is_answer)
                 yield from [replace(so_far, resolved=str(address)).then(rest) for each in packets for rest in tracer.follow(each, state)] or [trace]
+
+    def _assumed_door(self, pair: Pair) -> Door | None:
+        return self.topology.neighbor_door(pair.source.address, pair.target.address, pair.target.port) if pair.assumes_route else None
 
     def _toward_neighbor_router(self, trace: Trace, target: Spot) -> Trace:
         """Let a packet leave through the uplink if its trace ends because a shared switch answered ARP or ND for another router."""

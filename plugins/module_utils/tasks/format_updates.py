@@ -19,6 +19,7 @@ from ..model.marks import (
     ACL_MARK,
     ACL_NETWORK_MARK,
     ADDRESSES_MARK,
+    DERIVED_MARK,
     FORMAT,
     FORMAT_KINDS,
     FORWARD_MARK,
@@ -37,6 +38,7 @@ from ..network.base.memory import Remembered
 from ..network.listener.shared_rows import SHARED_PRIORITY
 from ..network.listener.vips import ALL_PORTS_PROTOCOL
 from ..network.network.baseline import HUSHED_PRIORITY
+from ..network.network.loops import LOOP_PRIORITY, OWN_REPLY_PRIORITY
 from ..network.nic.dns import MAPPED_PREFIX, OWNED_KEY
 from ..network.state.switch_port import DYNAMIC
 from ..reconcile.state.change import ColumnChange, Plan, RowChange
@@ -47,6 +49,8 @@ MEMBER_GROUP = "__"
 RESOURCE_MARKS = (NETWORK_MARK, FORWARD_MARK, LOAD_BALANCER_MARK)
 # The options that format 4 added.
 NEW_OPTIONS = frozenset(("ct_flush", "mac_binding_age_threshold", "mcast_flood"))
+# The keys that format 5 added, by column.
+FORMAT_5_KEYS = {"other_config": {"mcast_eth_src", "mcast_ip4_src", "mcast_ip6_src"}, "ipv6_ra_configs": {"router_preference"}}
 
 
 def split_plan(plan: Plan, have: Have, stored: list[Remembered]) -> tuple[Plan, Plan]:
@@ -61,6 +65,11 @@ def split_plan(plan: Plan, have: Have, stored: list[Remembered]) -> tuple[Plan, 
             updates.append(change)
     labels = {**plan.labels, **{change.uuid: change.label for change in plan.changes}}
     return replace(plan, changes=drift, labels=labels), Plan(updates, labels=labels)
+
+
+def _predates(resource: Remembered, version: int) -> bool:
+    stored = resource.marks.get(FORMAT[0], "")
+    return not stored.isdecimal() or int(stored) < version
 
 
 def _lists_dependencies(keys: Iterable[str]) -> bool:
@@ -93,7 +102,8 @@ class _Formats:
         old = [each for each in stored if FORMAT[0] not in each.marks]
         # The networks, forwards and load balancers that predate format 4.
         self.outdated = {each.marks[key] for each in stored for key in RESOURCE_MARKS
-                         if each.kind in FORMAT_KINDS and key in each.marks and FORMAT not in each.marks.items()}
+                         if each.kind in FORMAT_KINDS and key in each.marks and _predates(each, 4)}
+        self.before_format_5 = {each.marks.get(NETWORK_MARK, "") for each in stored if each.kind == "networks" and _predates(each, 5)}
         networks = {each.marks.get(NETWORK_MARK, ""): each for each in old if each.kind == "networks"}
         self.networks = set(networks)
         # The first release did not list a resource's dependencies in its external_ids.
@@ -125,7 +135,7 @@ class _Formats:
 
     def manual_part(self, change: RowChange) -> RowChange | None:
         """Return C(change) without its format updates, or None if nothing else remains."""
-        if change.uuid in self.split_rules:
+        if change.uuid in self.split_rules or self._is_row_of_format_5(change):
             return None
         if change.action != "update":
             is_update = self._is_new_row(change) if change.action == "create" else change.uuid in self.empty_dns or self._is_obsolete_row(change)
@@ -133,6 +143,16 @@ class _Formats:
         columns = {name: replace(each, old=self._updated(change, name, each)) for name, each in change.columns.items()}
         columns = {name: each for name, each in columns.items() if each.old != each.new}
         return replace(change, columns=columns) if columns else None
+
+    def _is_row_of_format_5(self, change: RowChange) -> bool:
+        """Return whether a change replaces the ARP filter or its exceptions, or adds a policy against loops or NAT for a NIC's route."""
+        ids = self._ids(change.uuid)
+        if change.action == "update" or ids.get(NETWORK_MARK) not in self.before_format_5:
+            return False
+        priority = self.rows[change.uuid].get("priority")
+        if change.table == "ACL":
+            return priority in (HUSHED_PRIORITY, HUSHED_PRIORITY + 1)
+        return change.action == "create" and DERIVED_MARK in ids and (change.table == "NAT" or priority in (LOOP_PRIORITY, OWN_REPLY_PRIORITY))
 
     def _split_rules(self, plan: Plan) -> set[str]:
         """Return the ACL rows with long lists, and the rows that replace them."""
@@ -170,8 +190,6 @@ class _Formats:
             return any(MEMBER_GROUP in str(name) for name in names) or change.table == "ACL" and not row.get("priority")
         if change.table == "ACL" and row.get("priority") == SHARED_PRIORITY:
             return self._is_outdated(change.uuid)
-        if change.table == "ACL":
-            return row.get("priority") == HUSHED_PRIORITY and ids.get(NETWORK_MARK) in self.first_networks
         if change.table == "Logical_Router_Policy":
             return row.get("priority") in ACL_POLICY_PRIORITIES and (ids.get(PEER_MARK) or ids.get(NETWORK_MARK)) in self.old_policies
         if change.table == "Logical_Switch_Port":
@@ -204,6 +222,8 @@ class _Formats:
             return column.old - self.empty_dns
         if name == "load_balancer":
             return column.old | {uuid for uuid in column.new - column.old if uuid in self.attached or self._is_of_peer(uuid, change)}
+        if name in FORMAT_5_KEYS and self._ids(change.uuid).get(NETWORK_MARK) in self.before_format_5:
+            return {**{key: column.new[key] for key in FORMAT_5_KEYS[name] & column.new.keys()}, **column.old}
         if change.table == "DNS":
             return _updated_dns(name, column)
         return self._in_format_4(change, name, column) if self._is_outdated(change.uuid) else column.old

@@ -64,6 +64,8 @@ def connect_uplink(router: Container, host: Container, parent: str, uplink: Reso
         host.shell(_bridge(parent, addresses, mac))
     else:
         router.shell(_bridge(_name(uplink["name"]), addresses, mac))
+        for subnet in filter(None, map(uplink.get, ("ipv4_subnet", "ipv6_subnet"))):
+            router.shell(f"ip route replace {quote(subnet)} dev {_name(uplink['name'])}")
         _link(router, _name(uplink["name"]), host, parent, mtu)
 
 

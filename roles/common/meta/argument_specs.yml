@@ -236,6 +236,8 @@ argument_specs:
           raw_dnsmasq: *str
           vlan_tagged: *list_of_str
           shared_switch: *bool
+          ipv4_subnet: *str
+          ipv6_subnet: *str
       ovn_networks:
         description: *see
         type: raw
@@ -374,6 +376,10 @@ argument_specs:
           encap_ipsec: *bool
           port_security: *bool
           dns_ipv4_mapped: *bool
+          ipv4_dhcp_options: *dict
+          ipv4_nat_routes: *bool
+          ipv6_dhcp_options: *dict
+          ipv6_nat_routes: *bool
       ovn_instances:
         description: *see
         type: raw

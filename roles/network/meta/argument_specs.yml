@@ -365,6 +365,7 @@ argument_specs:
             description:
               - Whether to enable multicast (IGMP and MLD) snooping on the network's switch. The default is V(true) with C(flavor=incus),
                 and OVN's default otherwise.
+              - With snooping, OVN also sends the queries that keep memberships alive.
             type: bool
           bridge_multicast_relay:
             description:
@@ -499,8 +500,8 @@ argument_specs:
                 C(ovn_ingress_mode=l2proxy).
               - V(dnat_and_snat) creates a NAT rule that maps each proxied address to itself. This is the default with C(flavor=lxd), and is
                 recommended for networks with several gateway chassis.
-              - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. This is the default with C(flavor=incus). For subnets
-                and IPv6, it requires OVN 23.06 or later.
+              - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. This is the default with C(flavor=incus). It requires
+                OVN 23.06 or later.
               - On an uplink with C(shared_switch), the router always uses V(dnat_and_snat).
             type: str
             choices: [dnat_and_snat, arp_proxy]
@@ -633,6 +634,31 @@ argument_specs:
               - Whether OVN answers an AAAA query for an instance without IPv6 with its IPv4-mapped address, such as C(::ffff:10.10.1.2).
                 Enabled by default.
               - Programs that use musl, as on Alpine Linux, cannot resolve the name otherwise. Connections use IPv4 in both cases.
+            type: bool
+            version_added: 0.4.0
+          ipv4_dhcp_options:
+            description:
+              - Additional DHCPv4 options by their names in OVN, such as C(next_server), C(bootfile_name) and C(ntp_server). See
+                P(overlay.ovn.dhcp_options#module).
+              - Options that the network derives from its other settings, such as C(dns_server), are not allowed.
+            type: dict
+            version_added: 0.4.0
+          ipv4_nat_routes:
+            description:
+              - Whether C(ipv4_nat) also applies to the C(ipv4_routes) of the network's NICs, such as the clients of a VPN server.
+              - By default, it applies only on a managed bridge, and only to prefixes outside the uplink's C(ipv4_routes).
+            type: bool
+            version_added: 0.4.0
+          ipv6_dhcp_options:
+            description:
+              - Additional DHCPv6 options by their names in OVN, such as C(bootfile_name). See P(overlay.ovn.dhcp_options#module).
+              - Options that the network derives from its other settings, such as C(dns_server), are not allowed.
+            type: dict
+            version_added: 0.4.0
+          ipv6_nat_routes:
+            description:
+              - Whether C(ipv6_nat) also applies to the C(ipv6_routes) of the network's NICs, such as the clients of a VPN server.
+              - By default, it applies only on a managed bridge, and only to prefixes outside the uplink's C(ipv6_routes).
             type: bool
             version_added: 0.4.0
       ovn_network_acls:
@@ -929,6 +955,18 @@ argument_specs:
               - Changing this option briefly interrupts external traffic, but keeps addresses, gateways and open connections.
             type: bool
             version_added: 0.3.0
+          ipv4_subnet:
+            description:
+              - The IPv4 subnet of the routers' addresses on a physical uplink, in CIDR notation. The default is the subnet of the gateway.
+              - Set it if the gateway is outside that subnet, such as V(198.18.9.254/32) at a hosting provider.
+            type: str
+            version_added: 0.4.0
+          ipv6_subnet:
+            description:
+              - The IPv6 subnet of the routers' addresses on a physical uplink, in CIDR notation. The default is the subnet of the gateway.
+              - Set it if the gateway is outside that subnet, such as V(fe80::1/64) at a hosting provider.
+            type: str
+            version_added: 0.4.0
       ovn_system_id:
         description:
           - Unique name of the host's chassis in the southbound database. Set it per host. Defaults to the inventory hostname.

@@ -326,6 +326,18 @@ argument_specs:
               - Changing this option briefly interrupts external traffic, but keeps addresses, gateways and open connections.
             type: bool
             version_added: 0.3.0
+          ipv4_subnet:
+            description:
+              - The IPv4 subnet of the routers' addresses on a physical uplink, in CIDR notation. The default is the subnet of the gateway.
+              - Set it if the gateway is outside that subnet, such as V(198.18.9.254/32) at a hosting provider.
+            type: str
+            version_added: 0.4.0
+          ipv6_subnet:
+            description:
+              - The IPv6 subnet of the routers' addresses on a physical uplink, in CIDR notation. The default is the subnet of the gateway.
+              - Set it if the gateway is outside that subnet, such as V(fe80::1/64) at a hosting provider.
+            type: str
+            version_added: 0.4.0
       ovn_docker_firewall:
         description:
           - Whether to let the traffic of managed bridges pass Docker's firewall. See O(overlay.ovn.uplink#module:docker_firewall).

@@ -113,7 +113,7 @@ def test_stored_values_that_newer_checks_reject_are_warnings(release, site):
     paths = {"uplinks[0].name", "uplinks[1].ipv4_ovn_ranges[0]", "networks[0].ipv6_dhcp", "networks[1].bridge_mtu", "networks[2].ipv6_address"}
     assert {fault.path for fault in caught.value.faults} == paths
     exported = site.info()["document"]
-    assert len(site.apply(exported)["warnings"]) == len(paths)
+    assert sum("ipv4_nat_routes" not in each for each in site.apply(exported)["warnings"]) == len(paths)
     assert site.info()["document"] == exported
 
 

@@ -51,7 +51,8 @@ CONFLICTS = {
 def hub(site: Site) -> None:
     """Peer hub with red and blue. The network green is isolated."""
     green = network("green", 4, network=None, ipv4_nat=False, ipv6_nat=False)
-    site.apply({"uplinks": [UPLINK], "networks": [network("hub", 1), network("red", 2), network("blue", 3), green],
+    red, blue = network("red", 2, ipv4_nat_routes=True), network("blue", 3, ipv4_nat_routes=False)
+    site.apply({"uplinks": [UPLINK], "networks": [network("hub", 1), red, blue, green],
                 "network_peers": peer("red")["network_peers"] + peer("blue")["network_peers"]})
 
 

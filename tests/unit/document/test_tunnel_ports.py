@@ -42,5 +42,5 @@ def test_a_missing_port_is_drift_unless_an_earlier_release_wrote_the_network(sit
 
 def test_a_vxlan_option_on_a_gre_tunnel_causes_a_warning(site):
     tunnel = {"name": "a", "protocol": "gre", "local": "198.18.0.1", "remote": ["198.18.0.2"], "id": 7}
-    warning, = site.apply({"networks": [{"name": "net1", "tunnels": [tunnel]}]})["warnings"]
+    warning, = site.apply({"networks": [{"name": "net1", "ipv6_address": "auto", "tunnels": [tunnel]}]})["warnings"]
     assert "networks[0].tunnels[0].id" in warning

@@ -30,7 +30,7 @@ CHANGES = {
     "routes": ({"ipv4_routes": ["10.20.0.0/24"], "ipv6_routes": ["fd42:20::/64"]},
                {"Logical_Switch_Port", "Logical_Router_Static_Route", "Address_Set"}),
     "external routes": ({"ipv4_routes_external": ["198.18.2.64/30"]},
-                        {"Logical_Switch_Port", "Logical_Router_Static_Route", "Address_Set", "NAT", "Logical_Switch"}),
+                        {"Logical_Switch_Port", "Logical_Router_Static_Route", "Address_Set", "NAT", "Logical_Switch", "ACL"}),
     "limits": ({"limits_max": "10Mbit", "limits_priority": 7}, {"Logical_Switch_Port", "QoS"}),
     "a promiscuous NIC": ({"security_promiscuous": True}, {"Logical_Switch_Port"}),
     "ACLs": ({"security_acls": ["web"], "security_acls_default_egress_action": "allow"},

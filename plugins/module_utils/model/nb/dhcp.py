@@ -19,6 +19,11 @@ QUOTED = re.compile(r'"(?:[^"\\]|\\.)*"', re.DOTALL)
 DOMAINS = ("domain_search_list", "domain_search")
 # Without these northd answers nobody.
 NEEDED = {4: ("server_id", "server_mac", "lease_time"), 6: ("server_id",)}
+# The options that a network resource derives from its other settings.
+DERIVED = {
+    4: (*NEEDED[4], "router", "netmask", "classless_static_route", "dns_server", "domain_name", "domain_search_list", "mtu"),
+    6: (*NEEDED[6], "domain_search", "dns_server", "dhcpv6_stateless"),
+}
 
 
 def address_list(address: Form) -> Form:

@@ -63,6 +63,7 @@ from .parse_cache import ParseCache
 from .renaming import OPTION as RENAMED_FROM
 from .renaming import default_base, names_to_change, renamed
 from .takeover import take_over
+from .traffic_warnings import traffic_warnings
 from .users import needs, users_of
 
 # Many networks may depend on these, and are left alone as long as they stay as they are.
@@ -181,6 +182,7 @@ class _Compiler:
                 self.looks.at_all(kind)
             touched = self._judged(document, former)
             document.notices += input_warnings(self.given, document)
+            document.notices += traffic_warnings(self.given, self.readings, document)
             rows, scopes = self._rows(document, former, touched)
             rows += self._told_rows(document, former, touched)
             self.looks.require()

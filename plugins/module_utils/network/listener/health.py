@@ -60,7 +60,7 @@ def reserved_source(network: Network, version: int, document: Document) -> Addre
 
 def require_probe_support(version: int, document: Document) -> None:
     """Raise ValueError if ovn-northd ignores health checks of this IP version."""
-    release = _release(document.observed.northd)
+    release = northd_release(document.observed.northd)
     if version == 6 and release and release < IPV6_PROBES:
         raise ValueError(f"IPv6 health checks need OVN 23.03 or newer; ovn-northd {document.observed.northd.partition('-')[0]} ignores them, "
                          "so a failed backend is not detected. Upgrade OVN, or set healthcheck: false.")
@@ -83,10 +83,10 @@ def unprobeable(network: Network, version: int, document: Document) -> dict[Addr
 
 def _from_router(network: Network, version: int, document: Document) -> bool:
     is_preferred = not network.settings.is_incus or network.settings.sides[version].l3only
-    return is_preferred and _release(document.observed.northd) >= FROM_ROUTER
+    return is_preferred and northd_release(document.observed.northd) >= FROM_ROUTER
 
 
-def _release(text: str) -> tuple[int, ...]:
+def northd_release(text: str) -> tuple[int, ...]:
     """The release in what northd says of itself, such as 24.03.2-20.33.0-72.6."""
     words = text.partition("-")[0].split(".")
     return tuple(int(word) for word in words) if all(map(values.NUMBER.fullmatch, words)) else ()

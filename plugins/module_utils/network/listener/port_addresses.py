@@ -14,6 +14,7 @@ from ipaddress import ip_network
 from ...model import northbound as nb
 from ...model.edits import Members
 from ...model.rows import Ref, Row
+from ..base.addresses import Address
 from ..state.document import Document, Network
 from ..state.listener import Listener
 from .addresses import listen_address
@@ -21,10 +22,15 @@ from .rows import responder
 from .uplink_use import listeners
 
 
+def port_addresses(network: Network, document: Document) -> set[Address]:
+    """Return the listen addresses that the router's external port has."""
+    addresses = (listen_address(each, document) for each in _candidates(network, document))
+    return {each for each in addresses if each and responder(each, network)}
+
+
 def port_address_rows(network: Network, document: Document) -> list[Row]:
     """Return the addition to the router's external port, if any."""
-    addresses = (listen_address(each, document) for each in _candidates(network, document))
-    added = frozenset(str(ip_network(each)) for each in addresses if each and responder(each, network))
+    added = frozenset(str(ip_network(each)) for each in port_addresses(network, document))
     return [Row(Ref(nb.LOGICAL_ROUTER_PORT, (network.names.external_router_port,)), {"networks": Members(add=added)})] if added else []
 
 

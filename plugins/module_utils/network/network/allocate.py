@@ -19,6 +19,7 @@ from ..base.reading import Reading
 from ..state.document import Document, Network, Observed
 from ..state.looks import Looks
 from ..state.settings import Settings
+from ..state.uplink import Gateway
 from .options import read_network
 
 # What the hosts said of the tunnels counts until they say something else.
@@ -59,7 +60,7 @@ def _free(settings: Settings, version: int, taken: list[Prefix], observed: Obser
     own = settings.names.internal_router_port
     there = [ipaddress.ip_interface(text).network for name, texts in observed.ports.items() if name != own for text in texts]
     outer = settings.uplink.sides[version].gateway if settings.uplink else None
-    return free_subnet(version, settings.names.base, [*taken, *there, *([outer.network] if outer else [])])
+    return free_subnet(version, settings.names.base, [*taken, *there, *([outer.network, ipaddress.ip_network(outer.ip)] if outer else [])])
 
 
 def _hwaddr(settings: Settings, former: Settings | None, observed: Observed) -> dict:
@@ -117,7 +118,7 @@ def outer_addresses(
     return outer
 
 
-def gateway_of(settings: Settings, version: int) -> Interface | None:
+def gateway_of(settings: Settings, version: int) -> Gateway | None:
     return settings.uplink.sides[version].gateway if settings.uplink else None
 
 

@@ -5,9 +5,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
-
-from ...errors import sure
 from ...model import northbound as nb
 from ...model.rows import Row, row
 from ..base.addresses import Address
@@ -31,31 +28,23 @@ def baseline_rows(settings: Settings, refs: Refs) -> list[Row]:
     ]
 
 
-def hushed_rows(settings: Settings, refs: Refs, reserved: Collection[Address]) -> list[Row]:
-    """Nobody inside asks the router for addresses that are inside: what it translates to itself it answers for on each of its ports,
-    so an instance that looks whether its own address is free would be told that it is not (canonical/lxd#17672). Of IPv6 no rule can
-    keep OVN from it; its answer to such a question goes to the address ::, which is nobody's.
+def hushed_rows(settings: Settings, refs: Refs, has_external_routes: bool) -> list[Row]:
+    """Keep ARP requests for proxied addresses from the router, which would answer them inside too and so fail duplicate address detection.
 
-    C(reserved) are addresses of which the router is asked rightly, beside its own.
+    The router must see all other requests, because gratuitous ARP tells it that an address has moved. IPv6 needs no filter.
     """
-    if settings.proxy != DNAT_AND_SNAT or not settings.sides[4].subnet:
+    side, names = settings.sides[4], settings.names
+    if settings.proxy != DNAT_AND_SNAT or not side.subnet:
         return []
-    own = ", ".join(map(str, sorted({sure(settings.sides[4].router), *(each for each in reserved if each.version == 4)})))
-    match = f"arp.op == 1 && arp.tpa == ${settings.names.routes(4)} && arp.tpa != {{{own}}}"
-    return [row(nb.ACL, ("to-lport", HUSHED_PRIORITY, f'outport == "{settings.names.internal_switch_port}" && {match}', None), {
-        "action": "drop",
-        "external_ids": network_marks(settings.names),
-    }, parent=refs.internal_switch)]
-
-
-def failover_rows(settings: Settings, refs: Refs, shared: Collection[Address]) -> list[Row]:
-    """Return the exceptions to hushed_rows() that let the router see gratuitous ARP requests for shared addresses."""
+    targets = [] if side.nat else [f"arp.tpa == ${names.port_group}_ip4"]
+    if has_external_routes:
+        targets.append(f"arp.tpa == ${names.routes(4)} && arp.tpa != {side.subnet}")
     return [
-        row(nb.ACL, ("to-lport", HUSHED_PRIORITY + 1, f'outport == "{settings.names.internal_switch_port}" && arp.tpa == {address}', None), {
-            "action": "allow",
-            "external_ids": derived_marks(settings.names),
+        row(nb.ACL, ("to-lport", HUSHED_PRIORITY, f'outport == "{names.internal_switch_port}" && arp.op == 1 && {target}', None), {
+            "action": "drop",
+            "external_ids": derived_marks(names),
         }, parent=refs.internal_switch)
-        for address in sorted(shared, key=str) if address.version == 4 and settings.proxy == DNAT_AND_SNAT
+        for target in targets
     ]
 
 

@@ -15,6 +15,7 @@ from ..base import forms
 from ..base.addresses import Address, Prefix, in_subnet, last_usable, parse_range, stable_mac
 from ..base.names import Names, base_name
 from ..base.reading import Reading
+from ..nic.dhcp import read_dhcp_options
 from ..state.reserves import RESERVE_OPTIONS
 from ..state.settings import (
     ARP_PROXY,
@@ -88,6 +89,7 @@ class _NetworkReader:
             dns_mapped=self.get("dns_ipv4_mapped", Settings.dns_mapped),
             advertised=self.get("ipv6_ra", True),
             lease=self._lease(sides[4]),
+            dhcp_options={version: read_dhcp_options(self.reading, version) for version in (4, 6)},
             snooping=self.get("bridge_multicast_snooping"),
             relay=self.get("bridge_multicast_relay"),
             l2proxy=self.get("l2proxy") or (ARP_PROXY if self.get("flavor") == INCUS else DNAT_AND_SNAT),
@@ -147,6 +149,7 @@ class _NetworkReader:
             ranges=tuple(in_subnet(each, interface.network) if interface else each for each in ranges),
             l3only=self.get(f"ipv{version}_l3only", False),
             nat_address=self._checked(f"ipv{version}_nat_address", forms.address, version),
+            nat_routes=self.get(f"ipv{version}_nat_routes"),
         )
 
     def _mac(self, names: Names) -> str:

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 
 from ...errors import sure
 from ...model import northbound as nb
-from ...model.edits import Default, Merge, Replace
+from ...model.edits import Default, Merge, defaults
 from ...model.rows import Row, row
 from ..base.addresses import Interface, Prefix
 from ..base.refs import Refs, flag, network_marks
@@ -19,13 +19,14 @@ from ..state.settings import Settings
 ANYWHERE = {4: "0.0.0.0/0", 6: "::/0"}
 ALLOW_PRIORITY = 600
 DROP_PRIORITY = 500
-# Seconds until a learned MAC address expires. Before OVN 23.09 it expires even while in use, so a short time costs packets.
+# Seconds until a learned MAC address expires. Before OVN 24.03.6, that of the gateway expires even while in use, which costs packets.
 NEIGHBOR_LIFETIME = Default("300")
+ADVERTISEMENT_KEYS = ("address_mode", "send_periodic", "min_interval", "max_interval", "mtu", "dnssl", "rdnss")
 
 
-def router_rows(settings: Settings, refs: Refs, outer: dict[int, Interface], observed: Observed) -> list[Row]:
+def router_rows(settings: Settings, refs: Refs, outer: dict[int, Interface], observed: Observed, former: Settings | None) -> list[Row]:
     """All rows of the router. C(outer) holds its addresses on the uplink, by address family."""
-    rows = [_router(settings, refs, observed), internal_port(settings, refs), *_policies(settings, refs)]
+    rows = [_router(settings, refs, observed), internal_port(settings, refs, former), *_policies(settings, refs)]
     if outer:
         rows += [_external_port(settings, refs, outer), *_routes(settings, refs), *_translations(settings, refs, outer)]
         rows += [_binding(port, gateway, mac) for (port, gateway), mac in bindings(settings).items()]
@@ -56,13 +57,13 @@ def _external_port(settings: Settings, refs: Refs, outer: dict[int, Interface]) 
     }, parent=refs.router)
 
 
-def internal_port(settings: Settings, refs: Refs) -> Row:
+def internal_port(settings: Settings, refs: Refs, former: Settings | None = None) -> Row:
     """The port to the network, which tells IPv6 hosts of it."""
     return row(nb.LOGICAL_ROUTER_PORT, (settings.names.internal_router_port,), {
         "mac": settings.mac,
         "networks": [side.port for side in settings.sides.values() if side.interface],
         "options": Merge({"gateway_mtu": settings.mtu}),
-        "ipv6_ra_configs": Replace(_advertisements(settings)),
+        "ipv6_ra_configs": Merge({**dict.fromkeys(ADVERTISEMENT_KEYS), **_advertisements(settings), **defaults(_preference(settings), _preference(former))}),
         "external_ids": network_marks(settings.names),
     }, parent=refs.router)
 
@@ -82,6 +83,13 @@ def _advertisements(settings: Settings) -> dict:
         "dnssl": ",".join(settings.search),
         "rdnss": servers[0] if servers else None,
     }
+
+
+def _preference(settings: Settings | None) -> dict[str, str]:
+    """Let machines outside OVN prefer their own router to one that has no IPv6 uplink (RFC 4191)."""
+    if not (settings and settings.advertises_externally) or settings.uplink and settings.uplink.sides[6].gateway:
+        return {}
+    return {"router_preference": "LOW"}
 
 
 def _address_mode(settings: Settings) -> str:

@@ -26,11 +26,13 @@ from ..listener.published import publishing_hosts
 from ..listener.shared_rows import shared_rows
 from ..nic.dhcp import dhcp_rows
 from ..nic.port_security import port_security_rows, port_security_scopes
+from ..nic.route_nat import route_nat_rows
 from ..nic.shared_addresses import shared_addresses
 from ..state.document import Document, Network, Observed
 from ..state.nic_addressing import addressing
 from ..state.settings import Settings
-from .baseline import baseline_rows
+from .baseline import baseline_rows, hushed_rows
+from .loops import loop_rows
 from .router import address_set_rows, binding_absent_rows, internal_port, router_rows
 from .shared_switch import own_switch_absent, shared_switch_scopes
 from .switch import external_switch, switch_rows
@@ -41,9 +43,11 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
     network, refs = document.networks[settings.name], Refs(settings.names)
     former = document.former_network(settings.identity)
     rows = [*_chassis_group(network, refs, former, document.observed, publishing_hosts(settings.name, document)),
-            *switch_rows(network, refs, reserved(settings.name, document), shared_addresses(settings.name, document))]
+            *switch_rows(network, refs, reserved(settings.name, document) | shared_addresses(settings.name, document), former),
+            *hushed_rows(settings, refs, document.has_publishers(settings.name))]
     if settings.has_router:
-        rows += [*router_rows(settings, refs, network.outer, document.observed), *dhcp_rows(settings, refs), *shared_rows(network, document)]
+        rows += [*router_rows(settings, refs, network.outer, document.observed, former), *dhcp_rows(settings, refs, former),
+                 *shared_rows(network, document), *route_nat_rows(network, document), *loop_rows(network, document)]
     return [
         *rows,
         *_reserve_rows(settings, refs, former, document.observed),

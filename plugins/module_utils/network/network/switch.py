@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable
 
 from ...errors import never, sure
 from ...model import northbound as nb
-from ...model.edits import Merge
+from ...model.edits import Merge, defaults
 from ...model.marks import NETWORK_MARK, TUNNELS_MARK
 from ...model.rows import Ref, Row, row
 from ..base.addresses import Address, excluded, last_usable
@@ -18,30 +18,44 @@ from ..base.refs import Refs, derived_marks, flag, network_marks
 from ..state.document import Network
 from ..state.nic_addresses import pools
 from ..state.settings import Settings
-from .baseline import baseline_rows, failover_rows, hushed_rows
+from .baseline import baseline_rows
 from .shared_switch import localnet_port
 
+# Query sources that lose the election against any other querier (RFC 4541, section 2.1.1; RFC 3810, section 7.6.2).
+PROXY_QUERIER = {4: "0.0.0.0", 6: "fe80::ffff:ffff:ffff:ffff"}
 
-def switch_rows(network: Network, refs: Refs, reserved: Collection[Address], shared: Collection[Address] = ()) -> list[Row]:
+
+def switch_rows(network: Network, refs: Refs, reserved: Collection[Address], former: Settings | None) -> list[Row]:
     """Both switches with their router ports; the one to the uplink only when the router has an address there.
 
-    C(reserved) are addresses that no instance may be given, and C(shared) the NICs' shared addresses.
+    C(reserved) are addresses that no instance may be given.
     """
     settings, names = network.settings, network.names
-    rows = [_internal(settings, refs, {*reserved, *shared}), *_external_ports(settings, refs)]
-    rows += [*baseline_rows(settings, refs), *hushed_rows(settings, refs, reserved), *failover_rows(settings, refs, shared)]
+    rows = [_internal(settings, refs, reserved, former), *_external_ports(settings, refs), *baseline_rows(settings, refs)]
     if settings.has_router:
         rows.append(_router_port(network_marks(names), refs.internal_switch, names.internal_switch_port, names.internal_router_port))
     return [*rows, *_external(settings, refs)] if network.outer else rows
 
 
-def _internal(settings: Settings, refs: Refs, reserved: Iterable[Address]) -> Row:
-    snooping = settings.snooping if settings.snooping is not None or not settings.is_incus else True
+def _internal(settings: Settings, refs: Refs, reserved: Iterable[Address], former: Settings | None) -> Row:
+    multicast = {"mcast_snoop": flag(_snoops(settings)), **defaults(_querier(settings), _querier(former))}
     return row(nb.LOGICAL_SWITCH, refs.internal_switch.key, {
-        "other_config": Merge({**_address_management(settings, reserved), "mcast_snoop": flag(snooping)}),
+        "other_config": Merge({**_address_management(settings, reserved), **multicast}),
         "external_ids": Merge({NETWORK_MARK: settings.names.base, **remembered("networks", settings.options),
                                TUNNELS_MARK: "true" if settings.tunnel_ports else None}),
     })
+
+
+def _snoops(settings: Settings) -> bool | None:
+    return settings.snooping if settings.snooping is not None or not settings.is_incus else True
+
+
+def _querier(settings: Settings | None) -> dict[str, str]:
+    """Return the source addresses without which OVN sends no IGMP and MLD queries, so that memberships expire."""
+    if not (settings and _snoops(settings)):
+        return {}
+    router = None if settings.host_ports() else settings.sides[4].router
+    return {"mcast_eth_src": settings.mac, "mcast_ip4_src": str(router or PROXY_QUERIER[4]), "mcast_ip6_src": PROXY_QUERIER[6]}
 
 
 def _address_management(settings: Settings, reserved: Iterable[Address]) -> dict:

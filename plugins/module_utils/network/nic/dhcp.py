@@ -8,8 +8,11 @@ from __future__ import annotations
 from dataclasses import replace
 
 from ...model import northbound as nb
-from ...model.edits import Replace
+from ...model.edits import Merge
+from ...model.marks import DHCP_KEYS_MARK
+from ...model.nb import dhcp
 from ...model.rows import Row, row
+from ..base.reading import Reading
 from ..base.refs import Refs, network_marks, nic_marks
 from ..state.nic import Nic
 from ..state.settings import Settings, served
@@ -18,29 +21,49 @@ from ..state.settings import Settings, served
 HOST_MASK = "255.255.255.255"
 
 
-def dhcp_rows(settings: Settings, refs: Refs) -> list[Row]:
+def read_dhcp_options(reading: Reading, version: int) -> dict[str, str]:
+    """Return a network's additional DHCP options in OVN's syntax."""
+    option = f"ipv{version}_dhcp_options"
+    found = {key: reading.checked(f"{option}.{key}", _value, key, value, version) for key, value in reading.get(option, {}).items() if value is not None}
+    return {key: value for key, value in found.items() if value is not None}
+
+
+def _value(key: str, value: object, version: int) -> str:
+    """Return the value of an additional option, or raise ValueError. One invalid option would stop DHCP in the whole network."""
+    forms = (dhcp.IPV4 if version == 4 else dhcp.IPV6).forms
+    if key in dhcp.DERIVED[version]:
+        raise ValueError(f"{key} is derived from the network's address, DHCP, DNS and MTU options. Set those instead.")
+    if not (form := forms.get(key)):
+        raise ValueError(f"OVN has no DHCPv{version} option {key!r}. Use one of {', '.join(sorted(forms.keys() - dhcp.DERIVED[version]))}.")
+    if isinstance(value, dict) or isinstance(value, list) and form in (dhcp.quoted, dhcp.host):
+        raise ValueError(f"{value!r} is not a single value. Use a string or a number.")
+    if isinstance(value, list):
+        return form(dhcp.several(key, list(map(str, value))))
+    return form(str(int(value) if isinstance(value, bool) else value).strip())
+
+
+def dhcp_rows(settings: Settings, refs: Refs, former: Settings | None = None) -> list[Row]:
     """One row for each family that has DHCP on."""
-    options = {4: _four, 6: _six}
-    return [
-        row(nb.DHCP_OPTIONS, refs.dhcp[version].key, {
-            "cidr": str(settings.sides[version].subnet),
-            "options": Replace(options[version](settings)),
-            "external_ids": network_marks(settings.names),
-        })
-        for version in served(settings)
-    ]
+    return [row(nb.DHCP_OPTIONS, refs.dhcp[version].key, _columns(settings, former, version, network_marks(settings.names))) for version in served(settings)]
 
 
-def nic_dhcp_rows(nic: Nic, settings: Settings) -> list[Row]:
+def nic_dhcp_rows(nic: Nic, settings: Settings, former: Settings | None = None) -> list[Row]:
     """Return the NIC's own DHCPv4 options, if it overrides the MTU or the gateway of its network."""
     if not (nic.overrides_dhcp and 4 in served(settings)):
         return []
     lease = replace(settings.lease, gateway=nic.gateways.get(4, settings.lease.gateway))
-    return [row(nb.DHCP_OPTIONS, (f"{nic.port}-ip4",), {
-        "cidr": str(settings.sides[4].subnet),
-        "options": Replace(_four(replace(settings, mtu=nic.mtu or settings.mtu, lease=lease))),
-        "external_ids": nic_marks(nic.names, nic.port),
-    })]
+    own = replace(settings, mtu=nic.mtu or settings.mtu, lease=lease)
+    return [row(nb.DHCP_OPTIONS, (f"{nic.port}-ip4",), _columns(own, former, 4, nic_marks(nic.names, nic.port)))]
+
+
+def _columns(settings: Settings, former: Settings | None, version: int, marks: Merge) -> dict[str, object]:
+    """Return the columns of a row. Options that the network neither derives nor has declared belong to someone else, and stay."""
+    declared, before = (each.dhcp_options.get(version, {}) if each else {} for each in (settings, former))
+    return {
+        "cidr": str(settings.sides[version].subnet),
+        "options": Merge({**dict.fromkeys(before), **declared, **(_four if version == 4 else _six)(settings)}),
+        "external_ids": Merge({**marks.items, DHCP_KEYS_MARK: " ".join(sorted(declared)) or None}),
+    }
 
 
 def _four(settings: Settings) -> dict:

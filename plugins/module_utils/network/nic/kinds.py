@@ -22,6 +22,7 @@ from .check import check_nic
 from .dhcp import nic_dhcp_rows
 from .port_security import uses_port_security
 from .read import network_around, read_nic
+from .route_nat import translated_routes
 from .rows import nic_absent, nic_rows, nic_scopes
 
 
@@ -37,8 +38,8 @@ def _network_around(reading: Reading, entries: Mapping) -> Hashable:
 def _of_nic(identity: tuple, document: Document, former: Document) -> list[Address]:
     """Return the resources to recompute when a NIC changes.
 
-    They include the network, if its active ACLs, port security filters, shared addresses or external routes change, the peerings that route to
-    the NIC, and the forwards and load balancers whose targets are derived from NICs.
+    They include the network, if its active ACLs, port security filters, shared addresses, or external or translated routes change, the
+    peerings that route to the NIC, and the forwards and load balancers whose targets are derived from NICs.
     """
     nics = [side.entries["network_nics"].get(identity) for side in (document, former)]
     network = identity[0]
@@ -51,6 +52,8 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     if not any(nics) and any(home.kind == "network_nics" for home in document.observed.unread):  # rules may list a NIC that cannot be read
         found.append(("networks", (network,)))
     if len({nic.shared if nic else () for nic in nics}) > 1 or uses_port_security(network, document) != uses_port_security(network, former):
+        found.append(("networks", (network,)))
+    if network in document.networks and len({translated_routes(nic, document.networks[network].settings) for nic in nics}) > 1:
         found.append(("networks", (network,)))
     uplinks = {nic.uplink for nic in nics if nic and nic.uplink and nic.published}
     if any(document.has_publishers(network) != (network in document.publishing.get(uplink, ())) for uplink in uplinks):

@@ -38,7 +38,7 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
     """The rows of a NIC."""
     network = document.networks[nic.network]
     refs, here, before = refs_of(nic.names), addressing(nic, document), former_addressing(nic, document)
-    dhcp = nic_dhcp_rows(nic, here.settings)
+    dhcp = nic_dhcp_rows(nic, here.settings, before.settings if before else None)
     port = _port(nic, here, refs, dhcp[0].ref if dhcp else refs.dhcp[4], document)
     return [
         port,

@@ -34,6 +34,8 @@ class Side:
     # Instances reach each other through the router only.
     l3only: bool = False
     nat_address: Address | None = None
+    # Whether NAT covers the internal routes of NICs. None leaves that to nic/route_nat.py.
+    nat_routes: bool | None = None
 
     @property
     def subnet(self) -> Prefix | None:
@@ -106,6 +108,8 @@ class Settings:
     dns_mapped: bool = True
     advertised: bool = True
     lease: Lease = Lease()
+    # Additional DHCP options in OVN's syntax, by IP version.
+    dhcp_options: dict[int, dict[str, str]] = field(default_factory=dict)
     # None: as OVN does it unasked.
     snooping: bool | None = None
     relay: bool | None = None
@@ -163,6 +167,11 @@ class Settings:
     def addressing(self) -> tuple:
         """What the addresses of its NICs follow from."""
         return self.flavor, self.stateful, self.sides
+
+    @property
+    def advertises_externally(self) -> bool:
+        """Whether router advertisements reach machines outside OVN."""
+        return bool(self.advertised and self.sides[6].subnet and self.host_ports())
 
     def host_ports(self) -> list[str]:
         """Return the names of the logical ports of external interfaces and tunnels."""

@@ -7,11 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from ipaddress import ip_interface
 
 from ...model import values
 from ...model.vlans import vlan_range
 from ..base import forms
-from ..base.addresses import Address, Interface, Prefix, Range, free, in_subnet, lies_in, parse_range
+from ..base.addresses import Address, Prefix, Range, free, in_subnet, lies_in, parse_range
 from ..base.names import shared_switch_name
 from ..base.reading import Reading
 from .managed_bridge import ManagedBridge, read_managed_bridge
@@ -24,10 +25,25 @@ VLAN_RANGE = range(1, 4095)
 
 
 @dataclass(frozen=True)
+class Gateway:
+    """The next hop of an uplink, and the subnet of the routers' addresses. A hosting provider's gateway can be outside that subnet."""
+
+    ip: Address
+    network: Prefix
+
+    def __str__(self) -> str:
+        return f"{self.ip}/{self.network.prefixlen}"
+
+    @property
+    def is_off_subnet(self) -> bool:
+        return self.ip not in self.network
+
+
+@dataclass(frozen=True)
 class UplinkSide:
     """One address family of an uplink: its gateway, the addresses that routers may take, and what is routed to it."""
 
-    gateway: Interface | None
+    gateway: Gateway | None
     ranges: tuple[Range, ...] = ()
     routes: tuple[Prefix, ...] = ()
     anycast: bool = False
@@ -76,8 +92,8 @@ class Uplink:
 
     def resolvers(self) -> list[Address]:
         """The name servers that instances are given: the uplink's own, else its gateways."""
-        gateways = [side.gateway.ip for side in self.sides.values() if side.gateway]
-        return list(self.nameservers) or gateways
+        gateways = [side.gateway for side in self.sides.values() if side.gateway]
+        return list(self.nameservers) or [each.ip for each in gateways if not (each.is_off_subnet and each.ip.version == 6 and each.ip.is_link_local)]
 
 
 def read_uplink(reading: Reading, entries: dict | None = None) -> Uplink:
@@ -91,7 +107,7 @@ def read_uplink(reading: Reading, entries: dict | None = None) -> Uplink:
         nameservers=tuple(_list(reading, "dns_nameservers", forms.address)),
         ingress_mode=reading.get("ovn_ingress_mode", L2PROXY),
         options=reading.options,
-        bridge=read_managed_bridge(reading, {version: side.gateway for version, side in sides.items()}),
+        bridge=read_managed_bridge(reading, {version: ip_interface(str(side.gateway)) if side.gateway else None for version, side in sides.items()}),
     )
     if not uplink.sides[4].gateway and not uplink.sides[6].gateway:
         one, two = (_gateway_option(reading, version) for version in (4, 6))
@@ -115,9 +131,7 @@ def _side(reading: Reading, version: int) -> UplinkSide:
     _refuse_keys_of_the_other_type(reading, version)
     option = _gateway_option(reading, version)
     text = reading.get(option)
-    gateway = reading.checked(option, forms.interface, text, version) if text and text != NONE else None
-    if gateway:
-        reading.judged(option, forms.on_link, gateway)
+    gateway = _gateway(reading, version)
     ranges = _ranges(reading, f"ipv{version}_ovn_ranges", version, gateway)
     leased = _ranges(reading, f"ipv{version}_dhcp_ranges", version, gateway)
     if version == 4 and gateway and not reading.get("ipv4_ovn_ranges"):
@@ -143,6 +157,28 @@ def _side(reading: Reading, version: int) -> UplinkSide:
     )
 
 
+def _gateway(reading: Reading, version: int) -> Gateway | None:
+    option, subnet_option = _gateway_option(reading, version), f"ipv{version}_subnet"
+    text, subnet = reading.get(option) or NONE, None
+    if given := reading.get(subnet_option):
+        if text == NONE or reading.get("type") == BRIDGE:
+            reading.fault(subnet_option, f"{given} needs an uplink of type physical with ipv{version}_gateway. Set those, or remove this option.")
+        else:
+            subnet = reading.checked(subnet_option, _router_subnet, given, version)
+    if text == NONE or not (interface := reading.checked(option, forms.interface, text, version)):
+        return None
+    reading.judged(option, forms.on_link, interface)
+    return Gateway(interface.ip, subnet or interface.network)
+
+
+def _router_subnet(text: str, version: int) -> Prefix:
+    subnet = forms.prefix(text, version)
+    if subnet.num_addresses == 1:
+        raise ValueError(f"{text} is a single address. Use {subnet.supernet()}, and list only your address in ipv{version}_ovn_ranges.")
+    forms.on_link(ip_interface(f"{subnet[1]}/{subnet.prefixlen}"))
+    return subnet
+
+
 def _refuse_keys_of_the_other_type(reading: Reading, version: int) -> None:
     bridge = reading.get("type") == BRIDGE
     other = f"ipv{version}_{'gateway' if bridge else 'address'}"
@@ -164,7 +200,7 @@ def _hwaddr(reading: Reading, version: int, gateway: str | None) -> str | None:
     return reading.checked(option, values.unicast_mac, text)
 
 
-def _ranges(reading: Reading, option: str, version: int, gateway: Interface | None) -> list[tuple[str, Range]]:
+def _ranges(reading: Reading, option: str, version: int, gateway: Gateway | None) -> list[tuple[str, Range]]:
     """Each range with the name under which it can be at fault."""
     found = []
     for where, text in reading.items(option):
@@ -172,25 +208,26 @@ def _ranges(reading: Reading, option: str, version: int, gateway: Interface | No
         if each and gateway:
             each = in_subnet(each, gateway.network)
         if each and gateway and not (each.first in gateway.network and each.last in gateway.network):
-            reading.fault(where, f"{text} is outside the uplink's subnet {gateway.network}. Use addresses inside that subnet.")
+            hint = "" if reading.get("type") == BRIDGE else f" If the gateway is not in the subnet of these addresses, set ipv{version}_subnet to that subnet."
+            reading.fault(where, f"{text} is outside the uplink's subnet {gateway.network}. Use addresses inside that subnet.{hint}")
         elif each:
             found.append((where, each))
     return found
 
 
-def _check_usable(reading: Reading, ranges: list[tuple[str, Range]], gateway: Interface | None) -> None:
+def _check_usable(reading: Reading, ranges: list[tuple[str, Range]], gateway: Gateway | None) -> None:
     for where, each in ranges if gateway else ():
         reading.warn_unless(where, _usable, each, gateway)
 
 
-def _usable(each: Range, gateway: Interface) -> None:
+def _usable(each: Range, gateway: Gateway) -> None:
     if next(free([each], {gateway.ip}, gateway.network), None) is None:
         raise ValueError(
             f"the range {each} contains no host address other than the gateway {gateway}, so no router can use it. Choose another range."
         )
 
 
-def _may_choose(gateway: Interface) -> None:
+def _may_choose(gateway: Gateway) -> None:
     """Without ranges a router's address follows from its Ethernet address."""
     if gateway.network.prefixlen > 64:
         raise ValueError(

@@ -14,6 +14,7 @@ def _family(version: int) -> dict:
         f"ipv{version}_address": TEXT,
         f"ipv{version}_gateway": TEXT,
         f"ipv{version}_gateway_hwaddr": TEXT,
+        f"ipv{version}_subnet": TEXT,
         f"ipv{version}_ovn_ranges": TEXTS,
         f"ipv{version}_dhcp_ranges": TEXTS,
         f"ipv{version}_routes": TEXTS,

@@ -53,6 +53,7 @@ def _probe(site: Site, network: Result, options: Result, uplink: Result, used: S
     tcp_source = unused if unused and options.get("nat") else next(iter(used), unused)
     obstacles = {
         "the uplink has no gateway address": not network["uplink_address"] or "/" not in gateway,
+        "instances cannot send to a link-local gateway": subnet.version == 6 and "/" in gateway and ip_interface(gateway).is_link_local,
         "no host in service is the active gateway": network["active_chassis"] not in site.in_service,
         "the router was not found in the southbound database": not all(keys),
         "the subnet has no address to send from": not tcp_source,
@@ -72,7 +73,7 @@ def _probe(site: Site, network: Result, options: Result, uplink: Result, used: S
 
 def _neighbor_requests(site: Site, network: Result, uplink: Result, gateway: str) -> dict[str, Any]:
     """Return the addresses that the upstream router must be able to resolve, and an ARP source that no device has. A /31 has none."""
-    link, inside = ip_interface(gateway).network, ip_interface(network["address"]).network
+    link, inside = ip_interface(uplink.get("subnet") or gateway).network, ip_interface(network["address"]).network
     if link.version == 4 and link.prefixlen > 30:
         return {}
     listening = map(ip_address, site.diagnostics.get("listen_addresses", {}).get(network["base_name"], ()))
