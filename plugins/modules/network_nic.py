@@ -192,6 +192,8 @@ options:
       - The system ID of the chassis (host) that runs the instance. OVN activates the NIC's logical port only on that chassis. By default,
         OVN activates the port on any chassis where the NIC is attached.
       - Changing this option moves the port immediately. For a live migration, set O(migrate_to) first.
+      - With a comma-separated list, which requires OVN 22.06 or later, the port works on each listed chassis that has its interface. Load
+        balancers do not check the health of such a NIC.
       - With O(state=absent), the NIC is not deleted if it is currently assigned to a chassis other than this one.
     type: str
   migrate_to:

@@ -238,6 +238,20 @@ nics:
     chassis:
       description: The chassis that the NIC's port is bound to. Null without O(sb_connection).
       type: str
+    requested_chassis:
+      description: The chassis on which the instance can run.
+      returned: for NICs with several chassis in C(requested_chassis)
+      type: list
+      elements: str
+      version_added: 0.4.0
+    bindings:
+      description:
+        - All chassis that have bound the port. There are two during a migration, and after a restart elsewhere until the crashed host
+          returns. Empty without O(sb_connection).
+      returned: for NICs with several chassis in C(requested_chassis)
+      type: list
+      elements: str
+      version_added: 0.4.0
     migration:
       description:
         - The chassis C(from) and C(to) of a live migration, and its C(state).

@@ -190,6 +190,12 @@ options:
           - The MTU of the interface inside the container or virtual machine.
           - For a virtual machine, you must also pass the returned RV(nics[].host_mtu) to the hypervisor.
         type: int
+      warn_if_missing:
+        description:
+          - With C(type=link), warn if the interface does not exist. Disable this for a virtual machine that may be running on another host.
+        type: bool
+        version_added: 0.4.0
+        default: true
       require_unused:
         description:
           - With C(state=absent), fail instead of deleting a TAP device that a virtual machine has open.

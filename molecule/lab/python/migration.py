@@ -42,18 +42,21 @@ class Guest:
 
     sh: Callable[[str, str], str]
     client: str
+    # Whether libvirt creates the TAP device, as it does for an instance with a host list.
+    managed: bool = False
 
     def install(self, host: str, container: str, suite: str) -> None:
         """Install libvirt. The caller copies the guest's kernel and initramfs to /srv."""
         subprocess.run([PROJECT / "tests/tools/lab-packages", container, suite, *PACKAGES], check=True, stdout=subprocess.DEVNULL)
         self.sh(host, SETUP)
 
-    def start(self) -> None:
-        self.sh("host1", f"echo {shlex.quote(DOMAIN)} > /srv/vm1.xml && virsh create /srv/vm1.xml")
+    def start(self, host: str = "host1") -> None:
+        domain = DOMAIN.replace(" managed='no'", "") if self.managed else DOMAIN
+        self.sh(host, f"echo {shlex.quote(domain)} > /srv/vm1.xml && virsh create /srv/vm1.xml")
         assert comes_true(lambda: self.sh(self.client, f"ip netns exec client timeout 3 bash -c ': > /dev/tcp/{ADDRESS}/7' && echo up || true"), 480)
 
     def outage(self, action: Callable[[], object]) -> float:
-        """Return the seconds of lost pings during an action. Assert that no reply is duplicated and that a TCP connection survives."""
+        """Return the seconds of lost pings during an action. Assert that a TCP connection survives, and that migrate_to duplicates no reply."""
         for unit, command in (("ping", f"ping -n -D -i 0.02 {ADDRESS}"), ("echo", f"python3 -c {shlex.quote(ECHO)}")):
             self.sh(self.client, f": > /run/{unit}; systemd-run -qG -u {unit} -p StandardOutput=append:/run/{unit} ip netns exec client {command}")
         try:
@@ -62,9 +65,10 @@ class Guest:
             self._await_answers()
         finally:
             log = self.sh(self.client, "systemctl stop ping echo; cat /run/ping")
-        assert "DUP!" not in log
+        assert self.managed or "DUP!" not in log
         sent = {int(number): float(at) - float(delay) / 1000 for at, number, delay in re.findall(r"\[([\d.]+)\].*icmp_seq=(\d+) .*time=([\d.]+)", log)}
         answered = sorted(sent)
+        print(f"{answered[-1] - answered[0] + 1 - len(answered)} pings lost, {len(answered)} answered, {log.count('DUP!')} duplicated")
         return sum(sent[after] - sent[before] for before, after in zip(answered, answered[1:]) if after > before + 1)
 
     def migrate(self, source: str, destination: str) -> float:

@@ -12,6 +12,7 @@ from ..errors import Fault
 from ..features.containers.records import DOCKER, RUNTIMES
 from ..host.links.names import NETNS_NAME
 from .nics import ABSENT, ETH0
+from .places import instance_hosts
 
 # How many things of one kind are named.
 NAMED = 5
@@ -25,6 +26,7 @@ def inventory_faults(lists: dict, chassis: list[str], gateways: Collection[str],
         *_strangers(chassis, gateways), *_unlinked(networks, uplinks), *_homeless(instances, chassis, networks, lists.get("ovn_state")),
         *_linkless(instances, lists.get("ovn_state")), *_divided(instances, lists.get("ovn_state")), *chassis_faults(identities, southbound),
         *_migration_faults(instances, chassis, lists.get("ovn_state")), *_publishing_faults(lists, gateways),
+        *_host_list_faults(instances, lists.get("ovn_state")),
     ]
 
 
@@ -73,8 +75,8 @@ def _homeless(instances: list[dict], chassis: list[str], networks: list[dict], s
     hosts, names = set(chassis), {each["name"] for each in networks}
     # What goes may have been on a host that is gone.
     lost = [
-        f"{each['name']} on {each['host']}" for each in instances
-        if each["host"] not in hosts and any(_state(each, nic, state) != ABSENT for nic in each["nics"])
+        f"{each['name']} on {host}" for each in instances for host in instance_hosts(each)
+        if host not in hosts and any(_state(each, nic, state) != ABSENT for nic in each["nics"])
     ]
     if lost:
         yield Fault("ovn_instances", (
@@ -127,6 +129,9 @@ def _migration_faults(instances: list[dict], chassis: list[str], state: str | No
         path, destination = f"ovn_instances[{index}].migrate_to", each.get("migrate_to")
         if not destination or not (nics := [nic for nic in each["nics"] if _state(each, nic, state) != ABSENT]):
             continue
+        if len(instance_hosts(each)) > 1:
+            yield Fault(path, f"cannot be combined with a list in host. Add {destination} to the hosts of {each['name']}, and remove migrate_to.")
+            continue
         if destination == each["host"]:
             yield Fault(path, f"{destination} is already the host of {each['name']}. To complete a migration, change host and remove migrate_to.")
         elif destination not in chassis:
@@ -134,6 +139,20 @@ def _migration_faults(instances: list[dict], chassis: list[str], state: str | No
         if others := [(each, nic) for nic in nics if nic.get("type") != "tap" or "nested" in nic]:
             yield Fault(path, f"{_nics(others)} cannot migrate to {destination}: live migration needs NICs of type tap that are not nested. "
                               "Remove migrate_to, stop the instance and change its host.")
+
+
+def _host_list_faults(instances: list[dict], state: str | None) -> Iterable[Fault]:
+    """Yield the NICs that cannot follow a virtual machine between its listed hosts."""
+    nics = ((f"ovn_instances[{index}].nics[{position}]", each["name"], nic) for index, each in enumerate(instances) if len(instance_hosts(each)) > 1
+            for position, nic in enumerate(each["nics"]) if _state(each, nic, state) != ABSENT)
+    for path, name, nic in nics:
+        if "nested" in nic:
+            yield Fault(f"{path}.nested", f"{name} has several hosts, so it cannot have a NIC nested in {nic['nested']}. Use a separate NIC, or one host.")
+        elif nic.get("type") != "link":
+            yield Fault(f"{path}.type", f"{name} has several hosts, and a NIC of type {nic.get('type', 'veth')} would be active on all of them. "
+                                        "Set type: link and let the hypervisor create the interface, or use one host.")
+        elif not nic.get("hwaddr"):
+            yield Fault(f"{path}.hwaddr", f"is required, because {name} has several hosts. Set it to the MAC address of the virtual machine's interface.")
 
 
 def _container_faults(nics: list[tuple[dict, dict]]) -> Iterable[Fault]:
@@ -162,11 +181,11 @@ def _divided(instances: list[dict], state: str | None) -> Iterable[Fault]:
     hosts: dict[str, dict[str, None]] = {}
     for each in instances:
         if any(_state(each, nic, state) != ABSENT for nic in each["nics"]):
-            hosts.setdefault(str(each.get("id", each["name"])), {})[each["host"]] = None
+            hosts.setdefault(str(each.get("id", each["name"])), {})[" or ".join(map(str, instance_hosts(each)))] = None
     lost = [f"{name} is on {' and on '.join(some)}" for name, some in hosts.items() if len(some) > 1]
     if lost:
         yield Fault("ovn_instances", (
-            f"{capped(lost)}. An instance must have exactly one host. Correct the 'host' key of the instance. "
+            f"{capped(lost)}. An instance must have exactly one host or host list. Correct the 'host' key of the instance. "
             "If the entries describe different instances, give each a unique 'id' key."
         ))
 

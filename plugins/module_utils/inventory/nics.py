@@ -11,6 +11,7 @@ from ..features.containers.records import RUNTIMES
 from ..host.links.names import nic_traces
 from ..network.base.names import PREFIX, Names
 from .hosts import system_id
+from .places import desired_place, instance_hosts, is_host_list, listed_hosts, nic_hosts, place_chassis, place_options, stored_place
 
 # Options of a NIC that its host alone knows, beside its name, and what the module nics calls them.
 OF_HOST = {
@@ -49,14 +50,15 @@ def instance_nics(
     instances: Iterable[dict], networks: Iterable[dict], system_ids: dict[str, str], state: str | None, remembered: dict,
 ) -> list[dict]:
     """One entry for each NIC: where it is meant to be, its port (lsp), what names it to its host (gone) and to the network (named), and
-    what the network knows of it (options).
+    what the network knows of it (options). With a host list, C(hosts) has all hosts, and C(chassis) their comma-separated names.
 
     C(instances) and C(networks) are C(ovn_instances) and C(ovn_networks), C(system_ids) what the chassis of the inventory are called, by
     host, C(state) what all NICs shall be, whatever they say, and C(remembered) a result of networks_info.
     """
     bases, by_name = base_names(networks, remembered), {each["name"]: each for each in networks}
     found = [
-        _nic(instance, nic, bases, system_ids.get(instance["host"], instance["host"]), state) | _destination(instance.get("migrate_to"), system_ids)
+        _nic(instance, nic, bases, ",".join(str(system_ids.get(host, host)) for host in instance_hosts(instance)), state)
+        | _destination(instance.get("migrate_to"), system_ids)
         | ({"container": _container(instance["name"], nic, order, by_name.get(nic["network"]))} if nic.get("type") in RUNTIMES else {})
         for instance in instances for order, nic in enumerate(instance["nics"])
     ]
@@ -76,40 +78,23 @@ def _destination(host: str | None, system_ids: Mapping[str, str]) -> dict[str, s
     return {"to_host": host, "to_chassis": system_ids[host]} if host and host in system_ids else {}
 
 
-def nic_hosts(nic: Mapping) -> list[str]:
-    """Return the host of a NIC, and the destination of its live migration if it has one."""
-    return list(dict.fromkeys((nic["host"], nic.get("to_host", nic["host"]))))
-
-
-def _place(*chassis: str | None) -> str:
-    """Return a port's chassis and the destination of its live migration in the syntax of OVN's requested-chassis."""
-    return ",".join(filter(None, chassis))
-
-
-def _desired_place(nic: Mapping) -> str:
-    return _place(nic["chassis"], nic.get("to_chassis"))
-
-
-def _stored_place(options: Mapping) -> str:
-    return _place(options.get("requested_chassis"), options.get("migrate_to"))
-
-
-def _binding(place: str) -> dict[str, str]:
-    """Return the options of network_nic for a result of _place()."""
-    return dict(zip(("requested_chassis", "migrate_to"), place.split(",")))
-
-
 def _where_they_are(nics: list[dict], places: dict[str, str], system_ids: dict[str, str]) -> list[dict]:
     """What goes does so on the host that has it, which may be another one than the inventory says by now, or no host of it any more."""
     hosts = {chassis: host for host, chassis in system_ids.items()}
     present = {each["lsp"] for each in nics if each["state"] == PRESENT}
-    return [
-        {**each, "host": hosts.get(there, each["host"]), "chassis": there, "meant_for": each["host"],
-         **_destination(hosts.get(places[each["lsp"]].partition(",")[2]), system_ids)}
-        if each["state"] == ABSENT and each["lsp"] not in present and (there := places.get(each["lsp"], "").partition(",")[0])
-        and (there in hosts or each["host"] not in system_ids) else each
-        for each in nics
-    ]
+
+    def located(nic: dict, place: str) -> dict:
+        options = place_options(place)
+        there = options["requested_chassis"]
+        if "hosts" in nic or is_host_list(place):
+            return {**nic, "chassis": there, "hosts": list(dict.fromkeys([*nic_hosts(nic), *filter(None, map(hosts.get, place_chassis(place)))]))}
+        if there not in hosts and nic["host"] in system_ids:
+            return nic
+        return {**nic, "host": hosts.get(there, nic["host"]), "chassis": there, "meant_for": nic["host"],
+                **_destination(hosts.get(options.get("migrate_to", "")), system_ids)}
+
+    return [located(each, places[each["lsp"]]) if each["state"] == ABSENT and each["lsp"] not in present and places.get(each["lsp"]) else each
+            for each in nics]
 
 
 def _nic(instance: dict, nic: dict, bases: dict[str, str], chassis: str, state: str | None) -> dict:
@@ -120,8 +105,10 @@ def _nic(instance: dict, nic: dict, bases: dict[str, str], chassis: str, state: 
     lsp = port(bases, network, number, name)
     if nic.get("type") in RUNTIMES:
         nic = {**nic, "configure_netns": True}
+    hosts = instance_hosts(instance)
     return {
-        "host": instance["host"],
+        "host": hosts[0],
+        **({"hosts": hosts} if len(hosts) > 1 else {}),
         "chassis": chassis,
         "lsp": lsp,
         "nic": nic,
@@ -145,10 +132,10 @@ def nics_left(nics: Iterable[dict], networks: Iterable[dict], system_ids: dict[s
     meant = {(each["named"]["instance_id"], each["named"]["name"]): each for each in sorted(nics, key=lambda each: each["state"] == PRESENT)}
     found = []
     for lsp, each in _remembered_ports(remembered, bases):
-        number, there = each.get("instance_id", each["instance"]), each.get("requested_chassis")
+        number, there = each.get("instance_id", each["instance"]), each.get("requested_chassis") or ""
         now = meant.get((number, each.get("name", ETH0)))
-        if now and lsp not in listed and each["network"] in known and there in hosts:
-            instance = {"name": each["instance"], "id": number, "host": hosts[there]}
+        if now and lsp not in listed and each["network"] in known and (former := [hosts[name] for name in there.split(",") if name in hosts]):
+            instance = {"name": each["instance"], "id": number, "host": former}
             waits = now["state"] == PRESENT and (there != now["chassis"] or now["nic"].get("type") == "tap")
             nic = _nic(instance, {**now["nic"], "network": each["network"]}, bases, there, LEFT if waits else ABSENT)
             found.append({**nic, **_destination(hosts.get(each.get("migrate_to", "")), system_ids), "replaced_by": now["lsp"]})
@@ -169,8 +156,8 @@ def host_halves(nics: Iterable[dict]) -> dict[str, dict[str, list[dict]]]:
 
 
 def nic_places(remembered: dict, networks: Iterable[dict]) -> dict[str, str]:
-    """The chassis that ports ask for by now, by port: two, separated by a comma, during a live migration. C(remembered) is a result of networks_info."""
-    return {lsp: _stored_place(each) for lsp, each in _remembered_ports(remembered, base_names(networks, remembered))}
+    """Return the current place of each port, see places.py. C(remembered) is a result of networks_info."""
+    return {lsp: stored_place(each) for lsp, each in _remembered_ports(remembered, base_names(networks, remembered))}
 
 
 def _remembered_ports(remembered: dict, bases: dict[str, str]) -> Iterable[tuple[str, dict]]:
@@ -191,8 +178,8 @@ def nic_ports(nics: Iterable[dict], places: dict[str, str], hosts: Collection[st
     hosts, running = set(hosts), set(running)
     found = []
     for each in nics:
-        if each["state"] == PRESENT and each["host"] in hosts:
-            found.append({**each["options"], **_binding(places.get(each["lsp"]) or _desired_place(each))})
+        if each["state"] == PRESENT and hosts.intersection(listed_hosts(each)):
+            found.append({**each["options"], **place_options(places.get(each["lsp"]) or desired_place(each))})
         elif each["state"] == ABSENT and running.issuperset(nic_hosts(each)):
             found.append({**each["named"], "state": ABSENT, **({} if all_go else {"requested_chassis": each["chassis"]})})
     return found
@@ -203,7 +190,7 @@ def hosts_of_nics(nics: Iterable[dict], places: dict[str, str], identities: Iter
     hosts = {each["system_id"]: each["host"] for each in identities}
     known = set(hosts.values())
     found = {host: None for each in nics for host in nic_hosts(each) if host in known}
-    found.update({hosts[chassis]: None for each in nics for chassis in places.get(each["lsp"], "").split(",") if chassis in hosts})
+    found.update({hosts[chassis]: None for each in nics for chassis in place_chassis(places.get(each["lsp"], "")) if chassis in hosts})
     # What was on a host that is gone still has ports, and any run takes them away.
     return list(found) or list(hosts.values())[:1]
 
@@ -240,6 +227,7 @@ def _wanted(each: dict, made: dict) -> dict:
         "guest_name": each["named"]["name"],
         **({"persistent": True, "guest_config": made.get("guest_config")} if nic.get("configure_netns") else {}),
         **({"type": "veth", "container": each["container"]} if nic.get("type") in RUNTIMES else {}),
+        **({"warn_if_missing": False} if "hosts" in each else {}),
         "hwaddr": made["hwaddr"],
         "mtu": made["mtu"],
     }
@@ -251,14 +239,15 @@ def attached_nics(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict
     return {host: {**(its.get("__instance_nic_attached") or {}), "chassis": system_id(host, its)} for host, its in known.items()}
 
 
-def nics_that_moved(nics: Iterable[dict], attached: dict[str, dict], places: dict[str, str]) -> dict:
+def nics_that_moved(nics: Iterable[dict], attached: dict[str, dict], places: dict[str, str], retired: Collection[str] = ()) -> dict:
     """What is left to do when the hosts have attached their NICs.
 
     C(attached) are their results of nics, for each host of this run: an empty one where nothing was to be done. C(moving) of the result are the
     ports that ask for another chassis than the one that has done its part by now: a host that failed leaves its NICs where they were.
     C(hosts) are, for each host, the NICs that were there and are elsewhere now, and C(left) the ports of those that were in another network
     too. What the other host failed to take over stays; so does what a virtual machine still has open (C(busy), for each host).
-    C(blocked) has, for each host, the reasons why live migrations cannot be prepared, completed or cancelled.
+    C(blocked) has, for each host, the reasons why live migrations cannot be prepared, completed or cancelled, or host lists shortened.
+    C(retired) are the chassis of stored host lists that are no longer in the inventory.
     """
     present = [each for each in nics if each["state"] == PRESENT]
     traces: dict[str, list[dict]] = {}
@@ -270,23 +259,26 @@ def nics_that_moved(nics: Iterable[dict], attached: dict[str, dict], places: dic
             for host, result in attached.items()}
     refused = _with_nested(present, {each["iface_id"] for result in attached.values() for each in result.get("left_out", [])}.union(*busy.values()))
     blocked: dict[str, dict[str, str]] = {}
-    by_chassis = {result["chassis"]: result for result in attached.values()}
+    by_chassis: dict[str, dict] = {name: {} for name in retired} | {result["chassis"]: result for result in attached.values()}
+    settled = set()
     for each in present:
-        if each["host"] in attached and each["lsp"] not in refused and (reason := _migration_obstacle(each, places.get(each["lsp"], ""), by_chassis)):
-            blocked.setdefault(each["host"], {})[each["lsp"]] = reason
-            refused.add(each["lsp"])
-    settled = {each["lsp"] for each in present if each["host"] in attached and each["lsp"] not in refused}
+        if each["lsp"] in refused or not (reached := [host for host in listed_hosts(each) if host in attached]):
+            continue
+        if reason := _migration_obstacle(each, places.get(each["lsp"], ""), by_chassis):
+            blocked.setdefault(reached[0], {})[each["lsp"]] = reason
+        else:
+            settled.add(each["lsp"])
     left = [each for each in nics if each["state"] == LEFT and each["replaced_by"] in settled
             and all(host in attached and each["lsp"] not in busy[host] for host in nic_hosts(each))]
     moving = [
-        {**each["options"], **_binding(_desired_place(each))}
-        for each in present if each["lsp"] in settled and places.get(each["lsp"], "") not in ("", _desired_place(each))
+        {**each["options"], **place_options(desired_place(each))}
+        for each in present if each["lsp"] in settled and places.get(each["lsp"], "") not in ("", desired_place(each))
     ]
 
     def is_over(each: dict, host: str) -> bool:
         """Whether a NIC that this host has is on another one by now."""
         chassis = attached[host]["chassis"]
-        elsewhere = each["lsp"] in settled or chassis not in places.get(each["lsp"], chassis).split(",")
+        elsewhere = each["lsp"] in settled or chassis not in place_chassis(places.get(each["lsp"], chassis))
         return each["state"] == PRESENT and host not in nic_hosts(each) and each["lsp"] not in busy[host] and elsewhere
 
     hosts = {}
@@ -299,10 +291,10 @@ def nics_that_moved(nics: Iterable[dict], attached: dict[str, dict], places: dic
 
 def _migration_obstacle(nic: Mapping, place: str, results: Mapping[str, Mapping]) -> str:
     """Return why a port must keep its current C(place), or an empty string. C(results) are those of the nics module, by chassis."""
-    desired = _desired_place(nic)
+    desired = desired_place(nic)
     if place in ("", desired) or "," not in place + desired:
         return ""
-    name, destination, before, after = nic["named"]["instance"], nic.get("to_chassis"), place.split(","), desired.split(",")
+    name, destination, before, after = nic["named"]["instance"], nic.get("to_chassis"), place_chassis(place), place_chassis(desired)
     running = [chassis for chassis in after if nic["lsp"] in results.get(chassis, {}).get("open", ())]
     if destination and destination not in results:
         return f"Cannot prepare the migration of {name}: {nic['to_host']} is evacuated, unreachable or excluded. Run the playbook with both hosts."
@@ -311,7 +303,7 @@ def _migration_obstacle(nic: Mapping, place: str, results: Mapping[str, Mapping]
         return f"{name} already runs on {nic['to_host']}, which migrate_to would disconnect. Set host to {nic['to_host']}."
     if "," in place and not running and (unknown := [chassis for chassis in before if chassis not in after and chassis not in results]):
         return (f"{name} may be running on {unknown[0]}, which is evacuated, unreachable or excluded, so its port stays bound there. "
-                f"Run the playbook with both hosts, or after starting {name} on {nic['host']}.")
+                f"Run the playbook with both hosts, or after starting {name} on {' or '.join(listed_hosts(nic))}.")
     return ""
 
 
@@ -324,4 +316,4 @@ def _with_nested(present: Iterable[dict], ports: set[str]) -> set[str]:
 def instances_on(document: Mapping, chassis: Collection[str]) -> list[str]:
     """The instances whose ports ask for one of these chassis."""
     return list(dict.fromkeys(nic["instance"] for nic in document.get("network_nics", ())
-                              if any(each in chassis for each in _stored_place(nic).split(","))))
+                              if any(each in chassis for each in place_chassis(stored_place(nic)))))

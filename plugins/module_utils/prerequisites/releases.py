@@ -118,6 +118,8 @@ def _fault(rule: NewValue, values: set[str], change: RowChange, release: Release
     if not compiled:
         return change.wanted.fault(rule.column, f"{text} {rule.remedy}.")
     option, remedy = rule.resource_option or ("", rule.remedy)
+    if option == "migrate_to" and "activation-strategy" not in change.columns[rule.column].new:
+        option, remedy = "requested_chassis", "give the instance one host"
     return Fault(option, f"{change.label}: {text} {remedy}.")
 
 

@@ -8,12 +8,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
+from ..model.bindings import active_additional_chassis, attached_chassis
 from .reasons import OUTAGE, Obstacle
 from .topology import Door, Port
 
 # The southbound columns to read, by table.
 COLUMNS = {
-    "Port_Binding": ["logical_port", "chassis", "options"],
+    "Port_Binding": ["logical_port", "chassis", "additional_chassis", "options"],
     "Chassis": ["_uuid", "name", "encaps", "other_config", "transport_zones"],
     "Encap": ["_uuid", "type", "ip"],
 }
@@ -35,6 +36,8 @@ class Placement:
 
     chassis: tuple[Chassis, ...] = ()
     bindings: Mapping[str, Chassis | None] = field(default_factory=dict)
+    # The ports that work on an additional chassis, where OVN does not mark them up.
+    additional: frozenset[str] = frozenset()
 
     def host(self, stop: Port | Door) -> Chassis | None:
         """Return the chassis to which a port or gateway is bound."""
@@ -80,12 +83,16 @@ def placement(tables: Mapping[str, list[dict]]) -> Placement:
     }
     named = {each.name: each for each in chassis.values()}
     return Placement(tuple(chassis.values()), {
-        row["logical_port"]: named.get(activated_chassis(row["options"])) or chassis.get(row["chassis"]) for row in tables["Port_Binding"]
-    })
+        row["logical_port"]: named.get(activated_chassis(row["options"])) or next(map(chassis.get, attached_chassis(row)), None)
+        for row in tables["Port_Binding"]
+    }, frozenset(row["logical_port"] for row in tables["Port_Binding"] if active_additional_chassis(row)))
 
 
 def activated_chassis(options: Mapping[str, str]) -> str:
     """Return the destination at which a migrating virtual machine has arrived, or an empty string. C(options) are those of its port binding."""
+    # OVN keeps the record of an activation when a list of chassis replaces the migration.
+    if not options.get("activation-strategy"):
+        return ""
     activated = options.get("additional-chassis-activated", "").split(",")
     return next((name for name in options.get("requested-chassis", "").split(",")[1:] if name in activated), "")
 

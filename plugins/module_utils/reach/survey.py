@@ -52,8 +52,10 @@ class Survey:
     @classmethod
     def of(cls, connection: Connection) -> Survey:
         """Read a snapshot. Without a southbound connection it has no chassis or bindings."""
-        topology = read_topology(_read(connection.northbound, NORTHBOUND))
-        return cls(connection, topology, placement(_read(connection.southbound, SOUTHBOUND)) if connection.sb else Placement())
+        tables = _read(connection.northbound, NORTHBOUND)
+        placed = placement(_read(connection.southbound, SOUTHBOUND)) if connection.sb else Placement()
+        ports = [{**row, "up": True} if row["name"] in placed.additional else row for row in tables["Logical_Switch_Port"]]
+        return cls(connection, read_topology({**tables, "Logical_Switch_Port": ports}), placed)
 
     def resolve(self, given: list[dict], *, partly: bool = False) -> list[Expectation]:
         """Resolve the names in expectations. Raises InvalidInput for unknown ones, unless C(partly) is set."""

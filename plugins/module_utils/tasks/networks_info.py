@@ -10,6 +10,7 @@ from collections.abc import Callable
 from ..arguments import CONNECTION, endpoints, merge
 from ..connect import Connection, read_only
 from ..errors import Fault, InvalidInput, Unreachable
+from ..model.bindings import active_additional_chassis, attached_chassis
 from ..model.northbound import TABLES
 from ..model.rows import Want
 from ..model.stored_format import newer_format
@@ -207,6 +208,7 @@ def _nic(nic: Nic, document: Document, south: dict) -> dict:
         # After a reboot of its host, a port can keep up=true although no chassis has claimed it.
         "up": bound.get("up") and bound.get("chassis") is not None,
         "chassis": bound.get("chassis"),
+        **({"requested_chassis": str(nic.chassis).split(","), "bindings": bound.get("bindings", [])} if nic.has_chassis_list else {}),
         **({"migration": {"from": nic.chassis, "to": nic.migrate_to, "state": _migration_state(nic, bound)}} if nic.migrate_to else {}),
     }
 
@@ -236,8 +238,9 @@ def _southbound(connection: Connection) -> dict:
     names = {row["_uuid"]: row["name"] for row in chassis}
     return {
         "bound": {row["logical_port"]: {
-            "chassis": activated_chassis(row["options"]) or names.get(row["chassis"]),
-            "up": row["up"],
+            "chassis": activated_chassis(row["options"]) or next(map(names.get, attached_chassis(row)), None),
+            "up": bool(active_additional_chassis(row)) or row["up"],
+            "bindings": sorted(names[each] for each in attached_chassis(row)),
             "additional": [names.get(each) for each in row.get("additional_chassis", ())],
         } for row in ports},
         "health": [{**row, "status": row["status"] or "unknown"} for row in monitors],

@@ -15,7 +15,7 @@ from ...module_utils.ovsdb.server_state import require_connected
 from ...module_utils.ovsdb.transport import TIMEOUTS, Transport
 
 DATABASE = "OVN_Southbound"
-COLUMNS = {"Chassis": ["name", "other_config"], "Port_Binding": ["logical_port", "type", "chassis", "up"]}
+COLUMNS = {"Chassis": ["name", "other_config"], "Port_Binding": ["logical_port", "type", "chassis", "up", "additional_chassis", "options"]}
 GATEWAY, NIC = "chassisredirect", ""
 CONNECT = 10
 # Report a certificate when it expires within this many seconds.
@@ -48,7 +48,8 @@ class Watch:
         self._ends = self._transport.ends
         self._rows: dict[str, dict] = {}
         self.facts: Facts = {}
-        asked = {table: {"columns": columns} for table, columns in COLUMNS.items()}
+        tables = self._transport.call("get_schema", [DATABASE], time.monotonic() + CONNECT)["tables"]
+        asked = {table: {"columns": [name for name in columns if name in tables[table]["columns"]]} for table, columns in COLUMNS.items()}
         self._take(self._transport.call("monitor", [DATABASE, "events", asked], time.monotonic() + CONNECT))
         self.missed = [] if known is None else list(changes(known, self.facts))
         # Keep the expiry dates that were already reported, for all endpoints.
@@ -104,7 +105,9 @@ class Watch:
             return "registered"
         if row["type"] == GATEWAY:
             return self._rows.get(_one(row["chassis"]), {}).get("name", "")
-        return "up" if _one(row["up"]) else "down"
+        # OVN does not mark a port up on an additional chassis. Without an activation strategy, it works there all the same.
+        is_additional = _one(row.get("additional_chassis")) and not dict(row["options"][1]).get("activation-strategy")
+        return "up" if _one(row["up"]) or is_additional else "down"
 
 
 def _thing(table: str, row: dict) -> tuple[str, str]:

@@ -12,6 +12,7 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records import DOCKER, PODMAN, RUNTIMES
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ABSENT
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
 
 from ..contract.feature import Event, Feature
 from ..contract.record import line_for
@@ -93,7 +94,7 @@ class Containers(Feature):
             assignment.setdefault(pool.host, []).extend([pool.driver_options()] if pool.present and not self.site.run.removing else [])
         for instance in self.site.resources.canonical("ovn_instances"):
             for nic in (each for each in instance["nics"] if each.get("type") in RUNTIMES):
-                nics = assignment.setdefault(instance["host"], [])
+                nics = assignment.setdefault(instance_hosts(instance)[0], [])
                 if ABSENT not in (self.variables.value("ovn_state"), nic.get("state", instance.get("state"))):
                     nics.append({"runtime": nic["type"], "instance": instance["name"], "network": nic["network"], "enabled": nic.get("enabled", True)})
         return assignment

@@ -14,6 +14,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records import DOCKER, PODMAN
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import DEVICE_PREFIX, dynamic_instance
 
 Resource = dict[str, Any]
@@ -169,7 +170,7 @@ def _nic_conflicts(pools: Sequence[Pool], instances: Sequence[Resource]) -> Iter
     for path, _instance, nic in fixed:
         yield from (Fault(f"{path}.{option}", f"{nic[option]} is also used by {owner}. Choose another value.")
                     for option in ("name", "ipv4_address") if (owner := owners.setdefault((nic["network"], nic[option]), path)) != path)
-    taken = {(each["host"], nic.get("type"), nic["network"]) for _path, each, nic in declared}
+    taken = {(host, nic.get("type"), nic["network"]) for _path, each, nic in declared for host in instance_hosts(each)}
     yield from (pool.fault("runtime_network", f"{pool.runtime_network} is the network of NICs in ovn_instances. Choose another name.")
                 for pool in pools if (pool.host, pool.runtime, pool.runtime_network) in taken)
 

@@ -12,7 +12,7 @@ from __future__ import annotations
 import difflib
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
@@ -74,6 +74,19 @@ def item_options(variable: str) -> Spec:
     return DOCUMENT[variable.removeprefix(PREFIX)]["options"]
 
 
+class _InstanceNormalizer(Normalizer):
+    """Normalizes the option host to a string, or to a list of at least two different hosts."""
+
+    def value(self, name: str, option: Spec, value: Any, path: str, resource: bool = False) -> Any:
+        if name != "host":
+            return super().value(name, option, value, path, resource)
+        single = partial(super().value, name, {**option, "type": "str"}, resource=resource)
+        if not isinstance(value, (list, tuple)):
+            return single(value, path)
+        hosts = list(dict.fromkeys(str(single(each, f"{path}[{index}]")) for index, each in enumerate(value)))
+        return hosts if len(hosts) > 1 else single(next(iter(hosts), None), path)
+
+
 def resource_list(value: Any, variable: str) -> tuple[list[Any], list[Fault]]:
     """Return the canonical form of a resource list such as ovn_networks, and its validation errors."""
     if value is None or value in ("", []):
@@ -81,7 +94,7 @@ def resource_list(value: Any, variable: str) -> tuple[list[Any], list[Fault]]:
     if variable == "ovn_uplinks" and isinstance(value, list):
         for feature in feature_classes():
             value = [feature.core_uplink(uplink) for uplink in value]
-    normalizer = Normalizer()
+    normalizer = _InstanceNormalizer() if variable == "ovn_instances" else Normalizer()
     option = {"type": "list", "elements": "dict", "options": item_options(variable)}
     try:
         return normalizer.value(variable, option, value, variable, resource=True), normalizer.faults

@@ -13,6 +13,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import NETNS_NAME
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import NOT_OF_NETWORK
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import PORTS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
@@ -150,7 +151,7 @@ def as_namespace(instance: Resource) -> Resource:
         **_without(nic, *NOT_OF_NETWORK - {"state"}), "configure_netns": True,
         "netns": next(filter(NETNS_NAME.fullmatch, (str(nic.get("netns", "")), name, f"ns{name}"))),
     } for nic in instance["nics"]]
-    return {**_without(instance, "migrate_to"), "nics": nics}
+    return {**_without(instance, "migrate_to"), "host": instance_hosts(instance)[0], "nics": nics}
 
 
 def _without(options: Mapping[str, Any], *keys: str) -> dict[str, Any]:

@@ -192,5 +192,5 @@ def _deployed_names(site: Site, host: str, info: Mapping[str, Any]) -> Iterator[
     yield from (each["name"] for each in info.get("chassis", ()) if addresses & {tunnel.split()[-1] for tunnel in each["tunnels"]})
     yield from (each["name"] for each in info.get("chassis", ()) if each["hostname"] in names)
     referenced = {*(each["name"] for each in info.get("membership", {}).get("chassis", ())),
-                  *(each.get("requested_chassis") for each in info.get("document", {}).get("network_nics", ()))}
+                  *(name for each in info.get("document", {}).get("network_nics", ()) for name in (each.get("requested_chassis") or "").split(","))}
     yield from (name for name in (*names, host.partition(".")[0]) if name in referenced)

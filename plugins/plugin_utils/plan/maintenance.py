@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instances_on
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import is_host_list, stored_place
 
 from ..contract.step import Context, PlanError
 from ..runtime import run_state
@@ -55,7 +56,15 @@ def require_no_instances(context: Context) -> None:
     if migrating := instances_on({"network_nics": [each for each in document.get("network_nics", ()) if each.get("migrate_to")]}, chassis):
         raise PlanError(f"These instances have a live migration from or to the hosts: {', '.join(migrating)}. Set their host to where they "
                         f"run, remove migrate_to, and run site.yml first. {UNTOUCHED}")
-    if context.site.variables.value("ovn_evacuate_nics") != "stop" and (instances := instances_on(document, chassis)):
+    if context.site.variables.value("ovn_evacuate_nics") == "stop":
+        return
+    nics = document.get("network_nics", ())
+    if listed := instances_on({"network_nics": [each for each in nics if is_host_list(stored_place(each))]}, chassis):
+        ports = context.module("networks_info", {"instances": listed, **context.site.db.connections})["nics"]
+        if running := sorted({each["instance"] for each in ports if set(chassis).intersection(each.get("bindings", ()))}):
+            raise PlanError(f"Stopping ovn-controller would disconnect these virtual machines: {', '.join(running)}. Migrate them to another "
+                            f"of their hosts first, or pass -e ovn_evacuate_nics=stop. {UNTOUCHED}")
+    if instances := instances_on({"network_nics": [each for each in nics if not is_host_list(stored_place(each))]}, chassis):
         raise PlanError(f"Stopping ovn-controller would disconnect these instances: {', '.join(instances)}. Move them first (change their host "
                         f"in the inventory and run site.yml), or pass -e ovn_evacuate_nics=stop. {UNTOUCHED}")
 

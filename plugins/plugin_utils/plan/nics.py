@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import PRESENT, hosts_of_nics
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import listed_hosts, place_chassis
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import pool_of
 
 from ..contract import hooks
@@ -49,12 +50,14 @@ def require_registered(nics: Nics, hosts: Sequence[str]) -> None:
     """Fail if a run that registers no chassis would move a port from a registered chassis to an unregistered one among `hosts`."""
     registered = {each["name"] for each in nics.site.stored.membership.get("chassis", ()) if each["registered"]}
     candidates = set(hosts) - set(nics.site.stored.evacuated)
-    for each in nics.entries:
-        place = nics.places.get(each["lsp"])
-        if each["state"] == PRESENT and each["host"] in candidates and place in registered and each["chassis"] not in registered:
-            raise PlanError(f"ovn_system_id of {each['host']} is {each['chassis']}, but no such chassis is registered, so moving "
-                            f"{each['named']['instance']} there from chassis {place} would disconnect it. Correct the variable, or run "
-                            f"overlay.ovn.site without --tags to register the chassis. {UNTOUCHED}")
+    for each in (each for each in nics.entries if each["state"] == PRESENT):
+        before, after = place_chassis(nics.places.get(each["lsp"], "")), each["chassis"].split(",")
+        dropped = [name for name in before if name in registered and name not in after]
+        for host, chassis in zip(listed_hosts(each), after):
+            if dropped and host in candidates and chassis not in registered and chassis not in before:
+                raise PlanError(f"ovn_system_id of {host} is {chassis}, but no such chassis is registered, so moving "
+                                f"{each['named']['instance']} there from chassis {dropped[0]} would disconnect it. Correct the variable, or run "
+                                f"overlay.ovn.site without --tags to register the chassis. {UNTOUCHED}")
 
 
 def assign(context: Context) -> None:

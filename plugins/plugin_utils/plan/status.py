@@ -17,6 +17,7 @@ from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import tunnel_addresses
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import failed_ping_expectations, status_pings
 
@@ -60,9 +61,10 @@ def read_databases(context: Context) -> None:
         shared["sync"] = attempt(context, "sync_info", {**site.db.connections, "chassis": list(in_service.values()), "wait_timeout": wait, "diagnostics": True})
         if expectations := site.resources.given("ovn_expectations"):
             shared["reached"] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations})
-    homes = {each["name"]: each.get("host") for each in instances}
+    homes = {each["name"]: instance_hosts(each) for each in instances}
     for nic in info.get("nics", ()):
-        nic["host"] = homes.get(nic["instance"])
+        hosts = homes.get(nic["instance"], [])
+        nic.update({"host": None, "hosts": hosts} if len(hosts) > 1 else {"host": next(iter(hosts), None)})
     site.stored.save_networks(info)
     known, skip = Observed(info, {}, {}, site.hosts.system_ids, shared), settings.names("ovn_status_skip")
     known.shared["probes"] = list(router_plan.plan_probes(known, skip if site.variables.flag("ovn_status_probe_routers", True) else known.networks))

@@ -102,7 +102,7 @@ def inventory(context: Context) -> None:
     _require_host_settings(site)
     site.resources.validate()
     errors = inventory_errors(site)
-    if errors and in_awx() and {each["host"] for each in site.resources.instances} - set(site.hosts.chassis):
+    if errors and in_awx() and site.resources.hosts_with_instances - set(site.hosts.chassis):
         raise PlanError(f"{InvalidInput(errors)} AWX omits disabled hosts. If a missing host is only disabled, enable it and keep its instances.")
     _reject(errors)
 

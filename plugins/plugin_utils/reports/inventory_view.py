@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
+from ...module_utils.inventory.places import instance_hosts
 from ...module_utils.network.base.names import PREFIX, Names
 from ...module_utils.network.base.pool_names import address_count, by_pool
 from ...module_utils.picture.views import Box, Entry, Group, Section, View, acl_note
@@ -26,7 +27,7 @@ def logical(variables: Mapping) -> View:
     joined = _by_key(pair for one, other in sorted(peers) for pair in ((one, other), (other, one)))
     inherited = {each["name"]: _acls(each) for each in networks}
     nics = _by_key((nic["network"], Entry(label, " ".join(_addresses(nic)), note=acl_note([*_acls(nic), *inherited.get(nic["network"], ())])))
-                   for _host, label, nic in _nics(variables))
+                   for _hosts, label, nic in _nics(variables))
     published = _by_key(_published(variables))
 
     def group(network: Mapping) -> Group:
@@ -46,7 +47,7 @@ def logical(variables: Mapping) -> View:
 
 def physical(variables: Mapping, chassis: Iterable[str], gateways: Iterable[str]) -> View:
     """Return the view of hosts and their configured NICs."""
-    nics = _by_key((host, Entry(label, nic["network"])) for host, label, nic in _nics(variables))
+    nics = _by_key((host, Entry(label, nic["network"])) for hosts, label, nic in _nics(variables) for host in hosts)
     attached = set(gateways) if _present(variables.get("ovn_uplinks")) else set()
     boxes = [Box(f"host {host}", host, ("gateway",) if host in attached else (), tuple(nics.get(host, ()))) for host in dict.fromkeys([*chassis, *nics])]
     return View("Hosts", (Section("", tuple(Group(None, (box,)) for box in boxes)),))
@@ -81,13 +82,13 @@ def _acls(resource: Mapping) -> list[str]:
     return [str(name).strip() for name in (names if isinstance(names, (list, tuple)) else str(names).split(","))]
 
 
-def _nics(variables: Mapping) -> Iterator[tuple[str, str, Mapping]]:
-    """Yield the host, label and options of each NIC and pool."""
-    nics = ((instance["host"], f"{instance['name']} {nic.get('name', 'eth0')}", nic)
+def _nics(variables: Mapping) -> Iterator[tuple[list[str], str, Mapping]]:
+    """Yield the hosts, label and options of each NIC and pool."""
+    nics = ((instance_hosts(instance), f"{instance['name']} {nic.get('name', 'eth0')}", nic)
             for instance in _present(variables.get("ovn_instances")) for nic in _present(instance.get("nics")))
-    for pool, members in by_pool(nics, lambda each: each[1], lambda each: each[0]):
-        host, _label, nic = members[0]
-        yield (host, f"pool {pool} on {host}", {**nic, "ipv4_address": address_count(len(members))}) if pool else members[0]
+    for pool, members in by_pool(nics, lambda each: each[1], lambda each: each[0][0]):
+        hosts, _label, nic = members[0]
+        yield (hosts, f"pool {pool} on {hosts[0]}", {**nic, "ipv4_address": address_count(len(members))}) if pool else members[0]
 
 
 def _published(variables: Mapping) -> Iterator[tuple[str, Entry]]:

@@ -12,6 +12,7 @@ from shlex import quote
 from ...module_utils.features.containers.records import RUNTIMES
 from ...module_utils.finding import Finding
 from ...module_utils.inventory.nics import PRESENT
+from ...module_utils.inventory.places import instance_hosts
 from ...module_utils.network.base.pool_names import address_count, by_pool
 
 # The limit of pings per host. More would take longer and rarely show anything new.
@@ -20,7 +21,7 @@ MOST_PINGS = 20
 
 def status_pings(info: dict, instances: Iterable[dict], outside: Iterable[str] = ()) -> dict[str, list[dict]]:
     """Return the pings for each host: from each NIC in a network namespace to the next NIC of its network, and to C(outside) addresses."""
-    spaces = {(nic["network"], each["name"], nic.get("name", "eth0")): (each["host"], nic["netns"])
+    spaces = {(nic["network"], each["name"], nic.get("name", "eth0")): (instance_hosts(each)[0], nic["netns"])
               for each in instances if each.get("state", PRESENT) == PRESENT for nic in each.get("nics") or () if nic.get("netns")}
     uplinks = {each["name"]: [each["uplink_ipv4_address"], each["uplink_ipv6_address"]] for each in info.get("networks", ())}
     disabled, outside = disabled_nics(info), list(outside)
@@ -136,7 +137,8 @@ def _allocations(allocations: Iterable[dict]) -> Iterator[tuple]:
 
 def _nic(nic: dict) -> tuple:
     migration = " (migration from {from} to {to}: {state})".format(**nic["migration"]) if "migration" in nic else ""
-    return f"{nic['instance']} {nic['name']}", nic["network"], _listed(nic["addresses"]), ((nic["up"] and nic["chassis"]) or "down") + migration
+    chassis = " and ".join(nic.get("bindings", ())) or nic["chassis"]
+    return f"{nic['instance']} {nic['name']}", nic["network"], _listed(nic["addresses"]), ((nic["up"] and chassis) or "down") + migration
 
 
 def _allocation(each: dict) -> tuple:
@@ -190,13 +192,7 @@ def _wrong(info: dict) -> Iterator[Finding]:
         if not nic["up"] and _identity(nic) not in disabled:
             yield Finding("nic-down", f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: "
                                       "nothing is attached to its port, or its host is offline.", reattach(nic), related=nic_locations(nic))
-        migration = nic.get("migration", {})
-        if migration.get("state") == "arrived":
-            yield Finding("migration-unfinished", f"NIC {nic['instance']} {nic['name']} has migrated to {migration['to']}, "
-                                                  f"but its traffic is still copied to {migration['from']}.")
-        elif migration.get("state") == "unprepared" and _identity(nic) not in disabled:
-            yield Finding("migration-unprepared", f"NIC {nic['instance']} {nic['name']} is not attached on {migration['to']}, "
-                                                  "the destination of its migration.")
+        yield from _migration_findings(nic, _identity(nic) not in disabled)
     locations = {nic["lsp"]: nic_locations(nic) for nic in info["nics"]}
     for check in info["health"]:
         if check["status"] != "online":
@@ -204,10 +200,25 @@ def _wrong(info: dict) -> Iterator[Finding]:
                           related=locations.get(check["logical_port"], ()))
 
 
+def _migration_findings(nic: dict, is_enabled: bool) -> Iterator[Finding]:
+    if len(nic.get("bindings", ())) > 1:
+        yield Finding("nic-multiple-hosts", f"NIC {nic['instance']} {nic['name']} is bound to {' and '.join(nic['bindings'])}, "
+                                            "and its traffic is copied to each of them.")
+    migration = nic.get("migration", {})
+    if migration.get("state") == "arrived":
+        yield Finding("migration-unfinished", f"NIC {nic['instance']} {nic['name']} has migrated to {migration['to']}, "
+                                              f"but its traffic is still copied to {migration['from']}.")
+    elif migration.get("state") == "unprepared" and is_enabled:
+        yield Finding("migration-unprepared", f"NIC {nic['instance']} {nic['name']} is not attached on {migration['to']}, "
+                                              "the destination of its migration.")
+
+
 def reattach(nic: dict) -> str:
     """Return the remedy for a NIC without an interface."""
     if "pool" in nic:
         return "Run the overlay.ovn.site playbook, then restart the containers of the pool."
+    if "hosts" in nic:
+        return f"Start the virtual machine on {' or '.join(nic['hosts'])}, and check that its interface has the name in host_name."
     return ("Start the instance, or list it with state: absent if it no longer exists. "
             f"Then run the overlay.ovn.instances playbook with -e {quote('ovn_only=' + nic['instance'])}.")
 

@@ -13,6 +13,7 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import nics
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import desired_place, is_host_list, place_chassis
 
 from ..inventory.container_pools import former_instances
 from ..runtime import run_state
@@ -63,12 +64,14 @@ class Nics(RoleSettings):
     def ports(self, hosts: Collection[str], keep_places: bool = True) -> list[Nic]:
         """Return the option network_nics for the NICs of `hosts`. A port is deleted only if its host is in the play or no chassis."""
         site = self.site
-        detaching = {*site.hosts.active, *({each["host"] for each in site.resources.instances} - set(site.hosts.chassis))}
+        detaching = {*site.hosts.active, *(site.resources.hosts_with_instances - set(site.hosts.chassis))}
         return nics.nic_ports(self.entries, self.places if keep_places else {}, hosts, detaching, site.run.removing)
 
     def moves(self, hosts: Collection[str]) -> dict[str, Any]:
         """Return the result of nics_that_moved() after `hosts` have attached their NICs."""
-        return nics.nics_that_moved(self.entries, nics.attached_nics(Work(self.site).hostvars("instance_nic", hosts), hosts), self.places)
+        listed = {name for place in self.places.values() if is_host_list(place) for name in place_chassis(place)}
+        return nics.nics_that_moved(self.entries, nics.attached_nics(Work(self.site).hostvars("instance_nic", hosts), hosts), self.places,
+                                    listed.difference(self.site.hosts.system_ids.values()))
 
     def distribute(self, ports: Iterable[Nic] = (), predicted: bool = False) -> dict[str, dict[str, Any]]:
         """Save and return the share of each host. `ports` is the result network_nics, and `predicted` means that it was not written."""
@@ -77,7 +80,7 @@ class Nics(RoleSettings):
         all_pruned = run_state.load(PRUNED, []) if Work(site).plan else []
         # Without moves, the task that attaches the NICs can also wait for them.
         stays = all(
-            each["state"] != nics.LEFT and self.places.get(each["lsp"], each["chassis"]) == each["chassis"] and each["nic"].get("type") != "tap"
+            each["state"] != nics.LEFT and self.places.get(each["lsp"]) in (None, desired_place(each)) and each["nic"].get("type") != "tap"
             for each in self.entries)
         shares = {}
         for host in site.hosts.active:

@@ -9,6 +9,7 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTS
 
 from ..inventory.container_pools import VARIABLE as POOLS
@@ -72,6 +73,10 @@ class Resources:
     def instances(self) -> list[Resource]:
         """The instances, including those of pools. Use this only in tasks that run once: reading all instances for each host takes quadratic time."""
         return [*self.canonical("ovn_instances"), *(each for pool in self.pools for each in pool.instances())]
+
+    @cached_property
+    def hosts_with_instances(self) -> set[str]:
+        return {host for each in self.instances for host in instance_hosts(each)}
 
     @cached_property
     def absent_uplinks(self) -> list[str]:

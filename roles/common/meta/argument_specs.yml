@@ -392,7 +392,7 @@ argument_specs:
           id: *str
           host:
             description: *see
-            type: str
+            type: raw
             required: true
           migrate_to: *str
           state:

@@ -23,7 +23,8 @@
   overlay.ovn._plan:
     step: plan.summary.show
     lines:
-      - "Logical ports assigned to {{ item.item }} (down until you move them): {{ item.ports | join(', ') | default('none', true) }}"
+      - "Logical ports assigned to {{ item.item }} (down unless they have another host):
+        {{ item.ports | join(', ') | default('none', true) }}"
       - "{{ 'Nothing was changed. To decommission the host, add -e ovn_decommission_confirm=true' if __network_maintenance.dry_run
         else 'Remove ' ~ item.item ~ ' from the inventory, or the next run of site.yml registers it as a chassis again.' }}"
   loop: "{{ __network_result.results }}"

@@ -123,6 +123,8 @@ def test_a_migration_is_rejected_on_22_03(release):
     for check in (True, False):
         with pytest.raises(InvalidInput, match="^migrate_to: .*vm.*host1,host2.*22.06"):
             site.apply({"network_nics": [{**nic, "migrate_to": "host2"}]}, check)
+        with pytest.raises(InvalidInput, match="^requested_chassis: .*vm.*host1,host2.*22.06"):
+            site.apply({"network_nics": [{**nic, "requested_chassis": "host1,host2"}]}, check)
     assert site.rows() == before
 
 

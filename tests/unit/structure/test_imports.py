@@ -153,7 +153,7 @@ ALLOWED = {
     "features/containers": "network/base/pool_names errors finding host/links/names services/host_changes features/timers/program "
                            "features/timers/timer",
     # Reachability checks with ovn-trace, and simulation on database copies
-    "reach": "errors runtime/progress ovsdb model/marks connect network/base",
+    "reach": "errors runtime/progress ovsdb model/bindings model/marks connect network/base",
     # Topology diagrams
     "picture": "reach network/base",
     # NIC lists and their validation. Only the controller uses them; new code belongs in plugin_utils/inventory.

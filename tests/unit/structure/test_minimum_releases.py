@@ -30,6 +30,9 @@ GUARDED_COLUMNS = {
     "prerequisites/rbac.py": {"BFD.chassis_name", "Learned_Route"},
     "reach/equivalence.py": {"Port_Binding.port_security"},
     "reach/tracers.py": {"Port_Binding.port_security"},
+    "host/chassis/southbound.py": {"Port_Binding.additional_chassis"},
+    "plugins/plugin_utils/eda/events.py": {"Port_Binding.additional_chassis"},
+    "reach/placement.py": {"Port_Binding.additional_chassis"},
     "tasks/networks_info.py": {"Port_Binding.additional_chassis"},
 }
 OPTIONS_OF_OTHER_PROGRAMS = {"system/repositories.py": {"--config-file"}}

@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 
 from ...connect import Connection
 from ...errors import Fault, InvalidInput, NotReached, OvnError
+from ...model.bindings import active_additional_chassis, attached_chassis
 from ...model.rows import Want, row
 from ...model.southbound import CHASSIS, CHASSIS_PRIVATE, TABLES
 from ...ovsdb import operations as op
@@ -21,7 +22,7 @@ from .release import installed_version
 
 # Before the host database's own timeout: the southbound one may well not run yet, and need not for what is written here.
 ASK = 5
-PORT = ["logical_port", "type", "chassis", "up"]
+PORT = ["logical_port", "type", "chassis", "up", "options"]
 
 
 @dataclass(frozen=True)
@@ -64,15 +65,25 @@ def _read_registered(session: Session, name: str | None, ports: list[str]) -> Re
     own = next((row for row in chassis.values() if row["name"] == name), None)
     private, encaps, bound = _belongings(session, own) if own else ([], [], [])
     missing = [lsp for lsp in ports if lsp not in {row["logical_port"] for row in bound}]
-    elsewhere = [op.select("Port_Binding", [["logical_port", "==", lsp]], PORT) for lsp in missing]
+    elsewhere = [op.select("Port_Binding", [["logical_port", "==", lsp]], _port_columns(session)) for lsp in missing]
     rows = [*bound, *(row for found in session.read(elsewhere) for row in found)]
     return Registered(
         found=own is not None,
         hostname=own["hostname"] if own else None,
         encaps=sorted(({"type": row["type"], "ip": row["ip"]} for row in encaps), key=lambda encap: (encap["type"], encap["ip"])),
         nb_cfg=max(row["nb_cfg"] for row in [own, *private]) if own else None,
-        ports={row["logical_port"]: Bound(row["type"], chassis.get(row["chassis"], {}).get("name"), row["up"]) for row in rows},
+        ports={row["logical_port"]: _bound(row, chassis, name) for row in rows},
     )
+
+
+def _port_columns(session: Session) -> list[str]:
+    return [*PORT, "additional_chassis"] if session.schema.column("Port_Binding", "additional_chassis") else PORT
+
+
+def _bound(binding: dict, chassis: dict[str, dict], own: str | None) -> Bound:
+    """Describe a port binding. If it has several chassis, prefer the one named C(own)."""
+    names = [chassis[each]["name"] for each in attached_chassis(binding) if each in chassis]
+    return Bound(binding["type"], own if own in names else next(iter(names), None), bool(active_additional_chassis(binding)) or binding["up"])
 
 
 def _belongings(session: Session, chassis: dict) -> list[list[dict]]:
@@ -81,7 +92,7 @@ def _belongings(session: Session, chassis: dict) -> list[list[dict]]:
     queries = [
         op.select("Chassis_Private", [["name", "==", chassis["name"]]], ["nb_cfg"]),
         op.select("Encap", is_own, ["type", "ip"]),
-        op.select("Port_Binding", [["chassis", "==", ["uuid", chassis["_uuid"]]]], PORT),
+        op.select("Port_Binding", [["chassis", "==", ["uuid", chassis["_uuid"]]]], _port_columns(session)),
     ]
     return session.read(queries)
 

@@ -50,6 +50,7 @@ OPTIONS = {
     "group": {"type": "str"},
     "parent": {"type": "str"},
     "vf": {"type": "int"},
+    "warn_if_missing": {"type": "bool", "default": True},
     "require_unused": {"type": "bool", "default": False},
 }
 
@@ -75,6 +76,7 @@ class Nic:
     present: bool = True
     owner: str = ""
     require_unused: bool = False
+    warn_if_missing: bool = True
     guest_config: GuestConfig | None = None
     container: ContainerNic | None = None
 
@@ -124,7 +126,8 @@ def _read(path: str, entry: dict, faults: list[Fault]) -> Nic:
     kind, present = entry["type"], entry["state"] == "present"
     name = entry["name"] or nic_link(entry["iface_id"])
     values = {key: entry[key] for key in ("iface_id", "netns", "persistent", "guest_name", "mtu", "multi_queue", "parent", "vf")}
-    nic = Nic(path, type=kind, name=name, present=present, require_unused=bool(entry.get("require_unused")), **values)
+    nic = Nic(path, type=kind, name=name, present=present, require_unused=bool(entry.get("require_unused")),
+              warn_if_missing=entry.get("warn_if_missing", True), **values)
     if present and entry.get("guest_config") is not None:
         nic = _with_guest_config(nic, entry["guest_config"], faults)
     found = link_faults(nic.fault("name", "").path, entry["name"])

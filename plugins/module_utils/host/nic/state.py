@@ -149,7 +149,7 @@ def is_there(nic: Nic, state: State) -> bool:
 def absence_warnings(view: View) -> list[str]:
     """Links that are not there: their instances do not run, or they have other names."""
     return [f"Interface {nic.name} of NIC {nic.iface_id} does not exist on this host. It will be attached when its instance starts."
-            for nic, state in view.nics if nic.has_port and not is_there(nic, state)]
+            for nic, state in view.nics if nic.has_port and nic.warn_if_missing and not is_there(nic, state)]
 
 
 def traces_of_others(view: View) -> list[str]:

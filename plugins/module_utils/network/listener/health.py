@@ -78,6 +78,9 @@ def unprobeable(network: Network, version: int, document: Document) -> dict[Addr
         elif nic.migrate_to:
             found |= dict.fromkeys(addressing(nic, document).known, f"probes do not follow {nic.instance} to {nic.migrate_to}. "
                                                                     "Remove migrate_to as soon as the instance has moved.")
+        elif nic.has_chassis_list:
+            found |= dict.fromkeys(addressing(nic, document).known, f"probes reach {nic.instance} only on the first of its hosts. "
+                                                                    "Give it one host, or set healthcheck: false.")
     return found
 
 

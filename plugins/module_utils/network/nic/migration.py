@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Bind a NIC's port to both chassis of a live migration."""
+"""Bind a NIC's port to both chassis of a live migration, or to a list of chassis."""
 
 from __future__ import annotations
 
@@ -16,31 +16,42 @@ def binding_options(nic: Nic, document: Document) -> dict[str, str | None]:
     if nic.migrate_to:
         # Without a strategy, the destination's TAP queues packets that the source has already answered.
         return {"requested-chassis": f"{nic.chassis},{nic.migrate_to}", "activation-strategy": "rarp"}
+    # A list gets no strategy, because a virtual machine that boots on an additional chassis sends no RARP packet.
     former = document.former_nic(nic.identity)
     return {"requested-chassis": nic.chassis, **({"activation-strategy": None} if former and former.migrate_to else {})}
 
 
 def check_migration(nic: Nic, document: Document, reading: Reading) -> None:
     """Validate the option migrate_to, and warn about connections that depend on the connection tracking state of the source."""
+    if not (nic.migrate_to or nic.has_chassis_list):
+        return
+    former = document.former_nic(nic.identity)
     if not nic.migrate_to:
+        # A list is permanent, so only a change of the NIC repeats the warning.
+        if not reading.is_remembered and not (former and former.text == nic.text):
+            _warn_about_acls(nic, "another host", document)
         return
     if not nic.chassis or nic.chassis == nic.migrate_to or "," in nic.chassis + nic.migrate_to:
         reading.fault("migrate_to", f"a migration to {nic.migrate_to!r} needs one source and a different destination. "
                                     "Set requested_chassis to the current chassis, or remove this option.")
     if nic.nested:
         reading.fault("migrate_to", f"a nested NIC cannot migrate to {nic.migrate_to}, because QEMU sends no RARP packet in its VLAN. Remove this option.")
-    if not reading.is_remembered and (filtered := [each for each in ("egress", "ingress") if _is_filtered(nic, each, document)]):
-        document.notices.append(
-            f"The ACLs of NIC {nic.instance} {nic.device} restrict {' and '.join(filtered)} traffic. Connection tracking does not migrate to "
-            f"{nic.migrate_to}, so an open connection can stall or be reset if its next packet is allowed only as a reply. "
-            "To keep such connections, allow both of their directions until the migration is complete."
-        )
-    former = document.former_nic(nic.identity)
+    if not reading.is_remembered:
+        _warn_about_acls(nic, nic.migrate_to, document)
     if not reading.is_remembered and not (former and former.migrate_to == nic.migrate_to):
         # The destination tracks the copy of each SYN but sees no reply, and Linux rejects further packets until that entry expires.
         document.notices.append(
             f"In a network with ACLs, forwards or load balancers, TCP connections that {nic.instance} accepts in the two minutes before it migrates "
             f"can stall. To reduce this to five seconds, run 'sysctl net.netfilter.nf_conntrack_tcp_timeout_syn_sent=5' on {nic.migrate_to} now."
+        )
+
+
+def _warn_about_acls(nic: Nic, destination: str, document: Document) -> None:
+    if filtered := [each for each in ("egress", "ingress") if _is_filtered(nic, each, document)]:
+        document.notices.append(
+            f"The ACLs of NIC {nic.instance} {nic.device} restrict {' and '.join(filtered)} traffic. Connection tracking does not migrate to "
+            f"{destination}, so an open connection can stall or be reset if its next packet is allowed only as a reply. "
+            "To keep such connections, allow both of their directions until the migration is complete."
         )
 
 

@@ -77,6 +77,11 @@ class Nic:
         object.__setattr__(self, "port", self.names.nic(self.instance_id, self.device))
 
     @property
+    def has_chassis_list(self) -> bool:
+        """Whether the instance can run on any of several chassis."""
+        return "," in (self.chassis or "")
+
+    @property
     def unaddressed(self) -> bool:
         """Without any address, in either family."""
         return self.denied == {4, 6}

@@ -90,6 +90,8 @@ CHECKS = {
     "uplink-capacity": Check(WARNING, "Move some networks to another uplink."),
     "unmanaged-rule": Check(WARNING, "Delete the rule, or declare it in the inventory instead."),
     "nic-orphaned": Check(WARNING, f"Add the instance to ovn_instances, with state: absent to remove its interface, and run {SITE}."),
+    "nic-multiple-hosts": Check(WARNING, "Make sure that the virtual machine runs only once. A second binding is normal during a migration, "
+                                         "and until a crashed host returns."),
     "migration-unprepared": Check(WARNING, f"Run {SITE} before you migrate the instance."),
     "migration-unfinished": Check(WARNING, f"Set the instance's host to the destination, remove migrate_to, and run {SITE}."),
     "upgrade-unfinished": Check(WARNING, "Run the overlay.ovn.upgrade playbook again. For a rollback, add -e ovn_upgrade_rollback=true."),

@@ -102,12 +102,27 @@ def ports(site: Site) -> Iterator[Finding]:
         if host and (home := nic.get("host")) in attached and home != host and "migration" not in nic:
             yield Finding("port-binding", f"{subject} is bound to {host}, but the inventory has it on {home}",
                           severity=ERROR if nic["lsp"] in attached[home] else WARNING, related=(*nic_locations(nic), home))
+        if "hosts" in nic:
+            yield from _host_list(site, nic, host, attached)
     known = {*site.diagnostics.get("ports", ()), *(nic["lsp"] for nic in site.info.get("nics", ()))}
     for host, by_port in attached.items() if site.diagnostics else ():
         for port in sorted(by_port.keys() - known):
             if names := [each["name"] for each in by_port[port] if each["managed"]]:
                 yield Finding("nic-orphaned", f"host {host}: the interface {first_few(names)} belongs to the logical port {port}, which does not exist",
                               host=host)
+
+
+def _host_list(site: Site, nic: Result, bound: str | None, attached: dict[str, Result]) -> Iterator[Finding]:
+    """Yield the differences between the host list of a running virtual machine and the hosts on which its NIC would work."""
+    if not bound:
+        return
+    subject = f"NIC {nic['instance']} {nic['name']}"
+    if bound not in nic["hosts"]:
+        yield Finding("port-binding", f"{subject} is bound to {bound}, but the inventory has it on {' or '.join(nic['hosts'])}",
+                      severity=WARNING, related=nic_locations(dict(nic)))
+    requested = nic.get("requested_chassis", [nic["chassis"]])
+    if missing := [host for host in nic["hosts"] if host in attached and (nic["lsp"] not in attached[host] or site.system_ids[host] not in requested)]:
+        yield Finding("migration-unprepared", f"{subject} would not be connected on {first_few(missing)}, although its instance may run there")
 
 
 def _deletion(interfaces: Iterable[Result]) -> str:
