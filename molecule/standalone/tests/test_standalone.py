@@ -360,6 +360,14 @@ def test_cold_standby_takes_over_during_an_evacuation() -> None:
 
 
 @LONG
+def test_cold_standby_takes_over_during_an_upgrade() -> None:
+    sh("library=$(ls /usr/lib/*/libssl.so.3) && cp $library $library.new && mv $library.new $library")
+    run("upgrade", *TWO_HOSTS, ovn_max_gateways=1, ovn_manage_packages=False, ovn_upgrade_tasks=str(INVENTORY.parent / "files" / "fetch_page.yml"))
+    assert "198.18.0.12" in sh("grep /evacuated /var/log/lab-web.log", "outside")
+    assert_host1_is_active("host1")
+
+
+@LONG
 def test_failover_changes_the_source_address() -> None:
     run("site", *TWO_HOSTS, ovn_networks=[{**NETWORK, "chassis_order": ["host2", "host1"]}])
     assert comes_true(lambda: source_address(C1) == "198.18.0.12", 60)
