@@ -273,6 +273,32 @@ releases:
         playbook can fail, because it depends on private variables and plugins. Replace
         the copy with an import, such as ``import_playbook: overlay.ovn.site``, and
         put your own plays before or after it.'
+      - Hosts on the uplink can no longer reach the internal listen addresses of a
+        network with NAT.
+        Give a service that they need an external listen address.
+      - Playbooks and roles gather the facts that settings use, also from hosts outside
+        ``--limit``. A template that cannot be evaluated is an error. It counted as
+        unset, so ``instances`` could disconnect a NIC whose ``ovn_system_id`` came
+        from a fact.
+        Such templates now take effect, so preview the update.
+      - The ``vars`` of an imported playbook apply to all hosts. Group names in them
+        turned off backups and metrics, and skipped IPsec.
+        Preview the update with your own playbook.
+      - The execution environment enables pipelining. For hosts whose sudo has ``requiretty``,
+        set ``ansible_pipelining=false``.
+      - awx playbook - an inventory file that cannot be parsed fails the synchronization,
+        instead of making jobs delete its resources. Run the playbook again to update
+        an existing inventory source.
+      - containers role - the first NIC with an uplink carries a container's outbound
+        traffic, whatever its other networks are called and whichever containers are
+        stopped. Restart containers that have several networks.
+      - playbooks and roles - fail before any change if a host is a chassis or central
+        host of another OVN deployment, instead of taking it over. ``ovn_deployment_force``
+        overrides this.
+      - status playbook - send a packet through each network's router to the uplink's
+        gateway, and fail if the path is dead. ``ovn_status_probe_routers`` turns
+        this off, and ``ovn_status_skip`` excludes networks and instances from test
+        packets.
       bugfixes:
       - A floating IP with ``ipv4_address_external`` or ``ipv6_address_external``
         no longer blocks outbound TCP on OVN 26.03.
@@ -284,30 +310,19 @@ releases:
       - AWX jobs warn about ``ovn_*`` variables of the group ``all``, which AWX keeps
         after they are deleted from the repository. The example inventory uses the
         parent group ``ovn``.
-      - Hosts on the uplink can no longer reach the internal listen addresses of a
-        network with NAT.
       - IPv6 listen addresses outside the uplink's subnet answer neighbor solicitations
         on OVN 26.03.
       - In AWX jobs, long summaries, diffs, reports and errors are printed as several
         events, because AWX truncates each event to 1,024 characters. The summary
         begins with deletions and restarts.
       - Names of instances with one address family resolve without a delay.
-      - Playbooks and roles gather the facts that settings use, also from hosts outside
-        ``--limit``. A template that cannot be evaluated is an error. It counted as
-        unset, so ``instances`` could disconnect a NIC whose ``ovn_system_id`` came
-        from a fact.
       - Reordering the inventory's hosts no longer restarts ovn-northd, changes ``ovn-remote``
         or the plan ID, or moves an external tunnel.
       - Routers forget learned MAC addresses, so traffic recovers after the upstream
         router is replaced.
       - Running UDP streams follow changes to forwards, load balancers, NAT addresses
         and published ports.
-      - The ``vars`` of an imported playbook apply to all hosts. Group names in them
-        turned off backups and metrics, and skipped IPsec.
       - The execution environment can be built from a release tarball.
-      - awx playbook - an inventory file that cannot be parsed fails the synchronization,
-        instead of making jobs delete its resources. Run the playbook again to update
-        an existing inventory source.
       - awx playbook - credentials that were attached by hand stay attached, unless
         ``ovn_awx_credentials_exclusive`` is true.
       - awx playbook - warn if another inventory repository replaces that of the existing
@@ -322,9 +337,6 @@ releases:
       - containers role - the Docker driver logs its errors, supports a daemon with
         its own mount namespace, and starts through Python, as the SELinux policy
         requires.
-      - containers role - the first NIC with an uplink carries a container's outbound
-        traffic, whatever its other networks are called and whichever containers are
-        stopped. Restart containers that have several networks.
       - containers role - the names in a container's own Docker networks take precedence
         over instance names.
       - evacuate, return_to_service, decommission - a second import in one run no
@@ -340,9 +352,6 @@ releases:
         ignored keys consider the patch release.
       - playbooks - later errors and the summary repeat why a host was unreachable,
         with the remedy for the password prompt of sudo-rs.
-      - playbooks and roles - fail before any change if a host is a chassis or central
-        host of another OVN deployment, instead of taking it over. ``ovn_deployment_force``
-        overrides this.
       - reachability - detect replies that a forward captures, forwards without a
         target, and a sender that is its own unhealthy backend.
       - reachability - do not crash with OVN 25.03 if the sender is one of the backends
@@ -377,8 +386,6 @@ releases:
         run of ``site`` updates existing rows and keeps open connections.
       - The collection includes a Molecule scenario, ``extensions/molecule/default``,
         that deploys your own inventory or wrapper role to isolated Podman containers.
-      - The execution environment enables pipelining. For hosts whose sudo has ``requiretty``,
-        set ``ansible_pipelining=false``.
       - The new playbook ``overlay.ovn.validate`` checks an inventory without root,
         hosts or OVN, and reports all independent errors. If the controller has OVN,
         it also evaluates ``ovn_expectations`` on temporary databases.
@@ -426,10 +433,6 @@ releases:
       - status playbook - compare each host's system ID, addresses, southbound database
         and port bindings with the inventory. Report cloned hosts, full connection
         tables, unmanaged rules and host interfaces without a logical port.
-      - status playbook - send a packet through each network's router to the uplink's
-        gateway, and fail if the path is dead. ``ovn_status_probe_routers`` turns
-        this off, and ``ovn_status_skip`` excludes networks and instances from test
-        packets.
       - status playbook - the check ``router-address`` reports addresses that do not
         answer ARP or NDP, and ``uplink-capacity`` warns before an uplink has too
         many networks.
