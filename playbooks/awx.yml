@@ -40,6 +40,7 @@
         inventory_sources: "{{ query(api, 'inventory_sources', query_params={'name': __awx_name}) }}"
         projects: "{{ query(api, 'projects', query_params=prefixed, return_all=true, max_objects=100000) }}"
         job_templates: "{{ query(api, 'job_templates', query_params=prefixed, return_all=true, max_objects=100000) }}"
+        workflow_job_templates: "{{ query(api, 'workflow_job_templates', query_params={'name': __awx_name ~ ' change'}) }}"
         credentials: "{{ query(api, 'credentials', query_params={'page_size': 200}, return_all=true, max_objects=100000) }}"
         teardown_questions: "{{ query(api, teardown[0].related.survey_spec)[0].spec | default([]) if teardown else [] }}"
       vars:
@@ -125,7 +126,7 @@
         use_fact_cache: false
         ask_job_type_on_launch: true
         ask_diff_mode_on_launch: true
-        ask_variables_on_launch: true
+        ask_variables_on_launch: "{{ item.asks_variables }}"
         ask_verbosity_on_launch: true
         ask_limit_on_launch: "{{ item.partial | default(false) }}"
         ask_tags_on_launch: "{{ item.partial | default(false) }}"
@@ -138,9 +139,9 @@
     - name: Create the AWX workflow that applies changes after approval
       awx.awx.workflow_job_template:
         name: "{{ __awx_name }} change"
-        description: Preview changes in check mode, wait for approval, apply the changes, and check for drift
+        description: Preview changes in check mode, wait for approval, apply the changes, and verify that none remain
         organization: "{{ organization }}"
-        ask_variables_on_launch: true
+        ask_variables_on_launch: "{{ __awx.workflow.asks_variables }}"
         ask_limit_on_launch: true
         ask_tags_on_launch: true
         survey_enabled: "{{ __awx.workflow.survey_enabled | default(omit) }}"

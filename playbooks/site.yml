@@ -10,6 +10,7 @@
 #   nics       the logical ports of NICs and their host interfaces
 # Each optional feature also has a tag that begins with ovn_.
 # A dry run prints a plan ID. To apply only that plan: -e ovn_plan_id=ID
+# To make a dry run fail if it finds changes: -e ovn_plan_verify=true
 # Resources that were removed from the inventory are listed in the summary. To delete them: -e ovn_prune=true
 # A change that would disconnect chassis from the databases is rejected. To apply it anyway: -e ovn_central_force=true
 # To update chassis and uplinks in batches, for changes that interrupt traffic: -e ovn_serial=1 (or 20%)

@@ -90,6 +90,10 @@ ovn_awx_job_templates:
         min: 1
         required: true
       - *extra
+  - playbook: validate
+    description: Validate the inventory without contacting any host
+    survey:
+      - *extra
   - playbook: status
     description: Report the health of chassis, networks and NICs, and fail if there is a problem
     survey:
@@ -374,7 +378,12 @@ ovn_awx_teardown_question:
 
 # Each node starts the next on success. Nodes are listed in reverse order, because a link needs an existing target.
 ovn_awx_workflow:
-  - {identifier: verify, unified_job_template: OVN drift}
+  # AWX passes the limit, tags and variables of the workflow to each job, so all three jobs have the same scope.
+  - identifier: verify
+    unified_job_template: OVN site
+    job_type: check
+    diff_mode: true
+    extra_data: {ovn_plan_verify: true}
   - identifier: apply
     unified_job_template: OVN site
     job_type: run

@@ -18,7 +18,7 @@ LONGEST = 80
 def database_drift(info: dict, compared: dict | None) -> dict[str, list[str]]:
     """Return the C(differences), and the rows of other systems in managed networks (C(others)), which are not drift.
 
-    C(info) is the result of networks_info with C(strangers). C(compared) is the check mode result of the networks module with C(purge).
+    C(info) is the result of networks_info with C(strangers). C(compared) is the check mode result of the networks module with C(purge) or C(prune).
     """
     rows = [(f"{each['row']} is attached to {each['at']}", each["whose"]) for each in info["strangers"]]
     return {

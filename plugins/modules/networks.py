@@ -127,6 +127,12 @@ options:
         type: list
         elements: str
         version_added: 0.3.0
+      report_all:
+        description:
+          - Whether RV(orphans) also lists the owner's resources that have another origin or match O(ignore). They are never deleted.
+        type: bool
+        default: false
+        version_added: 0.4.0
   max_deletes:
     description:
       - The maximum number of resources that O(purge) or O(prune) may delete, as a count such as V(10) or a percentage such as V(20%).
@@ -396,7 +402,7 @@ gateway_moves:
 orphans:
   description:
     - The networks, NICs and other resources that exist in OVN but are not listed in the task. Resources that have a different
-      O(origin) value are not included.
+      O(origin) value are included only with O(prune.report_all).
   returned: with O(prune)
   type: list
   elements: dict
@@ -427,7 +433,13 @@ orphans:
         - V(type_excluded) means that its type is not in O(prune.types).
         - V(chassis_excluded) means that it is a NIC on a chassis that is not in O(prune.chassis).
         - V(not_selected) means that its label is not in O(prune.only).
+        - With O(prune.report_all), V(ignored) means that it matches O(ignore), and V(other_origin) that it has another origin.
       type: str
+    origin:
+      description: The origin of the resource.
+      returned: for the statuses V(ignored) and V(other_origin)
+      type: str
+      version_added: 0.4.0
     used_by:
       description: The type and name of another resource that still uses this resource and prevents its deletion.
       returned: for the status V(in_use)

@@ -72,9 +72,9 @@ def test_the_playbook_configures_awx_and_is_idempotent(awx):
         for node in awx.find("workflow_job_template_nodes")
     }
     assert workflow == {"check": ("OVN site", "check", ["approve"]), "approve": ("Make these changes?", None, ["apply"]),
-                        "apply": ("OVN site", "run", ["verify"]), "verify": ("OVN drift", None, [])}
+                        "apply": ("OVN site", "run", ["verify"]), "verify": ("OVN site", "check", [])}
     assert {node["identifier"]: list(node["extra_data"]) for node in awx.find("workflow_job_template_nodes") if node.get("extra_data")} == {
-        "check": ["ovn_plan_publish_id"], "apply": ["ovn_plan_id"]}
+        "check": ["ovn_plan_publish_id"], "apply": ["ovn_plan_id"], "verify": ["ovn_plan_verify"]}
 
     assert launch(awx, "OVN teardown") == (201, {"extra_vars": VARIABLES["ovn_awx_variables"]})
     assert launch(awx, "OVN change", ovn_prune=True)[0] == 201 and launch(awx, "OVN site", ovn_prune=True)[0] == 400
@@ -88,6 +88,16 @@ def test_the_playbook_configures_awx_and_is_idempotent(awx):
     assert {number: awx.objects[number] for number in before} == before
     added = [(each["type"], each["name"]) for number, each in awx.objects.items() if number not in before]
     assert added == [("project_update", "OVN playbooks")]
+
+
+def test_a_workflow_that_verifies_with_drift_is_updated(awx):
+    """Release 0.3.0 created this workflow."""
+    configure(awx, **FEW, ovn_awx_workflow=[{"identifier": "verify", "unified_job_template": "OVN drift"}, *DATA["ovn_awx_workflow"][1:]])
+    (workflow,), (node,) = awx.find("workflow_job_templates"), awx.find("workflow_job_template_nodes", identifier="verify")
+    before, workflow["ask_variables_on_launch"] = links(awx, "OVN change"), False
+    configure(awx, **FEW)
+    assert (awx.objects[node["unified_job_template"]]["name"], node["job_type"], node["extra_data"]) == ("OVN site", "check", {"ovn_plan_verify": True})
+    assert links(awx, "OVN change") == before and workflow["ask_variables_on_launch"] is False
 
 
 def test_a_second_site_has_its_own_objects_and_options(awx):

@@ -58,3 +58,9 @@ def test_a_playbook_accepts_its_survey_answers(cloud, playbook):
     answers = {question["variable"]: answer(cloud, question) for question in TEMPLATES[playbook]}
     run = cloud.play(f"{playbook}.yml", "--check", "-e", json.dumps({**answers, "ovn_dns_group": "ovn_central", "scale_answers": HOST_ANSWERS}))
     assert (run.status != 0) == (playbook in REFUSED) and REFUSED.get(playbook, "") in run.text, run.text
+
+
+def test_a_backup_that_awx_would_discard_causes_a_warning(cloud, monkeypatch):
+    monkeypatch.setenv("AWX_PRIVATE_DATA_DIR", str(cloud.folder))
+    run = cloud.play("backup.yml", "--check", "-e", "ovn_central_backup_fetch_dir=/runner/project/backups")
+    assert run.status == 0 and "[WARNING]: ovn_central_backup_fetch_dir: " in run.text, run.text

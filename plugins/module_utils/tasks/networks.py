@@ -51,6 +51,7 @@ ARGUMENTS = merge(
             "types": {"type": "list", "elements": "str", "choices": list(KINDS)},
             "chassis": {"type": "list", "elements": "str"},
             "only": {"type": "list", "elements": "str"},
+            "report_all": {"type": "bool", "default": False},
         }},
         "expectations": EXPECTATIONS,
         "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},

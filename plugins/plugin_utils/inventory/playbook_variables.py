@@ -19,7 +19,7 @@ PLAYBOOK_VARIABLES = frozenset({
     "ovn_awx_name", "ovn_awx_organization", "ovn_awx_playbooks_branch", "ovn_awx_playbooks_credential", "ovn_awx_playbooks_url",
     "ovn_awx_registry_credential", "ovn_awx_skip_empty_approval", "ovn_awx_variables", "ovn_awx_workflow_survey",
     "ovn_evacuate_nics", "ovn_evacuate_services",
-    "ovn_extra", "ovn_plan_id", "ovn_plan_publish_id", "ovn_serial",
+    "ovn_extra", "ovn_plan_id", "ovn_plan_publish_id", "ovn_plan_verify", "ovn_serial",
     "ovn_lab_groups", "ovn_lab_packages", "ovn_lab_suite", "ovn_validate_expectations", "ovn_wrapper_role",
     "ovn_teardown_confirm",
     "ovn_undo",

@@ -25,7 +25,8 @@ IGNORED = {VARIABLE, "ovn_plan_graph", "ovn_extra", "ovn_serial", "ovn_ca_cert",
 
 
 def is_wanted(site: Site) -> bool:
-    return site.run.check_mode or VARIABLE in site.variables
+    """Return whether the run has a plan ID. A verification has none, because in AWX it inherits the ID of the plan that was applied."""
+    return not site.run.verifies_plan and (site.run.check_mode or VARIABLE in site.variables)
 
 
 def digest(value: Any) -> str:

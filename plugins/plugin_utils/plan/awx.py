@@ -85,7 +85,10 @@ class AwxSite:
             suffix, survey = each.get("name", each["playbook"]), each.get("survey", [])
             if suffix == "teardown" and self.variables.flag("ovn_awx_confirm_teardown", asked):
                 survey = [question, *survey]
-            yield {**each, "name": f"{self.name} {suffix}", "survey": _survey_spec(survey), **self._attached(self.find("job_templates", suffix))}
+            current = self.find("job_templates", suffix)
+            # The nodes of the workflow can pass variables only to a template that prompts for them.
+            yield {**each, "name": f"{self.name} {suffix}", "survey": _survey_spec(survey), **self._attached(current),
+                   "asks_variables": suffix == "site" or each in gate or _asks_variables(current)}
 
     def _credential_names(self, variable: str) -> list[str]:
         given = self.variables.value(variable) or []
@@ -124,7 +127,8 @@ class AwxSite:
         nodes = [*later, *gates, {**first, "success_nodes": [gates[-1]["identifier"]]}] if self.skips_empty_approval else [*later, first]
         obsolete = bool(self._gate) and not self.skips_empty_approval
         result: Result = {"nodes": list(map(self._node, nodes)), "obsolete_nodes": [each["identifier"] for each in gates if obsolete],
-                          "obsolete_templates": [self._gate["name"]] if obsolete else []}
+                          "obsolete_templates": [self._gate["name"]] if obsolete else [],
+                          "asks_variables": _asks_variables(self.find("workflow_job_templates", "change"))}
         if self.variables.is_set("ovn_awx_workflow_survey"):
             result["survey_enabled"] = self.variables.flag("ovn_awx_workflow_survey")
         if result.get("survey_enabled"):
@@ -136,6 +140,11 @@ class AwxSite:
             return {**node, "unified_job_template": node["unified_job_template"].replace(DEFAULT_NAME, self.name, 1)}
         timeout = self.variables.value("ovn_awx_approval_timeout")
         return {**node, "approval_node": {**node["approval_node"], **({} if timeout is None else {"timeout": int(timeout)})}}
+
+
+def _asks_variables(template: Result) -> bool:
+    """A new template prompts for variables. An administrator may turn that off, because variables can redirect the credentials."""
+    return bool(template.get("ask_variables_on_launch", True))
 
 
 def _repository(url: str) -> str:

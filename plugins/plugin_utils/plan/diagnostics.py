@@ -14,7 +14,7 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import format_of
 from ansible_collections.overlay.ovn.plugins.module_utils.system.files import write_file
-from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.drift import drift
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.drift import drift, not_compared
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.explain import explain
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.support import support
 
@@ -62,11 +62,12 @@ def report_acl_log(context: Context) -> StepResult:
 
 
 def report_drift(context: Context) -> None:
-    """Collect the differences that the earlier plays found, and print the unmanaged rows."""
+    """Collect the differences that the earlier plays found, and print what is not drift or was not compared."""
     site = context.site
-    found = drift(site.variables["__common_status"], site.variables["__network_compared"], site.hostvars, site.hosts.system_ids)
+    info = {**site.variables["__common_status"], "prune_ignore": site.on_chassis.run.prune_ignore}
+    found = drift(info, site.variables["__network_compared"], site.hostvars, site.hosts.system_ids)
     run_state.save(OUTPUT, {"artifacts": {"ovn_differences": found["differences"]}})
-    context.lines += found["others"]
+    context.lines += [*found["others"], *not_compared(site.stored.evacuated)]
     if awx_output.is_truncated(found["differences"]):
         context.lines += ["Configuration drift:", *found["differences"]]
 

@@ -196,8 +196,8 @@ def finish(context: Context) -> Outcome:
 
 
 def compare(context: Context) -> Result:
-    """Return the result of the networks module for the drift report, in which unlisted resources appear as deletions."""
-    site = context.site
+    """Return the result of the networks module for the drift report, in which the resources that site could prune appear as deletions."""
+    site, run = context.site, context.site.on_chassis.run
     site.stored.save_networks(site.variables["__common_status"])
     networks = Networks(site)
     # The database stores an uplink only once a network has used it.
@@ -205,11 +205,15 @@ def compare(context: Context) -> Result:
                if each in (*networks.used_uplinks, *networks.stored_uplinks) and each["name"] not in site.resources.absent_uplinks]
     result = context.module("networks", {
         **networks.resources, "uplinks": uplinks, "network_nics": networks.nics.ports(site.hosts.chassis, keep_places=False),
-        "purge": True, "allow_empty": True, "force": True, "adopt": site.resources.has_base_names, "report_rows": 1000,
+        "origin": run.origin, "ignore": run.prune_ignore, "prune": {"delete": True, "report_all": True},
+        "allow_empty": True, "force": True, "adopt": site.resources.has_base_names, "report_rows": 1000,
         "nb_connection": site.db.northbound, "wait": "none",
     })
     networks.nics.distribute(result["network_nics"])
-    return {**result, "changed": False}
+    # The site playbook deletes an absent uplink of any origin, in a later step.
+    absent = {f"uplink {name}" for name in site.resources.absent_uplinks}
+    kept = [{**each, "status": "absent"} if each["label"] in absent else each for each in result["orphans"] if each["status"] != "deleted"]
+    return {**result, "kept": kept, "changed": False}
 
 
 def _report_simulation(context: Context, result: Result) -> None:

@@ -113,7 +113,6 @@ class Planner:
     def plan(self) -> SitePlan:
         hosts, work = self.site.hosts, self.work
         everyone = hosts.selected
-        expects = self.site.variables.value("ovn_expectations") and self.tags & {"networks", "nics"}
         plays = {
             "validation": self._play(everyone, self._validation_steps()),
             "certificates": self._play(hosts.certified, [Step("pki")] if work["pki"] else [], work["pki"]),
@@ -125,8 +124,7 @@ class Planner:
             "networks": self._chassis_play(self._network_steps(), self._affected(hosts.gateways if self.routing_changes else ())),
             "late_features": self._play(everyone, self.features.late),
             "removal": self._chassis_play(self._removal_steps(), None if self.removals or self.stray_uplinks else self._affected(work["uplink"])),
-            # The expectations follow the summary, because a failed one ends the run although the changes were applied.
-            "summary": self._play(everyone, [Step("common", "summary"), *([Step("network", "expect")] if expects else [])], ()),
+            "summary": self._play(everyone, self._summary_steps(), ()),
         }
         return SitePlan({name: play for name, play in plays.items() if play.steps}, everyone, work, self.stored_is_valid and not work["chassis"],
                         batch_sizes(self.site))
@@ -227,6 +225,14 @@ class Planner:
         elif self.applies_nics:
             yield Step("instance_nic", "report_unserved")
 
+    def _summary_steps(self) -> Iterator[Step]:
+        """The summary comes first, because a failed verification or expectation ends the run."""
+        yield Step("common", "summary")
+        if self.site.run.verifies_plan:
+            yield Step("common", "verify_plan")
+        if self.site.variables.value("ovn_expectations") and self.tags & {"networks", "nics"}:
+            yield Step("network", "expect")
+
     def lines(self) -> Iterator[str]:
         """Yield the reasons for the work, and the hosts of each role."""
         roles: dict[tuple[str, ...], list[str]] = {}
@@ -266,6 +272,8 @@ class Planner:
 def create(context: Context) -> StepResult:
     """Save the plan of the site playbook, or fail if it is unsafe or was not approved."""
     site = context.site
+    if site.variables.flag("ovn_plan_verify") and not site.run.check_mode:
+        raise PlanError(f"ovn_plan_verify: only a dry run can verify the site. Add --check, or remove the variable. {UNTOUCHED}")
     deployment.verify(context)
     packages.verify(site)
     planner = Planner(site)
@@ -295,4 +303,4 @@ def create(context: Context) -> StepResult:
     run_state.save(journal.UNREPORTED, True)
     # The validation assumed all changes, including those that the tags leave out.
     hooks.record_prediction(site, {})
-    return {"ansible_stats": provisional_artifact()} if in_awx() else {}
+    return {"ansible_stats": provisional_artifact()} if in_awx() and not site.run.verifies_plan else {}

@@ -11,7 +11,6 @@ from ...module_utils.errors import UNTOUCHED, first_few
 from ...module_utils.model import stored_format
 from ..cluster.deployments import Report
 from ..contract.step import PlanError
-from ..inventory.lists import names
 from ..inventory.missing_chassis import ChassisComparison
 from ..settings.site import Site
 from ..summary import journal
@@ -35,12 +34,11 @@ def verify(site: Site, sources: Collection[Report], reports: Mapping[str, Report
 def _inventory_problems(site: Site, contents: list[Report], reports: Mapping[str, Report]) -> Iterator[tuple[str, str, list[str]]]:
     """Yield each problem with its remedy and the missing chassis."""
     hosts = site.hosts
-    # A dedicated central host need not have the variables of the resources.
-    own = site if site.host.name in hosts.chassis else Site(site.hostvars[hosts.chassis[0]])
+    own = site.on_chassis
     chassis = ChassisComparison(
         registered={name for each in contents for name in each["chassis"]},
         origins={origin: gateways for each in contents for origin, gateways in each["origins"].items()},
-        listed=_listed(site, reports), origin=own.run.origin, ignored=names(own.variables.optional("ovn_prune_ignore") or []))
+        listed=_listed(site, reports), origin=own.run.origin, ignored=own.run.prune_ignore)
     replaces_only_host = hosts.central == hosts.chassis and len(hosts.chassis) == len(chassis.missing) == 1 and not chassis.known
     # A system ID that needs the facts of an unreachable host could be any of the registered ones.
     if replaces_only_host or not (chassis.known or all(site.hostvars[host].is_resolved("ovn_system_id") for host in hosts.chassis)):

@@ -54,7 +54,7 @@ def read_databases(context: Context) -> None:
     site, settings = context.site, Diagnostics(context.site)
     settings.number("ovn_status_backup_max_age")
     wait, instances = settings.wait, site.resources.instances
-    info = {**attempt(context, "networks_info", site.db.connections), "host": site.db.host}
+    info = {**attempt(context, "networks_info", site.db.connections), "host": site.db.host, "prune_ignore": site.on_chassis.run.prune_ignore}
     in_service = {host: name for host, name in site.hosts.system_ids.items() if name not in info.get("evacuated", ())}
     shared: dict[str, Any] = {}
     if "networks" in info:

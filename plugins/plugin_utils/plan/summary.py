@@ -5,13 +5,15 @@
 
 from __future__ import annotations
 
-from ..contract.step import Context, Result, StepResult
+from ..contract.step import Context, PlanError, Result, StepResult
 from ..runtime import awx_output, run_state
 from ..settings.work import Work
 from ..summary import journal, progress
 from ..summary.disruptions import disruptions
 from ..summary.report import summarize
 from .orphans import report_interfaces
+
+CONVERGED: run_state.Key[bool] = run_state.Key("run/converged")
 
 
 class Summary(StepResult):
@@ -36,7 +38,22 @@ def publish(context: Context) -> Summary:
     if awx_output.in_awx():
         plan["disruptions"] = disruptions(recorded.changes)
         lines = _display_for_approval(plan)
-    return {"ansible_stats": {"data": {"ovn_plan": plan, **approval}, "per_host": False, "aggregate": False}, "lines": lines}
+    artifacts = {"ovn_plan": plan, **approval}
+    if work.plan and site.run.verifies_plan:
+        converged = not (plan["changed"] or remaining or lost.difference(site.stored.evacuated))
+        run_state.save(CONVERGED, converged)
+        # The later jobs of a workflow still receive the ovn_plan that was applied.
+        artifacts = {"ovn_differences": [] if converged else plan["lines"]}
+    return {"ansible_stats": {"data": artifacts, "per_host": False, "aggregate": False}, "lines": lines}
+
+
+def verify(context: Context) -> None:
+    """Fail if the dry run found changes or could not inspect a host."""
+    site = context.site
+    scope = f"tags: {', '.join(sorted(site.run.tags))}; limit: {site.variables.get('ansible_limit') or 'none'}"
+    if not run_state.require(CONVERGED):
+        raise PlanError(f"ovn_plan_verify: changes remain, or a host could not be inspected ({scope}). See the summary above.")
+    context.lines.append(f"No changes remain ({scope}).")
 
 
 def record_progress(context: Context) -> None:
@@ -66,6 +83,11 @@ def _display_for_approval(plan: Result) -> list[str]:
 def show(context: Context) -> None:
     """Print the option `lines`. Unlike the output of the debug module, AWX does not truncate them."""
     context.lines += context.options["lines"]
+
+
+def check_output_path(context: Context) -> None:
+    """Warn if AWX deletes the option `path`, which comes from the option `variable`."""
+    awx_output.warn_if_discarded(context.options["variable"], context.options["path"])
 
 
 def predict(context: Context) -> StepResult:

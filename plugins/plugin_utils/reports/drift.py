@@ -5,15 +5,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from ...module_utils.drift import database_drift
+from ...module_utils.errors import first_few
 from ...module_utils.host.links.names import NIC_LINK, nic_traces
 from ...module_utils.network.base.names import PREFIX
+from ...module_utils.network.base.pool_names import pooled_labels
 from .status import missing_chassis, unknown_chassis
 
 # The prefix, in change summaries, of a systemd unit that recreates an interface at boot.
 UNIT = "unit "
+MAX_NAMES = 20
+# How to delete an unlisted resource that pruning would keep, by its status. Resources with another status are not drift.
+REMEDIES = {
+    "absent": "To delete it, run the overlay.ovn.site playbook.",
+    "in_use": "It cannot be pruned, because {used_by} uses it.",
+    "unknown_origin": "Its origin is unknown, so it is never pruned. List it with state: absent, or in ovn_prune_ignore.",
+}
 
 
 def drift(info: dict, compared: dict, hostvars: Mapping[str, Mapping], system_ids: Mapping[str, str]) -> dict[str, list[str]]:
@@ -22,17 +31,38 @@ def drift(info: dict, compared: dict, hostvars: Mapping[str, Mapping], system_id
     C(hostvars) has the registered comparison results, and C(system_ids) maps inventory hosts to chassis names.
     """
     chassis, found = list(system_ids.values()), database_drift(info, compared)
+    kept = (compared or {}).get("kept", ())
+    foreign = {trace for each in kept if "lsp" in each and each["status"] not in REMEDIES for trace in nic_traces(each["lsp"])}
     return {
         "differences": [
             *found["differences"],
+            *(f"{each['label']} is in the database but not in the inventory. {REMEDIES[each['status']].format_map(each)}"
+              for each in kept if each["status"] in REMEDIES),
             *missing_chassis(info, chassis),
             *(f"chassis {line}" for line in unknown_chassis(info, chassis)),
             *(line for host in system_ids for line in _uplinks(host, hostvars[host].get("__uplink_wired") or {})),
             *(f"{host}: {line}" for host in system_ids for line in hostvars[host].get("__common_feature_drift", {}).get("differences", ())),
-            *(line for host in system_ids for line in _links(host, hostvars[host].get("__instance_nic_compared"), info)),
+            *(line for host in system_ids for line in _links(host, hostvars[host].get("__instance_nic_compared"), info, foreign)),
         ],
-        "others": found["others"],
+        "others": [*found["others"], *_other_origins(kept)],
     }
+
+
+def not_compared(evacuated: Collection[str]) -> Iterator[str]:
+    """Yield what the report says nothing about."""
+    yield ("Not compared: packages, certificates, central and chassis settings, backup schedules, metrics, uplink failover, BGP, IPsec, LXD and "
+           "peerings with other sites. To compare them, run the overlay.ovn.site playbook with --check.")
+    if evacuated:
+        yield f"Not compared: the evacuated hosts {first_few(evacuated, MAX_NAMES)}."
+
+
+def _other_origins(kept: Iterable[Mapping[str, str]]) -> Iterator[str]:
+    by_origin: dict[str, list[str]] = {}
+    for each in kept:
+        if each["status"] == "other_origin":
+            by_origin.setdefault(each["origin"], []).append(each["label"])
+    for origin, labels in sorted(by_origin.items()):
+        yield f"Resources with the origin {origin}, which this inventory does not manage: {first_few(pooled_labels(labels), MAX_NAMES)}."
 
 
 def _would_change(said: Mapping) -> bool:
@@ -49,8 +79,11 @@ def _uplinks(host: str, said: Mapping) -> Iterator[str]:
             yield f"{host}: uplink {each['item']['name']} cannot be configured: {each['msg']}"
 
 
-def _links(host: str, said: Mapping | None, info: dict) -> Iterator[str]:
-    """Yield the differences in the check mode result of the nics module, which is None for an evacuated host."""
+def _links(host: str, said: Mapping | None, info: dict, foreign: Collection[str]) -> Iterator[str]:
+    """Yield the differences in the check mode result of the nics module, which is None for an evacuated host.
+
+    C(foreign) identifies the interfaces of NICs that are ignored or have another origin.
+    """
     if said is None:
         return
     if "others" not in said:
@@ -62,7 +95,8 @@ def _links(host: str, said: Mapping | None, info: dict) -> Iterator[str]:
     yield from (f"{host} should have an interface for port {lsp}{why}" for lsp, why in sorted(missing.items()) if lsp in ports)
     if _would_change(said):
         yield from _altered(host, said["plan"], bool(missing))
-    yield from _orphans(host, said["others"], ports, (PREFIX, "#", *(f"{each['base_name']}-" for each in info["networks"])))
+    unlisted = [trace for trace in said["others"] if trace not in foreign]
+    yield from _orphans(host, unlisted, ports, (PREFIX, "#", *(f"{each['base_name']}-" for each in info["networks"])))
 
 
 def _altered(host: str, plan: Mapping, is_missing: bool) -> Iterator[str]:

@@ -14,6 +14,7 @@ from ...module_utils.finding import Finding
 from ...module_utils.inventory.nics import PRESENT
 from ...module_utils.inventory.places import instance_hosts
 from ...module_utils.network.base.pool_names import address_count, by_pool
+from ..inventory.prune import is_ignored_chassis
 
 # The limit of pings per host. More would take longer and rarely show anything new.
 MOST_PINGS = 20
@@ -168,8 +169,10 @@ def table(title: str, head: tuple, body: Iterable[tuple]) -> list[str]:
 
 
 def unknown_chassis(info: dict, chassis: list[str]) -> Iterator[str]:
+    """Yield the registered chassis that are neither listed nor match the patterns in the key C(prune_ignore) of C(info)."""
     yield from (f"{each['name']} is not in this inventory. If the host is permanently gone, run overlay.ovn.decommission "
-                f"with -e ovn_hosts={each['name']}." for each in info["chassis"] if each["name"] not in chassis)
+                f"with -e ovn_hosts={each['name']}." for each in info["chassis"]
+                if each["name"] not in chassis and not is_ignored_chassis(each["name"], info.get("prune_ignore", ())))
 
 
 def missing_chassis(info: dict, chassis: Iterable[str]) -> Iterator[str]:

@@ -24,11 +24,20 @@ MAX_EVENT = 800
 LINE_OVERHEAD = 13
 # The keys of a result that contain text for the operator.
 TEXT_KEYS = ("msg", "problems")
+# The temporary directory of a job, as its container sees it. It contains the working directory.
+JOB_DIRECTORY = "/runner/"
 
 
 def in_awx() -> bool:
     """Return whether this is a job of AWX or Ansible Automation Platform."""
     return "AWX_PRIVATE_DATA_DIR" in os.environ
+
+
+def warn_if_discarded(variable: str, path: str) -> None:
+    """Warn if AWX deletes the output that a job writes to this absolute path."""
+    if in_awx() and f"{os.path.normpath(path)}/".startswith(JOB_DIRECTORY):
+        Display().warning(f"{variable}: AWX deletes {path} when the job ends. Use an absolute path in a directory that is listed under "
+                          "Settings > Jobs > Paths to expose to isolated jobs.")
 
 
 def wrapped(lines: Iterable[str]) -> Iterator[str]:

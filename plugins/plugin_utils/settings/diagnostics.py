@@ -12,7 +12,7 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
-from ..runtime import run_state
+from ..runtime import awx_output, run_state
 from .exports import exported
 from .site import RoleSettings
 
@@ -49,4 +49,6 @@ class Diagnostics(RoleSettings):
     def path(self, variable: str, default: str = "") -> str:
         """Return the absolute path of an output file, or an empty string. A relative path starts at the working directory."""
         given = self.variables.value(variable) or default
-        return str(Path.cwd() / Path(str(given)).expanduser()) if given else ""
+        path = str(Path.cwd() / Path(str(given)).expanduser()) if given else ""
+        awx_output.warn_if_discarded(variable, path)
+        return path

@@ -46,6 +46,11 @@ class Run:
     def origin(self) -> str:
         return str(self._variables.value("ovn_origin") or "inventory")
 
+    @cached_property
+    def prune_ignore(self) -> list[str]:
+        """The patterns in ovn_prune_ignore, for checks and reports. If its template fails, nothing is ignored, so do not prune with it."""
+        return names(self._variables.optional("ovn_prune_ignore") or [])
+
     @exported
     def only(self) -> list[str]:
         """The instances in the variable ovn_only."""
@@ -94,6 +99,11 @@ class Run:
     def publishes_plan_id(self) -> bool:
         """Whether a dry run passes its ID to the later jobs of an AWX workflow."""
         return self.check_mode and self._variables.flag("ovn_plan_publish_id")
+
+    @cached_property
+    def verifies_plan(self) -> bool:
+        """Whether this is a dry run that must find no changes."""
+        return self.check_mode and self._variables.flag("ovn_plan_verify")
 
     @cached_property
     def simulation(self) -> str:

@@ -27,6 +27,12 @@ class Site:
         self.resources = Resources(variables)
         self.stored = Stored(self.hosts)
 
+    @property
+    def on_chassis(self) -> Site:
+        """The settings as a chassis sees them. A dedicated central host need not have the variables that concern the resources."""
+        chassis = self.hosts.chassis
+        return Site(self.hostvars[chassis[0]]) if chassis and self.host.name not in chassis else self
+
 
 class RoleSettings:
     """The base class for the settings of one role or feature."""

@@ -24,6 +24,12 @@
       loop: [ovnnb_db.db, ovnsb_db.db]
       when: not ansible_check_mode
 
+    - name: Warn if AWX deletes the copy after the job
+      overlay.ovn._plan:
+        step: plan.summary.check_output_path
+        variable: ovn_central_backup_fetch_dir
+        path: "{{ __central_copy }}"
+
     - name: Show the path of the backup on the controller
       ansible.builtin.debug:
         msg: "{{ __central_copy }}"

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Show the database rows that external tools added to the managed networks
+- name: Show what others manage and what was not compared
   overlay.ovn._plan:
     step: plan.diagnostics.report_drift
   run_once: true
@@ -20,6 +20,6 @@
 - name: Fail if the configuration has drifted
   ansible.builtin.assert:
     that: ovn_drift | length == 0
-    success_msg: Inventory, databases and hosts agree.
+    success_msg: Networks, uplinks and NICs agree with the inventory.
     fail_msg: "{{ ovn_drift }}"
   run_once: true

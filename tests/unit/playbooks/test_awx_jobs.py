@@ -96,7 +96,7 @@ def injected(folder: Path, credentials: dict[str, dict]) -> tuple[dict, dict]:
     return environment, variables
 
 
-def job(folder: Path, cloud: Cloud, credentials: dict[str, dict], step: dict, told: dict) -> dict:
+def job(folder: Path, cloud: Cloud, credentials: dict[str, dict], step: dict, told: dict, status: int = 0) -> dict:
     """Run a step of the workflow and return its artifacts."""
     for name in ("env", "inventory"):
         (folder / name).mkdir(parents=True)
@@ -117,7 +117,7 @@ def job(folder: Path, cloud: Cloud, credentials: dict[str, dict], step: dict, to
     (folder / "env" / "cmdline").write_text(" ".join([*arguments, f"-u root --forks=5 {part} -e @{folder}/env/credentials"]))
     run = subprocess.run([sys.executable, "-m", "ansible_runner", "run", folder, "--playbook", f"playbooks/{playbook}.yml", "--ident", "1"],
                          capture_output=True, text=True, check=False)
-    assert run.returncode == 0, run.stdout + run.stderr
+    assert run.returncode == status, run.stdout + run.stderr
     (end,) = (event for path in (folder / "artifacts" / "1" / "job_events").glob("*.json")
               if (event := json.loads(path.read_text()))["event"] == "playbook_on_stats")
     return end["event_data"]["artifact_data"]
@@ -142,6 +142,22 @@ def test_the_workflow_checks_applies_and_verifies(tmp_path, cloud, credentials):
         if step["identifier"] == "apply":
             bind_ports(cloud)
     assert has_networks(cloud) and told["ovn_differences"] == [] and list((tmp_path / "facts").iterdir())
+    assert told["ovn_plan"]["changed"], "later jobs receive the plan that was applied"
+
+    cloud.variables["ovn_networks"][0]["dns_domain"] = "example"
+    artifacts = job(tmp_path / "differs", cloud, credentials, DATA["ovn_awx_workflow"][0], told, status=2)
+    assert "change network net0" in artifacts["ovn_differences"][0]
+
+
+def test_a_verification_cannot_bypass_the_plan_id(cloud):
+    run = cloud.play("site.yml", "--tags", "networks", "-e", "ovn_plan_verify=true ovn_plan_id=other")
+    assert run.status == 2 and "ovn_plan_verify: " in run.text and not has_networks(cloud), run.text
+
+
+@pytest.mark.long
+def test_a_verification_ignores_the_stages_that_the_tags_exclude(cloud):
+    run = cloud.play("site.yml", "--check", "--tags", "chassis", "--limit", "h0", "-e", "ovn_plan_verify=true")
+    assert run.status == 0 and "(tags: chassis; limit: h0)" in run.text and not has_networks(cloud), run.text
 
 
 @pytest.mark.parametrize(("hosts", "words"), [(["h0"], "no host in the group ovn_central"), (["central", "h1"], "c0 on h0")])

@@ -14,7 +14,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.drift import _entry
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import DOCUMENT
-from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.drift import _altered
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.drift import _altered, drift
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import missing_chassis
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import Networks
 
@@ -36,8 +36,13 @@ BY_HAND = (
 def cloud(tmp_path_factory, schema_root):
     made = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)
     made.variables["ovn_uplinks"] = [UPLINK, {**UPLINK, "name": "SPARE", "parent": "eth2"}]
-    assert made.play("site.yml").status == 0
+    made.variables["ovn_networks"].append({"name": "lab-1"})
+    extra = {"ovn_networks": [{"name": "guests"}], "ovn_instances": [instance(7, 2, 1)]}
+    run = made.play("site.yml", "-e", json.dumps({"ovn_extra": extra}))
+    assert run.status == 0, run.text
     bind_ports(made)
+    made.variables.update(ovn_networks=[network(0)], ovn_prune_ignore=["network lab-*", "chassis lab-*"])
+    subprocess.run(["ovn-sbctl", f"--db={made.northd.southbound.endpoint}", "chassis-add", "lab-1", "geneve", "198.18.4.8"], check=True)
     yield made
     made.stop()
 
@@ -47,9 +52,19 @@ def held(cloud: Cloud) -> str:
     return subprocess.run(["ovsdb-client", "dump", cloud.northbound.endpoint], capture_output=True, text=True, check=True).stdout
 
 
-def test_the_playbook_succeeds_without_drift(cloud):
+def test_other_origins_and_ignored_resources_are_not_drift(cloud):
     run = cloud.play("drift.yml")
-    assert run.status == 0 and "Inventory, databases and hosts agree." in run.text, run.text
+    assert run.status == 0 and "agree with the inventory." in run.text and "Not compared: " in run.text, run.text
+    assert re.search(r"origin ovn_extra.*: NIC net0 c7 eth0, network guests\.", run.text) and "lab-1" not in run.text, run.text
+
+
+@pytest.mark.parametrize(("status", "differences", "others"), [("other_origin", 0, 1), ("ignored", 0, 0), ("unknown_origin", 2, 0), ("in_use", 2, 0)])
+def test_the_interface_of_an_unlisted_nic_is_drift_only_if_the_nic_is(status, differences, others):
+    nic = {"lsp": "overlay-n-instance-c-eth0", "label": "NIC n c eth0", "status": status, "origin": "task", "used_by": "forward n 198.18.2.1"}
+    info = {**dict.fromkeys(("strangers", "wrong_mac_bindings", "drift", "findings", "evacuated", "networks"), ()), "nics": [nic], "chassis": [{"name": "h"}]}
+    host = {"__instance_nic_compared": {"others": [nic["lsp"]], "left_out": [], "down": []}}
+    found = drift(info, {"plan": {}, "diff": [], "kept": [nic]}, {"h": host}, {"h": "h"})
+    assert (len(found["differences"]), len(found["others"])) == (differences, others)
 
 
 def test_the_module_reports_what_a_configuration_lacks(cloud):

@@ -88,8 +88,8 @@ def test_ping_sources_and_targets_are_selected():
 
 def test_a_host_that_was_only_deleted_from_the_inventory_is_named():
     nothing = dict.fromkeys(("evacuated", "networks", "nics", "findings", "drift", "health"), [])
-    known = [{"name": name, "hostname": name, "tunnels": []} for name in ("h0", "h1")]
-    told = status({**nothing, "document": {"network_nics": []}, "chassis": known}, ["h0"], [])
+    known = [{"name": name, "hostname": name, "tunnels": []} for name in ("h0", "h1", "h10")]
+    told = status({**nothing, "document": {"network_nics": []}, "chassis": known, "prune_ignore": ["chassis h1?"]}, ["h0"], [])
     assert not told["faults"] and [line.split()[0] for line in told["lines"] if "decommission with -e ovn_hosts=h1" in line] == ["h1"]
 
 

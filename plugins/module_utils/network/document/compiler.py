@@ -57,6 +57,7 @@ from .orphans import (
     limit_faults,
     origin_guards,
     origins_in_scope,
+    out_of_scope,
     stored_origin,
 )
 from .parse_cache import ParseCache
@@ -414,9 +415,13 @@ class _Compiler:
         origins = origins_in_scope(scope, self.homes)
         unlisted = {address: origin for address, origin in origins.items()
                     if address in self.readings and address not in self.given and not self._is_ignored(address)}
-        if not unlisted:
+        others = sorted(self.readings.keys() - self.given.keys() - unlisted.keys()) if scope.report_all else []
+        if not unlisted and not others:
             return
-        self.orphans = classify(scope, unlisted, self.readings, self.given, self._document(self.readings))
+        document = self._document(self.readings)
+        self.orphans = classify(scope, unlisted, self.readings, self.given, document)
+        self.orphans += [out_of_scope(scope, address, homes, document, self._is_ignored(address))
+                         for address in others if (homes := self.homes.get(address)) and homes[0].owner == scope.owner]
         deleted = [orphan.address for orphan in self.orphans if orphan.status == DELETED]
         listed = sum(self._origin(address) == scope.origin for address in self.given)
         self.faults += limit_faults(scope, self.change.limits, deleted, list(origins.values()).count(scope.origin), listed)

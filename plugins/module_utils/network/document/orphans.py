@@ -25,6 +25,8 @@ DEFAULT_ORIGIN = "task"
 # The origin of resources whose rows store none.
 UNKNOWN_ORIGIN = "unknown"
 DELETED = "deleted"
+IGNORED = "ignored"
+OTHER_ORIGIN = "other_origin"
 NICS = "network_nics"
 
 
@@ -39,6 +41,7 @@ class PruneScope:
     chassis: Collection[str] | None = None
     only: Collection[str] | None = None
     allow_empty: bool = False
+    report_all: bool = False
     # Networks that contain a row created by other means, with a description of that row.
     occupied: Mapping[Address, str] = field(default_factory=dict)
 
@@ -53,12 +56,13 @@ class Orphan:
     chassis: str | None = None
     used_by: str | None = None
     migrate_to: str | None = None
+    origin: str | None = None
 
     def result(self) -> dict[str, str]:
         """Return the orphan as an element of the module's return value C(orphans)."""
         kind, identity = self.address
         values = {"type": kind, "name": " ".join(map(str, identity)), "label": _label(self.address), "status": self.status,
-                  "lsp": self.lsp, "chassis": self.chassis, "used_by": self.used_by, "migrate_to": self.migrate_to}
+                  "lsp": self.lsp, "chassis": self.chassis, "used_by": self.used_by, "migrate_to": self.migrate_to, "origin": self.origin}
         return {key: value for key, value in values.items() if value}
 
 
@@ -86,6 +90,12 @@ def classify(scope: PruneScope, unlisted: Mapping[Address, str], resources: Coll
         orphans.update({address: replace(orphans[address], status="not_selected") for address in kept})
         _keep_dependencies(orphans, deleted - set(kept), kept, resources, listed, document)
     return [orphans[address] for address in sorted(orphans, key=lambda address: (list(KINDS).index(address[0]), address[1]))]
+
+
+def out_of_scope(scope: PruneScope, address: Address, homes: Iterable[Remembered], document: Document, is_ignored: bool) -> Orphan:
+    """Describe an unlisted resource that is ignored or has another origin."""
+    origin = stored_origin(homes)
+    return replace(_orphan(scope, address, origin, document), status=IGNORED if is_ignored else OTHER_ORIGIN, origin=origin)
 
 
 def _keep_dependencies(orphans: dict[Address, Orphan], deleted: set[Address], kept: list[Address], resources: Collection[Address],

@@ -15,6 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, 
 from ...contract.feature import Event, Feature
 from ...contract.record import lines_of, recorded
 from ...contract.step import Context, PlanError, Result
+from ...runtime.awx_output import warn_if_discarded
 from ...runtime.survey import Check, checks, without_nulls
 from .files import lxd_import
 
@@ -134,6 +135,7 @@ def convert(context: Context) -> Result:
     """Return the result of lxd_import() and its `directory`. The files can contain secrets, so the task needs no_log."""
     site = context.site
     directory = os.path.join(os.path.realpath("."), os.path.expanduser(str(Lxd(site).setting("ovn_lxd_import_dir"))))
+    warn_if_discarded("ovn_lxd_import_dir", directory)
     try:
         managed_bridges = site.variables.flag("ovn_lxd_import_managed_bridges")
     except InvalidInput as exc:

@@ -64,7 +64,8 @@ CHECKS = {
     "tunnel-down": Check(ERROR, "Check that the other host is running and that firewalls allow the tunnel (UDP port 6081 for Geneve, 4789 for VXLAN)."),
     "tunnel-mtu": Check(ERROR, "Raise the MTU of the interfaces and switches between the hosts, or lower bridge_mtu of the network."),
     "configuration-invalid": Check(ERROR, f"Correct the resource in the inventory and run {SITE}."),
-    "configuration-drift": Check(ERROR, f"Run {SITE} to repair the rows. The overlay.ovn.drift playbook shows the details."),
+    "configuration-drift": Check(ERROR, f"Run {SITE} to repair the rows. If the inventory does not list their resource, repeat the job or task "
+                                        "that created it. The overlay.ovn.drift playbook shows the details."),
     "gateway-missing": Check(ERROR, "Start a gateway host, or end its evacuation with the overlay.ovn.return_to_service playbook and -e ovn_hosts=HOST. "
                                     "If another gateway is running, run the overlay.ovn.evacuate playbook for each gateway that is down."),
     "unmanaged-drop": Check(ERROR, "Delete the rule, or declare it in the inventory instead."),

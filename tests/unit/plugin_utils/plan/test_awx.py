@@ -6,9 +6,11 @@
 from __future__ import annotations
 
 import pytest
+from ansible.utils.display import Display
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.inventory_sources import awx_warnings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.awx import PLACEHOLDER_URL, STRICT_PARSING, AwxSite
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.diagnostics import Diagnostics
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 
 from ....support.awx import DATA
@@ -68,3 +70,19 @@ def test_only_awx_warns_and_only_about_the_group_all(monkeypatch):
 
 def test_another_inventory_is_recognized():
     assert [site(each).has_other_inventory for each in ({}, {"inventory_path": "east"}, {"inventory_url": "https://git.example/b"})] == [False, True, True]
+
+
+def test_a_prompt_for_variables_stays_off_unless_the_workflow_needs_it():
+    off = [{"name": f"OVN {name}", "ask_variables_on_launch": False} for name in ("site", "plan gate", "instances", "change")]
+    existing = site({}, job_templates=off[:3], workflow_job_templates=off[3:])
+    assert [each["name"] for each in existing.templates() if not each["asks_variables"]] == ["OVN instances"]
+    assert not existing.workflow()["asks_variables"] and site({}, workflow_job_templates=[]).workflow()["asks_variables"]
+
+
+@pytest.mark.parametrize(("path", "is_discarded"), [("/runner/project/a.svg", True), ("/runner/../srv/a.svg", False), ("/runners/a.svg", False), ("", False)])
+def test_only_awx_warns_about_output_in_the_job_directory(monkeypatch, path, is_discarded):
+    warnings, settings = [], Diagnostics(Inventory({"h0": {}}, ovn_graph=path).site())
+    monkeypatch.setattr(Display, "warning", lambda _self, text: warnings.append(text))
+    assert settings.path("ovn_graph") == path and not warnings
+    monkeypatch.setenv("AWX_PRIVATE_DATA_DIR", "/tmp/awx_1")
+    assert settings.path("ovn_graph") == path and bool(warnings) == is_discarded
