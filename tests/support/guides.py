@@ -15,8 +15,14 @@ import yaml
 GUIDES = Path(__file__).parents[2] / "docs/docsite/rst"
 
 
+def yaml_blocks(path: Path) -> list[str]:
+    """Return the YAML blocks of a page, including those nested in numbered steps."""
+    blocks = re.findall(r"^( *)\.\. code-block:: yaml\n((?:\n|\1 +.*\n)+)", path.read_text(), re.MULTILINE)
+    return [textwrap.dedent(block) for _indent, block in blocks]
+
+
 def examples(page: str) -> list[Any]:
-    """Return the parsed YAML blocks of a guide, including those nested in numbered steps."""
-    blocks = re.findall(r"^( *)\.\. code-block:: yaml\n((?:\n|\1 +.*\n)+)", (GUIDES / f"guide_{page}.rst").read_text(), re.MULTILINE)
+    """Return the parsed YAML blocks of a guide."""
+    blocks = yaml_blocks(GUIDES / f"guide_{page}.rst")
     assert blocks, page
-    return [yaml.safe_load(textwrap.dedent(block)) for _indent, block in blocks]
+    return list(map(yaml.safe_load, blocks))

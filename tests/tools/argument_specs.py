@@ -1,16 +1,15 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Generate the argument_specs of roles from the documentation of the module options that they share.
+"""Generate the argument_specs of roles from the documentation of the module options that they share, and then the editor schemas.
 
     PYTHONPATH=.cache/collections .venv/bin/python -m tests.tools.argument_specs
 
-writes them. tests/unit/network/test_role.py fails if they are outdated.
+writes them. tests/unit/network/test_role.py and tests/unit/docs/test_editor_schema.py fail if they are outdated.
 """
 
 from __future__ import annotations
 
-import importlib
 import re
 import textwrap
 from collections.abc import Callable, Iterator
@@ -21,6 +20,8 @@ import yaml
 
 from ansible_collections.overlay.ovn.plugins.doc_fragments.expectations import ModuleDocFragment
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import ENTRIES
+
+from . import editor_schema
 
 ROOT = Path(__file__).parents[2]
 ROLES = ("network", "uplink", "instance_nic", "preflight", "common")
@@ -53,17 +54,13 @@ def written(role: str) -> str:
 
 def _sources() -> dict[tuple[str, ...], dict]:
     """Return where roles have resource options, and the module documentation of those options."""
-    network, nic = (_documented(name) for name in ("network", "network_nic"))
+    network, nic = (editor_schema.documented_options(name) for name in ("network", "network_nic"))
     return {
         ("ovn_uplinks",): network["uplinks"]["suboptions"],
         ("ovn_networks",): {name: network[name] for name in ENTRIES["networks"]},
         ("ovn_expectations",): yaml.safe_load(ModuleDocFragment.DOCUMENTATION)["options"]["expectations"]["suboptions"],
         ("ovn_instances", "nics"): {name: nic[name] for name in ENTRIES["network_nics"]},
     }
-
-
-def _documented(module: str) -> dict:
-    return yaml.safe_load(importlib.import_module(f"ansible_collections.overlay.ovn.plugins.modules.{module}").DOCUMENTATION)["options"]
 
 
 def _merged(source: dict, own: dict) -> dict:
@@ -139,3 +136,5 @@ def _for_roles(sentence: str) -> str:
 if __name__ == "__main__":
     for each in ROLES:
         (ROOT / "roles" / each / "meta" / "argument_specs.yml").write_text(written(each))
+    for file, content in editor_schema.files().items():
+        (editor_schema.DIRECTORY / file).write_text(content)
