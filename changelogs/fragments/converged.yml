@@ -9,6 +9,7 @@ minor_changes:
 bugfixes:
   - drift - no longer fail because of resources that have another origin, such as ``ovn_extra`` or your own tasks, or because of resources
     and chassis in ``ovn_prune_ignore``. The report names what it did not compare. The ``drift_info`` module still compares all resources.
+  - validate - accept ``ovn_extra`` as a YAML string, as ``site`` does.
   - status - no longer suggest decommissioning a chassis in ``ovn_prune_ignore``.
   - awx - the workflow verifies with a dry run of ``site`` that has the same limit and tags. It failed after a correct partial run, and
     passed although host settings differed.

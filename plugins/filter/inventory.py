@@ -8,9 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
-import yaml
-
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import faults, hosts, nics
 from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted import text_filters
 from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster import closed_listeners
@@ -65,9 +63,7 @@ def chassis_faults(identities: list[dict], southbound: bool) -> str:
 def extra_lists(hostvars: Mapping[str, Mapping], host: str, extra: str | Mapping, only: str | None = None) -> dict:
     """C(lists), or C(faults) as the operator reads them."""
     try:
-        return {"lists": with_extra(hostvars, host, yaml.safe_load(str(extra)) if isinstance(extra, str) else extra, only), "faults": ""}
-    except yaml.YAMLError as exc:
-        return {"lists": {}, "faults": told([Fault("ovn_extra", f"is not valid YAML: {' '.join(str(exc).split())}.")])}
+        return {"lists": with_extra(hostvars, host, extra, only), "faults": ""}
     except InvalidInput as exc:
         return {"lists": {}, "faults": str(exc)}
 

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
+import yaml
+
 from ...module_utils.errors import Fault, InvalidInput
 from ...module_utils.inventory.hosts import FAILURE
 
@@ -35,7 +37,11 @@ def texts_for_lists(hostvars: Mapping[str, Mapping], host: str) -> list[str]:
 
 
 def with_extra(hostvars: Mapping[str, Mapping], host: str, extra: object, only: str | None = None) -> dict[str, list]:
-    """Return a host's resource lists with the items of `extra` appended. `only` selects one list. Raises InvalidInput."""
+    """Return a host's resource lists with the items of `extra`, a dictionary or YAML, appended. `only` selects one list. Raises InvalidInput."""
+    try:
+        extra = yaml.safe_load(str(extra)) if isinstance(extra, str) else extra
+    except yaml.YAMLError as exc:
+        raise InvalidInput([Fault("ovn_extra", f"is not valid YAML: {' '.join(str(exc).split())}.")]) from None
     if not isinstance(extra, Mapping):
         raise InvalidInput([Fault("ovn_extra", (
             "must be a dictionary that maps variable names to lists. Begin it with a line such as ovn_networks:"
