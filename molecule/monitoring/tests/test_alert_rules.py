@@ -14,6 +14,7 @@ from lab import PROJECT, comes_true, host
 
 RULES = yaml.safe_load((PROJECT / "roles/metrics/files/ovn.rules.yml").read_text())["groups"][0]["rules"]
 # Thirty minutes of a healthy host. Its configuration changes every minute, so the counters are always slightly behind.
+# Labels follow the name of a metric after a comma.
 HEALTHY = {
     **dict.fromkeys(("metrics_collector_success", "db_up", "db_storage_ok", "db_cluster_has_leader", "northd_status", "northd_nb_connection_status",
                      "northd_sb_connection_status", "controller_southbound_database_connected", "vswitchd_up", "controller_tunnel_bfd_up"), "1x30"),
@@ -21,6 +22,8 @@ HEALTHY = {
     "db_nb_cfg": "3+1x30", "db_sb_cfg": "2+1x30", "db_chassis_nb_cfg": "1+1x30", "controller_txn_error": "7x30", "northd_txn_error": "0x30",
     "certificate_expiry_timestamp_seconds": "2700000x30", "backup_deadline_timestamp_seconds": "3600x30", "disk_free_bytes": "11x30",
     "disk_size_bytes": "100x30", "controller_integration_bridge_default_flows": "9x30", "vswitchd_flow_restore_wait": "0x30",
+    "network_gateway_active": "1x30", "gateway_registered": "1x30", "gateway_demoted": "0x30",
+    'load_balancer_backend_up,vip="a",backend="1"': "1x30",
 }
 # The only alert that must be firing at the end, if any, and the series that differs from the healthy host.
 CASES = [
@@ -47,6 +50,14 @@ CASES = [
     ("OVNTransactionsRejected", "controller_txn_error", "0+1x30"),
     ("OVNTransactionsRejected", "northd_txn_error", "0+1x30"),
     ("OVNTunnelDown", "controller_tunnel_bfd_up", "0x30"),
+    ("", "network_gateway_active", "1x28 0 0"),
+    ("", "gateway_registered", "1x20 0 0 stale"),
+    ("OVNNetworkWithoutGateway", "network_gateway_active", "1x26 0x4"),
+    ("OVNNetworkWithoutGateway", 'network_gateway_active,member="other"', "0x30"),
+    ("OVNGatewayMissing", "gateway_registered", "0x30"),
+    ("OVNGatewayDemoted", "gateway_demoted", "1x30"),
+    ("OVNBackendOffline", 'load_balancer_backend_up,vip="a",backend="2"', "0x30"),
+    ("OVNLoadBalancerDown", 'load_balancer_backend_up,vip="b",backend="2"', "1x26 0x4"),
     ("OVNCertificateExpiring", "certificate_expiry_timestamp_seconds", "2500000x30"),
     ("OVNBackupOverdue", "backup_deadline_timestamp_seconds", "600x30"),
     ("OVNDiskLow", "disk_free_bytes", "9x30"),
@@ -58,14 +69,16 @@ def test_every_rule_has_a_case() -> None:
 
 
 def test_the_hosts_export_every_metric_that_the_rules_use() -> None:
-    used = {name for rule in RULES for name in re.findall(r"ovn_\w+", rule["expr"])}
+    """This site has no load balancer. tests/unit/health/test_network_metrics.py covers that metric."""
+    used = {name for rule in RULES for name in re.findall(r"ovn_\w+", rule["expr"])} - {"ovn_load_balancer_backend_up"}
     textfile = host("host1").file("/var/lib/prometheus/node-exporter/ovn.prom")
     assert comes_true(lambda: used <= set(re.findall(r"ovn_\w+", textfile.content_string))), textfile.content_string
 
 
 @pytest.mark.parametrize("alert, metric, values", CASES)
 def test_rule(alert: str, metric: str, values: str) -> None:
-    series = [{"series": f'ovn_{name}{{job="ovn",instance="host1"}}', "values": each} for name, each in {**HEALTHY, metric: values}.items()]
+    series = [{"series": f'ovn_{name}{{job="ovn",instance="host1"{comma}{labels}}}', "values": each}
+              for key, each in {**HEALTHY, metric: values}.items() for name, comma, labels in [key.partition(",")]]
     firing = {"expr": 'count by (alertname) (ALERTS{alertstate="firing"})', "eval_time": "30m",
               "exp_samples": [{"labels": f'{{alertname="{alert}"}}', "value": 1}] if alert else []}
     test = {"rule_files": ["/etc/prometheus/ovn.rules.yml"], "tests": [{"interval": "1m", "input_series": series, "promql_expr_test": [firing]}]}

@@ -149,6 +149,47 @@ groups:
           summary: "BFD is down on the tunnel from {{ $labels.instance }} to {{ $labels.remote_ip }}."
           description: Check the other host, and the firewalls between the hosts.
 
+      # Every central host exports the metrics of the next five rules. With min, an outdated file cannot hide an outage.
+      - alert: OVNNetworkWithoutGateway
+        expr: min by (job, network) (ovn_network_gateway_active) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Network {{ $labels.network }} has no active gateway, so it cannot reach its uplink."
+          description: Start a gateway host or return one to service. To activate a cold standby, evacuate the failed gateway.
+
+      - alert: OVNGatewayMissing
+        expr: min by (job, chassis) (ovn_gateway_registered) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Gateway {{ $labels.chassis }} is not registered, so it cannot take over any network."
+          description: Start ovn-controller on the host, or run the overlay.ovn.evacuate playbook for it.
+
+      - alert: OVNGatewayDemoted
+        expr: max by (job, chassis) (ovn_gateway_demoted) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Gateway {{ $labels.chassis }} is demoted, because its uplink lost its carrier."
+          description: Check the cable and the switch port of the uplink.
+
+      - alert: OVNBackendOffline
+        expr: min by (job, logical_port, backend) (ovn_load_balancer_backend_up) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The load balancer backend {{ $labels.backend }} on {{ $labels.logical_port }} fails its health check."
+          description: Start the service on the backend, and check that its ACLs allow the health check.
+
+      - alert: OVNLoadBalancerDown
+        expr: min by (job, load_balancer, vip) (max without (backend, logical_port) (ovn_load_balancer_backend_up)) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Load balancer {{ $labels.load_balancer }} has no working backend for {{ $labels.vip }}."
+          description: Start the service on the backends, and check that their ACLs allow the health check.
+
       - alert: OVNCertificateExpiring
         expr: ovn_certificate_expiry_timestamp_seconds - time() < 30 * 86400
         for: 5m

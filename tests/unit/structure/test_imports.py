@@ -133,7 +133,8 @@ ALLOWED = {
     # Test packets through the tunnels of a chassis
     "health/tunnel_probe": "errors firewall ovsdb arguments connect health features/ipsec/xfrm",
     # The collector of Prometheus metrics, which runs on hosts without Ansible
-    "features/metrics": "errors ovsdb cluster pki health",
+    "features/metrics": "errors ovsdb cluster pki health model/marks network/base/names network/gateway/demotion network/state/evacuation "
+                        "network/state/reserves",
     # File changes and commands on a host, with check mode and diff
     "services/host_changes": "errors",
     # The needrestart exemptions, and the cleanup after a component is removed

@@ -21,6 +21,7 @@ from ...system.files import write_file
 from .daemons import controller_metrics, northd_metrics, switch_metrics
 from .databases import database_metrics
 from .exposition import Sample, render, sample
+from .networks import network_metrics
 
 TEXTFILE = "ovn.prom"
 Collector = Callable[[dict[str, Any]], Iterator[Sample]]
@@ -49,7 +50,7 @@ def _storage(settings: dict[str, Any]) -> Iterator[Sample]:
 
 
 CENTRAL: dict[str, Collector] = {"northbound": partial(database_metrics, "OVN_Northbound"), "southbound": partial(database_metrics, "OVN_Southbound"),
-                                 "northd": northd_metrics, "storage": _storage}
+                                 "northd": northd_metrics, "networks": network_metrics, "storage": _storage}
 CHASSIS: dict[str, Collector] = {"controller": controller_metrics, "switch": switch_metrics}
 
 
