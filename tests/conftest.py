@@ -46,16 +46,23 @@ if not _is_importable():
 
 from .support.cluster import Cluster  # noqa: E402
 from .support.fabric import Fabric  # noqa: E402
+from .support.long import choose_seed, run_seed  # noqa: E402
 from .support.servers import Server, schema_roots  # noqa: E402
 
 
 def pytest_configure(config):
+    choose_seed()
     config.addinivalue_line("markers", "any_release: it shows the same with any release of OVN, and runs with the newest one and the lab's Python")
     config.addinivalue_line("markers", "once: it shows the same with any release and any Python, and runs with the newest release only")
     config.addinivalue_line("markers", "long: as once, and left to make test-long")
     config.addinivalue_line("markers", "each_release: releases differ in it, and it runs with each of them")
     config.addinivalue_line("markers", "integration: it is slow or needs extra programs, and runs in make test-integration instead of make test")
     config.addinivalue_line("markers", "root: as integration, and skipped for other users than root")
+
+
+def pytest_terminal_summary(terminalreporter):
+    if run_seed():
+        terminalreporter.write_line(f"Replay the random cases with OVN_TEST_LONG={os.environ.get('OVN_TEST_LONG', '')} OVN_TEST_SEED={run_seed()}")
 
 
 def pytest_collection_modifyitems(config, items):

@@ -14,7 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.apply import TaskOptio
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document.change import run_change
 
-from ..support.long import rounds
+from ..support.long import rounds, seeds
 from ..support.servers import Server
 from .normalise import normalise
 from .replay import Replay
@@ -27,7 +27,7 @@ OF_THE_TEST = ("Unknown chassis", "commit failed", "poll_loop", "timeval", "reco
 
 
 @pytest.mark.parametrize("daemon", ["lxd", "incus"])
-@pytest.mark.parametrize("seed", range(rounds(1, 100)))
+@pytest.mark.parametrize("seed", seeds(rounds(1, 100)))
 def test_rows_do_not_depend_on_the_way_to_them(seed, daemon, northbound, northd, tmp_path_factory, schema_root):
     replay, typed = _wander(seed, daemon, northbound)
     fresh = Server(tmp_path_factory.mktemp("s"), schema_root, "OVN_Northbound")

@@ -30,6 +30,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.table import Opt
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.schema import Atom, Column, Schema
 
 from .judged import faults
+from .long import run_seed
 from .settings import RECENT, SAMPLES, samples_of
 
 # Its tables of characters would land in the checkout.
@@ -54,6 +55,13 @@ def quiet(examples: int, **rest) -> settings:
     ]
     rest = {"phases": PHASES, **rest}
     return settings(max_examples=examples, derandomize=True, deadline=None, database=None, suppress_health_check=given_up, **rest)
+
+
+def property_test(examples: int) -> Callable:
+    """Return a decorator that applies quiet(), with the seed of the run if it has one."""
+    if not run_seed():
+        return quiet(examples)
+    return lambda test: seed(run_seed())(settings(quiet(examples), derandomize=False)(test))
 
 
 def example(strategy: st.SearchStrategy, number: int = 1):

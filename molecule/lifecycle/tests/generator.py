@@ -55,7 +55,7 @@ def generate(seed: int, count: int, model: Model) -> list[str]:
 def choose(environment: Mapping[str, str], model: Model) -> tuple[int, list[str]]:
     """Return the seed and the steps that the environment variables select."""
     seed, steps, faults = (environment.get(f"LIFECYCLE_{name}", "") for name in ("SEED", "STEPS", "FAULTS"))
-    number = int(seed or 1)
+    number = int(seed or environment.get("OVN_TEST_SEED") or (random.randrange(1, 10**9) if environment.get("OVN_TEST_LONG") else 1))
     if faults:
         return number, [f"fault:{name}" for name in (FAULTS if faults == "all" else faults.split(","))]
     if steps and not steps.isdecimal():

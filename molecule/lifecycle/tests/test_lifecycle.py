@@ -19,6 +19,7 @@ def test_the_playbooks_agree_with_the_packets(capsys: pytest.CaptureFixture[str]
     site.require_healthy()
     seed, steps = choose(os.environ, site.model)
     with capsys.disabled():
+        print(f"OVN_TEST_SEED={seed}")
         for number, step in enumerate(steps, 1):
             print(f"Step {number} of {len(steps)}: {step}")
             kind, *arguments = step.split(":")

@@ -17,7 +17,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 
 from ...support.fabric import Fabric
 from ...support.frames import SYN
-from ...support.long import rounds
+from ...support.long import rounds, seeds
 from ...support.tenants import OUTSIDE_HOST, WAN, network, nic, syn, uplinked
 from .comparison import PORTS, Comparison, plain, snapshot
 from .conftest import ALLOW, Site
@@ -31,7 +31,7 @@ PROBES = 200
 RECORDING = json.loads(Path(__file__).with_name("written_by_1ff2070.json").read_text())
 
 
-@pytest.mark.parametrize("seed", range(rounds(1, 6)))
+@pytest.mark.parametrize("seed", seeds(rounds(1, 6)))
 @pytest.mark.parametrize("flavors", [("lxd",), ("incus",), pytest.param(("lxd", "incus"), marks=pytest.mark.long)], ids="+".join)
 @pytest.mark.parametrize(("bucket_size", "shared"), [(splitting.LONGEST_LIST, False), (1, False), pytest.param(1, True, marks=pytest.mark.long)],
                          ids=["whole", "split", "shared"])

@@ -15,7 +15,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
-from ...support.long import rounds
+from ...support.long import rounds, run_seed
 from ...support.sites import port, rule
 from ..conftest import Database
 
@@ -89,7 +89,7 @@ def test_a_kill_at_any_instant_leaves_all_of_the_task_or_nothing(database):
     assert sum(len(after[table].keys() - before[table].keys()) for table in before) == 3 * ROWS // 2
 
     watch.restore(before)
-    chance, reach = random.Random(3), duration
+    chance, reach = random.Random(run_seed() + 3), duration
     seen = {"before": 0, "after": 0}
     for number in range(KILLS):
         pid, delay = start(work), chance.uniform(0, reach)

@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.northbound impor
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway.gateways import read_gateways
 
-from ...support.long import rounds
+from ...support.long import rounds, seeds
 from .conftest import WHOLE, network, nic
 from .test_users import SITE
 
@@ -118,7 +118,7 @@ def unless_refused(act) -> None:
 
 
 def test_a_database_that_somebody_wrote_in_never_ends_in_a_traceback(site):
-    for seed in range(rounds(12, 800)):
+    for seed in seeds(rounds(12, 800)):
         chance, story = random.Random(seed), [f"seed {seed}"]
         site.write([op.delete("Logical_Router", [])])
         site.write([op.delete(table, []) for table in ROOTS if table in site.server.session().schema.tables])

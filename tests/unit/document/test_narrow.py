@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import session
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state import size
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import recollection
 
-from ...support.long import rounds
+from ...support.long import rounds, run_seed
 from ..serial.tasks import ENTRIES, SITE, network, nic
 from .conftest import WHOLE
 from .conftest import nic as plain_nic
@@ -81,9 +81,9 @@ def _sorted(rows) -> list[str]:
 
 @pytest.mark.parametrize("part", range(PARTS))
 def test_a_narrow_read_plans_what_a_whole_one_does(marked, monkeypatch, part):
-    lots = Random(part)
+    lots = Random(run_seed() + part)
     for number in range(part, CASES, PARTS):
-        random = Random(number)
+        random = Random(run_seed() + number)
         document = _draw(random)
         options = {"force": random.random() < 0.2, "purge": random.random() < 0.03, "owner": random.choice(["ansible", "ansible", "guest"]),
                    "state": "absent" if random.random() < 0.1 else "present"}

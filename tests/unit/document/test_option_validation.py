@@ -15,7 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.arguments import STATE
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.checked import Checker
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import ENTRIES
 
-from ...support.long import rounds
+from ...support.long import rounds, run_seed
 
 VALUES = ["x", "", "5", "yes", "present", "allow", "a,b", 5, 0, -1, 1.5, True, False, None, [], ["a", "b"], ["a", 1], [None], {}, {"a": 1},
           [{"action": "allow"}], [{"action": "allow", "protocol": "tcp"}], [{"listen_address": "10.0.0.1"}], ("a", "b")]
@@ -32,7 +32,7 @@ def entry(chance: random.Random, options: dict) -> dict:
 
 @pytest.mark.parametrize("kind", ENTRIES)
 def test_validation_agrees_with_ansible(kind):
-    chance, options = random.Random(kind), merge(ENTRIES[kind], STATE)
+    chance, options = random.Random(f"{kind}{run_seed() or ''}"), merge(ENTRIES[kind], STATE)
     checker, plain = Checker(options), 0
     for dummy in range(rounds(500, 50_000)):
         given = entry(chance, options)

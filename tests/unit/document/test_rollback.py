@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
-from ...support.long import rounds
+from ...support.long import rounds, run_seed, seeds
 from ..serial.tasks import ENTRIES, SITE
 from .conftest import UPLINK, WHOLE, network, nic
 
@@ -51,7 +51,7 @@ def test_rollback_restores_the_previous_rows(site, tmp_path, change):
     assert after == before
 
 
-@pytest.mark.parametrize("seed", range(rounds(1, 4)))
+@pytest.mark.parametrize("seed", seeds(rounds(1, 4)))
 def test_random_changes_are_rolled_back_with_their_returned_data(site, seed):
     """Every second change is applied again, so that the next one starts from different rows."""
     site.apply(SITE)
@@ -74,7 +74,7 @@ def test_random_changes_are_rolled_back_with_their_returned_data(site, seed):
 
 def test_several_changes_are_rolled_back_at_once(site, tmp_path):
     site.apply(SITE)
-    random = Random(18)
+    random = Random(run_seed() + 18)
     for _number in range(rounds(8, 60)):
         before, files = site.rows(), []
         while len(files) < 4:

@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile import engine
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.reading import read
 
-from ...support.long import rounds
+from ...support.long import rounds, seeds
 from .conftest import WHOLE, network, nic
 from .test_damage_random import DOCUMENTS, ROOTS, Vandal
 
@@ -113,7 +113,7 @@ def _answer(site, document: dict, options: dict) -> list[str] | None:
 
 
 def test_skipping_unchanged_rows_does_not_change_the_result(site, monkeypatch):
-    for seed in range(rounds(20, 700)):
+    for seed in seeds(rounds(20, 700)):
         chance = Random(seed)
         site.write([op.delete("Logical_Router", [])])
         site.write([op.delete(table, []) for table in ROOTS if table in site.server.session().schema.tables])

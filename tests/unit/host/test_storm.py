@@ -19,7 +19,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link, uplink_bridge, uplink_pair
 
 from ...support.chassis import Vswitchd
-from ...support.long import rounds
+from ...support.long import rounds, seeds
 from .conftest import ip
 from .test_nics import DEFAULTS
 from .uplinks import linux_bridge, operators_bridge, quiet
@@ -147,7 +147,7 @@ class Storm:
         self.host.run("nics", nics=[], purge=True, allow_empty=True)
 
 
-@pytest.mark.parametrize("seed", range(rounds(1, 40)))
+@pytest.mark.parametrize("seed", seeds(rounds(1, 40)))
 def test_in_the_end_the_host_is_as_it_was(host, schema_root, namespaces, seed):
     for name, mtu in zip(CARDS, (1450, 9000)):
         host.card(name, up=name == "eth2")

@@ -14,7 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.match import rea
 from ansible_collections.overlay.ovn.plugins.module_utils.model.match_fields import FIELDS
 
 from ...conftest import CHECKOUT
-from ...support.long import rounds
+from ...support.long import rounds, run_seed
 from ...support.parser import Parser
 
 # These came or went with a release.
@@ -75,7 +75,7 @@ def outcome(reader, match: str):
 
 def test_a_match_means_the_same_by_its_parts():
     """What stands between two && is read once for all rules, and must not be what only looks like a part."""
-    chance = random.Random(7)
+    chance = random.Random(run_seed() + 7)
     parts = [*GOOD, *BAD, 'inport == "a && b"', "ip4 // x", "/* x", "x */ ip4", '"', "{ip4", "}", "(ip4", "ip6)", "ip4 || ip6"]
     for dummy in range(rounds(3_000, 300_000)):
         match = chance.choice((" && ", "&&", " ")).join(chance.choices(parts, k=chance.randint(1, 4)))

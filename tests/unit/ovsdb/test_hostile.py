@@ -20,7 +20,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Endpoint, Tls
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.transport import Transport
 
-from ...support.long import rounds
+from ...support.long import rounds, seeds
 from ..conftest import Database
 
 SWITCHES = [op.select("Logical_Switch", [], ["name"])]
@@ -212,7 +212,7 @@ DOCUMENT = {
 CHANGED = {**DOCUMENT, "port_groups": [{"name": "g", "ports": ["p0"], "external_ids": {"x": "y"}}]}
 
 
-@pytest.mark.parametrize("seed", range(SEED, SEED + rounds(1, 4)))
+@pytest.mark.parametrize("seed", seeds(rounds(1, 4), SEED))
 def test_whatever_a_server_answers_a_task_ends_with_a_result_or_one_clear_error(database, line, seed):
     """The real server answers, and one answer is spoilt on the way."""
     chance = random.Random(seed)

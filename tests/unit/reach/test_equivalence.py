@@ -14,7 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.acl import spl
 from ansible_collections.overlay.ovn.plugins.module_utils.reach import evaluation, survey
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.signatures import Signatures
 
-from ...support.long import rounds
+from ...support.long import rounds, seeds
 from ...support.northd import Northd
 from ...support.tenants import WAN, network, nic, uplinked
 from ..acl.random_sites import RandomSite
@@ -145,7 +145,7 @@ def test_a_simulation_reports_changes_of_a_nic_that_joins_a_class(site, both_way
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", range(rounds(4, 12)))
+@pytest.mark.parametrize("seed", seeds(rounds(4, 12)))
 def test_random_sites(site, database, both_ways, monkeypatch, seed):
     monkeypatch.setattr(splitting, "LONGEST_LIST", 4 if seed % 2 else splitting.LONGEST_LIST)
     monkeypatch.setattr(splitting, "BUCKET_SIZE", 4)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What holds of any document and of any database; hypothesis looks for one where it does not. The same examples every time."""
+"""What holds of any document and of any database; hypothesis looks for one where it does not. CI uses fixed examples."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ from ansible_collections.overlay.ovn.plugins.modules.topology import TASK
 
 from ...support.garbage import bad_values, raw_rows, spoilt
 from ...support.long import rounds
-from ...support.samples import documents, example, normal, quiet, revisions
+from ...support.samples import documents, example, normal, property_test, revisions
 from .conftest import STATES
 
 UNCHANGED = {"changed": False, "plan": NOTHING, "diff": [], "commands": []}
 
 
-@quiet(rounds(50, 1000))
+@property_test(rounds(50, 1000))
 @given(data=st.data())
 def test_a_document_is_made_as_foretold_and_its_export_is_the_document(board, data):
     board.wipe()
@@ -44,7 +44,7 @@ def test_a_document_is_made_as_foretold_and_its_export_is_the_document(board, da
     assert board.dump() == rows
 
 
-@quiet(rounds(25, 400))
+@property_test(rounds(25, 400))
 @given(data=st.data())
 def test_replacing_gives_the_new_document_and_back_again(board, data):
     board.wipe()
@@ -57,7 +57,7 @@ def test_replacing_gives_the_new_document_and_back_again(board, data):
         assert board.normal_export() == normal(board.schema, document)
 
 
-@quiet(rounds(25, 400))
+@property_test(rounds(25, 400))
 @given(data=st.data())
 def test_overriding_leaves_the_new_document_and_nothing_else(board, data):
     board.wipe()
@@ -75,7 +75,7 @@ def without_global(document: dict) -> dict:
     return {plural: entries for plural, entries in document.items() if plural != "nb_global"}
 
 
-@quiet(rounds(25, 400))
+@property_test(rounds(25, 400))
 @given(data=st.data())
 def test_merging_removes_nothing(board, data):
     board.wipe()
@@ -91,7 +91,7 @@ def test_merging_removes_nothing(board, data):
     assert board.uuids() >= {row["_uuid"] for table, rows in before.items() for row in rows if board.schema[table].is_root}
 
 
-@quiet(rounds(25, 400))
+@property_test(rounds(25, 400))
 @given(data=st.data())
 def test_absent_leaves_nothing_of_a_document_and_all_else(board, data):
     board.wipe()
@@ -114,7 +114,7 @@ def is_disjoint(board, document: dict) -> bool:
         return False
 
 
-@quiet(rounds(60, 1500))
+@property_test(rounds(60, 1500))
 @given(data=st.data())
 def test_a_change_that_is_taken_back_leaves_every_row_as_it_was(board, tmp_path, data):
     before, kept = board.changed(data, tmp_path)
@@ -126,7 +126,7 @@ def test_a_change_that_is_taken_back_leaves_every_row_as_it_was(board, tmp_path,
     assert board.holes() == []
 
 
-@quiet(rounds(40, 1000))
+@property_test(rounds(40, 1000))
 @given(data=st.data())
 def test_what_others_wrote_since_stays_when_a_change_is_taken_back(board, tmp_path, data):
     before, kept = board.changed(data, tmp_path)
@@ -140,7 +140,7 @@ def test_what_others_wrote_since_stays_when_a_change_is_taken_back(board, tmp_pa
     assert board.settled() == before
 
 
-@quiet(rounds(75, 1500))
+@property_test(rounds(75, 1500))
 @given(data=st.data())
 def test_rows_made_behind_our_back_are_exported_and_left_alone(board, data):
     board.wipe()
@@ -151,7 +151,7 @@ def test_rows_made_behind_our_back_are_exported_and_left_alone(board, data):
     assert board.dump() == before
 
 
-@quiet(rounds(40, 1000))
+@property_test(rounds(40, 1000))
 @given(data=st.data())
 def test_rows_made_behind_our_back_come_back_as_they_were_or_stay_away(board, tmp_path, data):
     board.wipe()
@@ -179,7 +179,7 @@ def of_other_systems(board) -> list[dict]:
     return [row for table, rows in board.dump().items() for row in rows if foreign_sign(Existing(table, row["_uuid"], row))]
 
 
-@quiet(rounds(30, 600))
+@property_test(rounds(30, 600))
 @given(data=st.data())
 def test_adopting_rows_made_behind_our_back_marks_them_and_nothing_else(board, data):
     board.wipe()
@@ -203,7 +203,7 @@ def models(board) -> list[dict]:
     return [example(documents(board.schema, kinds=6, uuids=bool(number % 2)), number) for number in range(12)]
 
 
-@quiet(rounds(200, 6000))
+@property_test(rounds(200, 6000))
 @given(data=st.data())
 def test_a_bad_value_is_named_by_its_path_and_nothing_is_written(board, models, data):
     document = spoilt(data.draw, data.draw(st.sampled_from(models)), data.draw(st.integers(1, 2)), bad_values)

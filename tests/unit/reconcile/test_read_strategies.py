@@ -18,7 +18,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.state import size
 
 from ...support.long import rounds
-from ...support.samples import quiet, revisions
+from ...support.samples import property_test, revisions
 from .conftest import STATES
 
 RULE = {"direction": "to-lport", "priority": 7, "match": "ip4", "action": "drop"}
@@ -130,7 +130,7 @@ def _outcome(board, document: dict, **options) -> list[str]:
     return sorted(map(str, result["diff"]))
 
 
-@quiet(rounds(60, 2000))
+@property_test(rounds(60, 2000))
 @given(data=st.data())
 def test_bulk_reading_does_not_change_the_result(board, monkeypatch, data):
     board.wipe()

@@ -17,7 +17,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Conflict, InvalidInput, OvnError
 
 from ...support.crowd import crowd
-from ...support.long import rounds
+from ...support.long import rounds, run_seed, seeds
 from .tasks import draw
 
 pytestmark = pytest.mark.once
@@ -71,7 +71,7 @@ def _differences(one: dict, two: dict) -> list[str]:
 
 
 def case(cloud, amid, number: int) -> str | None:
-    random = Random(number)
+    random = Random(run_seed() + number)
     tasks = [draw(random) for dummy in range(3 if number % 5 == 0 else 2)]
     answers: list = [None] * len(tasks)
 
@@ -98,7 +98,7 @@ def test_a_task_in_the_midst_of_another(cloud, amid, part):
     assert not wrong, f"{len(wrong)} of {len(numbers)}\n" + "\n".join(wrong)
 
 
-@pytest.mark.parametrize("number", range(CROWDS))
+@pytest.mark.parametrize("number", seeds(CROWDS))
 def test_tasks_in_processes_of_their_own(cloud, number):
     random = Random(f"crowd {number}")
     tasks = [draw(random) for dummy in range(3)]

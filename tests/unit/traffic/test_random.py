@@ -9,7 +9,7 @@ import json
 
 import pytest
 
-from ...support.long import rounds
+from ...support.long import rounds, seeds
 from .random_sites import UPLINK, RandomSite
 
 pytestmark = pytest.mark.each_release
@@ -35,7 +35,7 @@ def broken_streams(world, site: RandomSite) -> list[str]:
             for each, answer in after.items() if (answer not in model.answers(each) if answer else each in due)]
 
 
-@pytest.mark.parametrize("seed", range(rounds(1, 4)))
+@pytest.mark.parametrize("seed", seeds(rounds(1, 4)))
 @pytest.mark.parametrize("shared", [False, pytest.param(True, marks=pytest.mark.long)], ids=["separate", "shared"])
 def test_random_sites(world, schema_root, seed, shared):
     site = RandomSite(f"{schema_root.name} {seed}", ("lxd", "incus")[(seed + (schema_root.name == "trixie")) % 2])
