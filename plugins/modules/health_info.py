@@ -199,6 +199,7 @@ forwarding:
       interface is V(down), is V(missing) or has V(no carrier).
     - C(ports) has the interfaces of each logical port, and C(conntrack) the number of tracked connections and their limit.
     - In C(uplinks), an uplink without a bridge is V(null). C(gateway_answers) is V(null) if no ARP probe was sent.
+    - For an uplink on a Linux bridge, C(detached) names OVN's port if it has left the bridge, and C(firewalls) lists what drops its packets.
   returned: if requested and readable
   type: dict
   version_added: 0.2.0

@@ -24,7 +24,8 @@ description:
     restored when the uplink stops using the interface. The saved settings are deleted last, so the next run can complete an interrupted or
     failed task even if the bridge or port no longer exists.
   - After a reboot, the systemd unit C(overlay-ovn-uplink-*.service) in C(/etc/systemd/system) recreates the uplink's interfaces or brings
-    the parent up before ovn-controller starts. On hosts without systemd, run the task again after each reboot.
+    the parent up before ovn-controller starts. It runs again when the parent is recreated, unless that is a managed bridge.
+    On hosts without systemd, run the task again after each reboot.
   - The module warns if NetworkManager or systemd-networkd has a conflicting configuration for a physical parent, such as DHCP or a
     different MTU. ifupdown and wicked are not checked.
   - O(state=absent) deletes only what this module created. The task fails if a bridge that the module created contains unmanaged ports.
@@ -137,7 +138,8 @@ options:
   docker_firewall:
     description:
       - Whether to append iptables rules that accept the forwarded traffic of O(managed_bridge), now and whenever Docker starts.
-      - OVN's port on a Linux bridge also gets C(tc) filters, so that instances reach published ports although Docker enables C(br_netfilter).
+      - If O(parent) is an existing Linux bridge, the rules accept the packets that enter and leave through that bridge. Other parents need none.
+      - OVN's port on a managed Linux bridge also gets C(tc) filters, so that instances reach published ports although Docker enables C(br_netfilter).
     type: bool
     default: false
     version_added: 0.3.0

@@ -50,6 +50,11 @@ class Table:
         verdicts = set(self._verdicts(chain, packet))
         return "accept" not in verdicts and bool({self.policies.get(chain), *verdicts} & {"drop", "reject"})
 
+    def may_accept(self, chain: str, packet: Packet) -> bool:
+        """Return whether a rule could accept the packet for some values of the fields that it lacks."""
+        possible = (rule for rule in self.rules.get(chain, ()) if Rule(rule.target, [each for each in rule.conditions if each[0] in packet]).matches(packet))
+        return any(self.may_accept(rule.target, packet) if rule.target in self.rules else rule.target.lower() in ("accept", "nfqueue") for rule in possible)
+
     def _verdicts(self, chain: str, packet: Packet) -> Iterator[str]:
         for rule in self.rules.get(chain, ()):
             if rule.matches(packet):

@@ -5,16 +5,20 @@
 
 from __future__ import annotations
 
+import json
 import time
 from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from ..host.bridge.br_netfilter import blockages
+from ..host.links.names import uplink_pair
 from ..model.marks import NIC_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.transport import RpcError
+from ..system.commands import command_output
 from .daemons import Daemon, awaits_flow_restore, find_daemon
 from .openflow import open_bridge
 from .probes import answers_arp, is_local, probe_mac
@@ -103,8 +107,19 @@ class Switch:
         devices = [row["name"] for row in rows if row["type"] in ("", "system") and _link(row)["state"] == "up"]
         gateway = next((each for each in uplink["gateways"] if ":" not in each), "")
         testable = devices and gateway and not is_router and all(row["type"] in ("", "system", "internal") for row in rows)
-        return {"bridge": name, "has_flows": has_flows, "interfaces": [_link(row) for row in rows],
+        return {"bridge": name, "has_flows": has_flows, "interfaces": [_link(row) for row in rows], **_linux_bridge(uplink, devices, is_router),
                 "gateway_answers": answers_arp(devices, gateway, uplink["vlan"]) if testable else None}
+
+
+def _linux_bridge(uplink: Row, devices: list[str], is_router: bool) -> Row:
+    """Return what stops packets at the other end of the veth pair, if the uplink's parent is a Linux bridge."""
+    inner, outer = uplink_pair(uplink["name"])
+    if outer not in devices or not (listing := command_output("ip", "-json", "link", "show", "dev", inner)):
+        return {}
+    if not (bridge := json.loads(listing)[0].get("master")):
+        return {"detached": inner}
+    versions = [] if is_router or uplink["vlan"] else sorted({6 if ":" in each else 4 for each in uplink["gateways"]})
+    return {"firewalls": [each._asdict() for each in blockages(bridge, versions)]}
 
 
 def _conntrack(vswitchd: Daemon | None, datapath: str) -> Row | None:

@@ -11,6 +11,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING
 
 from ..contract.feature import Feature
 from ..contract.step import Context, Result
+from ..reports.drift import host_changes
 from ..runtime.survey import Check, checks
 from ..settings.uplinks import Uplinks
 
@@ -36,10 +37,11 @@ class ManagedBridges(Feature):
         bridges = Uplinks(self.site).managed
         reports = context.module("survey", {"checks": self.checks()})["checks"]
         findings = []
-        for warning in reports[0]["result"].get("firewalls", ()):
-            problem, remedy = warning.split(". ", 1)
-            findings.append(Finding("bridge-firewall", f"{problem}.", remedy, WARNING))
+        for key, check in (("firewalls", "bridge-firewall"), ("advertisements", "bridge-host-ipv6")):
+            for warning in reports[0]["result"].get(key, ()):
+                problem, remedy = warning.split(". ", 1)
+                findings.append(Finding(check, f"{problem}.", remedy, WARNING))
         for result in (each["result"] for each in reports if not (each["converged"] or each["result"].get("skipped"))):
-            detail = result["msg"] if "msg" in result else result["plan"]["text"]
+            detail = result["msg"] if "msg" in result else host_changes(result)
             findings.append(Finding("bridge-drift", f"A managed bridge differs from the inventory. {detail}", "Run the overlay.ovn.site playbook.", WARNING))
         return {"lines": [f"managed bridge {each['parent']}" for each in bridges], "findings": [each._asdict() for each in findings]}

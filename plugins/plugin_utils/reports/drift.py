@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from typing import Any
 
 from ...module_utils.drift import database_drift
 from ...module_utils.errors import first_few
@@ -74,7 +75,7 @@ def _uplinks(host: str, said: Mapping) -> Iterator[str]:
     """Yield the differences in the check mode results of the uplink module. _links() reports unreachable hosts."""
     for each in said.get("results", ()):
         if _would_change(each):
-            yield f"{host}: uplink {each['item']['name']} differs from the inventory. {each['plan']['text']}"
+            yield f"{host}: uplink {each['item']['name']} differs from the inventory. {host_changes(each)}"
         elif "msg" in each and not each.get("unreachable"):
             yield f"{host}: uplink {each['item']['name']} cannot be configured: {each['msg']}"
 
@@ -94,16 +95,17 @@ def _links(host: str, said: Mapping | None, info: dict, foreign: Collection[str]
     missing.update(dict.fromkeys(set(said["down"]) - missing.keys(), ", but it is not attached or is down."))
     yield from (f"{host} should have an interface for port {lsp}{why}" for lsp, why in sorted(missing.items()) if lsp in ports)
     if _would_change(said):
-        yield from _altered(host, said["plan"], bool(missing))
+        yield from _altered(host, said, bool(missing))
     unlisted = [trace for trace in said["others"] if trace not in foreign]
     yield from _orphans(host, unlisted, ports, (PREFIX, "#", *(f"{each['base_name']}-" for each in info["networks"])))
 
 
-def _altered(host: str, plan: Mapping, is_missing: bool) -> Iterator[str]:
+def _altered(host: str, result: Mapping, is_missing: bool) -> Iterator[str]:
     """Yield changes to existing interfaces or their boot units. Missing interfaces are already reported."""
+    plan = result["plan"]
     made, altered = ({name for verb in verbs for name in plan["names"][verb]} for verbs in (("add",), ("change", "destroy")))
     if any(not name.startswith(UNIT) for name in (altered - made if is_missing else altered | made)):
-        yield f"{host} has interfaces that differ from the inventory. {plan['text']}"
+        yield f"{host} has interfaces that differ from the inventory. {host_changes(result)}"
     elif not is_missing:
         yield (
             f"{host} would not recreate all of its OVN interfaces after a reboot, because its boot configuration is out of date. "
@@ -118,3 +120,10 @@ def _orphans(host: str, others: list[str], ports: set[str], ours: tuple[str, ...
             yield f"{host} has an interface for port {known[trace]}, but the inventory does not assign that port to this host."
         elif trace.startswith(ours) and (trace.startswith("#") or "-instance-" in trace) or NIC_LINK.fullmatch(trace):
             yield f"{host} has an interface for NIC {trace}, which has no port in the database."
+
+
+def host_changes(result: Mapping[str, Any]) -> str:
+    """Return the summary of a host module's result, with the settings that differ on existing interfaces."""
+    settings = [f"{key} of {each['after_header']} is {value} instead of {each['after'][key]}" for each in result.get("diff") or ()
+                if each.get("after_header", "").startswith("link ") for key, value in each["before"].items() if key in each["after"] and key != "up"]
+    return f"{result['plan']['text']} Settings: {first_few(settings)}." if settings else str(result["plan"]["text"])

@@ -23,7 +23,7 @@ class Uplinks(RoleSettings):
 
     @cached_property
     def wanted(self) -> list[dict[str, Any]]:
-        return [{**each, "docker_firewall": True} if "managed_bridge" in each and self.variables.flag("ovn_docker_firewall") else each
+        return [{**each, "docker_firewall": True} if self.variables.flag("ovn_docker_firewall") else each
                 for each in host_uplinks(self.site.resources.uplinks, self.site.host.uplink_parents, self.site.run.removing)]
 
     @cached_property

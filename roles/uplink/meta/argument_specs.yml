@@ -340,7 +340,8 @@ argument_specs:
             version_added: 0.4.0
       ovn_docker_firewall:
         description:
-          - Whether to let the traffic of managed bridges pass Docker's firewall. See O(overlay.ovn.uplink#module:docker_firewall).
+          - Whether to let the traffic of managed bridges, and of uplinks on other Linux bridges, pass Docker's firewall.
+            See O(overlay.ovn.uplink#module:docker_firewall).
         type: bool
         default: false
         version_added: 0.3.0

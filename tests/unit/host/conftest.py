@@ -168,6 +168,7 @@ def host(tmp_path, schema_root, namespaces, monkeypatch):
     units = tmp_path / "units"
     units.mkdir()
     monkeypatch.setattr(boot, "UNITS", str(units))
+    monkeypatch.setattr(boot, "DEVICE_MANAGERS", [tmp_path / "no udev"])
     monkeypatch.setattr(config_files, "ETC", tmp_path / "etc")
     monkeypatch.setattr("ansible_collections.overlay.ovn.plugins.module_utils.system.units.SYSTEMCTL", "true")
     monkeypatch.setattr("ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records.RECORDS", tmp_path / "etc" / "containers")

@@ -55,13 +55,13 @@ def test_a_parent_that_was_up_stays_up(host):
 def test_settings_that_the_card_had_come_back(host):
     host.card("eth1")
     ip("link", "set", "eth1-wire", "down")
-    for key, value in (("disable_ipv6", "1"), ("forwarding", "1")):
+    for key, value in (("disable_ipv6", "0"), ("forwarding", "1")):
         with open(f"/proc/sys/net/ipv6/conf/eth1/{key}", "w", encoding="ascii") as file:
             file.write(value)
     host.run("uplink", **PHYSICAL)
     assert quiet("eth1") == ("1", "0")
     host.run("uplink", **ABSENT)
-    assert quiet("eth1") == ("1", "1")
+    assert quiet("eth1") == ("0", "1")
 
 
 def test_drift_is_repaired(wired):

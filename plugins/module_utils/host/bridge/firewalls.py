@@ -17,6 +17,7 @@ from typing import Any
 from ...firewall import firewalld
 from ...firewall.rules import IPTABLES, Packet, Rule, Table, read_iptables
 from ...system.commands import CommandError, command_output
+from .forwarding import default_interfaces
 from .published import Publication
 from .spec import Bridge
 
@@ -44,7 +45,7 @@ def firewall_warnings(bridge: Bridge) -> list[str]:
 def published_port_warnings(publications: Collection[Publication]) -> list[str]:
     """Return a warning for each firewall that drops connections to published ports. firewalld accepts translated connections by default."""
     tables: dict[int, Table] = {version: read_iptables(version) for version in {each.address.version for each in publications}}
-    chains = list(_nft_chains(tables, ("forward",))) if publications else []
+    chains = list(nft_chains(tables, ("forward",))) if publications else []
     found = []
     for each in publications:
         version, table = each.address.version, tables[each.address.version]
@@ -73,8 +74,7 @@ def _packets(bridge: Bridge, version: int, traffic: str) -> list[Packet]:
         return [{**request, "daddr": address, "l4proto": "udp", "dport": "53"}] if bridge.serves_dns else []
     if version not in bridge.routed_versions:
         return []
-    routes = json.loads(command_output("ip", "-json", f"-{version}", "route", "show", "default") or "[]")
-    outside = routes[0].get("dev", "") if routes else ""
+    outside = next(iter(default_interfaces(version)), "")
     inbound = {**new, "iifname": outside, "oifname": bridge.name}
     if traffic == "inbound":
         return [{**inbound, "daddr": str(prefix.network_address)} for prefix in bridge.uplink.sides[version].routes]
@@ -85,8 +85,9 @@ def _firewalld(bridge: Bridge) -> Iterator[tuple[str, str, str]]:
     # An administrator who assigned a zone to the bridge has decided what to allow.
     zones = firewalld.read_zones()
     if zones and not any(bridge.name in zone.values("interfaces") for zone in zones):
+        note = "A reload can delete the rules of ovn_docker_firewall, so run the overlay.ovn.site playbook afterwards. " if bridge.docker_firewall else ""
         yield "firewalld", "traffic", (
-            f"To allow the traffic, run: firewall-cmd --permanent --zone=trusted --change-interface={bridge.name} && firewall-cmd --reload"
+            f"{note}To allow the traffic, run: firewall-cmd --permanent --zone=trusted --change-interface={bridge.name} && firewall-cmd --reload"
         )
 
 
@@ -119,7 +120,7 @@ def _iptables_remedy(bridge: Bridge, version: int, table: Table, traffic: str) -
     return "Docker's firewall" if docker else program, f"{opening}, now and after every reboot, run: {commands}"
 
 
-def _nft_chains(iptables: Mapping[int, Table], hooks: Collection[str]) -> Iterator[tuple[dict[str, Any], Table]]:
+def nft_chains(iptables: Mapping[int, Table], hooks: Collection[str]) -> Iterator[tuple[dict[str, Any], Table]]:
     """Yield the base chains of other software at these hooks, each with its table."""
     # firewalld and iptables also store their rules in nftables, and are checked separately.
     checked = {(NFT_FAMILIES[version], "filter", chain) for version, table in iptables.items() if table.in_nftables for chain in table.policies}
@@ -134,7 +135,7 @@ def _nft_chains(iptables: Mapping[int, Table], hooks: Collection[str]) -> Iterat
 
 
 def _nftables(bridge: Bridge, iptables: Mapping[int, Table]) -> Iterator[tuple[str, str, str]]:
-    for chain, table in _nft_chains(iptables, ("forward", "input")):
+    for chain, table in nft_chains(iptables, ("forward", "input")):
         family, name = chain["family"], chain["table"]
         effects = {traffic: effect for traffic, (hook, effect) in TRAFFIC.items() if hook == chain["hook"]}
         versions = [version for version in bridge.settings.families if family in ("inet", NFT_FAMILIES[version])]

@@ -12,13 +12,16 @@ therefore enabled at boot by a unit that runs after Docker, instead of by the sy
 
 from __future__ import annotations
 
+import json
 import shlex
+import socket
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 from ...firewall.rules import read_iptables
+from ...system.commands import command_output
 from ...system.units import unit_state
 from ..links.actions import SetSysctl, Step
 from ..links.boot import Unit, unit_steps
@@ -96,7 +99,7 @@ class Kernel:
 
 def forwarding_steps(links: Links, uplink: str, versions: Collection[int]) -> tuple[list[Step], list[str], list[Run]]:
     """Return the steps, warnings and boot actions for an uplink that needs forwarding for these IP versions and no others."""
-    path = etc("overlay-ovn", "bridges", "forwarding.json")
+    path = _record_file()
     record = read_record(path)
     enabling: list[Step] = []
     restoring: list[Step] = []
@@ -131,15 +134,31 @@ def forwarding_steps(links: Links, uplink: str, versions: Collection[int]) -> tu
 
 
 def _late_unit_steps(versions: Collection[int]) -> list[Step]:
-    unit = Unit(LATE_UNIT, "IP forwarding for managed OVN uplink bridges", (*_boot_actions(versions), *([_silence_nics()] if 4 in versions else [])),
+    unit = Unit(LATE_UNIT, "IP forwarding for managed OVN uplink bridges", tuple(_boot_actions(versions)),
                 before="", after=" ".join(("network.target", *DOCKER_UNITS)))
     return unit_steps(unit) if versions else unit_removal_steps(LATE_UNIT)
 
 
-def _silence_nics() -> Run:
-    """Return the action that disables IPv4 forwarding on the NICs again. They exist before Docker enables it on every interface."""
-    names = f"grep -ls '^{MARK} nic ' /sys/class/net/*/ifalias | cut -d/ -f5"
-    return Run(("sh", "-c", f"{names} | xargs -I NIC sysctl --ignore -w net/ipv4/conf/NIC/forwarding=0"))
+def _record_file() -> Path:
+    return etc("overlay-ovn", "bridges", "forwarding.json")
+
+
+def default_interfaces(version: int) -> list[str]:
+    """Return the interface of each default route of the host, which is an empty string for a multipath route."""
+    return [each.get("dev", "") for each in json.loads(command_output("ip", "-json", f"-{version}", "route", "show", "default") or "[]")]
+
+
+def advertisement_warnings() -> list[str]:
+    """Return a warning if the host lacks an IPv6 default route, and its main interface appeared after a bridge had enabled forwarding."""
+    original = read_record(_record_file()).get("ipv6", {}).get("original")
+    if not original or default_interfaces(6):
+        return []
+    return [
+        f"{socket.gethostname()} has no IPv6 default route, and ignores router advertisements on {name} because a managed bridge enabled IPv6 "
+        f"forwarding. Run 'sysctl -w net/ipv6/conf/{name}/accept_ra=2' and add that setting to /etc/sysctl.d. Use 0 if the network has no IPv6."
+        for name in dict.fromkeys(default_interfaces(4))
+        if f"{name}/accept_ra" not in original and [read_sysctl("ipv6", name, key) for key in ("accept_ra", "forwarding", "disable_ipv6")] == ["1", "1", "0"]
+    ]
 
 
 def _enabled(original: Mapping[str, str]) -> dict[str, str]:

@@ -14,13 +14,19 @@ import os
 import re
 import shlex
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Any
 
+from ...system.units import systemctl_command
 from .actions import AddNetns, AddPair, AddSymlink, DeleteFile, SetSysctl, Step, WriteFile
+from .config_files import SetFile
 from .files import read_text
+from .programs import Run
 
 UNITS = "/etc/systemd/system"
 WANTED_BY = "multi-user.target"
+# Device units exist only while both systemd and udev run.
+DEVICE_MANAGERS = ("/run/systemd/system", "/run/udev/control")
 # Actions whose failure is ignored: the interface or namespace may already exist, and the kernel may lack IPv6.
 MAY_FAIL = (AddNetns, AddPair, SetSysctl, tuple)
 # Seconds to wait for the required interface at boot, and seconds between later retries.
@@ -31,7 +37,8 @@ PATIENCE, AGAIN = 15, 5
 class Unit:
     """A unit that runs `actions` at boot. A nested tuple of actions stops at its first failure.
 
-    `title` is the description, `before` and `after` order the unit, and `needs` is an interface to wait for.
+    `title` is the description, `before` and `after` order the unit, and `needs` is an interface to wait for. With `repeats`,
+    the unit runs again whenever that interface is recreated.
     """
 
     name: str
@@ -40,16 +47,32 @@ class Unit:
     before: str = "ovn-controller.service"
     after: str = "network.target"
     needs: str | None = None
+    repeats: bool = False
+
+    @property
+    def devices(self) -> list[str]:
+        """The device units that start this unit, escaped as in systemd.unit(5)."""
+        if not (self.repeats and self.needs):
+            return []
+        name = re.sub(rb"[^\w.]", lambda match: b"\\x%02x" % ord(match[0]), self.needs.encode()).decode()
+        return [f"sys-subsystem-net-devices-{name}.device"]
 
 
 def unit_steps(unit: Unit) -> list[Step]:
     """Return the steps that write and enable the unit, or delete it if it has no actions. Skip hosts without a writable unit directory."""
     path, wanted = f"{UNITS}/{unit.name}.service", f"{UNITS}/{WANTED_BY}.wants/{unit.name}.service"
     now, text = read_text(path).rstrip("\n"), unit_text(unit) if unit.actions else ""
-    if now == text and os.path.lexists(wanted) == bool(text) or not os.access(UNITS, os.W_OK):
+    old = sorted(Path(UNITS).glob(f"*.device.wants/{unit.name}.service")) if ".device" in now else []
+    new = [Path(UNITS, f"{each}.wants", f"{unit.name}.service") for each in unit.devices]
+    if now == text and os.path.lexists(wanted) == bool(text) and old == new or not os.access(UNITS, os.W_OK):
         return []
     before, after = ({"text": each} if each else {} for each in (now, text))
-    return [Step(f"unit {unit.name}", before, after, _written(path, wanted, text), _written(path, wanted, now))]
+    actions = (*(SetFile(each, "") for each in old), *_written(path, wanted, text), *(AddSymlink(str(each), path) for each in new))
+    undo = (*(SetFile(each, "") for each in new), *_written(path, wanted, now), *(AddSymlink(str(each), path) for each in old))
+    if new and all(map(os.path.exists, DEVICE_MANAGERS)):
+        # A device cannot start a unit that is still active from the last boot. Stopping it runs no command.
+        actions += (Run(systemctl_command("daemon-reload")), Run(systemctl_command("stop", f"{unit.name}.service")))
+    return [Step(f"unit {unit.name}", before, after, actions, undo)]
 
 
 def has_unit(name: str) -> bool:
@@ -75,7 +98,7 @@ def unit_text(unit: Unit) -> str:
         "",
         "[Service]",
         "Type=oneshot",
-        "RemainAfterExit=yes",
+        f"RemainAfterExit={'no' if unit.devices else 'yes'}",
         "# systemd may still try what an earlier version said.",
         f"ExecCondition=grep -q {version} {UNITS}/{unit.name}.service",
         *(f"ExecStart={line}" for line in lines),
@@ -83,7 +106,7 @@ def unit_text(unit: Unit) -> str:
         f"RestartSec={AGAIN}",
         "",
         "[Install]",
-        f"WantedBy={WANTED_BY}",
+        f"WantedBy={' '.join([WANTED_BY, *unit.devices])}",
     ])
 
 

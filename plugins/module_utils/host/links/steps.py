@@ -15,6 +15,9 @@ QUIET = {"disable_ipv6": "1", "forwarding": "0"}
 def quiet_steps(link: Link) -> list[Step]:
     """The host shall not speak IPv6 on the uplink's wire; a kernel without IPv6 does not anyway."""
     now = {key: read_sysctl("ipv6", link.name, key) for key in QUIET}
+    # Enabling forwarding for the host overwrites that of every interface, where it has no effect without IPv6.
+    if now["disable_ipv6"] == "1":
+        return []
     return sysctl_steps(link.name, {key: value for key, value in QUIET.items() if now[key] not in (None, value)}, now)
 
 

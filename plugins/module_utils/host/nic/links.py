@@ -147,7 +147,7 @@ def repaired_host_end(context: NicContext) -> list[Step]:
     before = {key: getattr(host, key) for key in wanted}
     if context.state.bridge:
         wanted, before = {**wanted, "master": ""}, {**before, "master": context.state.bridge}
-    loud = {each: value for each, value in QUIET.items() if context.state.sysctls.get(each) not in (None, value)}
+    loud = _sysctl_repairs(context)
     actions: tuple = tuple(SetSysctl(family, nic.name, key, value) for (family, key), value in loud.items())
     undo: tuple = tuple(SetSysctl(family, nic.name, key, context.state.sysctls[family, key]) for family, key in loud)
     if wanted:
@@ -156,6 +156,18 @@ def repaired_host_end(context: NicContext) -> list[Step]:
     before.update({f"{family}.{key}": context.state.sysctls[family, key] for family, key in loud})
     wanted = {**wanted, **{f"{family}.{key}": value for (family, key), value in loud.items()}}
     return [Step(host_end(nic), before, wanted, actions, undo)] if actions else []
+
+
+def _sysctl_repairs(context: NicContext) -> dict[tuple[str, str], str]:
+    """Return the settings that differ, unless all differences are harmless ones that udev or Docker cause at every boot.
+
+    On an interface without an address, both modes of rp_filter drop all packets before they can be forwarded. With the kernel datapath,
+    whose bridges are no TAP devices, the packets do not even reach the IP stack.
+    """
+    current, rp_filter = context.state.sysctls, ("ipv4", "rp_filter")
+    different = {each: value for each, value in QUIET.items() if current.get(each) not in (None, value)}
+    protected = current.get(rp_filter) != "0" or context.bridge and not context.bridge.is_tap
+    return {} if protected and different.keys() <= {rp_filter, ("ipv4", "forwarding")} else different
 
 
 def representor_steps(context: NicContext) -> list[Step] | Fault:

@@ -34,6 +34,8 @@ def native_wire(links: Links, uplink: Uplink, parent: UplinkParent, wiring: Curr
     if not parent.managed and (inner is None or inner.master != bridge.index):
         steps = keep_address_steps(bridge, others) + steps
     at_boot = uplink.at_boot(tuple(action for step in _new_pair(uplink, bridge, inner) for action in step.actions), parent.name)
+    # This task creates a managed bridge itself, and the unit must not run at the same time.
+    at_boot = replace(at_boot, repeats=not parent.managed)
     return WiringPlan(uplink.own_bridge, names[1], None, frozenset(names), steps, anew=not _is_whole(inner, outer), at_boot=at_boot)
 
 
@@ -47,6 +49,15 @@ def native_warnings(links: Links, uplink: Uplink, bridge: Link) -> list[str]:
         f"Add an external interface (ip link set INTERFACE master {bridge.name}), and make that persistent in the host's network "
         "configuration."
     )]
+
+
+def detachment_warnings(links: Links, uplink: Uplink, bridge: Link) -> list[str]:
+    """Return a warning if OVN's port exists but is in no bridge."""
+    port = links.get(uplink_pair(uplink.name)[0])
+    if not port or port.master:
+        return []
+    return [f"The uplink {uplink.name} was disconnected, because {port.name} was no longer a port of {bridge.name}. "
+            "Another program recreated the bridge or removed the port."]
 
 
 def _other_ports(links: Links, uplink: Uplink, bridge: Link) -> set[str]:

@@ -49,7 +49,7 @@ class Uplink:
     def at_boot(self, actions: tuple = (), needs: str | None = None) -> Unit:
         """The unit that does this to its links at each start of the host, when the one that it C(needs) is there."""
         number = uplink_bridge(self.name).removeprefix("ovn")
-        return Unit(f"overlay-ovn-uplink-{number}", f"Links of the OVN uplink {self.name}", actions, needs=needs)
+        return Unit(f"overlay-ovn-uplink-{number}", f"Links of the OVN uplink {self.name}", actions, needs=needs, repeats=True)
 
 
 def read_uplink(params: dict) -> Uplink:

@@ -12,6 +12,7 @@ from typing import Any
 from ...errors import Fault, InvalidInput, Refused, sure
 from ...host.bridge.conflicts import host_conflicts, mutual_conflicts, name_in_use
 from ...host.bridge.firewalls import firewall_warnings
+from ...host.bridge.forwarding import advertisement_warnings
 from ...host.bridge.nftables import ruleset
 from ...host.bridge.plan import BridgePlan, expected_link, ovs_rows, plan_bridge
 from ...host.bridge.spec import Bridge
@@ -58,7 +59,7 @@ def plan_managed(
     if not check_mode:
         _require_programs(bridge)
     plan = plan_bridge(links, bridge, userspace=uplink.datapath_type == "netdev")
-    plan.warnings += warnings + firewall_warnings(bridge)
+    plan.warnings += warnings + firewall_warnings(bridge) + (advertisement_warnings() if 6 in bridge.routed_versions else [])
     if bridge.settings.is_ovs:
         return UplinkParent(OVS, bridge.name, None), WiringPlan(bridge.name, rows=ovs_rows(bridge, uplink.datapath_type)), plan
     parent = UplinkParent(NATIVE, bridge.name, expected_link(links, bridge), managed=True)
@@ -73,7 +74,7 @@ def _require_programs(bridge: Bridge) -> None:
 
 
 def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
-    """Return the firewall warnings, or raise InvalidInput if the host cannot have these bridges.
+    """Return the warnings about the host, or raise InvalidInput if the host cannot have these bridges.
 
     Each item of `uplinks` has parameters of the uplink module.
     """
@@ -89,4 +90,5 @@ def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     faults += mutual_conflicts(valid)
     if faults:
         raise InvalidInput(faults)
-    return {"changed": False, "firewalls": [warning for bridge in valid for warning in firewall_warnings(bridge)]}
+    return {"changed": False, "firewalls": [warning for bridge in valid for warning in firewall_warnings(bridge)],
+            "advertisements": advertisement_warnings()}

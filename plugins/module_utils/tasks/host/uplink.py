@@ -5,17 +5,20 @@
 
 from __future__ import annotations
 
+import socket
 from functools import partial
 
 from ...arguments import OPEN_VSWITCH, STATE, merge
-from ...errors import InvalidInput, sure
+from ...errors import InvalidInput
+from ...host.bridge.br_netfilter import blockages
+from ...host.bridge.docker import bridged_docker_steps
 from ...host.bridge.plan import plan_removal
 from ...host.links.boot import unit_steps
-from ...host.links.links import Links
+from ...host.links.links import Link, Links
 from ...host.ovs.apply import Notes, apply_host, host_database, require_interface
 from ...host.ovs.bridges import mapping_warnings
 from ...host.uplink.leaving import leaving_steps, require_unused
-from ...host.uplink.native import native_warnings, native_wire
+from ...host.uplink.native import detachment_warnings, native_warnings, native_wire
 from ...host.uplink.network_managers import manager_warnings
 from ...host.uplink.parent import NATIVE, OVS, PHYSICAL, UplinkParent, find_parent
 from ...host.uplink.physical import physical_wire
@@ -69,6 +72,10 @@ def _present(session: Session, links: Links, uplink: Uplink, params: dict, check
         bridge = plan_removal(links, uplink.name, uplink.parent)
         parent = find_parent(session, links, uplink)
         wire = _wire(links, uplink, parent, wiring)
+    existing_bridge = parent.link if parent.kind == NATIVE and not parent.managed else None
+    docker_firewall = bool(params.get("docker_firewall"))
+    bridge.after += bridged_docker_steps(uplink.name, parent.name if existing_bridge and docker_firewall else None)
+    bridge.warnings += detachment_warnings(links, uplink, existing_bridge) if existing_bridge else []
     result = apply_host(
         session, params, check_mode, partial(present_want, uplink=uplink, wire=wire),
         before=bridge.before + wire.steps,
@@ -79,11 +86,17 @@ def _present(session: Session, links: Links, uplink: Uplink, params: dict, check
     if wire.port and not (check_mode and result["changed"]):
         require_interface(session, wire.port)
     warnings = mapping_warnings(session) + bridge.warnings
-    if parent.kind == NATIVE and not parent.managed:
-        warnings += native_warnings(links, uplink, sure(parent.link))
+    if existing_bridge:
+        warnings += native_warnings(links, uplink, existing_bridge) or _firewall_warnings(links, uplink, existing_bridge, docker_firewall)
     if parent.kind == PHYSICAL and parent.link and parent.link.alias != uplink.alias:
         warnings += manager_warnings(parent.link, uplink.mtu)
     return {**result, "warnings": warnings, "bridge": wire.bridge, "type": parent.kind, "parent": parent.name}
+
+
+def _firewall_warnings(links: Links, uplink: Uplink, bridge: Link, docker_firewall: bool) -> list[str]:
+    """This module does not know the uplink's subnets, so IPv6 counts if the host uses it on the bridge."""
+    versions = (4, 6) if any(":" in each for each in links.global_addresses(bridge)) else (4,)
+    return [] if uplink.vlan else [f"On {socket.gethostname()}, {each.problem}. {each.remedy}" for each in blockages(bridge.name, versions, docker_firewall)]
 
 
 def _notes(uplink: Uplink, wiring: CurrentWiring, wire: WiringPlan) -> Notes:
@@ -115,7 +128,7 @@ def _absent(session: Session, links: Links, uplink: Uplink, params: dict, check_
     result = apply_host(
         session, params, check_mode, partial(absent_want, uplink=uplink),
         # First: a host whose mapping is gone is not looked at again.
-        before=unit_steps(uplink.at_boot()) + bridge.before,
+        before=unit_steps(uplink.at_boot()) + bridged_docker_steps(uplink.name, None) + bridge.before,
         after=leaving_steps(links, uplink, wiring),
         notes=Notes(last=partial(absent_want, uplink=uplink, restored=restored)) if restored else Notes(),
     )

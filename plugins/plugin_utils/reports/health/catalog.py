@@ -36,7 +36,8 @@ CHECKS = {
     "flow-restore-wait": Check(ERROR, "Run 'ovs-vsctl remove Open_vSwitch . other_config flow-restore-wait' on {host}."),
     "chassis-unconfigured": Check(ERROR, f"Restore any bridges that other tools had created, then run {SITE}."),
     "host-address": Check(ERROR, f"Restore the address, or correct ovn_encap_ip and run {SITE}. To renumber a central host, see the RAFT cluster guide."),
-    "chassis-database": Check(ERROR, "If the host belongs to another deployment, remove it from this inventory. "
+    "chassis-database": Check(ERROR, f"If the address of the only central host has changed, run {SITE}. "
+                                     "If the host belongs to another deployment, remove it from this inventory. "
                                      f"Otherwise, decommission it there or restore ovn-remote, and run {SITE}."),
     "chassis-identity": Check(ERROR, "Check that the inventory connects to the right machine. Then correct ovn_system_id, or restore the host's system ID."),
     "chassis-duplicate": Check(ERROR, "Stop ovn-controller on the other host, which may be a clone. Give it its own system ID and certificate."),
@@ -57,6 +58,7 @@ CHECKS = {
     "conntrack-full": Check(ERROR, "Raise the limit of tracked connections."),
     "chassis-lag": Check(ERROR, "Check the CPU load of ovn-controller on the host and read /var/log/ovn/ovn-controller.log."),
     "uplink-down": Check(ERROR, f"Run {SITE} to attach the host to the uplink."),
+    "uplink-firewall": Check(ERROR, "Allow forwarding between the ports of the uplink's Linux bridge on {host}."),
     "uplink-gateway": Check(ERROR, "Check the cable, the switch port and the VLAN of the uplink on {host}."),
     "uplink-mtu": Check(ERROR, "Raise the MTU of the interface, or lower bridge_mtu of the network."),
     FEATURE: Check(ERROR, f"Run {SITE} to configure the feature."),

@@ -49,6 +49,7 @@ LOCAL = {
     "chassis-lag": f"nic-down {ROUTERS}",
     "flows-missing": f"chassis-lag {TRAFFIC}",
     "uplink-down": f"gateway-missing bridge-drift {ROUTERS} {TRAFFIC}",
+    "uplink-firewall": f"ping-failed {ROUTERS}",
     "uplink-gateway": f"ping-failed {ROUTERS}",
     "timer-failed": "metrics-stale backup-age",
     "tunnel-bridge": TUNNELS,

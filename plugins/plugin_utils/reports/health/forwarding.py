@@ -75,6 +75,8 @@ def uplinks(site: Site) -> Iterator[Finding]:
             if outage := _outage(uplink, host):
                 yield Finding("uplink-down", f"{subject} does not work: {outage[0]}", outage[1], host=host)
                 continue
+            for each in uplink.get("firewalls", ()):
+                yield Finding("uplink-firewall", f"{subject}: {each['problem']}", each["remedy"], ERROR if each["certain"] else WARNING, host)
             mtu = required[site.system_ids[host]][name]["mtu"]
             if all(0 < (link["mtu"] or 0) < mtu for link in uplink["interfaces"]):
                 link = uplink["interfaces"][0]
@@ -106,6 +108,8 @@ def _outage(uplink: Result | None, host: str) -> tuple[str, str] | None:
         return f"the bridge {bridge} has no interface to the external network", ""
     if all(link["state"] != "up" for link in links):
         return _describe(links[0]), _remedy(links[0], host, "Check the cable and the switch port.")
+    if port := uplink.get("detached"):
+        return f"{port} is no longer a port of the uplink's Linux bridge, which may have been recreated", ""
     if not uplink["has_flows"]:
         return f"the bridge {bridge} has no flows", f"Run 'ovs-ofctl add-flow {quote(bridge)} priority=0,actions=NORMAL' on {host}."
     return None
