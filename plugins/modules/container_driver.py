@@ -16,6 +16,7 @@ description:
     the NIC that O(overlay.ovn.nic#module:container) reserved. The driver does not access any database.
   - A network of this driver is deleted if it is not listed and has no NIC on the host. Its containers are disconnected, but keep running.
     The driver is deleted with its last network.
+  - The units C(overlay-ovn-docker-networks.service) and C(overlay-ovn-podman-networks.service) create the networks again after a prune.
 requirements:
   - Docker 20.10 or later, or Podman 4.5 or later with netavark 1.6 or later
 extends_documentation_fragment:

@@ -42,7 +42,8 @@ nics:
   description:
     - The NICs. The states V(running), V(stopped) and V(not created) describe the container of a working NIC.
     - A NIC is V(broken) if it is missing on the host, V(disconnected) if the running container lacks it, V(outdated) if the container lacks
-      its addresses, V(misrouted) if it lacks its routes, and V(unknown) if the runtime does not answer.
+      its addresses, V(misrouted) if it lacks its routes, V(overriding) if it overrides the default route of its container, and
+      V(unknown) if the runtime does not answer.
     - C(private_names) are the names of other containers in the container's networks outside OVN.
     - The NICs of a pool also have the keys C(pool) and C(dynamic).
   returned: success

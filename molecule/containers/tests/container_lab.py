@@ -6,12 +6,13 @@
 from __future__ import annotations
 
 import json
+import subprocess
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
-from lab import STATE, Run, comes_true, host, run_playbook_command
+from lab import STATE, Run, comes_true, first_process, host, run_playbook_command
 
 SCENARIO = Path(__file__).parents[1]
 HOSTS = ("host1", "host2")
@@ -47,6 +48,12 @@ def eventually(command: str, on: str = "host1") -> str:
 def fetch(container: str, url: str, on: str = "host1") -> str:
     """Return the client address that a test server sees."""
     return eventually(f"docker exec {container} timeout 10 wget -qO- {url}", on).removeprefix("client ")
+
+
+def resolve_with_musl(container: str, name: str, on: str) -> str:
+    subprocess.run(["musl-gcc", "-static", "-o", f"/proc/{first_process(on)}/root/srv/resolve", SCENARIO / "files/resolve.c"], check=True)
+    sh(f"docker cp /srv/resolve {container}:/bin/", on)
+    return eventually(f"docker exec {container} resolve {name}", on)
 
 
 def compose(project: str, services: dict[str, Any], networks: dict[str, Any], on: str = "host1") -> None:

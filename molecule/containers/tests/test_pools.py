@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
+import json
 import re
 import shutil
 from typing import Any
 
 import pytest
 import yaml
-from container_lab import EACH_HOST, HOSTS, RUN, compose, error, eventually, fetch, load, play, put, sh
+from container_lab import EACH_HOST, HOSTS, RUN, compose, error, eventually, fetch, load, play, put, resolve_with_musl, sh
 from guides import GUIDES, blocks
 from lab import comes_true, first_process, host, restart, underlay
 
@@ -132,6 +133,81 @@ def test_ports(on: str, networks: str) -> None:
         sh("docker rm --force ports", on)
 
 
+@EACH_HOST
+def test_musl(on: str) -> None:
+    assert resolve_with_musl("shop-app-1", "db.ovn", on) == "10.173.1.201"
+
+
+@EACH_HOST
+def test_prune(on: str) -> None:
+    for runtime in ("docker", "podman") if on == "host1" else ("docker",):
+        listing = f"{runtime} network ls --filter driver=ovn --format {{{{.Name}}}} | sort"
+        before = sh(listing, on)
+        assert sh(f"{runtime} system prune --force > /dev/null && {listing}", on) != before
+        assert sh(f"systemctl restart overlay-ovn-{runtime}-networks && {listing}", on) == before
+
+
+def recreate(name: str, network: str, on: str) -> None:
+    """Replace a container with a copy of its inspected settings, as update tools do. Another container takes its address in between."""
+    (old,) = json.loads(sh(f"docker {RUN} --detach --restart always --name {name} --network {network} --dns {DNS} app >&2 && docker inspect {name}", on))
+    put("/root/copy.json", json.dumps({**old["Config"], "HostConfig": old["HostConfig"],
+                                       "NetworkingConfig": {"EndpointsConfig": old["NetworkSettings"]["Networks"]}}), on)
+    sh(f"docker rm --force {name} && docker {RUN} --detach --name successor --network {network} app", on)
+    sh(f"curl -sSf --unix-socket /run/docker.sock --json @/root/copy.json localhost/containers/create?name={name} && docker start {name}", on)
+    copied = old["NetworkSettings"]["Networks"][network]["MacAddress"]
+    assert copied in sh(f"docker inspect {name}", on) and copied in sh("docker exec successor ip link", on)
+
+
+@EACH_HOST
+def test_update_tool(on: str) -> None:
+    recreate("dual", "0-small", on)
+    assert comes_true(lambda: host(on).run("docker exec dual sh -ec 'ping -c 1 successor; ping -c 1 fd42:173:2::1'").rc == 0)
+    identifiers = re.findall(r"inet6 \S+(ff:fe\S+)/", sh("docker exec dual ip address", on))
+    assert len(identifiers) == 2 and len(set(identifiers)) == 1
+    sh("docker rm --force dual successor", on)
+    recreate("updated", NETWORKS[on], on)
+    assert fetch("updated", f"{DATABASES[on]}:6379", on) == address("updated", on)
+    sh("docker rm --force successor", on)
+
+
+def start_vpn(options: str, on: str) -> str:
+    """Start a container with an unused tunnel, and return the command prefix for its network namespace."""
+    sh(f"docker {RUN} --detach --name vpn --cap-add NET_ADMIN --dns {DNS} --network {options} app", on)
+    inside = "nsenter --net --target " + sh("docker inspect --format {{.State.Pid}} vpn", on)
+    assert fetch("vpn", "www.example.com", on) == "198.18.0.11"
+    sh(f"{inside} sh -ec 'ip tuntap add tun0 mode tun; ip link set tun0 up; ip address add 10.8.0.2/24 dev tun0'", on)
+    return inside
+
+
+@EACH_HOST
+@pytest.mark.parametrize("options", ["0-data", "0-data --network blog_default", "0-data -p 8080:80"])
+def test_own_default_route(on: str, options: str) -> None:
+    try:
+        inside = start_vpn(options, on)
+        assert "via 10.173.1.1 " in sh(f"{inside} ip route get 198.18.0.1", on)
+        assert "tun0" in sh(f"{inside} ip route replace default dev tun0 && {inside} ip route get 198.18.0.1", on)
+        assert "(28)" in error(f"{inside} curl -sS -m 1 198.18.0.1", on)
+        if "-p" not in options:
+            assert "(7)" in error(f"{inside} ip link delete tun0 && {inside} curl -sS -m 5 198.18.0.1", on)
+    finally:
+        sh("docker rm --force vpn", on)
+
+
+@EACH_HOST
+def test_later_network_does_not_take_the_traffic(on: str) -> None:
+    sh(f"docker network create 0-a && docker {RUN} --detach --name late --expose 80 --network 0-data app", on)
+    try:
+        for verb, default in (("connect", "172."), ("disconnect", "10.173.1.1 ")):
+            assert f"default via {default}" in sh(f"docker network {verb} 0-a late && docker exec late ip route", on)
+            assert "via 10.173.1.1 " in sh("docker exec late ip route get 198.18.0.1", on)
+    finally:
+        sh("docker rm --force late && docker network rm 0-a", on)
+
+
+def test_undeclared_address() -> None:
+    assert "does not have the address 10.173.1.222" in error(f"docker {RUN} --rm --network 0-apps --ip 10.173.1.222 app true")
+
+
 def test_acls_forbid_ports() -> None:
     assert "allow_published_ports" in error(f"docker {RUN} --rm --network blog_default --network 0-apps -p 8080:80 app true")
 
@@ -173,13 +249,18 @@ def test_reboot() -> None:
         restart(on)
     for on in HOSTS:
         assert_stacks_work(on)
+        assert fetch("updated", f"{DATABASES[on]}:6379", on) == address("updated", on)
     assert comes_true(lambda: host("host1").run("podman exec pod1 wget -qO- db.ovn:6379").rc == 0)
 
 
 def test_status() -> None:
     sh(f"docker {RUN} --detach --name intruder --network-alias db --network proxy app", "host2")
+    inside = start_vpn("0-data", "host1")
+    sh(f"{inside} ip route add 0.0.0.0/1 dev tun0 && {inside} ip route add 128.0.0.0/1 dev tun0")
     report = " ".join(play("status", **variables(3)).text.split())
     sh("docker rm --force intruder", "host2")
+    sh("docker rm --force vpn")
+    assert "container-nic" not in report
     assert "resolve db to intruder" in report and "queries of intruder from" in report
     assert "2 of 3 addresses in use" in report and "apps-10-173" not in report
 

@@ -5,11 +5,8 @@
 
 from __future__ import annotations
 
-import subprocess
-
 import pytest
-from container_lab import EACH_HOST, HOSTS, RUN, SCENARIO, compose, error, eventually, fetch, load, play, put, sh
-from lab import first_process
+from container_lab import EACH_HOST, HOSTS, RUN, compose, error, eventually, fetch, load, play, put, resolve_with_musl, sh
 
 # The default networks of these projects sort before and after net1.
 PROJECTS = ("blog", "shop")
@@ -38,7 +35,8 @@ def assert_projects_work(on: str) -> None:
         assert "via 10.173.1.1 " in sh(f"docker exec {container} ip route get 198.18.0.1", on)
         assert fetch(container, "www.example.com", on) == "198.18.0.11"
         assert fetch(container, "cache", on).startswith("172.")
-        assert "10.173.1.20" in sh(f"docker exec {container} ping -c 1 cache.ovn", on)
+        # Through Docker's DNS server, glibc can list the IPv4-mapped address first, which BusyBox cannot ping.
+        assert "10.173.1.20" in sh(f"docker exec {container} ping -4 -c 1 cache.ovn", on)
 
 
 def test_deploy() -> None:
@@ -55,9 +53,7 @@ def test_project_name_does_not_matter(on: str) -> None:
 
 @EACH_HOST
 def test_short_names_with_musl(on: str) -> None:
-    subprocess.run(["musl-gcc", "-static", "-o", f"/proc/{first_process(on)}/root/srv/resolve", SCENARIO / "files/resolve.c"], check=True)
-    sh(f"docker cp /srv/resolve shop-{on}-1:/bin/", on)
-    assert eventually(f"docker exec shop-{on}-1 resolve podman-host1", on).startswith("10.173.1.")
+    assert resolve_with_musl(f"shop-{on}-1", "podman-host1", on).startswith("10.173.1.")
 
 
 @EACH_HOST

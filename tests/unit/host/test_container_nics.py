@@ -16,11 +16,11 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.features.containers import docker_driver, interfaces, podman_plugin
 from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records import DriverError, holding_namespace, read_nics
-from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.routing import outgoing_interface
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.routing import outgoing_interface, skip_unless_connected
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link
 from ansible_collections.overlay.ovn.plugins.module_utils.host.nic.spec import OPTIONS
 
-from ...support.host_system import start
+from ...support.host_system import start, units
 from .conftest import Host, ip, reaches
 from .test_guest_config import CONFIG
 
@@ -105,10 +105,27 @@ def test_docker_endpoint(host: Host, netns: str) -> None:
     move("ovc2", netns)
     call("EndpointOperInfo", "2")
     assert [outgoing_interface(f"/run/netns/{netns}", 4, source) for source in ("", "10.9.0.2", "10.8.0.2")] == ["ovc2", "ovc2", "other"]
+    add_tunnel(netns)
+    assert [outgoing_interface(f"/run/netns/{netns}", 4, source) for source in ("", "10.9.0.2")] == ["tun0", "ovc2"]
 
 
-def add_bridge_network(netns: str) -> None:
-    for command in ("link add other up type veth", "link set veth0 up", "address add 10.8.0.2/24 dev other", "route add default via 10.8.0.1"):
+def add_tunnel(netns: str) -> None:
+    for command in ("tuntap add tun0 mode tun", "link set tun0 up", "address add 10.7.0.2/24 dev tun0", "route replace default dev tun0"):
+        ip("-n", netns, *command.split())
+
+
+def test_podman_prefers_the_nic_to_a_later_bridge_but_not_to_a_tunnel(host: Host, netns: str) -> None:
+    options, path = nic(netns), f"/run/netns/{netns}"
+    host.run("nic", **{**options, "container": {**options["container"], "order": 101}})
+    podman_plugin.setup(request(), path)
+    add_bridge_network(netns, metric=100)
+    assert outgoing_interface(path, 4) == "eth0"
+    add_tunnel(netns)
+    assert outgoing_interface(path, 4) == "tun0"
+
+
+def add_bridge_network(netns: str, metric: int = 0) -> None:
+    for command in ("link add other up type veth", "link set veth0 up", "address add 10.8.0.2/24 dev other", f"route add default via 10.8.0.1 metric {metric}"):
         ip("-n", netns, *command.split())
 
 
@@ -122,6 +139,7 @@ def move(name: str, netns: str) -> None:
 def test_isolated_network_is_the_last_resort(host: Host, netns: str) -> None:
     options, path = nic(netns), f"/run/netns/{netns}"
     host.four_steps("nic", **{**options, "container": {**options["container"], "isolated": True}})
+    skip_unless_connected("10.9.0.1", path)
     podman_plugin.setup(request(), path)
     podman_plugin.teardown(request(), path)
     podman_plugin.setup(request(), path)
@@ -142,6 +160,14 @@ def test_docker_pool(host: Host, netns: str) -> None:
              "guest_config": {**CONFIG, "addresses": [f"10.9.0.{number}/24"]},
              "container": {"runtime": "docker", "name": f"{netns}-10-9-0-{number}", "network": "0-apps", "pool": netns}} for number in (2, 3)]
     assert [host.run("nics", check=check, nics=nics)["plan"]["kinds"].get("pool") for check in (True, False, False)] == [{"add": 1}, {"add": 1}, None]
+    assert len(units(host)) == 1
+    for each in nics:
+        ip("link", "delete", nic_link(each["iface_id"]))
+    ip("netns", "delete", read_nics("docker")[0].netns)
+    start(host)
+    start(host)
+    assert not host.run("nics", check=True, nics=nics)["changed"]
+    assert interfaces.read_interface(read_nics("docker")[0])["addr_info"] == []
     driver = docker_driver.Driver(host.folder / "never read")
 
     def call(method: str, **fields: Any) -> Any:
@@ -149,11 +175,24 @@ def test_docker_pool(host: Host, netns: str) -> None:
 
     call("CreateNetwork", Options={"com.docker.network.generic": {"network": "0-apps", "pool": "true"}}, IPv4Data=[{"AddressSpace": "LocalDefault"}])
     assert "size: 2" in call("CreateEndpoint", Interface={"Address": "10.9.0.4/24"})["Err"]
+    assert "10.9.0.77" in (undeclared := call("CreateEndpoint", Interface={"Address": "10.9.0.77/24"})["Err"]) and "full" not in undeclared
     assert call("CreateEndpoint", Interface={"Address": "10.9.0.3/24"})["Interface"]["MacAddress"] == nics[1]["hwaddr"]
     assert "allow_published_ports" in call("Join", Options={docker_driver.PORTS: [{"Port": 80}]})["Err"]
     assert call("Join")["Gateway"] == "10.9.0.1"
     ip("link", "set", "ovc1", "up")
     assert host.run("nics", nics=[])["busy"] == [nics[1]["iface_id"]]
+    call("DeleteEndpoint")
+    # A recreated container asks for the MAC address of another NIC, and sets its own routes.
+    assert "Err" not in {**call("CreateEndpoint", Interface={"Address": "10.9.0.2/24", "MacAddress": nics[1]["hwaddr"]}), **call("Join")}
+    ip("link", "set", "ovc1", "address", nics[1]["hwaddr"])
+    move("ovc1", netns)
+    ip("-n", netns, "route", "add", "default", "via", "10.9.0.1")
+    call("EndpointOperInfo")
+    assert nics[0]["hwaddr"] in ip("-n", netns, "link", "show", "ovc1")
+    add_tunnel(netns)
+    assert outgoing_interface(f"/run/netns/{netns}", 4, "10.9.0.2") == "tun0"
+    ip("-n", netns, "link", "delete", "tun0")
+    assert not outgoing_interface(f"/run/netns/{netns}", 4)
     call("DeleteEndpoint")
     namespace = Path("/run/netns", read_nics("docker")[0].netns)
     for each in nics:

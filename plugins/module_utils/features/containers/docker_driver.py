@@ -50,6 +50,7 @@ class Endpoint(NamedTuple):
 
     nic: ContainerNic | None
     selected: bool
+    copied_hwaddr: str = ""
 
 
 @dataclass
@@ -66,7 +67,9 @@ class Driver:
         handlers: dict[str, Callable[[Message], Message]] = {
             "CreateNetwork": _create_network, "DeleteNetwork": _delete_network,
             "CreateEndpoint": self._create_endpoint, "Join": self._join, "DeleteEndpoint": self._delete_endpoint,
-            "EndpointOperInfo": self._endpoint_info, "Leave": self._leave,
+            "Leave": self._leave,
+            # Docker sends these when a container has joined a network, and when its default route moves to or from an endpoint.
+            **dict.fromkeys(("EndpointOperInfo", "ProgramExternalConnectivity", "RevokeExternalConnectivity"), self._configure),
         }
         try:
             return handlers[method](request) if method in handlers else CONSTANT_REPLIES.get(method)
@@ -79,7 +82,7 @@ class Driver:
         instance, hwaddr = options.get("instance", ""), (request.get("Interface") or {}).get("MacAddress", "")
         if address := (request.get("Interface") or {}).get("Address"):
             lent = find_pool_nic(read_nics(DOCKER, network), address.partition("/")[0], hwaddr)
-            self.endpoints[request["EndpointID"]] = Endpoint(lent, True)
+            self.endpoints[request["EndpointID"]] = Endpoint(lent, True, "" if hwaddr == lent.hwaddr else hwaddr)
             return {"Interface": {"AddressIPv6": lent.address(6), "MacAddress": "" if hwaddr else lent.hwaddr}}
         # The container's project is not known yet. Join checks it.
         project = next((each.compose_project for each in read_nics(DOCKER, network) if each.instance == instance), "") if instance else ""
@@ -156,31 +159,39 @@ class Driver:
         """Start waiting for the interface, and return the reply to Join with the gateways of these IP versions."""
         netns, addressed = sandbox_path(self.daemon, request["SandboxKey"]), bool(self.endpoints[request["EndpointID"]].nic)
         # Docker fails on a duplicate route, and accepts a gateway for an interface without an address only with a route to it.
-        taken = {to for each in list(self.attachments.values()) if each.netns == netns for to, _via in each.routes}
+        taken = {to for each in list(self.attachments.values()) if each.netns == netns and not each.left for to, _via in each.routes}
         routes = nic.specific_routes if addressed else [(f"{nic.gateway(4)}/32", None)] if gateways else []
-        attachment = Attachment(nic, _interface_name(request), netns, addressed, container, [each for each in routes if each[0] not in taken])
+        attachment = Attachment(nic, _interface_name(request), netns, addressed, container, [each for each in routes if each[0] not in taken],
+                                has_gateway=4 in gateways and bool(nic.gateway(4)), copied_hwaddr=self.endpoints[request["EndpointID"]].copied_hwaddr)
         self.attachments[request["EndpointID"]] = attachment
-        threading.Thread(target=attachment.configure_when_moved, daemon=True).start()
+        threading.Thread(target=attachment.configure_when_moved, args=(os.path.exists(netns), lambda: self._others(attachment)), daemon=True).start()
         return {
             "InterfaceName": {"SrcName": attachment.interface, "DstPrefix": "eth"},
             "StaticRoutes": [{"Destination": to, "RouteType": NEXT_HOP if via else CONNECTED, "NextHop": via or ""} for to, via in attachment.routes],
             **{key: nic.gateway(version) for version, key in ((4, "Gateway"), (6, "GatewayIPv6")) if version in gateways},
         }
 
-    def _endpoint_info(self, request: Message) -> Message:
+    def _others(self, attachment: Attachment) -> list[Attachment]:
+        """Return the other configured NICs of the same container."""
+        return [each for each in list(self.attachments.values()) if each.netns == attachment.netns and each.configured and each is not attachment]
+
+    def _configure(self, request: Message) -> Message:
         if attachment := self.attachments.get(request["EndpointID"]):
             attachment.configure()
         return {}
 
     def _leave(self, request: Message) -> Message:
-        if attachment := self.attachments.pop(request["EndpointID"], None):
-            attachment.finished = True
+        if attachment := self.attachments.get(request["EndpointID"]):
+            attachment.left = True
         return {}
 
     def _delete_endpoint(self, request: Message) -> Message:
         self._leave(request)
         self.endpoints.pop(request["EndpointID"], None)
         delete_interface(_interface_name(request), own_namespace())
+        if attachment := self.attachments.pop(request["EndpointID"], None):
+            for each in self._others(attachment):
+                each.configure()
         return {}
 
 

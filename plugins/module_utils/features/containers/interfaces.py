@@ -21,7 +21,6 @@ from .records import ContainerNic, DriverError, NicInUse
 
 # The kernel deletes the interfaces of an exited container asynchronously.
 RELEASE_SECONDS = 2
-METRIC = 100
 
 
 def ip(netns: str, *arguments: str, stdin: str = "") -> str:
@@ -79,16 +78,26 @@ def create_interface(nic: ContainerNic, name: str, netns: str, wait: bool = True
         time.sleep(0.1)
 
 
-def configure_interface(nic: ContainerNic, name: str, netns: str) -> None:
+def configure_interface(nic: ContainerNic, name: str, netns: str, metric: int) -> None:
     """Bring the interface up with the NIC's addresses and routes. An isolated network gets no default route."""
     if nic.address(6):
         run("nsenter", f"--net={netns}", "sysctl", "-w", f"net/ipv6/conf/{name}/accept_ra=0", f"net/ipv6/conf/{name}/disable_ipv6=0")
-    metric, routes = METRIC + nic.order, nic.specific_routes if nic.isolated else nic.routes
+    routes = nic.specific_routes if nic.isolated else nic.routes
     ip(netns, "-batch", "-", stdin="".join([
         f"link set dev {name} up\n",
         *(f"address replace {each} dev {name}{' nodad' if ':' in each else ''}\n" for each in nic.addresses),
         *(f"route append {to}{f' via {via}' if via else ''} dev {name} metric {metric}\n" for to, via in routes),
     ]))
+
+
+def restore_hwaddr(nic: ContainerNic, name: str, netns: str) -> None:
+    """Give an interface the MAC and link-local addresses that its logical port accepts, and announce them to the neighbors."""
+    mac = nic.hwaddr.replace(":", "")
+    run("nsenter", f"--net={netns}", "sysctl", "--ignore", "-w", f"net/ipv4/conf/{name}/arp_notify=1", f"net/ipv6/conf/{name}/ndisc_notify=1")
+    ip(netns, "link", "set", "dev", name, "address", nic.hwaddr)
+    if nic.address(6):
+        ip(netns, "-6", "address", "flush", "dev", name, "scope", "link")
+        ip(netns, "address", "replace", f"fe80::{int(mac[:4], 16) ^ 0x200:x}:{mac[4:6]}ff:fe{mac[6:8]}:{mac[8:]}/64", "dev", name, "nodad")
 
 
 def delete_interface(name: str, netns: str) -> None:

@@ -12,9 +12,9 @@ from contextlib import suppress
 from typing import Any
 
 from ...errors import OvnError
-from .interfaces import configure_interface, create_interface, delete_interface, read_parents
+from .interfaces import configure_interface, create_interface, delete_interface, read_interfaces, read_parents
 from .records import NO_PORTS, PODMAN, ContainerNic, DriverError, NicInUse, find_nic, find_pool_nic, pool_is_full, read_nics
-from .routing import add_routing_rules, resolvers, skip_unless_connected
+from .routing import Routing, attached_nics, resolvers, skip_unless_connected
 
 INFO = {"version": "1.0.0", "api_version": "1.0.0"}
 
@@ -56,8 +56,9 @@ def setup(request: dict[str, Any], netns: str) -> dict[str, Any]:
     name, pool = options["interface_name"], [each for each in read_nics(PODMAN, request["network"]["name"]) if each.pool]
     nic = _lend_from_pool(pool, options, netns) if pool else _lend_by_name(request, netns)
     try:
-        configure_interface(nic, name, netns)
-        add_routing_rules(nic, name, netns)
+        configure_interface(nic, name, netns, _metric(nic))
+        for each in attached_nics(PODMAN, read_interfaces(netns)):
+            Routing(each, netns).update()
         servers = _resolvers(nic, netns)
     except OvnError:
         delete_interface(name, netns)
@@ -65,6 +66,11 @@ def setup(request: dict[str, Any], netns: str) -> dict[str, Any]:
     subnets = [{"ipnet": nic.address(version), "gateway": nic.gateway(version) or None} for version in (4, 6) if nic.address(version)]
     return {"dns_server_ips": servers, "dns_search_domains": [] if pool else nic.search,
             "interfaces": {name: {"mac_address": nic.hwaddr, "subnets": subnets}}}
+
+
+def _metric(nic: ContainerNic) -> int:
+    """Return a metric below the 100 of Podman's bridges, which can join without a call to this plugin. The order of pools begins at 100."""
+    return 1 + (nic.order if nic.order < 100 else nic.order - 50)
 
 
 def _resolvers(nic: ContainerNic, netns: str) -> list[str]:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Sequence
+from ipaddress import IPv4Address
 from pathlib import Path
 from typing import NamedTuple
 
@@ -98,6 +99,11 @@ def record_files(link: str, nic: ContainerNic | None) -> dict[Path, str]:
     return {RECORDS / f"{link}.{suffix}": json.dumps(values, indent=2) if values else "" for suffix, values in (("options", options), ("json", fields))}
 
 
+def boot_file(link: str) -> Path:
+    """Return the file with the commands that recreate a NIC of a pool."""
+    return RECORDS / f"{link}.boot"
+
+
 def holding_namespace(link: str) -> str:
     """Return the name of the namespace that keeps the guest end of a veth pair away from the host's IP stack."""
     return f"overlay-{link}"
@@ -136,11 +142,19 @@ def find_nic(runtime: str, network: str, names: Sequence[str], hwaddr: str = "",
 
 
 def find_pool_nic(nics: Sequence[ContainerNic], address: str, hwaddr: str = "") -> ContainerNic:
-    """Return the NIC of a pool that has an IPv4 address. Raise DriverError."""
+    """Return the NIC of a pool that has an IPv4 address. Raise DriverError.
+
+    Update tools copy the MAC address of the container that they replace. A requested `hwaddr` is therefore ignored if it has the vendor
+    prefix of the pool, which covers NICs that no longer exist.
+    """
     nic = next((each for each in nics if each.ipv4 == address), None)
     if nic is None:
-        raise DriverError(f"{pool_is_full(nics)} If the container itself asks for {address}, add that to fixed_addresses instead.")
-    if hwaddr and hwaddr.lower() != nic.hwaddr:
+        # Docker does not reveal whether the user chose the address. On its own, it takes the one after the last dynamic address.
+        if not nics or any(each.is_dynamic and IPv4Address(each.ipv4) + 1 == IPv4Address(address) for each in nics):
+            raise DriverError(pool_is_full(nics))
+        raise DriverError(f"pool {nics[0].pool} does not have the address {address}. If --ip or ipv4_address selects it, add it to fixed_addresses. "
+                          "Otherwise, raise the pool's size. Then run the overlay.ovn.site playbook.")
+    if hwaddr and hwaddr.lower()[:8] not in {each.hwaddr[:8] for each in nics}:
         raise DriverError(f"a container in pool {nic.pool} cannot have the MAC address {hwaddr}. Remove --mac-address or mac_address.")
     return nic
 

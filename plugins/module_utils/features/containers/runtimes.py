@@ -21,6 +21,7 @@ from ..timers.program import build_program
 from ..timers.timer import HEADER, PROGRAMS, interpreter
 from . import docker_driver, podman_plugin
 from .records import DOCKER, DRIVER, PODMAN
+from .restorer import Restorer
 
 # An item of the option pools of the container_driver module.
 Pool = dict[str, Any]
@@ -58,9 +59,12 @@ class Runtime(ABC):
 
     name: str
     program: Path
+    # When missing networks are created at boot.
+    restore_order: tuple[str, str]
 
     def __init__(self, host: Host) -> None:
         self.host = host
+        self.restorer = Restorer(host, self.name, *self.restore_order)
 
     def query(self, *arguments: str, check: bool = True) -> str:
         """Return the output of a read-only command of the runtime."""
@@ -101,7 +105,11 @@ class Runtime(ABC):
     def create_network(self, name: str, pool: Pool | None) -> None:
         """Create a network that uses the driver."""
         if self.host.announce(f"Create the {self.name.title()} network {name}."):
-            self.host.run(self.name, "network", "create", "--driver", DRIVER, *self._network_options(name, pool), name)
+            self.host.run(self.name, "network", "create", *self.creation_options(name, pool), name)
+
+    def creation_options(self, name: str, pool: Pool | None) -> list[str]:
+        """Return the options of 'network create'."""
+        return ["--driver", DRIVER, *self._network_options(name, pool)]
 
     def _network_options(self, name: str, pool: Pool | None) -> list[str]:
         return []
@@ -130,6 +138,7 @@ class Runtime(ABC):
 
     def remove_driver(self) -> None:
         """Delete the driver. The caller announces this change."""
+        self.restorer.remove()
         self.program.unlink(missing_ok=True)
         remove_empty_directories(self.program.parent)
 
@@ -138,6 +147,7 @@ class Docker(Runtime):
     """Docker, which calls a socket-activated service."""
 
     name, program = DOCKER, PROGRAMS / "docker-driver"
+    restore_order = "After", "docker.service"
     socket, service = UNITS / "overlay-ovn-docker.socket", UNITS / "overlay-ovn-docker.service"
 
     def _network_options(self, name: str, pool: Pool | None) -> list[str]:
@@ -187,6 +197,7 @@ class Podman(Runtime):
     """Podman, whose network backend netavark runs a plugin."""
 
     name, program = PODMAN, Path("/usr/local/libexec/netavark", DRIVER)
+    restore_order = "Before", "podman-restart.service"
 
     def unmet_requirement(self) -> str:
         if reason := _too_old("Podman", self.info["version"]["Version"], (4, 5)):

@@ -20,7 +20,7 @@ from ...system.commands import CommandError
 from .docker_state import EMBEDDED_DNS, compose_project
 from .interfaces import read_interfaces, read_parents
 from .records import DOCKER, DRIVER, ContainerNic, read_nics
-from .routing import default_nic, is_outranked, outgoing_interface
+from .routing import default_interface, default_nic, is_outranked, outgoing_interface, runtime_interfaces
 from .runtimes import Runtime
 
 RUN_SITE = "Run the overlay.ovn.site playbook."
@@ -31,6 +31,7 @@ PROBLEMS = {
     "disconnected": ("is missing or down in the running container", "Restart the container, or recreate it with --network.", ERROR),
     "outdated": ("lacks its configured addresses in the running container", RESTART, WARNING),
     "misrouted": ("lacks its routes in the running container", RESTART, ERROR),
+    "overriding": ("overrides the default route that was set in the running container", RESTART, WARNING),
 }
 
 
@@ -40,7 +41,8 @@ def driver_findings(runtime: Runtime, networks: Collection[str]) -> Iterator[Fin
         yield Finding("container-driver", f"the network driver for {runtime.name.title()} is missing or stopped", RUN_SITE, ERROR)
     for name in networks:
         if runtime.networks.get(name) != DRIVER:
-            yield Finding("container-driver", f"{runtime.name.title()} has no OVN network {name}", RUN_SITE, ERROR)
+            yield Finding("container-driver", f"{runtime.name.title()} has no OVN network {name}",
+                          f"Run the overlay.ovn.site playbook. After a prune, 'systemctl restart {runtime.restorer.unit.name}' on the host suffices.", ERROR)
 
 
 @dataclass
@@ -64,6 +66,12 @@ class Inspected:
     @property
     def running(self) -> bool:
         return bool(self.details["State"]["Pid"]) and os.path.exists(self.netns)
+
+    @property
+    def controls_routes(self) -> bool:
+        """Whether the container may change its routes, as a VPN client does."""
+        options = self.details["HostConfig"]
+        return bool(options.get("Privileged")) or any(each.upper().removeprefix("CAP_") in ("NET_ADMIN", "ALL") for each in options.get("CapAdd") or ())
 
     @cached_property
     def interfaces(self) -> dict[str, dict[str, Any]]:
@@ -117,8 +125,12 @@ class Inspection:
             return "outdated"
         candidates = [each for each in self.nics if each.hwaddr in container.interfaces and not is_outranked(each, container.networks)]
         # A route through any other type of interface, such as a VPN, is the container's own choice.
-        others = {each["ifname"] for each in container.interfaces.values() if each.get("linkinfo", {}).get("info_kind") in ("veth", "macvlan", "ipvlan")}
+        others = runtime_interfaces(container.interfaces)
         for version in (each for each in (4, 6) if nic.address(each) and nic.gateway(each) and not nic.isolated):
+            if container.controls_routes:
+                if default_interface(container.netns, version) not in {"", *others} and outgoing_interface(container.netns, version) == interface["ifname"]:
+                    return "overriding"
+                continue
             sources = [nic.address(version).partition("/")[0], *([""] if default_nic(candidates, version) == nic else [])]
             if any(outgoing_interface(container.netns, version, each) in {"", *others} - {interface["ifname"]} for each in sources):
                 return "misrouted"

@@ -103,7 +103,9 @@ def _apply(runtime: Runtime, names: Networks, kept: set[str]) -> None:
         runtime.delete_network(name)
     for name in sorted(set(names) - existing | outdated):
         runtime.create_network(name, names[name])
-    if not (names or kept) and runtime.host.announce(f"Delete the {runtime.name.title()} network driver."):
+    if names or kept:
+        runtime.restorer.install({name: runtime.creation_options(name, pool) for name, pool in names.items()}, kept)
+    elif runtime.host.announce(f"Delete the {runtime.name.title()} network driver."):
         runtime.remove_driver()
 
 

@@ -11,16 +11,17 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
-from ...features.containers.records import POOL_NAMESPACE, RUNTIMES, ContainerNic, holding_namespace, read_nics, record_files
+from ...features.containers.records import POOL_NAMESPACE, RUNTIMES, ContainerNic, boot_file, holding_namespace, read_nics, record_files
 from ...network.base.pool_names import DEVICE_PREFIX, address_count
 from ...reconcile.summary import summary
-from ..links.actions import AddNetns, DeleteNetns, Step
+from ..links.actions import DeleteNetns, Step
 from ..links.boot import Unit, unit_steps
 from ..links.config_files import file_steps
 from ..links.links import named_netns, read_sysctl
 from ..links.names import nic_link
 from ..links.programs import Run, disable_checksum_offload
 from .links import LinkPlan
+from .pool_boot import batch_text, pool_unit
 from .spec import unit_name
 from .state import View
 
@@ -32,28 +33,31 @@ def plan_containers(view: View, plan: LinkPlan) -> None:
     # The local port of a bridge in the userspace datapath is a TAP device.
     userspace = bool(view.bridge and view.bridge.is_tap)
     units = {unit.name: unit for unit in plan.at_boot}
+    pools: dict[str, Unit] = {}
     plan.after += _pool_removal_steps(view)
     for nic, state in view.nics:
         link, container = nic_link(nic.iface_id), nic.container
         if not (container and not container.pool) and os.path.exists((own := named_netns(holding_namespace(link))).path):
             plan.after.append(Step(f"network namespace {own}", {"up": True}, {}, (DeleteNetns(own),)))
         if not container:
-            plan.after += _record_steps(link, None)
+            plan.after += file_steps(boot_file(link), "") + _record_steps(link, None)
             continue
         netns, unit = named_netns(container.netns), units[unit_name(link)]
         # With IPv6, the parent would configure the container's addresses and answer for a stopped container.
         setup = (Run((*netns.prefix, "sysctl", "--ignore", "-w", f"net/ipv6/conf/{container.parent}/disable_ipv6=1")),
                  *([disable_checksum_offload(container.parent, netns.prefix)] if userspace else []))
+        batch = batch_text(container, unit.actions, userspace) if container.pool else ""
         if container.pool:
-            # The units of the NICs run in parallel, and would find a namespace that another one has only half created.
-            units[container.netns] = replace(unit, name=container.netns, title=f"Namespace of the OVN pool {container.pool}", actions=(AddNetns(netns),))
+            pools[container.netns] = pool_unit(container)
+            # A NIC that keeps its own unit must not find a namespace that is only half created.
             unit = replace(unit, after=f"{unit.after} {container.netns}.service")
-        units[unit.name] = replace(unit, actions=unit.actions + setup)
+        units[unit.name] = replace(unit, actions=() if batch else unit.actions + setup)
         steps = _record_steps(link, _supported(container))
         if steps or not state.peer:
             steps.insert(0, Step(f"settings of {container.parent} in {netns}", {}, {"ipv6.disable_ipv6": "1"}, setup, setup))
-        plan.before += [(nic, step) for step in steps]
-    plan.at_boot = list(units.values())
+        plan.before += [(nic, step) for step in steps + file_steps(boot_file(link), batch)]
+    # The unit of a pool is written before those of its NICs are deleted.
+    plan.at_boot = [*pools.values(), *units.values()]
 
 
 def _pool_removal_steps(view: View) -> Iterator[Step]:

@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from ...features.containers.interfaces import read_parents
-from ...features.containers.records import RUNTIMES, read_nics
+from ...features.containers.records import RUNTIMES, boot_file, read_nics
 from ..links.actions import Netns
 from ..links.boot import has_unit
 from ..links.links import Link, Links, named_netns
@@ -20,8 +20,8 @@ NAMED = Path("/run/netns")
 
 
 def joined_links(links: Links, known: Iterable[Link], wanted: Collection[str]) -> frozenset[str]:
-    """Return the veth interfaces that lead into persistent namespaces in use, except `wanted`. Only persistent veths have a boot unit."""
-    persistent = [link for link in known if link.is_pair and link.name not in wanted and has_unit(unit_name(link.name))]
+    """Return the veth interfaces that lead into persistent namespaces in use, except `wanted`. Only persistent veths are recreated at boot."""
+    persistent = [link for link in known if link.is_pair and link.name not in wanted and (has_unit(unit_name(link.name)) or boot_file(link.name).exists())]
     if not persistent:
         return frozenset()
     used = set(_identities(Path("/proc").glob("[0-9]*/ns/net")))
