@@ -21,8 +21,7 @@ PACKAGES = {1: "busybox-static crun dnsmasq-base docker-cli docker-compose docke
 DOCKER_CONFIG = json.dumps({"storage-driver": "vfs", "default-runtime": "crun", "exec-opts": ["native.cgroupdriver=cgroupfs"],
                             "runtimes": {"crun": {"path": "/usr/bin/crun", "runtimeArgs": ["--cgroup-manager=disabled"]}}})
 RUN = "run --detach --runtime crun --network net1"
-# The kernel lacks cls_u32 and act_mirred, which ovn_docker_firewall needs.
-VARIABLES = {"ovn_docker_firewall": False, "ovn_container_pools": [
+VARIABLES = {"ovn_container_pools": [
     {"name": "apps", "host": "host1", "network": "net1", "ipv4_range": "10.173.1.64/26", "size": 6, "security_acls": ["web"],
      "fixed_addresses": [{"name": "proxy", "ipv4_address": "10.173.1.200"}]}]}
 EXAMPLE = {**yaml.safe_load((HERE / "containers/example.yml").read_text(encoding="utf-8"))["all"]["vars"],
@@ -43,8 +42,6 @@ def play(name: str) -> str:
 
 
 def test_install_runtimes() -> None:
-    # Docker keeps the FORWARD policy of a host that already forwards packets.
-    output("host1", "echo 1 > /proc/sys/net/ipv4/ip_forward")
     output("host1", f"mkdir -p /etc/docker && echo '{DOCKER_CONFIG}' > /etc/docker/daemon.json")
     for number, packages in PACKAGES.items():
         suite = output(f"host{number}", ". /etc/os-release && echo $VERSION_CODENAME").strip()

@@ -17,7 +17,7 @@ from lab import PROJECT, Instance, ask, comes_true, first_process, host, rows
 GUIDE = (GUIDES / "guide_instances.rst").read_text()
 PINGER = Instance("p", "host1", "net1", "p")
 FILES = Path(os.environ.get("OVN_CACHE", PROJECT / ".cache")) / "vm" / os.environ.get("LAB_SUITE", "trixie")
-DHCP, NSPAWN, NSPAWN_UNIT = blocks(GUIDE, "ini")
+DHCP, _SERVICE, NSPAWN, NSPAWN_UNIT = blocks(GUIDE, "ini")
 # The lab's datapath does not notice a link that is replaced, as the guide says.
 NOTICE = "systemctl restart openvswitch-switch"
 DOMAIN = """<domain type='qemu'><name>{name}</name><memory unit='MiB'>256</memory><cpu><model>qemu64</model><feature policy='disable' name='cx16'/></cpu>
