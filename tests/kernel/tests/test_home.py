@@ -125,6 +125,7 @@ def test_reboot_causes_no_drift():
     reboot()
     assert_bridge_works()
     assert "pool" not in sh("systemctl show --property After network.target") and len(sh("ls /etc/systemd/system/overlay-ovn-nic-*").split()) == 1
+    assert "pool" in sh("systemctl show --property Before networking.service")
     # udev applies the defaults to each new interface, but may or may not be the last writer.
     sh("systemctl restart systemd-sysctl")
     play("drift")

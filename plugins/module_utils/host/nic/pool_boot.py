@@ -20,6 +20,8 @@ from ..links.links import named_netns
 from ..links.programs import Run, disable_checksum_offload
 
 IP, SYSCTL = "ip -force -batch -", "sysctl --quiet --ignore --load=-"
+# The network managers wait for udev, which the new interfaces keep busy. network.target would form a cycle with the units of single NICs.
+AFTER = "systemd-sysctl.service networking.service systemd-networkd.service NetworkManager.service"
 
 
 def pool_unit(nic: ContainerNic) -> Unit:
@@ -33,7 +35,7 @@ def pool_unit(nic: ContainerNic) -> Unit:
     # A nested tuple may fail, as the first stage does for the interfaces that exist.
     actions = (AddNetns(netns), (stage("create", IP),), (stage("host-sysctl", SYSCTL),), stage("pool-sysctl", f"{inside} {SYSCTL}"),
                stage("pool-shell", f"{inside} sh"), stage("host-link", IP), stage("pool-link", f"{inside} {IP}"))
-    return Unit(nic.netns, f"Interfaces of the OVN pool {nic.pool}", actions, after="systemd-sysctl.service",
+    return Unit(nic.netns, f"Interfaces of the OVN pool {nic.pool}", actions, after=AFTER,
                 before="docker.service snap.docker.dockerd.service" if nic.runtime == DOCKER else "network.target")
 
 
