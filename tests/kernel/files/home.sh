@@ -12,7 +12,7 @@ ip link set vec1 name eth0 address 52:54:00:00:00:11
 END
 printf '%s\n' '[keyfile]' 'unmanaged-devices=interface-name:console;interface-name:vec*' > /etc/NetworkManager/conf.d/lab.conf
 printf '%s\n' 'auto eth0' 'iface eth0 inet static' 'address 198.18.0.11/24' 'gateway 198.18.0.1' > /etc/network/interfaces
-rm -f /etc/sysctl.d/bridge.conf
+printf 'net.bridge.bridge-nf-call-%s = 1\n' iptables ip6tables > /etc/sysctl.d/bridge.conf
 ln -sf ../run/systemd/resolve/stub-resolv.conf /etc/resolv.conf
 systemctl unmask systemd-sysctl.service
 systemctl disable NetworkManager.service
