@@ -15,11 +15,12 @@ bugfixes:
   - network - a router without an IPv6 uplink advertises a low preference if the network has external interfaces or tunnels.
   - network - keep the DHCP options and router advertisement settings that the network does not manage.
   - reachability - trace connections from a host on the uplink into a NAT network, and detect a link-local NAT address.
-  - network - programs that use musl, as on Alpine Linux, resolve the names of instances that have no IPv6 address.
+  - network - with the new option ``dns_ipv4_mapped``, programs that use musl, as on Alpine Linux,
+    resolve the names of instances that have no IPv6 address.
 breaking_changes:
   - network - on a managed bridge, NAT also covers the internal routes of NICs. If you route such a prefix on the host yourself and need its
     source addresses, set ``ipv4_nat_routes`` or ``ipv6_nat_routes`` to false on the network.
   - network - the next run updates the rows of existing networks without closing connections. Update the collection on all controllers, because
     an earlier release does not know the new rows.
-  - network - the name of an instance without IPv6 also has an IPv4-mapped address, which ``getent hosts`` prints. Connections still use IPv4.
-    If a script reads that output, use ``getent ahostsv4``, or set ``dns_ipv4_mapped`` to false on the network.
+  - network role - in an IPv4-only network with Docker or Podman NICs or pools, names also have an IPv4-mapped address. Connections still use
+    IPv4. In scripts, use ``getent ahostsv4`` and ``ping -4``, or set ``dns_ipv4_mapped`` to false on the network.

@@ -18,7 +18,6 @@ OUR_MARKS = "overlay_"
 # The UUID of an instance.
 INSTANCE = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 STRAY = re.compile(r"(lxd|incus)_acl0(_\w+)?")
-MAPPED = re.compile(r" ::ffff:[\d.]+")
 NIC_DEFAULTS = (100, 111)
 PORT = {"src": "inport", "dst": "outport"}
 ADDRESSES = re.compile(r"\(ip4\.(src|dst) == \$(lxd_\w+?)((?:_routes)?)_ip4 \|\| ip6\.\1 == \$\2\3_ip6\)")
@@ -80,12 +79,6 @@ def _without_pointers(row: dict) -> None:
 
 def _by_name(records: dict[str, str]) -> dict[str, str]:
     return {name: value for name, value in records.items() if not name.endswith(".arpa")}
-
-
-def _without_mapped(row: dict) -> None:
-    if "records" in row:
-        row["records"] = {name: MAPPED.sub("", value) for name, value in row["records"].items()}
-    each_member(row, "dns_records", lambda each: MAPPED.sub("", each))
 
 
 def _without_empty_records(row: dict) -> None:
@@ -187,11 +180,6 @@ DEVIATIONS = [
         "and `ovn-owned` on DNS rows with one address family. For IPv6 listen addresses outside the uplink's subnet, it sets `mcast_flood` "
         "on the router's uplink port.",
         _without_keys("options", lambda key: key in ("mac_binding_age_threshold", "ct_flush", "ovn-owned", "mcast_flood")),
-    ),
-    Deviation(
-        None,
-        "The DNS name of an instance without IPv6 also has an IPv4-mapped IPv6 address, unless `dns_ipv4_mapped` is false.",
-        _without_mapped,
     ),
     Deviation(
         "Logical_Switch",

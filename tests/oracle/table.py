@@ -96,6 +96,7 @@ BESIDE = [
     ("Load_Balancer", "A forward's default target has its own load balancer. It forwards every protocol but is declared as `sctp`, because "
      "LXD's `tcp` blocks outbound TCP from the same address on some OVN releases."),
     ("ACL", "Rules at priority 700 allow health checks from the router, and hide the internal listen addresses of NAT networks from the uplink."),
+    ("DNS", "Before OVN 24.03, an IPv4-only name also has an IPv4-mapped IPv6 address if the router is the DNS server."),
     ("Logical_Router", "A network without the `network` option has no uplink. LXD automatically uses the uplink if exactly one exists, "
      "so the same LXD command behaves differently after a second uplink is added."),
     ("Logical_Switch", "A network can refer to a DNS zone that does not exist yet, because zones are stored on the name servers instead "

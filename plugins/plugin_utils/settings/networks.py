@@ -118,7 +118,7 @@ class Networks(RoleSettings):
         gateways = self.assumed_gateways if self.work.play_name == "survey" else self.attached_gateways
         return {
             "uplinks": self.free_uplinks if site.run.removing else self.used_uplinks,
-            "networks": network_entries(site.resources.networks, gateways, self.underlay, run_state.load(REJECTED_GATEWAYS, [])),
+            "networks": network_entries(site.resources.networks_with_dns_defaults, gateways, self.underlay, run_state.load(REJECTED_GATEWAYS, [])),
             **{kind: site.resources.given(VARIABLES[kind]) or [] for kind in UNMODIFIED},
             "network_forwards": self.forwards,
             "network_nics": self.nics.ports(site.hosts.chassis),

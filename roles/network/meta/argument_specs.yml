@@ -632,8 +632,10 @@ argument_specs:
           dns_ipv4_mapped:
             description:
               - Whether OVN answers an AAAA query for an instance without IPv6 with its IPv4-mapped address, such as C(::ffff:10.10.1.2).
-                Enabled by default.
-              - Programs that use musl, as on Alpine Linux, cannot resolve the name otherwise. Connections use IPv4 in both cases.
+              - Programs that use musl, as on Alpine Linux, cannot resolve the name otherwise. Connections use IPv4 in both cases, but
+                C(ping) can need C(-4).
+              - By default, OVN does so only before release 24.03, and only if the router is the DNS server. The roles also enable it for a
+                network without IPv6 that has a container pool or a NIC of type C(docker) or C(podman).
             type: bool
             version_added: 0.4.0
           ipv4_dhcp_options:

@@ -126,7 +126,7 @@ def test_names_with_one_address_family_resolve_without_a_server(world):
 def test_musl_resolves_names_without_ipv6(world, tmp_path):
     subprocess.run(["musl-gcc", "-static", "-o", tmp_path / "resolve", "-xc", "-"], input=GETADDRINFO, text=True, check=True)
     world.machines[OUTSIDE].call("serve_dns")
-    for mapped, expected in ((False, []), (None, ["10.0.1.10"])):
+    for mapped, expected in ((False, []), (True, ["10.0.1.10"])):
         world.apply(uplinks=[UPLINK], network_nics=[nic("a1", 10, ipv6_address=None)],
                     networks=[network("a1", **uplinked(nat=True), ipv6_address="none", ipv6_dhcp_stateful=False, dns_ipv4_mapped=mapped)])
         assert world.machines["a1h10"].resolve("a1h10", world.model.nics["a1h10"]["guest_config"], str(tmp_path / "resolve")) == expected

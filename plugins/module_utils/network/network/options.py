@@ -86,7 +86,7 @@ class _NetworkReader:
             chassis_order=self._chassis("chassis_order"),
             nameservers=tuple(self._list("dns_nameservers", forms.address)),
             dns_mode=self.get("dns_mode", "managed"),
-            dns_mapped=self.get("dns_ipv4_mapped", Settings.dns_mapped),
+            dns_mapped=self.get("dns_ipv4_mapped"),
             advertised=self.get("ipv6_ra", True),
             lease=self._lease(sides[4]),
             dhcp_options={version: read_dhcp_options(self.reading, version) for version in (4, 6)},

@@ -105,7 +105,7 @@ class Settings:
     chassis_order: tuple[str, ...] = ()
     nameservers: tuple[Address, ...] = ()
     dns_mode: str = "managed"
-    dns_mapped: bool = True
+    dns_mapped: bool | None = None
     advertised: bool = True
     lease: Lease = Lease()
     # Additional DHCP options in OVN's syntax, by IP version.
