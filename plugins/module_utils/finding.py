@@ -20,4 +20,5 @@ class Finding(NamedTuple):
     severity: str = ""
     host: str = ""
     # The chassis, "port NAME" and "network NAME" whose failure can cause this finding. Without a host, the first one is its location.
+    # For the checks in causes.SCOPED, these are the locations that the finding affects.
     related: tuple[str, ...] = ()

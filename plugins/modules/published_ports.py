@@ -113,6 +113,12 @@ firewalls:
   returned: success
   type: list
   elements: str
+blocking_firewalls:
+  description: The items of RV(firewalls) whose firewall has no rule that could accept a client.
+  returned: success
+  type: list
+  elements: str
+  version_added: 0.4.0
 plan:
   description: Summary of the changes to files, units and rules.
   returned: unless O(forwards[].router_address) is omitted

@@ -256,10 +256,10 @@ def test_status_reports_a_firewall_and_a_stopped_dnsmasq() -> None:
     unit = sh("cd /etc/systemd/system && ls overlay-ovn-dnsmasq-*")
     sh(f"iptables -P FORWARD DROP && systemctl stop {unit}")
     try:
-        report = run("status").text
+        report = run("status", fails=True).text
     finally:
         sh(f"iptables -P FORWARD ACCEPT && systemctl start {unit}")
-    assert "bridge-firewall" in report and "bridge-drift" in report
+    assert "bridge-firewall" in report and "ERROR bridge-drift" in report
 
 
 def test_quick_start_survives_a_reboot() -> None:

@@ -32,6 +32,11 @@ class Rule:
         """Return whether the rule applies. A condition on a field that `packet` lacks is assumed to fail."""
         return all(key in packet and any(_covers(value, packet[key]) for value in values) != negated for key, values, negated in self.conditions)
 
+    def may_match(self, packet: Packet) -> bool:
+        """Return whether the rule could apply. A condition on a missing field, or with a set whose elements were not read, is assumed to hold."""
+        known = [each for each in self.conditions if each[0] in packet and not any(value.startswith("@") for value in each[1])]
+        return Rule(self.target, known).matches(packet)
+
 
 @dataclass
 class Table:
@@ -52,8 +57,13 @@ class Table:
 
     def may_accept(self, chain: str, packet: Packet) -> bool:
         """Return whether a rule could accept the packet for some values of the fields that it lacks."""
-        possible = (rule for rule in self.rules.get(chain, ()) if Rule(rule.target, [each for each in rule.conditions if each[0] in packet]).matches(packet))
+        possible = (rule for rule in self.rules.get(chain, ()) if rule.may_match(packet))
         return any(self.may_accept(rule.target, packet) if rule.target in self.rules else rule.target.lower() in ("accept", "nfqueue") for rule in possible)
+
+    def always_drops(self, chain: str, packet: Packet) -> bool:
+        """Return whether the packet is dropped for any order of the rules, and any values of the fields that it lacks."""
+        may_return = any(rule.target.lower() == "return" and rule.may_match(packet) for rules in self.rules.values() for rule in rules)
+        return self.drops(chain, packet) and not self.may_accept(chain, packet) and (self.policies.get(chain) == "drop" or not may_return)
 
     def _verdicts(self, chain: str, packet: Packet) -> Iterator[str]:
         for rule in self.rules.get(chain, ()):

@@ -76,7 +76,8 @@ class PublishedPorts(Feature):
             findings.append(Finding("published-port-drift", f"The rules for published ports are missing or outdated. {result['plan']['text']}",
                                     "Run the overlay.ovn.site playbook.", ERROR))
         for check, key in (("published-port-conflict", "conflicts"), ("published-port-firewall", "firewalls")):
-            findings += [Finding(check, f"{problem}.", remedy, WARNING) for problem, remedy in (text.split(". ", 1) for text in result[key])]
+            findings += [Finding(check, f"{problem}.", remedy, ERROR if text in result["blocking_firewalls"] else WARNING)
+                         for text in result[key] for problem, remedy in [text.split(". ", 1)]]
         return {"lines": [f"published {each}" for each in result["published"]], "findings": [each._asdict() for each in findings]}
 
     def _gateway_findings(self) -> Iterator[Finding]:

@@ -18,6 +18,8 @@ from ..inventory.prune import is_ignored_chassis
 
 # The limit of pings per host. More would take longer and rarely show anything new.
 MOST_PINGS = 20
+# The location of a finding that can have effects anywhere.
+WHOLE_SITE = "whole site"
 
 
 def status_pings(info: dict, instances: Iterable[dict], outside: Iterable[str] = ()) -> dict[str, list[dict]]:
@@ -185,7 +187,8 @@ def _wrong(info: dict) -> Iterator[Finding]:
     yield from (Finding("configuration-invalid", text) for text in info["findings"])
     if info["drift"]:
         rows = ", ".join(each["after_header"] for each in info["drift"][:5])
-        yield Finding("configuration-drift", f"{len(info['drift'])} database row(s) differ from the stored configuration ({rows}).")
+        yield Finding("configuration-drift", f"{len(info['drift'])} database row(s) differ from the stored configuration ({rows}).",
+                      related=_drift_locations(info))
     for network in info["networks"]:
         if (network["uplink_ipv4_address"] or network["uplink_ipv6_address"]) and not network["active_chassis"]:
             yield Finding("gateway-missing", f"network {network['name']} has no gateway: no chassis in its HA chassis group is up.",
@@ -196,11 +199,33 @@ def _wrong(info: dict) -> Iterator[Finding]:
             yield Finding("nic-down", f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: "
                                       "nothing is attached to its port, or its host is offline.", reattach(nic), related=nic_locations(nic))
         yield from _migration_findings(nic, _identity(nic) not in disabled)
-    locations = {nic["lsp"]: nic_locations(nic) for nic in info["nics"]}
+    yield from _backend_findings(info)
+
+
+def _drift_locations(info: dict) -> tuple[str, ...]:
+    """Return what the changed rows can affect: their NIC, their network with its NICs, or everything for a shared row."""
+    owners = [set(each.get("whose", "").split(", ")) for each in info["drift"]]
+    ports = {f"nic {nic['lsp']}": _endpoint(nic) for nic in info["nics"]}
+    names = {f"network {each['base_name']}": each["name"] for each in info["networks"]}
+    locations = {ports[label] for labels in owners for label in labels if label in ports}
+    networks: set[str] = set()
+    for labels in owners:
+        if not any(label in ports for label in labels):
+            locations.add(WHOLE_SITE)
+            networks.update([names[label] for label in labels if label in names] or names.values())
+    return (*sorted(locations), *(f"network {name}" for name in sorted(networks)), *(_endpoint(nic) for nic in info["nics"] if nic["network"] in networks))
+
+
+def _backend_findings(info: dict) -> Iterator[Finding]:
+    nics = {nic["lsp"]: nic for nic in info["nics"]}
+    working = {nics[each["logical_port"]]["network"] for each in info["health"] if each["status"] == "online" and each["logical_port"] in nics}
     for check in info["health"]:
         if check["status"] != "online":
-            yield Finding("backend-offline", f"load balancer backend {check['ip']} port {check['port']} is {check['status']}.",
-                          related=locations.get(check["logical_port"], ()))
+            message = f"load balancer backend {check['ip']} port {check['port']} is {check['status']}."
+            if nic := nics.get(check["logical_port"]):
+                message += f" It is instance {nic['instance']} of network {nic['network']}"
+                message += "." if nic["network"] in working else ", where no backend passes its health check."
+            yield Finding("backend-offline", message, related=nic_locations(nic) if nic else ())
 
 
 def _migration_findings(nic: dict, is_enabled: bool) -> Iterator[Finding]:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import subprocess
 from typing import Any
 
 import pytest
@@ -14,7 +15,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.data_pl
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.routers import Routers
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
 
-from .conftest import EMPTY, site_status, summary
+from .conftest import EMPTY, UPLINK, run, site_status, summary
 
 pytestmark = pytest.mark.once
 HOSTS = ["a", "b", "c"]
@@ -92,3 +93,43 @@ def test_a_port_on_the_wrong_host(ports, migration, expected) -> None:
     nic = {"network": "n", "instance": "vm", "name": "eth0", "lsp": "p", "addresses": [], "up": True, "chassis": "b", "host": "a", **migration}
     state = {"has_flows": True, "flow_restore_wait": False, "conntrack": None, "nics_down": {}, "uplinks": {}, "ports": ports}
     assert summary(site_status({**INFO, "nics": [nic]}, {"a": {"health": {"forwarding": state}}}, [], HOSTS)["health"]) == expected
+
+
+@pytest.fixture(name="read")
+def _read(northbound):
+    """Return a function that reads two networks from the database, with their gateways and NICs on host a."""
+    north = {"nb_connection": [northbound.endpoint]}
+    run("networks", **north, uplinks=[UPLINK],
+        networks=[{"name": f"n{each}", "network": "UPLINK", "ipv4_address": f"10.0.{each}.1/24", "ipv6_address": "none", "ipv4_nat": True} for each in (1, 2)],
+        network_nics=[{"network": "n1", "instance": f"c{each}", "ipv4_address": f"10.0.1.1{each}"} for each in (1, 2)])
+
+    def read():
+        info = run("networks_info", **north)
+        return {**info, "chassis": INFO["chassis"], "networks": [{**each, "active_chassis": "a"} for each in info["networks"]],
+                "nics": [{**each, "up": True, "chassis": "a"} for each in info["nics"]]}
+
+    return read
+
+
+@pytest.mark.parametrize("damage, explains", [
+    ("lsp-set-dhcpv4-options overlay-n1-instance-c2-eth0", False), ("lsp-set-addresses overlay-n1-instance-c1-eth0", True),
+    ("lr-nat-del overlay-n2-lr", False), ("lrp-del overlay-n1-lr-lrp-int", True),
+])
+def test_drift_explains_only_its_own_backends(read, northbound, damage, explains) -> None:
+    subprocess.run(["ovn-nbctl", f"--db={northbound.endpoint}", *damage.split()], check=True)
+    info = {**read(), "health": [{"logical_port": "overlay-n1-instance-c1-eth0", "ip": "10.0.1.11", "port": 80, "status": "offline"}]}
+    found = summary(site_status(info, {}, [], HOSTS)["health"])
+    assert found[0] == "error configuration-drift" and ("error backend-offline" not in found) == explains
+
+
+def test_a_bridge_explains_only_the_pings_that_cross_it(read) -> None:
+    info, ports = read(), [f"port overlay-n1-instance-c{each}-eth0" for each in (1, 2)]
+    for location, target, explains in [
+        ("egress a UPLINK IPv4", "198.18.9.1", True), ("a", "198.18.9.1", True), ("egress a UPLINK IPv4", ports[1], False), ("a", ports[1], False),
+        *((f"egress {other}", "198.18.9.1", False) for other in ("a UPLINK DNS", "a UPLINK IPv6", "a OTHER IPv4", "b UPLINK IPv4")),
+    ]:
+        outage = {"id": "bridge-drift", "severity": "error", "message": "broken", "remedy": "Repair it.", "related": [location]}
+        ping = {"from": "c1", "to": target, "address": "198.18.9.1", "expectation": {"name": "ping", "from": ports[:1], "to": [target]}}
+        host = {"features": {"uplink": {"findings": [outage]}}, "tests": {"pings": [ping]}, "health": {"pings": [{"answered": False, "error": ""}]}}
+        found = summary(site_status(info, {"a": host}, [], HOSTS)["health"])
+        assert found[0] == "error bridge-drift a" and ("error ping-failed" not in found) == explains, (location, target)

@@ -74,9 +74,9 @@ def ip(*words: str) -> str:
     return subprocess.run(["ip", *words], check=True, capture_output=True, text=True).stdout
 
 
-def reaches(space: str, address: str) -> bool:
+def reaches(space: str, address: str, seconds: float = DEADLINE) -> bool:
     """Whether packets pass from a namespace to an address and back, within a while."""
-    command = ["ip", "netns", "exec", space, sys.executable, "-c", REACH, address, str(DEADLINE)]
+    command = ["ip", "netns", "exec", space, sys.executable, "-c", REACH, address, str(seconds)]
     return subprocess.run(command, check=False).returncode == 0
 
 

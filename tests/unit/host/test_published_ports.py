@@ -115,5 +115,6 @@ def test_firewall_remedy(spaces: tuple[str, str], firewall: str) -> None:
         pytest.skip("the firewall is not installed")
     sh(firewall)
     (warning,) = publish()["firewalls"]
+    assert publish()["blocking_firewalls"] == [warning]
     sh(warning.partition("run: ")[2])
     assert not publish()["firewalls"] and seen_as(*spaces) == "198.18.0.100"

@@ -34,7 +34,7 @@ def blockages(bridge: str, versions: Iterable[int], docker_firewall: bool = Fals
         packet = {"nfproto": f"ipv{version}", "state": "new", "iifname": bridge, "oifname": bridge, "--physdev-is-bridged": ""}
         for name, table, chain, remedy in _forward_chains(bridge, version, docker_firewall):
             if table.drops(chain, packet):
-                certain = not table.may_accept(chain, packet)
+                certain = table.always_drops(chain, packet)
                 yield Blockage(f"{name} {'drops' if certain else 'can drop'} the IPv{version} packets between OVN and the other ports of {bridge}, "
                                "because br_netfilter is enabled", remedy, certain)
 

@@ -12,12 +12,13 @@ from __future__ import annotations
 import json
 import socket
 from collections.abc import Collection, Iterator, Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 from ...firewall import firewalld
 from ...firewall.rules import IPTABLES, Packet, Rule, Table, read_iptables
 from ...system.commands import CommandError, command_output
 from .forwarding import default_interfaces
+from .interfaces import read_interfaces
 from .published import Publication
 from .spec import Bridge
 
@@ -26,6 +27,25 @@ NFT_KEYS = {"iif": "iifname", "oif": "oifname"}
 # The types of traffic that are checked, each with its netfilter hook and its description.
 TRAFFIC = {"outbound": ("forward", "forwarded traffic"), "inbound": ("forward", "inbound connections to the routed prefixes"),
            "services": ("input", "DNS and DHCP requests")}
+
+
+class Drop(NamedTuple):
+    """A firewall that seems to drop a type of traffic. `certain` has the IP versions for which no rule can accept it."""
+
+    firewall: str
+    traffic: str
+    remedy: str
+    certain: tuple[int, ...] = ()
+
+    def warning(self, bridge: Bridge) -> str:
+        effect = TRAFFIC[self.traffic][1] if self.traffic else "traffic"
+        return f"On {socket.gethostname()}, {self.firewall} drops {effect} of the managed bridge {bridge.name}. {self.remedy}"
+
+
+def certain_drops(bridge: Bridge) -> list[Drop]:
+    """Return the outages that the loaded rules prove. Those of docker_firewall count only if they are loaded."""
+    tables = {version: read_iptables(version) for version in bridge.settings.families}
+    return [each for each in (*_iptables(bridge, tables), *_nftables(bridge, tables)) if each.certain]
 
 
 def firewall_warnings(bridge: Bridge) -> list[str]:
@@ -38,12 +58,16 @@ def firewall_warnings(bridge: Bridge) -> list[str]:
         by_firewalld, unchecked = list(_firewalld(bridge)), []
     except CommandError as exc:
         by_firewalld, unchecked = [], [firewalld.unchecked_warning(f"the traffic of the managed bridge {bridge.name}", exc)]
-    found = dict.fromkeys([*by_firewalld, *_iptables(bridge, tables), *_nftables(bridge, tables)])
-    return [f"On {socket.gethostname()}, {name} drops {effect} of the managed bridge {bridge.name}. {remedy}" for name, effect, remedy in found] + unchecked
+    found = [*by_firewalld, *_iptables(bridge, tables), *_nftables(bridge, tables)]
+    return [*dict.fromkeys(each.warning(bridge) for each in found), *unchecked]
 
 
-def published_port_warnings(publications: Collection[Publication]) -> list[str]:
-    """Return a warning for each firewall that drops connections to published ports. firewalld accepts translated connections by default."""
+def published_port_warnings(publications: Collection[Publication], only_certain: bool = False) -> list[str]:
+    """Return a warning for each firewall that drops connections to published ports. firewalld accepts translated connections by default.
+
+    With `only_certain`, omit the firewalls that may accept some clients.
+    """
+    drops = Table.always_drops if only_certain else Table.drops
     tables: dict[int, Table] = {version: read_iptables(version) for version in {each.address.version for each in publications}}
     chains = list(nft_chains(tables, ("forward",))) if publications else []
     found = []
@@ -51,14 +75,16 @@ def published_port_warnings(publications: Collection[Publication]) -> list[str]:
         version, table = each.address.version, tables[each.address.version]
         packet = {"nfproto": f"ipv{version}", "state": "new", "status": "dnat", "oifname": each.bridge, "daddr": str(each.router),
                   "l4proto": each.protocol, "dport": str(min(each.ports))}
+        if only_certain:  # Rules for other input interfaces are irrelevant to the clients of this address.
+            packet.update(("iifname", link.name) for link in read_interfaces() if str(each.address) in link.addresses and link.name != "lo")
         # iptables treats DNAT as another state.
-        if all(table.drops("FORWARD", {**packet, "state": state}) for state in ("new", "dnat")):
+        if all(drops(table, "FORWARD", {**packet, "state": state}) for state in ("new", "dnat")):
             hook = "DOCKER-USER" if "DOCKER-USER" in table.policies else "FORWARD"
             command = f"{IPTABLES[version]} -I {hook} -o {each.bridge} -m conntrack --ctstate DNAT -j ACCEPT"
             found.append(("ufw", f"To allow them, run: ufw route allow out on {each.bridge} to {each.router}") if table.is_ufw
                          else (IPTABLES[version], f"To allow them, now and after every reboot, run: {command}"))
         for chain, rules in chains:
-            if chain["family"] in ("inet", NFT_FAMILIES[version]) and rules.drops(chain["name"], packet):
+            if chain["family"] in ("inet", NFT_FAMILIES[version]) and drops(rules, chain["name"], packet):
                 name, rule = f"{chain['family']} {chain['table']}", f'oifname "{each.bridge}" ct status dnat accept'
                 found.append((f"the nftables table {name}",
                               f"Add this rule to the host's nftables configuration, and run: nft 'insert rule {name} {chain['name']} {rule}'"))
@@ -81,22 +107,34 @@ def _packets(bridge: Bridge, version: int, traffic: str) -> list[Packet]:
     return [{**request, "oifname": outside}, {**inbound, "daddr": address, "state": "established"}]
 
 
-def _firewalld(bridge: Bridge) -> Iterator[tuple[str, str, str]]:
+def _is_outage(bridge: Bridge, version: int, traffic: str, table: Table, chain: str) -> bool:
+    """Return whether a chain drops all DNS queries or all outbound connections. A firewall may block inbound connections on purpose."""
+    request = {"nfproto": f"ipv{version}", "state": "new", "iifname": bridge.name}
+    if traffic == "services":  # Instances do not depend on the IPv6 resolver of a dual-stack bridge.
+        return version == min(bridge.settings.families) and table.always_drops(chain, {**request, "l4proto": "udp", "dport": "53"})
+    if traffic == "inbound" or version == 6 and not default_interfaces(6):
+        return False
+    # The firewall may allow only a VPN, which need not have the default route.
+    exits = [each.name for each in read_interfaces() if each.name not in (bridge.name, "lo") and not each.is_runtime_bridge]
+    return all(table.always_drops(chain, {**request, "oifname": name, "l4proto": protocol}) for name in exits for protocol in ("tcp", "udp"))
+
+
+def _firewalld(bridge: Bridge) -> Iterator[Drop]:
     # An administrator who assigned a zone to the bridge has decided what to allow.
     zones = firewalld.read_zones()
     if zones and not any(bridge.name in zone.values("interfaces") for zone in zones):
         note = "A reload can delete the rules of ovn_docker_firewall, so run the overlay.ovn.site playbook afterwards. " if bridge.docker_firewall else ""
-        yield "firewalld", "traffic", (
+        yield Drop("firewalld", "", (
             f"{note}To allow the traffic, run: firewall-cmd --permanent --zone=trusted --change-interface={bridge.name} && firewall-cmd --reload"
-        )
+        ))
 
 
-def _iptables(bridge: Bridge, tables: Mapping[int, Table]) -> Iterator[tuple[str, str, str]]:
+def _iptables(bridge: Bridge, tables: Mapping[int, Table]) -> Iterator[Drop]:
     for version, table in tables.items():
-        for traffic, (hook, effect) in TRAFFIC.items() if table.policies else ():
+        for traffic, (hook, _effect) in TRAFFIC.items() if table.policies else ():
             if any(table.drops(hook.upper(), packet) for packet in _packets(bridge, version, traffic)):
                 name, remedy = _iptables_remedy(bridge, version, table, traffic)
-                yield name, effect, remedy
+                yield Drop(name, traffic, remedy, (version,) if _is_outage(bridge, version, traffic, table, hook.upper()) else ())
 
 
 def _iptables_remedy(bridge: Bridge, version: int, table: Table, traffic: str) -> tuple[str, str]:
@@ -134,15 +172,15 @@ def nft_chains(iptables: Mapping[int, Table], hooks: Collection[str]) -> Iterato
         yield chain, table
 
 
-def _nftables(bridge: Bridge, iptables: Mapping[int, Table]) -> Iterator[tuple[str, str, str]]:
+def _nftables(bridge: Bridge, iptables: Mapping[int, Table]) -> Iterator[Drop]:
     for chain, table in nft_chains(iptables, ("forward", "input")):
         family, name = chain["family"], chain["table"]
-        effects = {traffic: effect for traffic, (hook, effect) in TRAFFIC.items() if hook == chain["hook"]}
         versions = [version for version in bridge.settings.families if family in ("inet", NFT_FAMILIES[version])]
-        for traffic, effect in effects.items():
+        for traffic in (traffic for traffic, (hook, _effect) in TRAFFIC.items() if hook == chain["hook"]):
             if dropped := [version for version in versions if any(table.drops(chain["name"], each) for each in _packets(bridge, version, traffic))]:
                 commands = " && ".join(f"nft 'insert rule {family} {name} {chain['name']} {rule} accept'" for rule in _nft_rules(bridge, dropped, traffic))
-                yield f"the nftables table {family} {name}", effect, f"Add these rules to the host's nftables configuration, and run: {commands}"
+                yield Drop(f"the nftables table {family} {name}", traffic, f"Add these rules to the host's nftables configuration, and run: {commands}",
+                           tuple(version for version in dropped if _is_outage(bridge, version, traffic, table, chain["name"])))
 
 
 def _nft_rules(bridge: Bridge, versions: list[int], traffic: str) -> list[str]:
@@ -175,7 +213,9 @@ def _parse_nft_rule(statements: list[dict[str, Any]]) -> Iterator[Rule]:
             for element, verdict in value["data"].get("set", ()):
                 condition = _nft_key(value["key"]), _nft_values(element), False
                 yield from (Rule(rule.target, [*conditions, condition]) for rule in _parse_nft_rule([verdict]))
-        elif kind in ("accept", "drop", "reject", "jump", "goto"):
+        elif kind in ("vmap", "queue"):  # A named map or a program decides.
+            yield Rule("accept", [*conditions, (kind, [], False)])
+        elif kind in ("accept", "drop", "reject", "return", "jump", "goto"):
             yield Rule(value["target"] if kind in ("jump", "goto") else kind, conditions)
 
 
@@ -191,4 +231,4 @@ def _nft_values(expression: Any) -> list[str]:
     if not isinstance(expression, dict):
         return [str(expression)]
     prefix = expression.get("prefix")
-    return [f"{prefix['addr']}/{prefix['len']}"] if prefix else _nft_values(expression.get("set", []))
+    return [f"{prefix['addr']}/{prefix['len']}"] if prefix else _nft_values(expression.get("set", "@unknown"))

@@ -143,6 +143,12 @@ def _record_file() -> Path:
     return etc("overlay-ovn", "bridges", "forwarding.json")
 
 
+def enabled_versions(uplink: str) -> list[int]:
+    """Return the IP versions for which an earlier run enabled forwarding for an uplink."""
+    record = read_record(_record_file())
+    return [version for version in (4, 6) if uplink in record.get(f"ipv{version}", {}).get("uplinks", ())]
+
+
 def default_interfaces(version: int) -> list[str]:
     """Return the interface of each default route of the host, which is an empty string for a multipath route."""
     return [each.get("dev", "") for each in json.loads(command_output("ip", "-json", f"-{version}", "route", "show", "default") or "[]")]

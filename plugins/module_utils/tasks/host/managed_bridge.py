@@ -14,6 +14,7 @@ from ...host.bridge.conflicts import host_conflicts, mutual_conflicts, name_in_u
 from ...host.bridge.firewalls import firewall_warnings
 from ...host.bridge.forwarding import advertisement_warnings
 from ...host.bridge.nftables import ruleset
+from ...host.bridge.outages import outages
 from ...host.bridge.plan import BridgePlan, expected_link, ovs_rows, plan_bridge
 from ...host.bridge.spec import Bridge
 from ...host.links.links import Links
@@ -30,7 +31,7 @@ from ...ovsdb.session import Session
 from ...system.commands import find_program
 from ..options.uplink import OPTIONS
 
-CHECK_ARGUMENTS = {"uplinks": {"type": "list", "elements": "dict", "required": True}}
+CHECK_ARGUMENTS = {"uplinks": {"type": "list", "elements": "dict", "required": True}, "outages": {"type": "bool", "default": False}}
 
 
 def read_bridge(params: Mapping[str, Any]) -> Bridge:
@@ -76,14 +77,15 @@ def _require_programs(bridge: Bridge) -> None:
 def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     """Return the warnings about the host, or raise InvalidInput if the host cannot have these bridges.
 
-    Each item of `uplinks` has parameters of the uplink module.
+    Each item of `uplinks` has parameters of the uplink module. With `outages`, also return those of each uplink, and ignore conflicts with
+    the host, which would hide them.
     """
     valid: list[Bridge] = []
     faults: list[Fault] = []
     for uplink in params["uplinks"]:
         try:
             valid.append(read_bridge(uplink))
-            errors = host_conflicts(valid[-1])[0]
+            errors = [] if params.get("outages") else host_conflicts(valid[-1])[0]
         except InvalidInput as exc:
             errors = exc.faults
         faults += [replace(error, about=uplink["name"]) for error in errors]
@@ -91,4 +93,5 @@ def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     if faults:
         raise InvalidInput(faults)
     return {"changed": False, "firewalls": [warning for bridge in valid for warning in firewall_warnings(bridge)],
-            "advertisements": advertisement_warnings()}
+            "advertisements": advertisement_warnings(),
+            "outages": {bridge.uplink.name: [each._asdict() for each in outages(bridge)] for bridge in valid if params.get("outages")}}

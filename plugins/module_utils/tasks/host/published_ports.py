@@ -37,12 +37,13 @@ def run_published_ports(params: dict[str, Any], check_mode: bool) -> dict[str, A
         raise InvalidInput(reading.faults or errors)
     result = {"published": [str(each) for each in publications], "conflicts": conflicts, "changes": port_changes(publications)}
     if not all(each.router for each in publications):
-        return {**result, "changed": True, "firewalls": [], "warnings": conflicts}
+        return {**result, "changed": True, "firewalls": [], "blocking_firewalls": [], "warnings": conflicts}
     steps, firewalls = publication_steps(publications), published_port_warnings(publications)
     if not check_mode:
         carry_out(steps)
     return {**result, "changed": bool(steps), "plan": summary(step.item() for step in steps), "diff": [step.diff() for step in steps],
-            "firewalls": firewalls, "warnings": conflicts + firewalls}
+            "firewalls": firewalls, "blocking_firewalls": published_port_warnings(publications, only_certain=True) if firewalls else [],
+            "warnings": conflicts + firewalls}
 
 
 def _read(forward: Reading, check_mode: bool) -> Iterator[Publication]:

@@ -13,10 +13,14 @@ from functools import cache
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING, Finding
 
 from ...runtime.feature_classes import feature_classes
+from ..status import WHOLE_SITE
+from .pings import EGRESS
 from .site import Site
 
 TRAFFIC = "host-traffic backend-offline ping-failed"
 ROUTERS = "router-*"
+# Stands for the ping-failed findings whose target is beyond the uplink.
+OUTSIDE_PING = "outside-ping"
 TUNNELS = f"tunnel-* gateway-missing {TRAFFIC}"
 CHASSIS = f"chassis-* flows-missing port-binding nic-down {ROUTERS} {TUNNELS}"
 # The underlay can be an Open vSwitch bridge, and then the host loses all of its connections.
@@ -49,17 +53,20 @@ LOCAL = {
     "chassis-lag": f"nic-down {ROUTERS}",
     "flows-missing": f"chassis-lag {TRAFFIC}",
     "uplink-down": f"gateway-missing bridge-drift {ROUTERS} {TRAFFIC}",
-    "uplink-firewall": f"ping-failed {ROUTERS}",
-    "uplink-gateway": f"ping-failed {ROUTERS}",
+    "uplink-firewall": f"{OUTSIDE_PING} {ROUTERS}",
+    "uplink-gateway": f"{OUTSIDE_PING} {ROUTERS}",
+    "bridge-drift": f"uplink-gateway {OUTSIDE_PING} {ROUTERS}",
+    "bridge-firewall": OUTSIDE_PING,
+    "configuration-drift": f"gateway-missing {TRAFFIC}",
     "timer-failed": "metrics-stale backup-age",
     "tunnel-bridge": TUNNELS,
     "tunnel-down": f"tunnel-mtu gateway-missing {ROUTERS} {TRAFFIC}",
     "tunnel-mtu": "tunnel-mtu",
     "gateway-missing": "ping-failed",
     "unmanaged-drop": f"unmanaged-rule {ROUTERS} ping-failed",
-    "address-conflict": "ping-failed",
-    "gateway-mac": "ping-failed",
-    "router-address": "router-path* ping-failed",
+    "address-conflict": OUTSIDE_PING,
+    "gateway-mac": OUTSIDE_PING,
+    "router-address": f"router-path* {OUTSIDE_PING}",
     "router-path": "uplink-gateway ping-failed",
     "port-*": f"nic-down {TRAFFIC}",
     "host-traffic": TRAFFIC,
@@ -74,9 +81,11 @@ SITE_WIDE = {
     "database-down": "database-unreadable",
     "database-unreadable": CLIENTS,
     "northd-down": "northd-stalled",
-    "configuration-drift": f"gateway-missing expectation-unmet {ROUTERS} {TRAFFIC}",
+    "configuration-drift": f"expectation-unmet host-traffic {ROUTERS}",
     "host-address": "database-unreadable",
 }
+# The findings of these checks have effects only at the locations in their `related`.
+SCOPED = ("bridge-drift", "bridge-firewall", "configuration-drift")
 ADDRESS = re.compile(r"\d+(?:\.\d+){3}|\b[0-9a-f]{1,4}(?::[0-9a-f]{0,4}){1,6}:[0-9a-f]{1,4}\b")
 
 
@@ -87,10 +96,16 @@ def root_causes(findings: Sequence[Finding], site: Site) -> list[int]:
     causes: dict[str | None, dict[str, int]] = {}
     for index, finding in enumerate(findings):
         locations = _locations(finding, site)
+        is_outside_ping = finding.id == "ping-failed" and any(each.startswith(EGRESS) for each in locations)
+        effects = (finding.id, OUTSIDE_PING) if is_outside_ping else (finding.id,)
         candidates = [roots[earlier] for location in (*locations, None) for check, earlier in causes.get(location, {}).items()
-                      if _can_cause(check, finding.id, location is None)]
+                      if any(_can_cause(check, effect, location is None) for effect in effects)]
         roots.append(min(candidates, default=index))
         if finding.severity == WARNING:
+            continue
+        if finding.id in SCOPED:
+            for name in finding.related:
+                causes.setdefault(None if name == WHOLE_SITE else site.aliases.get(name, name), {}).setdefault(finding.id, index)
             continue
         # A consequence on another host, such as a lost RAFT connection, is no problem of that host.
         if locations and (not candidates or not finding.host):

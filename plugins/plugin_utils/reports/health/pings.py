@@ -17,6 +17,8 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import 
 from . import rules
 from .site import Result, Site
 
+EGRESS = "egress "
+
 
 def diagnosed(site: Site) -> list[dict[str, Any]]:
     """Return the pings with the `nics` at their ends. A ping is `blocked` by a declared rule, or has an unmanaged `rule`."""
@@ -37,6 +39,7 @@ def failures(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
     counts = Counter(nic["lsp"] for each in failed for nic in each["nics"])
     connected = {name for each in pings if each["answered"] and len(_chassis(each)) > 1 for name in _chassis(each)}
     yield from _isolated_hosts(site, [each for each in failed if not each["error"] and not each.get("reason")], connected)
+    uplinks = {each["name"]: each.get("network", "") for each in site.info.get("document", {}).get("networks", ())}
     for ping in failed:
         why = ping["error"] or ping.get("reason")
         message = f"{ping['from']} gets no ping reply from {ping['to']} ({ping['address']}){f': {why}' if why else ''}"
@@ -44,7 +47,9 @@ def failures(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
         ends = ping["nics"] if ping["error"] else sorted(ping["nics"], key=lambda nic: -counts[nic["lsp"]])
         related = tuple(name for nic in ends for name in nic_locations(nic))
         if len(ends) == 1 and not ping["error"]:
-            related = (*network_locations(site.networks[ends[0]["network"]]), *related)
+            network = site.networks[ends[0]["network"]]
+            egress = egress_location(network["active_chassis"], uplinks.get(network["name"], ""), "IPv6" if ":" in ping["address"] else "IPv4")
+            related = (*network_locations(network), egress, *related)
         hosts_work = len(_chassis(ping)) == 1 or _chassis(ping) <= connected
         if rule := ping.get("rule"):
             yield rules.blocking(site, rule)
@@ -56,6 +61,11 @@ def failures(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
                           f"If {ping['to']} ignores pings, add it to ovn_status_skip.", WARNING, related=related)
         else:
             yield Finding("ping-failed", message, f"The cause is unknown. {_trace_remedy(ping)}", related=related)
+
+
+def egress_location(chassis: str, uplink: str, traffic: str) -> str:
+    """Return the location of one type of traffic that leaves through a gateway's uplink."""
+    return f"{EGRESS}{chassis} {uplink} {traffic}"
 
 
 def _chassis(ping: Result) -> set[str]:
