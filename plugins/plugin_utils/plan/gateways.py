@@ -60,7 +60,7 @@ def leaving(networks: Networks) -> list[dict[str, Any]]:
     site, selected = networks.site, networks.work.selected
     members, gateways = set(site.stored.gateway_chassis), set(site.hosts.gateways)
     former = [name for host, name in site.hosts.system_ids.items() if host in selected and host not in gateways and name in members]
-    renamed = [name for host in site.hosts.chassis for name in networks.work.result("chassis", host).get("replaced", ())]
+    renamed = networks.work.replaced_chassis()
     detached = detached_gateways(site.hostvars, [host for host in site.hosts.gateways if host in selected], site.resources.uplinks,
                                  [*site.stored.document.get("networks", ()), *site.resources.networks], site.stored.membership.get("gateways", ()))
     return [*({"name": name} for name in (*former, *renamed)), *({"name": name, "networks": left} for name, left in detached.items())]

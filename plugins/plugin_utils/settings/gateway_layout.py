@@ -18,6 +18,7 @@ from .networks import REJECTED_GATEWAYS
 from .resources import Resource
 from .scale import Scale
 from .site import RoleSettings
+from .work import Work
 
 # The witness, and one that replaces it during its evacuation.
 WITNESS_CANDIDATES = 2
@@ -48,8 +49,8 @@ class GatewayLayout(RoleSettings):
             return set()
         eligible = self.scale.gateways.get(entry["network"], ())
         returning = self.groups.away(entry) if self.scale.max_gateways or "chassis" in given else self.groups.evacuated
-        # The run removes former gateways later, but only those that the inventory knows.
-        staying = [name for name in self.groups.members(entry) if name in eligible or name not in self.hosts]
+        # The run removes former gateways later, but only those that the inventory knows or that it renames.
+        staying = [name for name in self.groups.members(entry) if name in eligible or name not in self.hosts and name not in self._replaced]
         members = {*staying, *listed(entry, "chassis"), *(name for name in returning if name in eligible)}
         return members - {*listed(entry, "chassis_absent"), *listed(entry, "chassis_standby")}
 
@@ -57,6 +58,10 @@ class GatewayLayout(RoleSettings):
     def hosts(self) -> dict[str, str]:
         """The inventory host of each chassis."""
         return {name: host for host, name in self.site.hosts.system_ids.items()}
+
+    @cached_property
+    def _replaced(self) -> list[str]:
+        return Work(self.site).replaced_chassis()
 
     def chassis_settings(self, chassis: str) -> Mapping[str, Any]:
         """Return ovn_chassis_settings of a chassis, or nothing if it is unknown."""

@@ -180,6 +180,10 @@ class Work(RoleSettings):
             return surveyed_results(host).get(name, {})
         return self.site.hostvars[host].value(name) or ({} if self.plan else surveyed_results(host).get(name, {}))
 
+    def replaced_chassis(self) -> list[str]:
+        """Return the former names of the chassis whose system ID this run changes."""
+        return [name for host in self.site.hosts.chassis for name in self.result("chassis", host).get("replaced", ())]
+
     def hostvars(self, role: str, hosts: Iterable[str]) -> dict[str, Mapping[str, Any]]:
         """Return the variables of hosts, with result() in place of the role's registered variable."""
         variables: Mapping[str, Any] = self.site.hostvars

@@ -8,6 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import availability
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.gateway_layout import GatewayLayout
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
 from ....support.cloud import UPLINK
@@ -55,6 +56,15 @@ def test_status_judges_the_deployed_site(witness, instance, evacuated, down, saf
     info = {"chassis": [{"name": name} for name in "abc"], "evacuated": list(evacuated), "networks": [network],
             "nics": [{"network": "web", "chassis": instance}]}
     assert availability.deployed(site("abc", "ab", "abd"), info, list(down)).impacts()[0].unexpected is not safe
+
+
+@pytest.mark.parametrize(("replaced", "witnesses"), [(["old"], ["c"]), ([], None)])
+def test_the_former_name_of_a_gateway_is_not_a_third_gateway(replaced, witnesses):
+    renamed = site("abc", "ab", "abc", __chassis_registered={"replaced": replaced})
+    members = [{"name": "old", "priority": 2}, {"name": "b", "priority": 1}]
+    renamed.stored.save_membership({"gateways": [{"network": NETWORK["name"], "group": "group", "chassis": members}],
+                                    "chassis": [{"name": name, "registered": True, "evacuated": False} for name in "abc"]})
+    assert GatewayLayout(renamed).complete([{**NETWORK, "chassis": ["a", "b"]}])[0].get("chassis_witnesses") == witnesses
 
 
 def test_a_demoted_gateway_cannot_take_over():
