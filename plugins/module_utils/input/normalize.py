@@ -12,7 +12,6 @@ trimmed, or treated as unset, in LXD-style resources: networks, uplinks, NICs, A
 
 from __future__ import annotations
 
-import difflib
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import replace
@@ -22,7 +21,7 @@ from ansible.module_utils.common.validation import check_type_bool, check_type_d
 
 from ..errors import Fault, InvalidInput, path_to
 from .lxd_keys import convert_values, is_read_only, unsupported_error
-from .spelling import canonical_choice, canonical_mac, fold
+from .spelling import canonical_choice, canonical_mac, fold, similar_options
 
 Spec = Mapping[str, Any]
 
@@ -34,6 +33,9 @@ MAX_ITEMS = 1_000_000
 MAX_DEPTH = 32
 # Validation stops after this many errors.
 MAX_ERRORS = 1000
+# An error lists the supported options up to this length. For a larger resource, it names the module that documents a typical option.
+MAX_LISTED = 200
+DOCUMENTED_BY = {"ipv4_nat": "network", "security_promiscuous": "network_nic"}
 
 NAMES = frozenset({"name", "base_name", "instance", "instance_id", "id", "owner", "system_id", "requested_chassis", "migrate_to", "chassis"})
 DESCRIPTIONS = frozenset({"description", "backup_comment", "user"})
@@ -120,7 +122,8 @@ class Normalizer:
         if kind in CONVERTERS:
             convert, expected = CONVERTERS[kind]
             try:
-                value = convert(value)
+                # Ansible accepts a boolean as an integer, but a stored configuration must have a number.
+                value = int(convert(value)) if resource and kind == "int" else convert(value)
             except (TypeError, ValueError, OverflowError):
                 self._error(path, f"must be {expected}, got {_describe(value)}.")
                 return value
@@ -287,8 +290,12 @@ def _is_unset(name: str, option: Spec, value: Any, resource: bool) -> bool:
 
 
 def _unknown_option(name: str, known: set[str]) -> str:
-    similar = difflib.get_close_matches(name[:100], known, 1)
-    return "unknown option. " + (f"Did you mean {similar[0]}?" if similar else "Remove it, or look up the supported options with ansible-doc.")
+    if similar := similar_options(name, known):
+        return f"unknown option. Did you mean {' or '.join(similar)}?"
+    if len(listed := ", ".join(sorted(known))) <= MAX_LISTED:
+        return f"unknown option. Remove it, or use one of {listed}."
+    module = next((f" overlay.ovn.{each}" for option, each in DOCUMENTED_BY.items() if option in known), "")
+    return f"unknown option. Remove it, or look up the supported options with ansible-doc{module}."
 
 
 def _label(entry: Mapping[str, Any]) -> str:

@@ -5,12 +5,38 @@
 
 from __future__ import annotations
 
+import difflib
 import re
 from collections.abc import Collection
 from typing import Any
 
 MAC_OCTETS = re.compile(r"[0-9a-f]{1,2}([:-])[0-9a-f]{1,2}(\1[0-9a-f]{1,2}){4}")
 MAC_GROUPS = re.compile(r"[0-9a-f]{4}([.-]?)[0-9a-f]{4}\1[0-9a-f]{4}")
+# Words that other tools use, and the options that they can stand for. The first group that a resource supports is suggested.
+GUESSES = {
+    ("uplink", "uplink_name", "net"): ("network",),
+    ("subnet", "cidr", "prefix"): ("ipv4_address ipv6_address", "addresses", "ipv4_range"),
+    ("ip", "ipv4", "address", "ip_address"): ("ipv4_address", "listen_address target_address", "addresses"),
+    ("ipv6",): ("ipv6_address",),
+    ("mac", "mac_address", "macaddress"): ("hwaddr", "bridge_hwaddr"),
+    ("port", "ports", "dport", "dst_port"): ("destination_port", "listen_port target_port", "ports", "port"),
+    ("gateway",): ("ipv4_gateway ipv6_gateway", "ipv4_address"),
+    ("nat", "masquerade"): ("ipv4_nat ipv6_nat",),
+    ("dhcp",): ("ipv4_dhcp ipv6_dhcp",),
+    ("dns", "nameservers"): ("dns_nameservers",),
+    ("acl", "acls", "security_groups"): ("security_acls",),
+    ("mtu",): ("bridge_mtu",),
+    ("rules",): ("ingress egress",),
+    ("src", "from"): ("source",),
+    ("dst", "dest", "to"): ("destination",),
+    ("interface", "device"): ("interfaces", "host_name", "parent", "nics"),
+}
+
+
+def similar_options(name: str, known: Collection[str]) -> list[str]:
+    """Return the options that an unknown name probably stands for."""
+    guessed = ([each for each in group.split() if each in known] for words, groups in GUESSES.items() if name in words for group in groups)
+    return next(filter(None, guessed), None) or difflib.get_close_matches(name[:100], known, 1)
 
 
 def canonical_mac(text: str) -> str | None:

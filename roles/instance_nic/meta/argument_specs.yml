@@ -160,6 +160,7 @@ argument_specs:
               hwaddr:
                 description:
                   - The MAC address of the NIC. By default it is derived from the network, instance and NIC names.
+                  - If the derived address of a new NIC is in use in the network, the NIC gets another one and keeps it.
                 type: str
               ipv4_address:
                 description:

@@ -310,8 +310,8 @@ argument_specs:
           renamed_from:
             description:
               - The old name of a network that you want to rename to C(name). Renaming does not interrupt traffic.
-              - The network's OVN routers and switches keep their old names and UUIDs. Leave this option set afterwards, or the next run
-                will rename them too.
+              - The network's OVN routers and switches keep their old names and UUIDs. Afterwards, keep this option or set C(base_name).
+              - If neither name exists and the task lists all existing networks, the network is created with the OVN names of the old one.
             type: str
           flavor:
             description:
@@ -808,6 +808,7 @@ argument_specs:
               hwaddr:
                 description:
                   - The MAC address of the NIC. By default it is derived from the network, instance and NIC names.
+                  - If the derived address of a new NIC is in use in the network, the NIC gets another one and keeps it.
                 type: str
               ipv4_address:
                 description:

@@ -33,6 +33,7 @@ from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
 from ..network.options import ISOLATED, PASSING, read_network
 from ..nic.allocate import allocate_nics, released_addresses, report_abandoned
+from ..nic.mac_collisions import resolve_mac_collisions
 from ..state.document import Document, Network, Observed
 from ..state.known import Known, Missing
 from ..state.looks import WHOLE, Entries, Looks
@@ -149,7 +150,7 @@ class _Compiler:
         self.observed = observed
         self.looks = Looks(known)
         self.made = made
-        self.renames, self.faults = names_to_change(change.present, change.absent, memory)
+        self.renames, self.faults = names_to_change(change.present, change.absent, memory, change.in_place)
         self.homes: dict[Address, list[Remembered]] = {}
         for each in renamed(memory, self.renames):
             self.homes.setdefault((each.kind, KINDS[each.kind].identity(each.options)), []).append(each)
@@ -171,10 +172,12 @@ class _Compiler:
 
     def compile(self) -> Compiled:
         self._look_ahead()
+        self._look_for_old_names()
         self._take_in()
         self._take_out()
         document, former = self._document(self.readings), self._document(self.former)
         document.former = former.entries
+        document.absent_instances = frozenset((each["network"], each["instance"]) for kind, each, _path in self.change.absent if kind == "network_nics")
         document.holders = holders(self._all_homes())
         document.publishing = publishing(self.homes)
         self.looks.require()
@@ -250,12 +253,20 @@ class _Compiler:
             self.looks.at_users("networks", (kind, KINDS[kind].identity(options)))
         self.looks.require()
 
+    def _look_for_old_names(self) -> None:
+        """Read all resources that a misspelt renamed_from could mean."""
+        for kind, options, _path in self.change.present:
+            if options.get(RENAMED_FROM) and (kind, KINDS[kind].identity(options)) not in self.homes:
+                self.looks.at_all(kind)
+        self.looks.require()
+
     def _judged(self, document: Document, former: Document) -> list[Address]:
         """The entries whose rows may change, settled, with nothing wrong with them."""
         self._check_users(document, former)
         self._raise(self.given)
         check_bases(self.given, self.removed, self.readings, document)
         self._raise(self.given)
+        resolve_mac_collisions(document, self.given, self.readings)
         touched = self._touched(document, former)
         self._raise(touched)
         self._allocate(document, touched)
@@ -337,7 +348,7 @@ class _Compiler:
         if not options.get(RENAMED_FROM):
             return options
         kept = [home.options.get("base_name") for home in self.homes.get(address, ())]
-        base = options.get("base_name") or next(iter(kept), None)
+        base = options.get("base_name") or next(iter(kept), default_base(address[0], options[RENAMED_FROM]))
         return {**options, RENAMED_FROM: None, "base_name": None if base == default_base(address[0], options["name"]) else base}
 
     def _with_place(self, address: Address, options: dict) -> dict:

@@ -37,10 +37,16 @@ def default_base(kind: str, name: str) -> str:
     return default_group(name) if kind == ACLS else PREFIX + name
 
 
-def names_to_change(entries: list[tuple[str, dict, str]], gone: list[tuple[str, dict, str]], memory: Iterable[Remembered]) -> tuple[Renames, list[Fault]]:
-    """Return the renames that a task requests and that are not done yet, and the validation errors."""
+def names_to_change(
+    entries: list[tuple[str, dict, str]], gone: list[tuple[str, dict, str]], memory: Iterable[Remembered], is_rollback: bool = False,
+) -> tuple[Renames, list[Fault]]:
+    """Return the renames that a task requests and that are not done yet, and the validation errors.
+
+    A resource that exists under neither name is created, unless the old name may be a misspelling of one that the task does not list.
+    """
     stored = {(each.kind, each.options["name"]) for each in memory if each.kind in TITLES}
     listed = {(kind, options["name"]) for kind, options, _path in (*entries, *gone) if kind in TITLES}
+    unlisted = stored - listed - {(kind, options.get(OPTION)) for kind, options, _path in entries}
     names: Renames = {}
     faults = []
     for kind, options, path in entries:
@@ -49,6 +55,11 @@ def names_to_change(entries: list[tuple[str, dict, str]], gone: list[tuple[str, 
                 faults.append(Fault(path_to(path, OPTION), wrong))
             elif (kind, old) in stored:
                 names[kind, old] = options["name"]
+            elif (kind, options["name"]) not in stored and (is_rollback or any(each == kind for each, _name in unlisted)):
+                faults.append(Fault(path_to(path, OPTION), (
+                    f"{TITLES[kind]} {old} does not exist and cannot be renamed to {options['name']}. Correct the name. "
+                    f"To create {options['name']}, replace renamed_from with base_name: {options.get('base_name') or default_base(kind, old)}."
+                )))
     return names, faults
 
 
@@ -60,8 +71,6 @@ def _wrong(kind: str, old: str, new: str, listed: set[tuple[str, str]], stored: 
         return f"{title} {old} is already being renamed to {names[kind, old]}. Rename it only once."
     if (kind, old) in stored and (kind, new) in stored:
         return f"cannot rename {title} {old} because {title} {new} already exists. Delete one of them, or omit renamed_from."
-    if (kind, old) not in stored and (kind, new) not in stored:
-        return f"{title} {old} does not exist and cannot be renamed to {new}. Correct the name, or omit renamed_from to create {new}."
     return None
 
 

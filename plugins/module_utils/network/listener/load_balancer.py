@@ -220,15 +220,20 @@ def _check_source_unallocated(balancer: LoadBalancer, network: Network, document
 
 
 def _check_instances(balancer: LoadBalancer, document: Document, reading: Reading) -> None:
-    """New instances in pools are there. One that has gone since leaves its pool without a word."""
+    """Require a NIC for each new instance of a pool. An instance that was deleted later only leaves the pool."""
     former = document.former_listener(balancer)
-    known = {nic.instance for nic in document.nics_of(balancer.network)} | (former.instances() if former else set())
+    known = {nic.instance for nic in document.nics_of(balancer.network)}
+    known |= {instance for network, instance in document.absent_instances if network == balancer.network}
+    stored = former.instances() if former else set()
     others = _probed_elsewhere(balancer, document)
     for pool in balancer.pools:
         for member in pool.members:
-            if member.instance not in known:
+            if member.instance not in known and member.instance not in stored:
                 reading.fault(f"{member.where}.name", f"instance {member.instance!r} has no NIC in network {balancer.network}. Add the "
                                                       "NIC first, or correct the name.")
+            elif member.instance not in known and not reading.is_remembered:
+                document.notices.append(f"A pool of {balancer.title} lists instance {member.instance!r}, which has no NIC in that network. "
+                                        "Remove it from the pool, because a new site would reject it.")
             probe, title = others.get((member.instance, pool.protocol, member.port), (pool.probe, ""))
             if pool.probe and probe != pool.probe:
                 reading.fault(f"{member.where}.name", (

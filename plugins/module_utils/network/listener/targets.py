@@ -57,7 +57,7 @@ def check_named(target: Target, listener: Listener, document: Document, reading:
     nic = target.nic(listener, document)
     missing = f"IPv{listener.address.version} address" if nic else " ".join(filter(None, ("NIC", target.device)))
     problem = f"instance {target.instance!r} has no {missing} in network {listener.network}. Add it, or change the target."
-    if is_stored:
+    if is_stored or (listener.network, target.instance) in document.absent_instances:
         document.notices.append(f"A target of {listener.title} receives no traffic, because {problem}")
     else:
         reading.fault(target.option, problem if nic else Lack(problem))

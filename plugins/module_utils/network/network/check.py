@@ -106,6 +106,7 @@ def _check_published(settings: Settings, option: str, prefix: Prefix, document: 
         reading.fault(option, (
             f"{prefix} must be within the routes of uplink {uplink.name} (ipv{prefix.version}_routes: {', '.join(map(str, routes))}) "
             f"{what}. Choose another value, or add this prefix to the uplink's routes."
+            + ("" if option.endswith("_nat_address") else f" For a private subnet, set ipv{prefix.version}_nat: true.")
         ))
     if uplink.anycast(prefix.version):
         return

@@ -183,6 +183,8 @@ class Document:
     # Warnings about the effects of valid input. The option strict does not turn them into errors.
     notices: list[str] = field(default_factory=list)
     hosts: HostAddresses = NO_HOSTS
+    # The network and instance of each NIC that the task lists as absent. Targets may keep naming it, even on a new site.
+    absent_instances: frozenset[tuple[str, str]] = frozenset()
 
     def __post_init__(self) -> None:
         self._users: dict[str, dict[Address, list[tuple]]] = {}
