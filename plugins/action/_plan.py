@@ -24,6 +24,8 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.awx_output imp
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.survey import without_nulls
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables, plain, require_resolved
+from ansible_collections.overlay.ovn.plugins.plugin_utils.sources.messages import Messages
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder
 
 STEPS = "ansible_collections.overlay.ovn.plugins.plugin_utils"
@@ -41,9 +43,11 @@ class ActionModule(ActionBase):
                           tags=list(self._task.tags), with_defaults=lambda name, arguments: self._subtask(name, arguments).args,
                           play_variables=self._task.get_play().vars, concurrent_strategy=self._concurrent_strategy(),
                           extra_variables=list(load_extra_vars(self._loader)))
+        messages = context.messages = Messages(context.site, self._loader, self._task)
         try:
             require_started(context.site)
-            result.update(require_resolved(getattr(import_module(f"{STEPS}.{file}"), function)(context) or {}))
+            with journal.formatting(messages.annotate):
+                result.update(require_resolved(getattr(import_module(f"{STEPS}.{file}"), function)(context) or {}))
         except PlanError as exc:
             result.update(exc.result)
         except OvnError as exc:
@@ -51,7 +55,10 @@ class ActionModule(ActionBase):
         except UndefinedError as exc:
             result.update(msg=str(exc), failed=True)
         if result.get("failed"):
-            Recorder(self._task, task_vars).failed(result.get("msg", ""))
+            recorder = Recorder(self._task, task_vars)
+            recorder.correct_outcome(result)
+            messages.annotate_failure(result)
+            recorder.failed(result.get("msg", ""))
         elif context.lines:
             result.update(msg=context.lines, _ansible_verbose_always=True)
         display_long_result(self._task, (task_vars or {}).get("inventory_hostname", ""), result)

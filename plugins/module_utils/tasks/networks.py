@@ -17,7 +17,6 @@ from ..model.purge import PURGE, read_purge_limits
 from ..network.base.host_addresses import HostAddresses
 from ..network.document.announcements import announcements
 from ..network.document.compiler import NIC_ADDRESSES, UPLINK_ADDRESSES, Compiled, DocumentChange, Entry, compile_change
-from ..network.document.input_warnings import input_warnings
 from ..network.document.kinds import KINDS
 from ..network.document.orphans import DEFAULT_ORIGIN, UNKNOWN_ORIGIN, PruneScope
 from ..network.gateway.member_changes import combine_undo_options
@@ -112,7 +111,7 @@ def compile_networks(params: dict, _check_mode: bool) -> dict:
     """Compile the resources for an empty database without connecting to one. Return the NICs and the warnings, or raise InvalidInput."""
     params = {**params, **normalize(DOCUMENT, {kind: params[kind] for kind in DOCUMENT})}
     compiled = compile_change(_change(params), [], Observed())
-    warnings = [*map(str, compiled.want.warnings), *input_warnings(compiled.touched, compiled.document)]
+    warnings = [*map(str, compiled.want.warnings), *compiled.document.notices]
     return {"changed": False, nic.KIND: _nics(params, compiled), "warnings": warnings}
 
 

@@ -21,6 +21,10 @@ from ansible_collections.overlay.ovn.plugins.module_utils.run import OWN_WARNING
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
 
 from ..runtime.awx_output import display_long_result
+from ..settings.inventory_paths import with_inventory_paths
+from ..settings.site import Site
+from ..settings.variables import Variables
+from ..sources.messages import Messages
 from ..summary.recorder import Recorder, Result
 
 PLUGINS = Path(__file__).parents[2]
@@ -45,10 +49,19 @@ class LauncherAction(normal.ActionModule):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
         recorder = Recorder(self._task, task_vars)
         self._is_recorded = recorder.active
-        result = recorder.run(lambda: self._perform(tmp, task_vars))
+        result = recorder.run(lambda: self._annotated(self._perform(tmp, task_vars), task_vars or {}))
         recorder.module_finished(result, result.pop(OWN_WARNINGS, []))
         # A user's playbook may read the diff of a registered result.
         display_long_result(self._task, recorder.host, result, keep_diff=not recorder.active and bool(self._task.register))
+        return result
+
+    def _annotated(self, result: Result, task_vars: dict[str, Any]) -> Result:
+        """Point the error of a role's task at the inventory, unless the role evaluates that error itself."""
+        task = self._task
+        if self._is_recorded and result.get("failed") and not (task.ignore_errors or task.failed_when or task.until):
+            site = Site(Variables(task_vars, self._templar))
+            result = with_inventory_paths(site, task.action.rpartition(".")[2], task.args, result)
+            Messages(site, self._loader, task).annotate_failure(result)
         return result
 
     def _perform(self, tmp: str | None, task_vars: dict[str, Any] | None) -> Result:

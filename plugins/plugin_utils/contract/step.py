@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from typing import Any, TypedDict
 
 from ..settings.site import Site
+from ..sources.messages import Messages
 from ..summary.failures import module_error
 
 # The result of a module.
@@ -58,6 +59,8 @@ class Context:
     concurrent_strategy: str = ""
     # The names of the variables that were passed with -e.
     extra_variables: Collection[str] = ()
+    # Adds inventory locations to a text. The action applies it to errors and warnings.
+    messages: Messages | None = None
 
     def require_linear(self, action: str, hosts: Collection[str]) -> None:
         """Fail if several of `hosts` could perform `action` independently, because the strategy ignores run_once and the order of tasks."""

@@ -18,6 +18,7 @@ from ..contract.feature import Feature
 from ..contract.step import Context, Result, succeeded
 from ..runtime import run_state
 from ..runtime.survey import Check, checks
+from ..settings.variables import UNKNOWN
 from ..summary import journal
 
 ASSIGNMENT: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/external_ports")
@@ -30,6 +31,7 @@ class ExternalPorts(Feature):
     resource_list = "ovn_networks"
     tags = ("networks",)
     coordinated = True
+    checks_offline = True
     depends_on = ("chassis", "uplink")
 
     @property
@@ -64,6 +66,10 @@ class ExternalPorts(Feature):
 
     def validate_offline(self) -> None:
         self.reject_uplink_parents()
+        chassis = self.site.hosts.chassis
+        if self.site.host.name == chassis[0] and not any("ovn_system_id" in self.site.hostvars[host].value(UNKNOWN, ()) for host in chassis):
+            assigned = run_state.require(ASSIGNMENT)["hosts"].values()
+            _warn_unattached([{"attached": [each["iface_id"] for own in assigned for ports in own.values() for each in ports]}])
 
     def checks(self) -> list[Check]:
         self.reject_uplink_parents()

@@ -31,10 +31,9 @@ def inventory_problem(hostvars: HostVars) -> str:
         if not C.INVENTORY_ANY_UNPARSED_IS_FAILED:
             journal.warn(UNSUPPORTED)
         return ""
-    if not parsed:
-        return ""
     paths = [unfrackpath(source, follow=False) for source in getattr(inventory, "_sources", ()) if source and "," not in source]
-    unparsed = [file for path in paths for file in _inventory_files(path) if file not in parsed]
+    # Ansible keeps what it read of a file before an error. Without any file, the hosts come from add_host.
+    unparsed = [file for path in paths for file in inventory_files(path) if file not in parsed and (parsed or os.path.exists(file))]
     return f"Ansible could not parse the inventory source {first_few(unparsed)}" if unparsed else ""
 
 
@@ -51,10 +50,12 @@ def _manager(hostvars: HostVars) -> Any:
     return getattr(getattr(hostvars, "source", hostvars), "_inventory", None)
 
 
-def _inventory_files(path: str) -> Iterator[str]:
+def inventory_files(path: str) -> Iterator[str]:
+    """Yield the files of an inventory source."""
+    ignored = getattr(manager, "IGNORED", None)
     if os.path.isdir(path):
         for name in sorted(os.listdir(path)):
-            if not manager.IGNORED.search(os.fsencode(name) if isinstance(manager.IGNORED.pattern, bytes) else name):
-                yield from _inventory_files(os.path.join(path, name))
+            if ignored and not ignored.search(os.fsencode(name) if isinstance(ignored.pattern, bytes) else name):
+                yield from inventory_files(os.path.join(path, name))
     elif path != "/etc/ansible/hosts" or os.path.exists(path):
         yield path

@@ -9,7 +9,7 @@ tests/unit/structure/test_variables.py fails if a variable is used but not decla
 from __future__ import annotations
 
 # Booleans whose values are validated at the start of every run.
-PLAYBOOK_BOOLEANS = ("ovn_gather_network_facts", "ovn_module_launcher", "ovn_teardown_central", "ovn_undo_since")
+PLAYBOOK_BOOLEANS = ("ovn_gather_network_facts", "ovn_module_launcher", "ovn_teardown_central", "ovn_undo_since", "ovn_validate_strict")
 
 # The variables that users set.
 PLAYBOOK_VARIABLES = frozenset({
@@ -20,7 +20,7 @@ PLAYBOOK_VARIABLES = frozenset({
     "ovn_awx_registry_credential", "ovn_awx_skip_empty_approval", "ovn_awx_variables", "ovn_awx_workflow_survey",
     "ovn_evacuate_nics", "ovn_evacuate_services",
     "ovn_extra", "ovn_plan_id", "ovn_plan_publish_id", "ovn_plan_verify", "ovn_serial",
-    "ovn_lab_groups", "ovn_lab_packages", "ovn_lab_suite", "ovn_validate_expectations", "ovn_wrapper_role",
+    "ovn_lab_groups", "ovn_lab_packages", "ovn_lab_suite", "ovn_validate_accepted_warnings", "ovn_validate_expectations", "ovn_wrapper_role",
     "ovn_teardown_confirm",
     "ovn_undo",
 })

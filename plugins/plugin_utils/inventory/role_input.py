@@ -20,7 +20,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.module_utils.common.yaml import yaml_load
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.input.normalize import Normalizer, Spec
+from ansible_collections.overlay.ovn.plugins.module_utils.input.normalize import Normalizer, Spec, normalize
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTS
 
@@ -133,6 +133,30 @@ def boolean_errors(variables: Mapping[str, Any]) -> Iterator[str]:
                 yield exc.reason
 
 
+def setting_faults(name: str, value: Any) -> list[Fault]:
+    """Validate a variable against the argument specification of its role."""
+    if messages := list(boolean_errors({name: value})):
+        return [Fault("", message) for message in messages]
+    if value is None or name not in declared_variables():
+        return []
+    spec = {name: declared_variables()[name]}
+    if messages := ArgumentSpecValidator(spec).validate({name: value}).error_messages:
+        try:
+            normalize(spec, {name: value})
+        except InvalidInput as exc:
+            return exc.faults
+    return [Fault(name, message) for message in messages]
+
+
+def invalid_settings(hosts: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
+    """Describe the literal settings that a role rejects if it runs. `hosts` has the variables of each host before templating."""
+    distinct = {(name, id(own[name])): host for host, own in reversed(list(hosts.items())) for name in declared_variables()
+                if name in own and name not in LISTS}
+    for (name, _id), host in distinct.items():
+        if _is_literal(value := hosts[host][name]) and (faults := setting_faults(name, value)) and not corrected_settings({name: value}):
+            yield from (f"{fault} A role that uses this variable fails on {host}." for fault in faults)
+
+
 def _empty_value(name: str, option: Spec) -> Any:
     """Return the value that has the same effect as leaving a variable unset, or None if there is none."""
     if name in UNSET_HAS_MEANING:
@@ -173,5 +197,7 @@ def similar_name(name: str) -> str | None:
     candidates = sorted(known.removeprefix(PREFIX) for known in known_names())
     # A missing prefix and swapped letters in a short name both give a low similarity score.
     similar = [each for each in candidates if each in (f"network_{word}", f"network_{word}s", f"central_{word}") or sorted(each) == sorted(word)]
+    switch = re.sub(r"^(enable|use)_|_enabled?$", "", word)
+    similar = similar or [each for each in candidates if each == switch]
     similar = similar or difflib.get_close_matches(word, candidates, 1, 0.75 if len(word) <= 5 else 0.85)
     return PREFIX + similar[0] if similar else None

@@ -10,7 +10,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, path_to
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import nics_to_attach
 from ansible_collections.overlay.ovn.plugins.module_utils.runtime.nested import perform_nested
 from ansible_collections.overlay.ovn.plugins.module_utils.survey.registry import LOADERS
@@ -20,15 +20,17 @@ from ..contract.registry import features
 from ..contract.step import Context
 from ..features.lxd.validation import zone_errors
 from ..plan import central, dns_zone
-from ..settings.chassis import Chassis
+from ..settings.chassis import OVS_OBJECTS, Chassis
+from ..settings.inventory_paths import option_path
 from ..settings.site import Site
 from ..settings.uplinks import Uplinks
+from ..summary import journal
 from .networks import NewSite
 from .report import faults_of
 from .resources import located
 
-CHASSIS_VARIABLES = {"remote": "ovn_southbound_connection", "datapath_type": "ovn_bridge_datapath_type",
-                     **{name: f"ovn_{name}" for name in ("system_id", "encap_ip", "encap_type", "integration_bridge", "ovs_connection")}}
+# The options of the nics module that have another name in ovn_instances.
+NIC_OPTIONS = {"name": "host_name", "guest_name": "name"}
 HostFaults = Iterator[tuple[str, list[Fault]]]
 
 
@@ -42,10 +44,13 @@ def role_faults(context: Context) -> HostFaults:
         yield host, list(zone_errors({"ovn_dns_zones": hostvars[host].value("ovn_dns_zones", [])}))
     for host in hosts.chassis:
         site = Site(hostvars[host])
-        yield host, [replace(each, path=CHASSIS_VARIABLES.get(each.path.partition("[")[0], path_to("ovn_chassis_settings", each.path)))
-                     for each in _module_faults("chassis", Chassis(site).arguments)]
-        for uplink in Uplinks(site).arguments:
-            yield host, [replace(each, about=f"uplink {uplink['name']}") for each in _module_faults("uplink", uplink)]
+        calls = [("chassis", Chassis(site).arguments), *(("uplink", each) for each in Uplinks(site).arguments),
+                 *((module, each) for module, variable in OVS_OBJECTS.items() for each in site.variables.value(variable) or () if isinstance(each, dict))]
+        for module, arguments in calls:
+            yield host, [replace(each, path=option_path(site, module, arguments, each.path)) for each in _module_faults(module, arguments)]
+        if managed := Uplinks(site).managed:
+            yield host, [replace(each, path=option_path(site, "uplink", {"name": each.about}, each.path), about=f"uplink {each.about}")
+                         for each in _module_faults("managed_bridges", {"uplinks": managed})]
 
 
 def feature_faults(site: Site, among: list[str]) -> HostFaults:
@@ -53,8 +58,8 @@ def feature_faults(site: Site, among: list[str]) -> HostFaults:
     for feature in features(site):
         for host in feature.hosts(among)[:1 if feature.site_wide else None]:
             own = feature.on(host)
-            yield "" if feature.site_wide else host, faults_of(own.validate_offline)
-            for check in (own.checks() or ()) if own.checks_offline else ():
+            yield "" if feature.site_wide else host, (faults := faults_of(own.validate_offline))
+            for check in (own.checks() or ()) if own.checks_offline and not faults else ():
                 yield host, [replace(each, about=f"role {feature.name}") for each in _module_faults(check["type"], check["args"])]
 
 
@@ -63,7 +68,9 @@ def nic_faults(compiled: NewSite) -> HostFaults:
     entries = compiled.networks.nics.entries
     paths = {each["lsp"]: path for each, path in zip(entries, compiled.nic_paths)}
     for host, share in nics_to_attach(entries, compiled.result["network_nics"], False).items():
-        yield host, located(_module_faults("nics", {"nics": share["here"]}), {"nics": [paths[each["iface_id"]] for each in share["here"]]})
+        faults = [replace(each, path=".".join(NIC_OPTIONS.get(step, step) for step in each.path.split(".", 1)))
+                  for each in _module_faults("nics", {"nics": share["here"]})]
+        yield host, located(faults, {"nics": [paths[each["iface_id"]] for each in share["here"]]})
 
 
 def _module_faults(module: str, arguments: Mapping[str, Any]) -> list[Fault]:
@@ -73,22 +80,53 @@ def _module_faults(module: str, arguments: Mapping[str, Any]) -> list[Fault]:
 
 def _read_input(module: str, params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     """Perform only the first step of a module. The imports are local, because the other playbooks do not need them on the controller."""
+    from ansible_collections.overlay.ovn.plugins.module_utils.host.chassis.keys import unknown_key_warnings
     from ansible_collections.overlay.ovn.plugins.module_utils.host.chassis.spec import read_chassis
-    from ansible_collections.overlay.ovn.plugins.module_utils.host.nic.spec import read_nics
+    from ansible_collections.overlay.ovn.plugins.module_utils.host.external.spec import read_ports
+    from ansible_collections.overlay.ovn.plugins.module_utils.host.nic.spec import read_nics, require_unique_guest_names
     from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.spec import input_faults, read_uplink
 
     if module == "chassis":
-        read_chassis(params)
+        for warning in unknown_key_warnings(params, read_chassis(params).system_id):
+            journal.warn(f"ovn_chassis_settings.{warning}")
+    elif module == "managed_bridges":
+        _read_managed_bridges(params["uplinks"])
+    elif module == "external_ports":
+        read_ports(params)
+    elif module in OVS_OBJECTS:
+        _read_ovs_object(module, params)
     elif module == "nics":
         # Only the host knows its users and groups.
-        read_nics([(f"nics[{index}]", {**each, "user": None, "group": None}) for index, each in enumerate(params["nics"])], params["owner"])
+        entries = [(f"nics[{index}]", {**each, "user": None, "group": None}) for index, each in enumerate(params["nics"])]
+        require_unique_guest_names(read_nics(entries, params["owner"]))
     elif module == "uplink" and (faults := input_faults(read_uplink(params))):
         raise InvalidInput(faults)
     elif module.endswith("_timer"):
-        from ansible_collections.overlay.ovn.plugins.module_utils.features.timers import backup, metrics
-
-        if module == "metrics_timer":
-            metrics.validate(params)
-        elif find_program("systemd-analyze"):
-            backup.validate(params, params["schedule"])
+        _read_timer(module, params)
     return {"changed": False}
+
+
+def _read_timer(module: str, params: dict[str, Any]) -> None:
+    from ansible_collections.overlay.ovn.plugins.module_utils.features.timers import backup, metrics
+
+    if module == "metrics_timer":
+        metrics.validate(params)
+    elif find_program("systemd-analyze"):
+        backup.validate(params, params["schedule"])
+
+
+def _read_managed_bridges(uplinks: list[dict[str, Any]]) -> None:
+    from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.managed_bridge import read_bridges
+
+    read_bridges(uplinks, lambda _bridge: [])
+
+
+def _read_ovs_object(module: str, params: dict[str, Any]) -> None:
+    from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import link_faults
+    from ansible_collections.overlay.ovn.plugins.module_utils.host.ovs.bridges import require
+    from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import bonds, patches
+
+    if module == "ovs_patch":
+        require(patches.input_faults(params))
+    elif module != "ovs_manager":
+        require(bonds.input_faults(params) if module == "ovs_bond" and params["state"] == "present" else link_faults("name", params["name"]))

@@ -9,7 +9,6 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import PRESENT
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.database_copies import DatabaseCopies
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.programs import PATIENCE, program, schemas
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task
@@ -19,6 +18,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks,
 
 from ..runtime.survey import without_nulls
 from ..settings.host_addresses import OwnAddresses
+from ..settings.inventory_paths import nic_paths, resource_paths, translated
 from ..settings.networks import Networks
 from ..settings.site import Site
 from ..summary import journal
@@ -39,10 +39,14 @@ class NewSite:
     @cached_property
     def nic_paths(self) -> list[str]:
         """The inventory path of each item of Nics.entries."""
-        resources, paths = self.site.resources, self._own_paths
-        instances = zip(paths.get("ovn_instances", ()), resources.canonical("ovn_instances"))
-        return [*(f"{path}.nics[{index}]" for path, each in instances for index in range(len(each["nics"]))),
-                *(path for path, pool in zip(paths.get("ovn_container_pools", ()), resources.pools) for _member in pool.members)]
+        nics = ({**each["named"], "state": each["state"]} for each in self.networks.nics.entries)
+        return [translated(path, self._own_paths) for path in nic_paths(self.site, nics)]
+
+    @property
+    def warnings(self) -> list[str]:
+        """The warnings of the last successful run, with the paths of the inventory."""
+        paths = self._module_paths() if self.result.get("warnings") else {}
+        return [translated(text, paths) for text in self.result.get("warnings", ())]
 
     def compile(self) -> list[Fault]:
         """Set `result`, or return the errors."""
@@ -78,13 +82,7 @@ class NewSite:
         return located(faults, self._module_paths()) if faults else []
 
     def _module_paths(self) -> dict[str, list[str]]:
-        paths, chassis = self._own_paths, set(self.site.hosts.chassis)
-        used = {each["name"] for each in self.networks.resources["uplinks"]}
-        return {
-            **{name.removeprefix("ovn_"): own for name, own in paths.items()},
-            "uplinks": [path for path, each in zip(paths.get("ovn_uplinks", ()), self.site.resources.uplinks) if each["name"] in used],
-            "network_nics": [path for path, each in zip(self.nic_paths, self.networks.nics.entries) if each["state"] != PRESENT or each["host"] in chassis],
-        }
+        return {kind: [translated(path, self._own_paths) for path in paths] for kind, paths in resource_paths(self.site, self.networks.resources).items()}
 
 
 def has_ovn() -> bool:

@@ -12,9 +12,9 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, Lack, first_few
 
+from ..settings.inventory_paths import translated
 from .report import Report
 
-ITEM = re.compile(r"\b(\w+)\[(\d+)\]")
 PATH = re.compile(r"(\w+)\[(\d+)\](?:\.(\w+))?")
 # The validation of the inventory's references has already reported these.
 REFERENCE = re.compile(r"ovn_(networks|instances)\[\d+\](\.nics\[\d+\])?\.network")
@@ -92,10 +92,7 @@ class Remaining:
 
 def located(faults: Iterable[Fault], paths: Mapping[str, list[str]]) -> list[Fault]:
     """Return errors with the paths of the inventory. `paths` has them for each list that was validated."""
-    def translated(text: str) -> str:
-        return type(text)(ITEM.sub(lambda match: paths[match[1]][int(match[2])] if int(match[2]) < len(paths.get(match[1], ())) else match[0], text))
-
-    return [replace(fault, path=translated(fault.path), message=translated(fault.message)) for fault in faults]
+    return [replace(fault, path=translated(fault.path, paths), message=translated(fault.message, paths)) for fault in faults]
 
 
 def _text(item: Any, option: str) -> str:

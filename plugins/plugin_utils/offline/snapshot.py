@@ -7,23 +7,20 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from functools import partial
 from ipaddress import ip_address
 from typing import Any
 
-from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from jinja2 import Undefined
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault
-from ansible_collections.overlay.ovn.plugins.module_utils.input.normalize import normalize
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, reached_by
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTS, with_extra
 
-from ..inventory.role_input import boolean_errors, corrected_settings, declared_variables, known_names, resource_list
+from ..inventory.role_input import corrected_settings, known_names, resource_list, setting_faults
 from ..plan.facts import Facts
 from ..settings.site import Site
 from ..settings.templates import FACT, Templates, fact_subsets
-from ..settings.variables import HostVariables, Variables, plain, unresolved
+from ..settings.variables import UNKNOWN, HostVariables, Variables, unresolved
 from .report import Report, faults_of
 from .resources import Remaining
 
@@ -68,13 +65,8 @@ class Snapshot:
         # With these stand-ins, the identities of the other hosts are still compared.
         address = str(FIRST_ADDRESS + number)
         identity = {"ovn_system_id": host, "ovn_encap_ip": address, "ovn_central_address": address}
-        values = {**{name: value for name, value in identity.items() if name in names}, **values}
+        values = {**{name: value for name, value in identity.items() if name in names}, **values, UNKNOWN: [name for name in names if name not in values]}
         self._omitted.update(name for name in names if name not in values and (variables.is_resolved(name) or self._applies(host, name)))
-        for name in LISTS:
-            own, first = variables.raw.get(name), self._source.hostvars[hosts.chassis[0]].raw.get(name)
-            # Comparing encrypted strings would need the vault password.
-            if own is not first and own and plain(own, type) != plain(first, type) and not (name == "ovn_uplinks" and host in hosts.gateways):
-                self._report.skip(f"{name}, because the playbooks use the list of {hosts.chassis[0]}", host)
         if not variables.is_resolved("ansible_host"):
             self._report.skip("ansible_host, whose template cannot be evaluated", host)
         connection = reached_by(host, variables)
@@ -131,7 +123,7 @@ class Snapshot:
 
     def _is_valid(self, host: str, name: str, value: Any) -> bool:
         if (key := (name, repr(value))) not in self._verdicts:
-            self._verdicts[key] = _setting_faults(name, value)
+            self._verdicts[key] = setting_faults(name, value)
         self._report.add(self._verdicts[key], host)
         return not self._verdicts[key]
 
@@ -169,15 +161,3 @@ class Snapshot:
         if isinstance(value, list):
             return [self._known_parts(variables, name, f"{path}[{index}]", item, unknown) for index, item in enumerate(value)]
         return value
-
-
-def _setting_faults(name: str, value: Any) -> list[Fault]:
-    """Validate a variable against the argument specification of its role."""
-    if messages := list(boolean_errors({name: value})):
-        return [Fault("", message) for message in messages]
-    if value is None or name not in declared_variables():
-        return []
-    spec = {name: declared_variables()[name]}
-    if messages := ArgumentSpecValidator(spec).validate({name: value}).error_messages:
-        return faults_of(partial(normalize, spec, {name: value})) or [Fault(name, message) for message in messages]
-    return []

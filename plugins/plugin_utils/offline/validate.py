@@ -15,8 +15,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import
 
 from ..contract.step import Context, PlanError
 from ..inventory.inventory_sources import inventory_problem
-from ..inventory.role_input import variable_warnings
-from ..plan import availability, scale, validation
+from ..inventory.lists import names
+from ..inventory.role_input import similar_name, variable_warnings
+from ..plan import availability, batches, scale, validation
 from ..settings.host_addresses import OwnAddresses
 from ..settings.scale import Scale
 from ..summary import journal
@@ -27,6 +28,7 @@ from .resources import located
 from .snapshot import Snapshot
 
 MODE, MODES = "ovn_validate_expectations", ("auto", "required", "never")
+STRICT, ACCEPTED = "ovn_validate_strict", "ovn_validate_accepted_warnings"
 ALWAYS_UNCHECKED = "the hosts (interfaces, bridges, bonds, MTU, packages and OVN release) and what is already deployed. Use overlay.ovn.site --check."
 
 
@@ -43,13 +45,20 @@ def run(context: Context) -> None:
     if site.hosts.central and site.hosts.chassis:
         for warning in variable_warnings(site.hostvars.raw_get(site.hosts.chassis[0])):
             journal.warn(warning)
+        validation.warn_unused(context)
         summary = Validator(context, report).run(mode)
     elif not report.errors:
         report.add([f"The groups {site.hosts.central_group} and {site.hosts.chassis_group} must each have a host. Check the path of the inventory."])
     report.skip(ALWAYS_UNCHECKED)
+    warnings = journal.read().notices
+    unaccepted = [text for text in warnings if not any(phrase in text for phrase in names(site.variables.value(ACCEPTED)))]
+    if unaccepted and not report.errors and site.variables.flag(STRICT):
+        raise PlanError(f"Warnings are errors because {STRICT} is set. Correct the inventory, or add a phrase of each warning to {ACCEPTED}.",
+                        report=report.lines(), problems=unaccepted, _ansible_verbose_always=True)
     if report.errors:
         raise PlanError(f"Errors in the inventory: {len(report.errors)}.", report=report.lines(), _ansible_verbose_always=True)
-    context.lines += [*report.lines(), *report.availability, f"No errors found. {summary}"]
+    context.lines += map(context.messages.annotate if context.messages else str, [*report.lines(), *report.availability])
+    context.lines.append(f"No errors found. {f'Warnings: {len(warnings)}. ' if warnings else ''}{summary}")
 
 
 class Validator:
@@ -72,21 +81,37 @@ class Validator:
         self._report.add(self._snapshot.independent(references))
         compiles = self._remaining.settle(self._compile)
         self._remaining.report_dependents()
-        for warning in (*self._new.result.get("warnings", ()), *self._addresses.bridge_warnings(self._new.site.resources.uplinks)):
+        for warning in (*self._new.warnings, *self._addresses.bridge_warnings(self._new.site.resources.uplinks)):
             journal.warn(warning)
         for host in (host for host, addresses in self._addresses.argument.items() if not addresses):
             self._report.skip("whether a resource takes the host's address, which is unknown", host)
         self._report.add([*faults_of(lambda: Scale(self._new.site).max_gateways), *faults_of(partial(scale.review, self._new.networks))])
+        self._report.add(faults_of(partial(batches.batch_sizes, self._new.site)))
         has_nics = compiles and not any(each.path == "ovn_instances" for each in references)
         self._check_hosts(has_nics)
         evaluated = self._evaluate(mode, has_nics and self._remaining.complete) if self._remaining.items.get("ovn_expectations") else 0
-        if mode == "required" and not self._context.site.variables.is_resolved("ovn_expectations"):
-            self._report.add([Fault(MODE, "the value is required, but some expectations are unknown. Use literal values in ovn_expectations.")])
+        if mode == "required":
+            self._require_expectations(evaluated)
         if compiles and not self._report.errors:
-            self._report.add(faults_of(lambda: self._report.availability.extend(availability.lines(availability.planned(self._new.site)))))
+            self._report.add(faults_of(self._describe_availability))
         resources = self._new.site.resources
         return (f"Hosts: {len(self._snapshot.hosts)}, networks: {len(resources.networks)}, instances: {len(resources.instances)}, "
                 f"expectations met: {evaluated}.")
+
+    def _require_expectations(self, evaluated: int) -> None:
+        variables = self._context.site.variables
+        if not variables.is_resolved("ovn_expectations"):
+            self._report.add([Fault(MODE, "the value is required, but some expectations are unknown. Use literal values in ovn_expectations.")])
+        elif not evaluated and not self._report.errors:
+            misspelt = [name for name in variables if str(name).lower().startswith("ovn_") and similar_name(name) == "ovn_expectations"]
+            if misspelt and "ovn_expectations" not in variables:
+                self._report.add([Fault(misspelt[0], f"{MODE} is required, but no expectation was evaluated. Rename the variable to ovn_expectations.")])
+            else:
+                journal.warn(f"{MODE} is required, but ovn_expectations is empty. Add expectations, or set the variable to auto.")
+
+    def _describe_availability(self) -> None:
+        self._report.availability += availability.lines(availability.planned(self._new.site))
+        availability.warn(self._new.site)
 
     def _read(self) -> list[Fault]:
         self._new = NewSite(self._snapshot.site(), self._remaining, self._addresses)

@@ -23,6 +23,7 @@ from ..runtime import run_state
 from ..runtime.survey import without_nulls
 from ..settings import contributions
 from ..settings.gateway_layout import GatewayLayout
+from ..settings.inventory_paths import with_inventory_paths
 from ..settings.networks import APPLIED, DELETIONS, VALIDATION, Networks
 from ..settings.nics import PRUNED
 from ..settings.scale import Scale
@@ -80,7 +81,7 @@ def validate(context: Context) -> None:
     })
     # Errors of a database that is missing or busy are reported when the networks are applied.
     if "faults" in result or simulates and site.run.simulation == "required":
-        succeeded(result)
+        succeeded(with_inventory_paths(site, "networks", {**networks.resources, **simulation}, result))
     scale.review(networks)
     if not site.run.removing:
         for warning in (*networks.own_addresses.bridge_warnings(site.resources.uplinks), *(() if "plan" in result else _offline_warnings(networks))):

@@ -16,6 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_name
 from ..contract import hooks
 from ..contract.step import Context, PlanError, StepResult
 from ..runtime import run_state
+from ..settings.inventory_paths import nic_paths, translated
 from ..settings.networks import Networks
 from ..settings.nics import SETTLED, SHARE, HostNics, Nics
 from ..settings.work import Play, SitePlan, Work
@@ -125,7 +126,8 @@ class RemainingWork(StepResult):
 def settle(context: Context) -> RemainingWork:
     """Return the ports that are `moving` or were `left` in another network, and whether any work is `unfinished`."""
     site = context.site
-    work, moves = Work(site), Nics(site).moves(site.hosts.active)
+    nics = Nics(site)
+    work, moves = Work(site), nics.moves(site.hosts.active)
     blocked = moves.get("blocked", {})
     busy = {port for ports in (*moves["busy"].values(), *blocked.values()) for port in ports}
     unfinished = failed = False
@@ -135,13 +137,24 @@ def settle(context: Context) -> RemainingWork:
         served = [] if site.run.check_mode else [each for each in share["here"] if each["iface_id"] not in skipped]
         waits = site.run.wait != "none" and not share["waits"] and (attached.get("changed") or attached.get("down"))
         remaining = served + moves["hosts"][host] if waits or moves["hosts"][host] else []
-        error = " ".join([*_errors(host, attached.get("left_out", ()), len(share["here"]), moves["busy"][host], site.run.check_mode),
+        left_out = _located(nics, attached.get("left_out", ()), share["here"])
+        error = " ".join([*_errors(host, left_out, len(share["here"]), moves["busy"][host], site.run.check_mode),
                           *dict.fromkeys(blocked.get(host, {}).values())])
         run_state.save(SETTLED.of(host), {"remaining": remaining, "error": error})
         unfinished, failed = unfinished or bool(remaining), failed or bool(error)
     # The site playbook reports failures after its remaining changes.
     report = failed and work.play_name != "networks"
     return {"moving": moves["moving"], "left": moves["left"], "report": report, "unfinished": any((unfinished, report, moves["moving"], moves["left"]))}
+
+
+def _located(nics: Nics, left_out: Sequence[dict[str, Any]], wanted: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Add the inventory path to the errors of a host's NICs."""
+    if not left_out:
+        return []
+    present = [each for each in nics.entries if each["state"] == PRESENT]
+    paths = {each["lsp"]: f" See {path}." for each, path in zip(present, nic_paths(nics.site, (each["named"] for each in present))) if path}
+    ports = {"nics": [each["iface_id"] for each in wanted]}
+    return [{**each, "message": translated(each["message"], ports) + paths.get(each["iface_id"], "")} for each in left_out]
 
 
 def _errors(host: str, left_out: Sequence[dict[str, Any]], total: int, busy: Sequence[str], check_mode: bool) -> Iterator[str]:

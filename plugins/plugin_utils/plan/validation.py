@@ -16,9 +16,9 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import
 
 from ..contract.step import Context, PlanError, StepResult
 from ..inventory.container_pools import host_faults
-from ..inventory.inventory_sources import awx_warnings
+from ..inventory.inventory_sources import awx_warnings, inventory_problem
 from ..inventory.invocation import Invocation, invocation_error, is_imported, starts_at_task
-from ..inventory.role_input import corrected_settings, variable_warnings
+from ..inventory.role_input import corrected_settings, invalid_settings, variable_warnings
 from ..runtime import run_state
 from ..runtime.awx_output import in_awx
 from ..settings import play_variables
@@ -28,6 +28,7 @@ from ..settings.site import Site
 from ..settings.variables import require_resolved
 from ..settings.work import NOT_PLANNED, Work
 from ..summary import journal
+from . import unused_input
 from .facts import DECIDED, Facts
 
 CHASSIS_SETTINGS = ("ovn_system_id", "ovn_encap_ip", "ovn_encap_type", "ovn_bridge_datapath_type", "ovn_integration_bridge", "ovn_chassis_settings",
@@ -58,6 +59,12 @@ def invocation(context: Context) -> Preparation:
     raw = [site.hostvars.of_inventory(host) for host in hosts.selected]
     _warn({warning for variables in raw for warning in variable_warnings(variables)})
     _warn(awx_warnings(site.hostvars))
+    if value("common_playbook") == "site":
+        warn_unused(context)
+        # These are errors in the validate playbook, but need not affect this run.
+        _warn(invalid_settings({host: site.hostvars.raw_get(host) for host in hosts.certified}))
+        if problem := inventory_problem(site.hostvars):
+            journal.warn(f"{problem}, so hosts, groups or variables may be missing. Correct it according to Ansible's warning.")
     contacts_hosts = not site.variables.flag("common_offline") and (value("common_needs_root", True) or not site.db.external)
     facts, runs = Facts(site), set(site.run.tags) & {"all", *tags, *context.tags} - {"always"}
     online = runs and not site.variables.flag("common_offline")
@@ -73,6 +80,11 @@ def invocation(context: Context) -> Preparation:
     needed["find_central.yml"] = needed["detect_site.yml"] and len(hosts.central) > 1 and set(hosts.central) - set(hosts.selected)
     needed["identify.yml"] = needed["gather_facts.yml"]
     return {"tasks": [name for name, condition in needed.items() if condition]}
+
+
+def warn_unused(context: Context) -> None:
+    """Warn about input that has no effect, or not the intended one."""
+    _warn([*unused_input.warnings(context.site), *(context.messages.file_warnings() if context.messages else ())])
 
 
 def _require_selectable_groups(context: Context, tags: list[str]) -> None:

@@ -23,6 +23,8 @@ from .play_variables import PlayVariables
 LITERAL = frozenset({"groups", "ansible_facts", "ansible_play_hosts", "ansible_play_hosts_all", "ansible_play_batch"})
 ENCRYPTED = ("EncryptedString", "AnsibleVaultEncryptedUnicode")
 OMITTED = object()
+# In the validate playbook, this variable lists the settings of a host that were omitted or have stand-in values.
+UNKNOWN = "__unknown_settings"
 # The hosts whose facts a template needs, but could not be gathered.
 WITHOUT_FACTS: run_state.Log[str] = run_state.Log("run/without-facts")
 

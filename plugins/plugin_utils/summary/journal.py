@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
@@ -18,6 +19,8 @@ NETWORKS = ""
 GATEWAYS = "<gateways>"
 # The key that is set while one of the collection's playbooks has made changes that no summary has shown.
 UNREPORTED: run_state.Key[bool] = run_state.Key("run/journal.unreported")
+# Set once a task has changed something outside check mode.
+APPLIED: run_state.Key[bool] = run_state.Key("run/journal.applied")
 CHANGES: run_state.Log[dict[str, Any]] = run_state.Log("run/journal.changes")
 NOTICES: run_state.Log[str] = run_state.Log("run/journal.notices")
 WARNINGS: run_state.Log[tuple[str, str]] = run_state.Log("run/journal.warnings")
@@ -27,6 +30,7 @@ PLAN_ID: run_state.Key[str] = run_state.Key("run/journal.id")
 ORPHANS: run_state.Key[dict[str, Any]] = run_state.Key("run/journal.orphans")
 PREVIEW: run_state.Key[bool] = run_state.Key("run/journal.preview")
 CONNECTIONS: run_state.Log[tuple[str, str]] = run_state.Log("run/journal.connections")
+_formatters: list[Callable[[str], str]] = [str]
 
 
 @dataclass
@@ -91,8 +95,19 @@ def notice(text: str) -> None:
     run_state.append(NOTICES, text)
 
 
+@contextmanager
+def formatting(formatter: Callable[[str], str]) -> Iterator[None]:
+    """Pass the texts of warn() through a function inside this context."""
+    _formatters.append(formatter)
+    try:
+        yield
+    finally:
+        _formatters.pop()
+
+
 def warn(text: str) -> None:
     """Show a warning now, and again in the summary."""
+    text = _formatters[-1](text)
     Display().warning(text)
     notice(text)
 

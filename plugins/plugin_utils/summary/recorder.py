@@ -13,6 +13,8 @@ from typing import Any
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
+
 from ..runtime import run_state
 from . import journal
 from .failures import connection_error, module_error
@@ -20,6 +22,7 @@ from .results import describe, phrase
 
 Result = dict[str, Any]
 MAX_ERROR = 400
+PARTLY_APPLIED = "This task changed nothing, but the earlier changes of this run remain in place."
 
 
 def _is_ours(task_or_play: Any) -> bool:
@@ -60,6 +63,7 @@ class Recorder:
             self.failed(connection_error(exc))
             raise
         if result.get("failed"):
+            self.correct_outcome(result)
             self.failed(module_error(result))
         return result
 
@@ -81,6 +85,11 @@ class Recorder:
                 journal.connection_failed(self.host, reason if len(reason) <= MAX_ERROR else f"... {reason[-MAX_ERROR:]}")
                 run_state.append(run_state.UNREACHABLE, self.host)
             raise
+
+    def correct_outcome(self, result: Result) -> None:
+        """Keep an error from claiming that nothing was changed if earlier tasks made changes."""
+        if self.active and not self._task.ignore_errors and isinstance(result.get("msg"), str) and run_state.load(journal.APPLIED):
+            result["msg"] = result["msg"].replace(UNTOUCHED, PARTLY_APPLIED).replace("Nothing was changed on this host.", PARTLY_APPLIED)
 
     def failed(self, message: str | list[str]) -> None:
         """Record the error of the task, unless the task ignores errors."""
@@ -116,5 +125,7 @@ class Recorder:
     def _add(self, changes: list[journal.Change]) -> None:
         for change in changes if changes and not self._task.no_log else [journal.Change(self.host, [phrase(self._task.name)])]:
             journal.add(change)
+        if not self._task.check_mode:
+            run_state.save(journal.APPLIED, True)
         if not self._task.check_mode and _is_ours(self._task.get_play()):
             run_state.save(journal.UNREPORTED, True)

@@ -227,6 +227,17 @@ def _number(kind: str, text: str, look: Callable[[], int]) -> int:
         raise ValueError(f"this host has no {kind} {text!r}. Create the {kind} first, or specify a numeric ID.") from None
 
 
+def require_unique_guest_names(nics: list[Nic]) -> None:
+    """Compare namespaces by name, for validation without a host. On a host, state.py compares the namespaces themselves."""
+    first: dict[tuple[str | None, str], Nic] = {}
+    faults = [
+        nic.fault("guest_name", f"{nic.guest_name} in {nic.netns} is also used by {other.path}. Choose a unique name, or another netns.")
+        for nic in nics if nic.has_port and nic.type == VETH and (other := first.setdefault((nic.netns, nic.guest_name), nic)) is not nic
+    ]
+    if faults:
+        raise InvalidInput(faults)
+
+
 def _twice(nics: list[Nic], option: str, key: Callable[[Nic], str]) -> list[Fault]:
     first: dict[str, Nic] = {}
     return [

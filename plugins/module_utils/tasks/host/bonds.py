@@ -64,6 +64,11 @@ def _members(params: dict) -> dict[str, dict]:
 
 
 def _faults(session: Session, params: dict) -> list[Fault]:
+    return input_faults(params) + _link_faults([(index, name) for index, name in _links_among(session, params) if not link_faults("", name)])
+
+
+def input_faults(params: dict) -> list[Fault]:
+    """Return the errors that do not depend on the host."""
     members = params["interfaces"]
     faults = link_faults("name", params["name"])
     if len(set(members)) < 2:
@@ -75,9 +80,7 @@ def _faults(session: Session, params: dict) -> list[Fault]:
             faults.append(Fault(f"interface_options.{name}", (
                 "each key must be the name of an interface in the bond, and each value must be a dictionary of options."
             )))
-    wrong = {index: link_faults(f"interfaces[{index}]", member) for index, member in enumerate(members)}
-    faults += [fault for found in wrong.values() for fault in found]
-    return faults + _link_faults([(index, name) for index, name in _links_among(session, params) if not wrong[index]])
+    return faults + [fault for index, member in enumerate(members) for fault in link_faults(f"interfaces[{index}]", member)]
 
 
 def _links_among(session: Session, params: dict) -> list[tuple[int, str]]:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -80,18 +80,24 @@ def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     Each item of `uplinks` has parameters of the uplink module. With `outages`, also return those of each uplink, and ignore conflicts with
     the host, which would hide them.
     """
+    valid = read_bridges(params["uplinks"], lambda bridge: [] if params.get("outages") else host_conflicts(bridge)[0])
+    return {"changed": False, "firewalls": [warning for bridge in valid for warning in firewall_warnings(bridge)],
+            "advertisements": advertisement_warnings(),
+            "outages": {bridge.uplink.name: [each._asdict() for each in outages(bridge)] for bridge in valid if params.get("outages")}}
+
+
+def read_bridges(uplinks: list[dict[str, Any]], conflicts: Callable[[Bridge], list[Fault]]) -> list[Bridge]:
+    """Return the bridges, or raise InvalidInput with their own errors, their `conflicts` with the host, and those with each other."""
     valid: list[Bridge] = []
     faults: list[Fault] = []
-    for uplink in params["uplinks"]:
+    for uplink in uplinks:
         try:
             valid.append(read_bridge(uplink))
-            errors = [] if params.get("outages") else host_conflicts(valid[-1])[0]
+            errors = conflicts(valid[-1])
         except InvalidInput as exc:
             errors = exc.faults
         faults += [replace(error, about=uplink["name"]) for error in errors]
     faults += mutual_conflicts(valid)
     if faults:
         raise InvalidInput(faults)
-    return {"changed": False, "firewalls": [warning for bridge in valid for warning in firewall_warnings(bridge)],
-            "advertisements": advertisement_warnings(),
-            "outages": {bridge.uplink.name: [each._asdict() for each in outages(bridge)] for bridge in valid if params.get("outages")}}
+    return valid

@@ -30,7 +30,7 @@ ARGUMENTS = merge(
 
 def run_patch(params: dict, check_mode: bool) -> dict:
     """The result of the module ovs_patch."""
-    require(_faults(params))
+    require(input_faults(params))
     return apply_open_vswitch(params, check_mode, lambda database: patch_want(database, params))
 
 
@@ -65,7 +65,7 @@ def _foreign(database: Session, params: dict) -> list[Fault]:
     return faults
 
 
-def _faults(params: dict) -> list[Fault]:
+def input_faults(params: dict) -> list[Fault]:
     faults = [Fault(option, "must not be empty.") for end in ENDS for option in end[:2] if not params[option].strip()]
     if params["name"] == params["peer"]:
         faults.append(Fault("peer", f"the options name and peer are both {params['peer']}. The two patch ports need different names."))

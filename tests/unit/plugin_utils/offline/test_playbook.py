@@ -37,9 +37,9 @@ ovn_uplinks:
       - {name: b, host: host1, nics: [{network: net1, netns: b, ipv4_address: 10.2.2.2}]}
 """)
         status, output = project.play("check.yml")
-        assert status == 2 and set(re.findall(r"Error(?: on \w+)?: ([^ :]+)", output)) == {
+        assert status == 2 and set(re.findall(r"Error(?: on \w+)?: check.yml:\d+: ([^ :]+)", output)) == {
             "ovn_instances[0].nics[0].ipv4_address", "ovn_instances[1].nics[0].ipv4_address"}, output
         status, output = project.play("check.yml", "-e", "prefix=10.2.2 prefx=10.2.2")
-        assert status == 0 and set(re.findall(r"Not checked[^:]*: (ovn_\S+),", output)) == {
+        assert status == 0 and set(re.findall(r"Not checked[^:]*: group_vars/all.yml:\d+: (ovn_\S+),", output)) == {
             "ovn_bgp_asn", "ovn_encap_ip", "ovn_system_id", "ovn_uplinks[0].parent", "ovn_uplinks[0].bgp_peers[0].password"}, output
         assert not project.was_contacted()
