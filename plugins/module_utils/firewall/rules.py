@@ -29,7 +29,9 @@ class Rule:
     conditions: list[tuple[str, list[str], bool]]
 
     def matches(self, packet: Packet) -> bool:
-        """Return whether the rule applies. A condition on a field that `packet` lacks is assumed to fail."""
+        """Return whether the rule applies. A condition on a field that `packet` lacks is assumed to fail, and a named set to cause no drop."""
+        if self.target != "accept" and any(negated and value.startswith("@") for _key, values, negated in self.conditions for value in values):
+            return False
         return all(key in packet and any(_covers(value, packet[key]) for value in values) != negated for key, values, negated in self.conditions)
 
     def may_match(self, packet: Packet) -> bool:

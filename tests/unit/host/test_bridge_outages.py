@@ -63,8 +63,9 @@ def test_lost_traffic_is_an_error_with_a_working_remedy(server, client):
 
 def test_a_working_bridge_has_no_error(server, client):
     assert severities(server, ipv6_address="fd42:9::1/64", ipv6_nat=True, dns_nameservers=["10.9.0.1"]) == {"warning"}
-    for rule in ("iifname @lan accept", "ip saddr 10.9.0.2 accept", "iifname br0 return"):
-        sh(FIREWALL.format(f"{rule}; drop"))
+    for rule in ("iifname != @lan drop", "ct state new limit rate over 500/second drop",
+                 "iifname @lan accept; drop", "ip saddr 10.9.0.2 accept; drop", "iifname br0 return; drop"):
+        sh(FIREWALL.format(rule))
         assert reaches(client, "198.18.0.1") and "error" not in severities(server), rule
 
 

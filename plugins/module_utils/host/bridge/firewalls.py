@@ -209,6 +209,8 @@ def _parse_nft_rule(statements: list[dict[str, Any]]) -> Iterator[Rule]:
             conditions.append((_nft_key(value["left"]), _nft_values(value["right"]), value["op"] == "!="))
         elif kind == "xt" and (value or {}).get("type") != "target":  # An iptables match, whose details nftables does not show.
             conditions.append(("xt", [], False))
+        elif kind in ("limit", "meter", "quota", "ct count", "set") and "accept" not in statements[-1]:  # It may apply only to excess traffic.
+            conditions.append((kind, [], False))
         elif kind == "vmap" and isinstance(value["data"], dict):
             for element, verdict in value["data"].get("set", ()):
                 condition = _nft_key(value["key"]), _nft_values(element), False
