@@ -1,9 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-minor_changes:
+breaking_changes:
   - uplink - ``docker_firewall`` and ``ovn_docker_firewall`` also apply to an uplink on an existing Linux bridge. They accept all packets
-    that enter and leave through that bridge.
+    that enter and leave through that bridge, including those of other virtual machines. Rules in ``DOCKER-USER`` still apply.
+minor_changes:
   - site and status playbooks - report a firewall that drops the packets on an uplink's Linux bridge (``uplink-firewall``), a port that has
     left that bridge (``uplink-down``), and a host that ignores router advertisements because of a managed bridge (``bridge-host-ipv6``).
   - drift playbook - name the interface settings that differ.
