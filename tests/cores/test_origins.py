@@ -40,6 +40,15 @@ address: !vault |
 
 
 @pytest.mark.long
+def test_a_vars_file_with_a_templated_name(cloud):
+    (cloud.folder / "password").write_text("test")
+    (cloud.folder / "prod.yml").write_text(encrypted("ovn_networks: [{name: net0, ipv4_address: 10.98.7.600/24}]"))
+    (cloud.folder / "own.yml").write_text('- {hosts: ovn_chassis, gather_facts: false, vars_files: ["{{ stage }}.yml"], roles: [overlay.ovn.network]}')
+    run = cloud.play(str(cloud.folder / "own.yml"), "-e", "stage=prod", f"--vault-password-file={cloud.folder}/password")
+    assert run.status == 2 and "10.98." not in run.text and "prod.yml:1" in run.text, run.text
+
+
+@pytest.mark.long
 def test_a_late_error_is_located_and_admits_the_earlier_changes(cloud):
     error = {"failed": True, "msg": "parent: no such interface. Nothing was changed.", "faults": [{"path": "parent", "message": "no such interface."}]}
     answers = {"overlay.ovn.chassis": {"h0": {"changed": True}}, "overlay.ovn.uplink": {"h0": error}}

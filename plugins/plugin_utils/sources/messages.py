@@ -5,10 +5,15 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Iterator
+from contextlib import suppress
 from functools import cached_property
 from typing import Any
+
+from ansible.errors import AnsibleError
+from jinja2 import UndefinedError
 
 from ..inventory.lists import LISTS
 from ..settings.site import Site
@@ -25,7 +30,7 @@ LOCATION = re.compile(r"[^\s:]+:\d+: ")
 
 
 class Messages:
-    """Reads no file until there is a message."""
+    """Files are read on first use."""
 
     def __init__(self, site: Site, loader: Any, task: Any = None) -> None:
         self._site, self._loader, self._task = site, loader, task
@@ -53,8 +58,15 @@ class Messages:
     def _files(self) -> SourceFiles:
         play = self._task.get_play() if self._task else None
         roles = [role.get_role_path() for role in play.get_roles() if not role.get_name().startswith("overlay.ovn.")] if play else []
-        vars_files = [self._loader.path_dwim(each) for each in play.get_vars_files() if isinstance(each, str)] if play else []
+        vars_files = list(self._vars_files(play.get_vars_files())) if play else []
         return SourceFiles(self._loader, self._site.variables.raw.get("ansible_inventory_sources") or (), roles, vars_files)
+
+    def _vars_files(self, entries: list[Any]) -> Iterator[str]:
+        """Yield the possible paths. An entry can be a template, or a list of alternatives."""
+        for name in (each for entry in entries for each in (entry if isinstance(entry, list) else [entry])):
+            with suppress(AnsibleError, UndefinedError):
+                path = str(self._site.variables.templar.template(name))
+                yield from map(self._loader.path_dwim, (path, os.path.join("vars", path)))
 
     @cached_property
     def _origins(self) -> Origins:

@@ -17,7 +17,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.input.spelling import 
 from ..inventory.lists import LISTS
 from ..settings.templates import Templates
 from ..settings.variables import ENCRYPTED, Variables
-from .files import VAULT_HEADER, Definition, SourceFiles
+from .files import VAULT_HEADER, Definition, SourceFile, SourceFiles
 
 # Each search reads all items of a list that a template builds.
 MAX_SEARCHES = 100
@@ -43,7 +43,7 @@ class Origins:
     def replaced_lists(self, variables: Variables, same_directory: bool = False) -> Iterator[str]:
         """Describe the resource lists that another file overrides. Within the directory of one group, that is rarely intended."""
         for name in LISTS:
-            if sum(f"{name}:" in file.text for file in self._files.of(variables.raw)) < 2 or not (used := self._definitions(variables, name)):
+            if sum(f"{name}:" in file.text for file in self._unencrypted(variables)) < 2 or not (used := self._definitions(variables, name)):
                 continue
             directory = os.path.dirname(used[-1].file)
             for each in self._files.definitions(variables.raw, name):
@@ -54,10 +54,14 @@ class Origins:
     def warnings(self, variables: Variables) -> Iterator[str]:
         """Yield the mistakes that are no longer visible in the values."""
         yield from self.replaced_lists(variables, same_directory=True)
-        for file in self._files.of(variables.raw):
+        for file in self._unencrypted(variables):
             for match in BASE_60_PORT.finditer(file.text) if "ovn_network_" in file.text else ():
                 line = file.text.count("\n", 0, match.start()) + 1
                 yield f"{file.name}:{line}: YAML reads this {match[1]} as one number in base 60. Write a single port, or a range such as 20-21."
+
+    def _unencrypted(self, variables: Variables) -> list[SourceFile]:
+        """Return the files that every run may search. Before ansible-core 2.19, decrypting needs a temporary file."""
+        return [file for file in self._files.of(variables.raw) if not file.is_encrypted]
 
     def _definitions(self, variables: Variables, name: str) -> list[Definition]:
         """Return the definitions that have the variable's value."""

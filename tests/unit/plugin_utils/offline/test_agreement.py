@@ -30,7 +30,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.survey import 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal  # noqa: E402
 
 from ....support.cloud import Cloud  # noqa: E402
-from ....support.long import rounds  # noqa: E402
+from ....support.long import rounds, seeds  # noqa: E402
 from ....support.mutations import manual_inventory, mutated  # noqa: E402
 from ....support.planning import CONVERGED, Inventory  # noqa: E402
 from ....support.role_defaults import role_defaults  # noqa: E402
@@ -132,7 +132,7 @@ def test_the_steps_of_both_playbooks_agree(cloud, page):
     variables, playbooks = manual_inventory(page), partial(Playbooks, cloud)
     original = playbooks(variables)
     assert original.validate() == (verdict := original.check()) and not verdict.error
-    cases, rejected, differences = [mutated(variables, Random(f"{page}{seed}")) for seed in range(rounds(12, 100))], [], []
+    cases, rejected, differences = [mutated(variables, Random(f"{page}{seed}")) for seed in seeds(rounds(12, 100))], [], []
     for edited, edit in cases:
         offline, online = playbooks(edited).validate(), playbooks(edited).check()
         # Only the hosts report which external ports they attached.
@@ -150,7 +150,7 @@ def test_the_steps_of_both_playbooks_agree(cloud, page):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize("seed", seeds(8))
 def test_the_playbooks_agree(cloud, seed):
     variables, edit = mutated(manual_inventory("acls"), Random(seed))
     expected = Playbooks(cloud, variables).check()
