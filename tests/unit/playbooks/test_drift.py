@@ -105,8 +105,8 @@ def test_each_difference_is_reported_and_nothing_is_written(cloud):
     (["link a"], [], False, "differ from"), (["unit a"], ["unit b"], False, "after a reboot"), (["link a", "unit a"], [], True, ""),
 ])
 def test_modified_interfaces_are_reported_with_missing_ones(add, change, is_missing, told):
-    plan = {"names": {"add": add, "change": change, "destroy": []}, "text": ""}
-    assert told in "".join(_altered("h1", plan, is_missing)) and bool(told) == bool(list(_altered("h1", plan, is_missing)))
+    result = {"plan": {"names": {"add": add, "change": change, "destroy": []}, "text": ""}}
+    assert told in "".join(_altered("h1", result, is_missing)) and bool(told) == bool(list(_altered("h1", result, is_missing)))
 
 
 def test_an_evacuated_gateway_is_not_reported_as_missing():
