@@ -1,13 +1,14 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Derive network settings from the inventory's hosts: gateway chassis, underlay MTU and the location of rollback data."""
+"""Derive network settings from the inventory: gateway chassis, underlay MTU, DNS defaults and the location of rollback data."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 from pathlib import PurePath
 
+from ...module_utils.features.containers.records import RUNTIMES
 from ...module_utils.inventory.hosts import facts_of, tunnel_addresses
 
 
@@ -22,6 +23,12 @@ def network_entries(networks: Iterable[dict], wired: Mapping[str, list[str]], un
         if rejected and entry["chassis"] and (admitted := [name for name in entry.pop("chassis") if str(name) not in rejected]):
             entry["chassis"] = admitted
     return entries
+
+
+def with_dns_defaults(networks: Iterable[dict], instances: Iterable[dict]) -> list[dict]:
+    """Return the networks, with the DNS records that musl needs where Docker or Podman containers have no IPv6."""
+    used = {nic["network"] for each in instances for nic in each["nics"] if nic.get("type") in RUNTIMES and nic.get("state", each.get("state")) != "absent"}
+    return [{"dns_ipv4_mapped": True, **each} if each["name"] in used and each.get("ipv6_address") == "none" else each for each in networks]
 
 
 def tunnel_underlay(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict:

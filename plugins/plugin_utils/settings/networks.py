@@ -11,7 +11,7 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory import uplinks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names, without_key
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries, tunnel_underlay
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries, tunnel_underlay, with_dns_defaults
 
 from ..inventory.prune import POOLS, VARIABLES, prune_scope, with_extra_origin
 from ..runtime import run_state
@@ -118,7 +118,8 @@ class Networks(RoleSettings):
         gateways = self.assumed_gateways if self.work.play_name == "survey" else self.attached_gateways
         return {
             "uplinks": self.free_uplinks if site.run.removing else self.used_uplinks,
-            "networks": network_entries(site.resources.networks_with_dns_defaults, gateways, self.underlay, run_state.load(REJECTED_GATEWAYS, [])),
+            "networks": network_entries(with_dns_defaults(site.resources.networks, site.resources.instances), gateways, self.underlay,
+                                        run_state.load(REJECTED_GATEWAYS, [])),
             **{kind: site.resources.given(VARIABLES[kind]) or [] for kind in UNMODIFIED},
             "network_forwards": self.forwards,
             "network_nics": self.nics.ports(site.hosts.chassis),

@@ -9,7 +9,6 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records import RUNTIMES
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTS
 
@@ -74,13 +73,6 @@ class Resources:
     def instances(self) -> list[Resource]:
         """The instances, including those of pools. Use this only in tasks that run once: reading all instances for each host takes quadratic time."""
         return [*self.canonical("ovn_instances"), *(each for pool in self.pools for each in pool.instances())]
-
-    @cached_property
-    def networks_with_dns_defaults(self) -> list[Resource]:
-        """The networks, with the DNS records that musl needs where Docker or Podman containers have no IPv6. Use this only in tasks that run once."""
-        used = {nic["network"] for each in self.instances for nic in each["nics"]
-                if nic.get("type") in RUNTIMES and nic.get("state", each.get("state")) != "absent"}
-        return [{"dns_ipv4_mapped": True, **each} if each["name"] in used and each.get("ipv6_address") == "none" else each for each in self.networks]
 
     @cached_property
     def hosts_with_instances(self) -> set[str]:
