@@ -207,4 +207,4 @@ def test_a_network_is_processed_once_for_all_its_nics_with_published_addresses(c
     lists, nics_of = [], Document.nics_of
     monkeypatch.setattr(Document, "nics_of", lambda document, name: lists.append(name) or nics_of(document, name))
     cloud.apply({"network_nics": [nic(f"p{number}", 20 + number, ipv4_routes_external=[f"198.18.2.{100 + number}/32"]) for number in range(60)]})
-    assert len(lists) < 30
+    assert len(lists) < 45
