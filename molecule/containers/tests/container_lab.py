@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 import yaml
-from lab import STATE, Run, comes_true, first_process, host, run_playbook_command
+from lab import STATE, Run, comes_true, first_process, host, restart, run_playbook_command
 
 SCENARIO = Path(__file__).parents[1]
 HOSTS = ("host1", "host2")
@@ -28,6 +28,13 @@ def load(name: str) -> Any:
 
 def sh(command: str, on: str = "host1") -> str:
     return host(on).check_output(command)
+
+
+def reboot_hosts() -> None:
+    """Unlike a real host, a lab host returns with a new MAC address, so the other one must forget the address that its tunnel uses."""
+    for on in HOSTS:
+        restart(on)
+    sh("ovs-appctl tnl/neigh/flush", HOSTS[0])
 
 
 def put(path: str, text: str, on: str = "host1") -> None:

@@ -9,8 +9,8 @@ import json
 import re
 
 import pytest
-from container_lab import CGROUPS, RUN, error, load, play, put, sh
-from lab import comes_true, host, restart
+from container_lab import CGROUPS, RUN, error, load, play, put, reboot_hosts, sh
+from lab import comes_true, host
 
 NAMED = {"ovn_networks": load("inventory/example.yml")["all"]["vars"]["ovn_networks"], **load("files/named_nics.yml")}
 EXTENDED = {**NAMED, **{name: NAMED[name] + items for name, items in load("files/dual_stack.yml").items()}}
@@ -118,8 +118,7 @@ def test_containers_restart_without_databases() -> None:
 
 def test_reboot() -> None:
     sh("systemctl enable podman-restart")
-    restart("host1")
-    restart("host2")
+    reboot_hosts()
     assert_example_works()
     assert all(map(answers, ("docker1", "docker2", "podman1")))
 

@@ -12,9 +12,9 @@ from typing import Any
 
 import pytest
 import yaml
-from container_lab import EACH_HOST, HOSTS, RUN, compose, error, eventually, fetch, load, play, put, resolve_with_musl, sh
+from container_lab import EACH_HOST, HOSTS, RUN, compose, error, eventually, fetch, load, play, put, reboot_hosts, resolve_with_musl, sh
 from guides import GUIDES, blocks
-from lab import comes_true, first_process, host, restart, underlay
+from lab import comes_true, first_process, host, underlay
 
 GUIDE = (GUIDES / "guide_containers.rst").read_text(encoding="utf-8")
 EXAMPLE, COMPOSE = map(yaml.safe_load, blocks(GUIDE, "yaml")[:2])
@@ -245,8 +245,7 @@ def test_docker_restart() -> None:
 
 
 def test_reboot() -> None:
-    for on in HOSTS:
-        restart(on)
+    reboot_hosts()
     for on in HOSTS:
         assert_stacks_work(on)
         assert fetch("updated", f"{DATABASES[on]}:6379", on) == address("updated", on)
