@@ -36,8 +36,8 @@ def sh(host: str, command: str) -> str:
     return done.stdout
 
 
-def play(name: str, *arguments: str, machine: dict = MACHINE, succeeds: bool = True) -> str:
-    variables = json.dumps({"ovn_instances": [machine, *NAMESPACES, *JUMP["ovn_instances"]], "ovn_network_forwards": [FORWARD],
+def play(name: str, *arguments: str, machine: dict | None = None, succeeds: bool = True) -> str:
+    variables = json.dumps({"ovn_instances": [machine or MACHINE, *NAMESPACES, *JUMP["ovn_instances"]], "ovn_network_forwards": [FORWARD],
                             "ovn_network_acls": [*JUMP["ovn_network_acls"], {"name": "closed"}]})
     done = subprocess.run(["ansible-playbook", "-i", HERE / "workloads", "-e", variables, ROOT / "playbooks" / name, *arguments],
                           capture_output=True, text=True, check=False)

@@ -30,8 +30,8 @@ CLIENT = {4: "10.8.0.2", 6: "fd42:8::2"}
 SWITCH = "overlay-a1-ls-int"
 
 
-def site(flavor="lxd", shared=False, uplink=UPLINK, nat=True, **options):
-    return {"uplinks": [{**uplink, "shared_switch": shared}], "networks": [network("a1", **uplinked(nat), flavor=flavor, **options)]}
+def site(flavor="lxd", shared=False, uplink=None, nat=True, **options):
+    return {"uplinks": [{**(uplink or UPLINK), "shared_switch": shared}], "networks": [network("a1", **uplinked(nat), flavor=flavor, **options)]}
 
 
 def forwards(targets):
