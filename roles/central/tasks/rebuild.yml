@@ -25,7 +25,9 @@
     name: "{{ item }}"
     state: left
     force: true
-  loop: "{{ __central_rebuild.obsolete if __central_sources is not skipped else [] }}"
+  loop: >-
+    {{ lookup('overlay.ovn._settings', 'plan.central_rebuild:Rebuild.obsolete')
+       if __central_sources is not skipped else [] }}
 
 - name: Clear the OVN startup options before rebuilding the databases
   overlay.ovn._host_config:

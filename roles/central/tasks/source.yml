@@ -7,7 +7,9 @@
     src: "{{ item.src }}"
     convert: "{{ ovn_restore_convert | default(omit) }}"
     force: true
-  loop: "{{ __central_rebuild.own | selectattr('src') if __central_sources is not skipped else [] }}"
+  loop: >-
+    {{ lookup('overlay.ovn._settings', 'plan.central_rebuild:Rebuild.own') | selectattr('src')
+       if __central_sources is not skipped else [] }}
   loop_control:
     label: "{{ item.name }}"
 
@@ -16,4 +18,6 @@
     name: "{{ item }}"
     state: standalone
     force: true
-  loop: "{{ __central_rebuild.own | rejectattr('src') | map(attribute='name') if __central_sources is not skipped else [] }}"
+  loop: >-
+    {{ lookup('overlay.ovn._settings', 'plan.central_rebuild:Rebuild.own') | rejectattr('src') | map(attribute='name')
+       if __central_sources is not skipped else [] }}

@@ -12,7 +12,9 @@
     missing_ok: "{{ item in __network_maintenance.known }}"
     nb_connection: "{{ __common_db.northbound }}"
     sb_connection: "{{ __common_db.central.admin.southbound if __common_db.rbac else __common_db.southbound }}"
-  loop: "{{ [] if __network_verified | default({}) is skipped else __network_maintenance.chassis }}"
+  loop: >-
+    {{ [] if __network_verified | default({}) is skipped
+       else lookup('overlay.ovn._settings', 'plan.maintenance:Maintenance.chassis') }}
   check_mode: "{{ __network_maintenance.dry_run }}"
   diff: true
   register: __network_result

@@ -21,7 +21,9 @@
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
     nb_connection: "{{ __common_db.northbound }}"
     sb_connection: "{{ __common_db.southbound }}"
-  loop: "{{ [] if __network_verified | default({}) is skipped else __network_maintenance.chassis }}"
+  loop: >-
+    {{ [] if __network_verified | default({}) is skipped
+       else lookup('overlay.ovn._settings', 'plan.maintenance:Maintenance.chassis') }}
   check_mode: "{{ __network_maintenance.dry_run }}"
   diff: true
   delegate_to: "{{ __common_db.host }}"
