@@ -2,100 +2,9 @@ ancestor: null
 releases:
   0.1.0:
     changes:
-      breaking_changes:
-      - 'Builds 1, 2 - ACLs: A network with ACLs drops packets from the uplink that
-        have a source address in its own subnet.'
-      - 'Builds 1, 2 - ACLs: An ACL name in a rule matches only NICs in the same or
-        a peered network. Use an address set for other NICs.'
-      - 'Builds 1, 2 - ACLs: An egress allow rule lets traffic into another network''s
-        NIC only if the networks are peered and that NIC has the same ACL. Otherwise,
-        add an ingress rule.'
-      - 'Builds 1, 2 - ACLs: Egress rules may not apply to a port that you added to
-        an ACL''s port group manually. Define the port as a NIC with ``security_acls``.'
-      - 'Builds 1, 2 - ACLs: The egress destination ``@internal`` no longer matches
-        peered networks.'
-      - 'Builds 1, 2 - ACLs: With ``flavor: incus``, a drop rule wins over an allow
-        rule that used to have the same priority.'
-      - 'Builds 1, 2 - DNS zones: Instances get records in a network''s ``dns_zone_*``
-        zones even with ``dns_mode: none``.'
-      - 'Builds 1, 2 - External interfaces: ``site`` now sets up ``bridge_external_interfaces``
-        and ``tunnels`` on the hosts. Remove unwanted ones first.'
-      - 'Builds 1, 2 - First run: Do not remove resources from the inventory before
-        ``site`` has added the label that ``ovn_prune`` needs. That run also rewrites
-        the ACL rows in one transaction, copies dynamic addresses into each port''s
-        ``addresses``, deletes empty DNS rows of networks with ``dns_mode: none``,
-        normalizes the stored settings and copies the undo history to all central
-        hosts. On RPM hosts, it restarts ``ovn-northd`` once. No switch, router or
-        port is recreated, and NICs keep their addresses.'
-      - 'Builds 1, 2 - Forwards and load balancers: Peered networks now reach internal
-        listen addresses, and peered networks without NAT reach external ones. With
-        ``flavor: incus``, instances reach the default target of a forward in their
-        own network. Enabling a health check fails if a NIC has the source address
-        of the probes.'
-      - 'Builds 1, 2 - Modules: ``enabled: "false"`` also disables a NIC on its host.
-        Deleting an Open vSwitch fake bridge fails instead of reporting no change.
-        Tasks prefer a database server to its relay.'
-      - 'Builds 1, 2 - Names: Surrounding whitespace is trimmed, so rename affected
-        resources first. Resources that exceed the new size limits can still be read
-        and deleted.'
-      - 'Builds 1, 2 - Output: Task names and messages were reworded. Update ``--start-at-task``
-        arguments and scripts that match them.'
-      - 'Builds 1, 2 - Rebuilt sites: Automatic addresses are allocated in list order,
-        so a site rebuilt on an empty database can get different ones. Use ``ipv4_address``
-        or ``target_instance`` wherever a resource refers to a NIC.'
-      - 'Builds 1, 2 - Status: New checks can fail a deployment that passed before.
-        ``ovn_status_ignore`` excludes a check.'
-      - 'Only build 1 - Database validation: Modules reject syntax that OVN cannot
-        parse, an output or gateway port of another router, a NIC in a full subnet,
-        and BFD on a missing port or disabled router, which would crash ``ovn-northd``.
-        Evacuating the last gateway, or excluding an address that is in use, requires
-        ``force``.'
-      - 'Only build 1 - Drift: Until ``site`` has run, ``drift`` reports the new boot
-        units and interface aliases as missing.'
-      - 'Only build 1 - Empty runs: A playbook fails if ``--limit``, ``--tags`` or
-        the inventory leaves it nothing to run.'
-      - 'Only build 1 - Host validation: ``ovs_port`` and ``ovs_bond`` reject interfaces
-        that have an IP address or belong to a Linux bridge or bond. The integration
-        bridge cannot change while NICs are attached. Zone files and the system ID
-        file must not be symbolic links.'
-      - 'Only build 1 - Results: Diffs list resources before rows, and large results
-        are truncated unless you set ``report_rows: -1``.'
-      - 'Only build 1 - TLS: An existing deployment keeps plain TCP, with a warning
-        until you set ``ovn_tls``. With TLS, your own tasks and ``ovn_northbound_host:
-        localhost`` need ``ssl:`` endpoints and a client certificate.'
-      - 'Only build 2 - AWX: Run the ``awx`` playbook again, because it failed with
-        HTTP 404 before completing the workflow. AWX now pulls the image before every
-        job unless you set ``ovn_awx_image_pull: missing``.'
-      - 'Only build 2 - Modules: ``diff`` and ``commands`` are returned without ``--diff``
-        again. Some input that works in OVN now causes a warning instead of an error,
-        unless you set ``strict: true``.'
-      - 'Only build 2 - RHEL: The default packages are now RDO''s, but installed ``ovn25.03-*``
-        packages are kept. List them in ``ovn_central_packages`` and ``ovn_chassis_packages``,
-        so that new hosts get the same release and ``site`` can skip unchanged hosts.'
-      - 'Only build 2 - Reachability: ``reachable: false`` and ``only: true`` also
-        detect paths through forwards, load balancers, NAT and routed prefixes. Block
-        the reported path, or set ``direct: true``.'
-      - 'Only build 2 - Status: A host that is unreachable at the start causes exit
-        status 2 instead of 4. The text in ``ovn_faults``, ``ovn_differences`` and
-        ``ovn_drift`` was reworded.'
-      - 'Only build 2 - TLS: A plain TCP deployment is no longer converted to TLS
-        while ``ovn_tls`` is unset.'
-      - 'Only build 2 - Umask 027: Non-root daemons could not read the certificates.
-        Run ``chmod 755 /etc/ovn /etc/ovn/pki /etc/ovn/pki/*`` on such hosts, then
-        run ``rotate``.'
-      release_summary: This version exists in three builds. Build 1 has no ``undo``
-        playbook, and build 2 has ``undo`` but no ``upgrade`` playbook. Build 3 provides
-        deployment with RAFT and TLS, networks modeled on LXD and Incus, low-level
-        modules, managed bridges, BGP, IPsec, interconnection, upgrades, backups and
-        monitoring. The notes below apply only if you update from build 1 or 2.
-      security_fixes:
-      - An ACL on one NIC could allow or block traffic to NICs in unrelated networks.
-        Review your rules, because allow and drop rules can now match less traffic.
-        Then run ``site``, or your own tasks that define the ACLs and their networks.
-      - Reachability checks missed paths through forwards, load balancers, NAT rules
-        and routed prefixes.
-      - User-supplied names were not escaped in systemd units, shell commands and
-        zone files.
+      release_summary: The first release provides deployment with RAFT and TLS, networks
+        modeled on LXD and Incus, low-level modules, managed bridges, BGP, IPsec,
+        interconnection, upgrades, backups and monitoring.
     release_date: '2026-12-29'
   0.2.0:
     changes:
@@ -105,29 +14,76 @@ releases:
         through the router, **as with l3only or the network's own forwards and load
         balancers**. Add ``@internal`` or an ACL name to rules that must allow them.
       - ACLs - a network with ACLs drops packets from the uplink that have a source
-        in its routed prefixes or arrive through a peer's router.
+        in its own subnet or routed prefixes, or that arrive through a peer's router.
+      - ACLs - an ACL name in a rule matches only NICs in the same or a peered network.
+        Use an address set for other NICs.
+      - ACLs - an egress allow rule lets traffic into another network's NIC only if
+        the networks are peered and that NIC has the same ACL. Otherwise, add an ingress
+        rule.
+      - ACLs - egress rules may not apply to a port that you added to an ACL's port
+        group manually. Define the port as a NIC with ``security_acls``.
       - ACLs - egress rules, ACL names and ``@internal`` now allow or block all direct
         traffic of a NIC, including link-local, broadcast and multicast packets, and
         its routed prefixes.
       - ACLs - replies to ``allow-stateless`` traffic always need a rule. Use ``allow``
         to reach a forward in the same network or a peer.
-      - AWX - run the ``awx`` playbook again, so that the workflow applies only the
-        approved plan.
+      - ACLs - review your rules, because a security fix makes allow and drop rules
+        match less traffic. Then run ``site``, or your own tasks that define the ACLs
+        and their networks.
+      - ACLs - the egress destination ``@internal`` no longer matches peered networks.
+      - 'ACLs - with ``flavor: incus``, a drop rule wins over an allow rule that used
+        to have the same priority.'
+      - 'AWX - run the ``awx`` playbook again, so that the workflow applies only the
+        approved plan. This also completes a workflow whose creation failed with HTTP
+        404. AWX pulls the image before every job unless you set ``ovn_awx_image_pull:
+        missing``.'
       - Automatic addresses - a new NIC skips addresses that an existing forward,
         load balancer, DHCP option or allow rule refers to. If an earlier task refers
         to the address of a later NIC, set its ``ipv4_address``.
       - BGP - if the ``bgp`` role installed FRR and nothing else uses it, run ``systemctl
         disable --now frr``.
+      - BGP - replace passwords that contain a backslash or both kinds of quotes,
+        because they were written to the gateways' system logs.
       - Booleans - ``y`` and ``t`` are now true, and an invalid value is an error.
         Previously, roles read ``y`` and ``t`` as false, so check ``ovn_tls`` and
         ``ovn_prune`` first.
+      - Certificates - if non-root daemons cannot read certificates that were created
+        with umask 027, run ``chmod 755 /etc/ovn /etc/ovn/pki /etc/ovn/pki/*`` on
+        those hosts, and then run ``rotate``.
       - Comma-separated options - spaces in values such as ``virtual-parents`` are
         removed, so every item takes effect.
+      - 'DNS zones - instances get records in a network''s ``dns_zone_*`` zones even
+        with ``dns_mode: none``.'
+      - Database validation - modules reject syntax that OVN cannot parse, an output
+        or gateway port of another router, a NIC in a full subnet, and BFD on a missing
+        port or disabled router, which would crash ``ovn-northd``. Evacuating the
+        last gateway, or excluding an address that is in use, requires ``force``.
+      - Empty runs - a playbook fails if ``--limit``, ``--tags`` or the inventory
+        leaves it nothing to run.
+      - External interfaces - ``site`` now sets up ``bridge_external_interfaces``
+        and ``tunnels`` on the hosts. Remove unwanted ones first.
+      - First run - run ``site`` before you remove resources from the inventory, because
+        it adds the label that ``ovn_prune`` needs. Until then, ``drift`` can report
+        boot units and interface aliases as missing.
+      - 'First run - where necessary, ``site`` rewrites the ACL rows in one transaction,
+        copies dynamic addresses into each port''s ``addresses``, deletes empty DNS
+        rows of networks with ``dns_mode: none``, normalizes the stored settings and
+        copies the undo history to all central hosts. On RPM hosts, it can restart
+        ``ovn-northd`` once. No switch, router or port is recreated, and NICs keep
+        their addresses.'
+      - 'Forwards and load balancers - peered networks now reach internal listen addresses,
+        and peered networks without NAT reach external ones. With ``flavor: incus``,
+        instances reach the default target of a forward in their own network. Enabling
+        a health check fails if a NIC has the source address of the probes.'
       - Gateways - a new one must pass a tunnel test, which also connects to hosts
         outside ``--limit``. ``ovn_gateway_tunnel_test=false`` skips it.
       - Health checks - the new checks can fail a site that passed before, and send
-        ARP probes on the uplinks. Copy ``ovn.rules.yml`` to Prometheus again for
-        two new alerts.
+        ARP probes on the uplinks. ``ovn_status_ignore`` excludes a check. Copy ``ovn.rules.yml``
+        to Prometheus again for two new alerts.
+      - Host validation - ``ovs_port`` and ``ovs_bond`` reject interfaces that have
+        an IP address or belong to a Linux bridge or bond. The integration bridge
+        cannot change while NICs are attached. Zone files and the system ID file must
+        not be symbolic links.
       - Incus clusters - a failed connection by 0.1.0 may have erased the server settings.
         Do not restart Incus before ``site`` has checked the members, and review ``incus
         config show``.
@@ -136,21 +92,45 @@ releases:
       - Missing input - an undefined variable no longer deletes resources or DNS zones,
         or disconnects a site. Set the list to ``[]``, or ``ovn_interconnect_site``
         to ``""``. A list that refers to an undefined variable is an error.
-      - Output - task names and the summary's lines about hosts changed, and every
-        playbook that makes changes publishes ``ovn_plan``. Update scripts that match
-        them.
+      - 'Modules - ``diff`` and ``commands`` are returned even without ``--diff``.
+        Some input that works in OVN causes a warning instead of an error, unless
+        you set ``strict: true``.'
+      - 'Modules - ``enabled: "false"`` also disables a NIC on its host. Deleting
+        an Open vSwitch fake bridge fails instead of reporting no change. Tasks prefer
+        a database server to its relay.'
+      - Names - surrounding whitespace is trimmed, so rename affected resources first.
+        Resources that exceed the new size limits can still be read and deleted.
+      - Output - task names, messages and the summary's lines about hosts changed,
+        and every playbook that makes changes publishes ``ovn_plan``. Update ``--start-at-task``
+        arguments and scripts that match the output.
       - Packages - library updates no longer restart OVN through needrestart. Restart
         it with ``upgrade``, which now also upgrades held OVN packages.
+      - RHEL - the default packages are now RDO's, but installed ``ovn25.03-*`` packages
+        are kept. List them in ``ovn_central_packages`` and ``ovn_chassis_packages``,
+        so that new hosts get the same release and ``site`` can skip unchanged hosts.
       - 'Reachability - ``reachable: false`` and ``only`` can fail where they passed
-        before. Block a neighbor by its ACL name instead of its addresses. A new warning
-        names senders that need ``port_security``.'
+        before, because they also detect paths through forwards, load balancers, NAT
+        and routed prefixes. Block the reported path, or set ``direct: true``. Block
+        a neighbor by its ACL name instead of its addresses. A new warning names senders
+        that need ``port_security``.'
+      - Rebuilt sites - automatic addresses are allocated in list order, so a site
+        rebuilt on an empty database can get different ones. Use ``ipv4_address``
+        or ``target_instance`` wherever a resource refers to a NIC.
       - Restarts - the first ``site`` run restarts dnsmasq on managed bridges and,
         where SELinux or AppArmor applies, the interconnection databases and the BGP
         daemon.
+      - 'Results - diffs list resources before rows, and large results are truncated
+        unless you set ``report_rows: -1``.'
       - Routes - new conflicts between peers are errors. Existing ones cause a warning,
         and can capture traffic until you correct them.
+      - Status - a host that is unreachable at the start causes exit status 2 instead
+        of 4. The text in ``ovn_faults``, ``ovn_differences`` and ``ovn_drift`` was
+        reworded.
+      - 'TLS - an existing deployment without TLS keeps plain TCP, with a warning
+        until you set ``ovn_tls``. With TLS, your own tasks and ``ovn_northbound_host:
+        localhost`` need ``ssl:`` endpoints and a client certificate.'
       - Wrapper roles - variables such as ``ovn_uplink_parents`` in a wrapper role's
-        defaults, which build 3 of 0.1.0 overrode, apply again. Preview the update
+        defaults take effect, whereas 0.1.0 could override them. Preview the update
         with your own playbook.
       bugfixes:
       - A task that connects at the moment when the RAFT leader fails now waits for
@@ -218,9 +198,12 @@ releases:
       release_summary: This release connects Docker and Podman containers, publishes
         ports on a host's own address, prepares live migrations and can apply only
         an approved plan. It closes several ways around ACLs, which takes effect when
-        you run ``site``. Read the porting guide first, and also that of 0.1.0 if
-        you installed build 1 or 2 of that version. The update procedure is in ``docs/docsite/rst/guide_installation.rst``.
+        you run ``site``. Read the porting guide first. It covers every installation
+        that reports version 0.1.0, so yours may already have some of the changes
+        and fixes. The update procedure is in ``docs/docsite/rst/guide_installation.rst``.
       security_fixes:
+      - ACLs - an ACL on one NIC could allow or block traffic to NICs in unrelated
+        networks.
       - ACLs - an instance could avoid rules with link-local, routed or forged addresses.
         A host on the uplink could match ``@internal``, or enter through a peer network's
         router.
@@ -237,10 +220,14 @@ releases:
       - 'Reachability - ``reachable: false`` and ``only`` passed despite one-way delivery,
         if only an outage blocked the path, or if the target was exposed through link-local
         addresses, broadcast, multicast or the router.'
+      - Reachability checks missed paths through forwards, load balancers, NAT rules
+        and routed prefixes.
       - Routes - a NIC route could capture the traffic of another peer or site.
       - Templates - on ansible-core 2.16 to 2.18, text from LXD, Incus, hosts and
         databases could run lookups on the controller and reveal BGP passwords. The
         inventory plugin also evaluated the names that a chassis reports.
+      - User-supplied names were not escaped in systemd units, shell commands and
+        zone files.
     modules:
     - description: Make OVN networks available to Docker and Podman.
       name: container_driver
@@ -269,29 +256,53 @@ releases:
   0.3.0:
     changes:
       breaking_changes:
+      - AWX jobs warn about ``ovn_*`` variables of the group ``all``, which AWX keeps
+        after they are deleted from the repository. The example inventory uses the
+        parent group ``ovn``. Move your variables to such a group, and delete them
+        from the inventory's Variables field in AWX.
       - 'Copied playbooks - a copy of an earlier release''s ``site.yml`` or other
         playbook can fail, because it depends on private variables and plugins. Replace
         the copy with an import, such as ``import_playbook: overlay.ovn.site``, and
         put your own plays before or after it.'
+      - First run - run ``site`` without ``--limit`` or ``--tags`` to update the rows
+        of existing networks, ACLs, forwards and load balancers. Open TCP connections
+        are kept.
       - Hosts on the uplink can no longer reach the internal listen addresses of a
-        network with NAT.
-        Give a service that they need an external listen address.
-      - Playbooks and roles gather the facts that settings use, also from hosts outside
-        ``--limit``. A template that cannot be evaluated is an error. It counted as
-        unset, so ``instances`` could disconnect a NIC whose ``ovn_system_id`` came
-        from a fact.
-        Such templates now take effect, so preview the update.
-      - The ``vars`` of an imported playbook apply to all hosts. Group names in them
-        turned off backups and metrics, and skipped IPsec.
+        network with NAT. Give a service that they need an external listen address.
+      - Imported playbooks - the ``vars`` of an import now apply to all hosts. Previously,
+        setting group names there turned off backups and metrics, and skipped IPsec.
         Preview the update with your own playbook.
+      - MAC addresses - routers now forget learned MAC addresses. Before OVN 24.03.6,
+        that of the upstream router expires even while it is in use, which loses a
+        few packets. On those releases, set ``ipv4_gateway_hwaddr`` and ``ipv6_gateway_hwaddr``
+        on the uplink.
+      - Templates - playbooks and roles gather the facts that settings use, also from
+        hosts outside ``--limit``. A template that could not be evaluated used to
+        count as unset, so ``instances`` could disconnect a NIC whose ``ovn_system_id``
+        came from a fact. Such a template now takes effect or causes an error, so
+        preview the update.
       - The execution environment enables pipelining. For hosts whose sudo has ``requiretty``,
         set ``ansible_pipelining=false``.
       - awx playbook - an inventory file that cannot be parsed fails the synchronization,
         instead of making jobs delete its resources. Run the playbook again to update
         an existing inventory source.
+      - awx playbook - credentials that were attached by hand stay attached, unless
+        ``ovn_awx_credentials_exclusive`` is true.
+      - awx playbook - set ``ovn_awx_playbooks_url`` if you relied on its default,
+        which was removed for security reasons.
       - containers role - the first NIC with an uplink carries a container's outbound
         traffic, whatever its other networks are called and whichever containers are
         stopped. Restart containers that have several networks.
+      - containers role - the names in a container's own Docker networks take precedence
+        over instance names. To reach an instance with the same name, add its domain,
+        as in ``db.ovn``.
+      - firewalld - if you ran the ``--add-port`` command that earlier releases suggested,
+        replace those ports with rules that admit only your OVN hosts.
+      - northbound modules - reject new values that the site's OVN release would misread,
+        such as ``migrate_to`` before 22.06, a subnet in a port's ``arp_proxy`` before
+        23.06, and DHCP options or match fields of a later release. Warnings about
+        ignored keys consider the patch release. Remove a rejected value, or upgrade
+        OVN.
       - playbooks and roles - fail before any change if a host is a chassis or central
         host of another OVN deployment, instead of taking it over. ``ovn_deployment_force``
         overrides this.
@@ -299,6 +310,9 @@ releases:
         gateway, and fail if the path is dead. ``ovn_status_probe_routers`` turns
         this off, and ``ovn_status_skip`` excludes networks and instances from test
         packets.
+      - status playbook - with more than 33 chassis, test frames and path MTU probes
+        cover a sample of the tunnels, which the report describes. Set ``ovn_status_tunnel_peers``
+        to 0 to test all pairs.
       bugfixes:
       - A floating IP with ``ipv4_address_external`` or ``ipv6_address_external``
         no longer blocks outbound TCP on OVN 26.03.
@@ -307,9 +321,6 @@ releases:
       - ACLs no longer block health checks on OVN 26.03. A backend that OVN cannot
         check causes a warning, and a health check that no backend can pass is turned
         off.
-      - AWX jobs warn about ``ovn_*`` variables of the group ``all``, which AWX keeps
-        after they are deleted from the repository. The example inventory uses the
-        parent group ``ovn``.
       - IPv6 listen addresses outside the uplink's subnet answer neighbor solicitations
         on OVN 26.03.
       - In AWX jobs, long summaries, diffs, reports and errors are printed as several
@@ -323,8 +334,6 @@ releases:
       - Running UDP streams follow changes to forwards, load balancers, NAT addresses
         and published ports.
       - The execution environment can be built from a release tarball.
-      - awx playbook - credentials that were attached by hand stay attached, unless
-        ``ovn_awx_credentials_exclusive`` is true.
       - awx playbook - warn if another inventory repository replaces that of the existing
         site.
       - chassis - a dry run that replaces a certificate no longer reports a change
@@ -337,8 +346,6 @@ releases:
       - containers role - the Docker driver logs its errors, supports a daemon with
         its own mount namespace, and starts through Python, as the SELinux policy
         requires.
-      - containers role - the names in a container's own Docker networks take precedence
-        over instance names.
       - evacuate, return_to_service, decommission - a second import in one run no
         longer acts on the hosts of the first.
       - instance_nic - the role no longer skips new instances after the ``network``
@@ -346,10 +353,6 @@ releases:
       - instances - a port is no longer moved to a chassis that is not registered.
       - modules - restart with ``/usr/bin/python3`` if Ansible selected a Python that
         lacks the libraries, such as ``python3.12`` on RHEL 9.
-      - northbound modules - reject new values that the site's OVN release would misread,
-        such as ``migrate_to`` before 22.06, a subnet in a port's ``arp_proxy`` before
-        23.06, and DHCP options or match fields of a later release. Warnings about
-        ignored keys consider the patch release.
       - playbooks - later errors and the summary repeat why a host was unreachable,
         with the remedy for the password prompt of sudo-rs.
       - reachability - detect replies that a forward captures, forwards without a
@@ -389,8 +392,6 @@ releases:
       - The new playbook ``overlay.ovn.validate`` checks an inventory without root,
         hosts or OVN, and reports all independent errors. If the controller has OVN,
         it also evaluates ``ovn_expectations`` on temporary databases.
-      - The next run of ``site`` updates the rows of existing networks, forwards and
-        load balancers. Open TCP connections are kept.
       - Uplinks - with ``shared_switch``, the networks of an uplink share one external
         switch. Without it, only about 55 networks on one gateway answer ARP and NDP.
       - awx playbook - add ``ovn_awx_name`` for several sites in one AWX, ``ovn_awx_confirm_teardown``,
@@ -436,9 +437,6 @@ releases:
       - status playbook - the check ``router-address`` reports addresses that do not
         answer ARP or NDP, and ``uplink-capacity`` warns before an uplink has too
         many networks.
-      - status playbook - with more than 33 chassis, test frames and path MTU probes
-        cover a sample of the tunnels, which the report describes. Set ``ovn_status_tunnel_peers``
-        to 0 to test all pairs.
       - teardown playbook - with ``ovn_teardown_confirm=false``, it runs only in check
         mode.
       - uplink role - ``ovn_docker_firewall`` lets managed bridges pass Docker's firewall,
@@ -456,8 +454,7 @@ releases:
         keeps its URL, unless it is that former default.
       - roles - the suggested firewalld commands open ports only for the other OVN
         hosts. Earlier releases suggested ``--add-port``, which opens Geneve and the
-        databases to the whole zone. If you ran that command, replace those ports
-        with rules for your hosts.
+        databases to the whole zone.
     fragments:
     - 0.3.0.yml
     - awx.yml

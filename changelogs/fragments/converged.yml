@@ -11,9 +11,9 @@ bugfixes:
     and chassis in ``ovn_prune_ignore``. The report names what it did not compare. The ``drift_info`` module still compares all resources.
   - validate - accept ``ovn_extra`` as a YAML string, as ``site`` does.
   - status - no longer suggest decommissioning a chassis in ``ovn_prune_ignore``.
-  - awx - the workflow verifies with a dry run of ``site`` that has the same limit and tags. It failed after a correct partial run, and
-    passed although host settings differed.
   - awx - no longer turn on a prompt for variables that an administrator turned off, unless the workflow needs it.
+  - awx - the workflow verifies with a dry run of ``site`` that has the same limit and tags. The former verification failed after a correct
+    partial run, and passed even if host settings differed.
 breaking_changes:
   - awx - run the ``awx`` playbook again to update the workflow. It then no longer runs ``OVN drift``, so schedule that template to detect
     unmanaged rows.

@@ -3,7 +3,10 @@
 ---
 breaking_changes:
   - uplink - ``docker_firewall`` and ``ovn_docker_firewall`` also apply to an uplink on an existing Linux bridge. They accept all packets
-    that enter and leave through that bridge, including those of other virtual machines. Rules in ``DOCKER-USER`` still apply.
+    that enter and leave through that bridge, including those of other virtual machines. If you relied on Docker's firewall to block some of
+    them, add rules to ``DOCKER-USER``.
+  - status playbook - the playbook now fails if a firewall drops the packets on an uplink's Linux bridge, or if the uplink's port has left
+    that bridge. Follow the printed remedy, or exclude the check with ``ovn_status_ignore``.
 minor_changes:
   - site and status playbooks - report a firewall that drops the packets on an uplink's Linux bridge (``uplink-firewall``), a port that has
     left that bridge (``uplink-down``), and a host that ignores router advertisements because of a managed bridge (``bridge-host-ipv6``).

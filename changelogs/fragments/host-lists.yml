@@ -10,5 +10,7 @@ minor_changes:
 bugfixes:
   - networks_info, chassis_info, reachability and the event source - a port that works on the second or a later one of its requested chassis
     is no longer reported as down.
+breaking_changes:
   - Load balancers no longer check the health of a NIC with several chassis in ``requested_chassis``, and warn about that. The check took a
-    working backend offline on every chassis but the first.
+    working backend offline on every chassis but the first. Such a backend now always receives traffic. To keep its health check, request
+    only one chassis.

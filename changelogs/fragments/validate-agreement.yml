@@ -9,13 +9,17 @@ minor_changes:
     misspelt groups, variables such as ``ovn_ipsec_enabled``, and ports that YAML reads in base 60.
   - Errors suggest the right option for common guesses such as ``uplink``, ``subnet``, ``mac`` and ``port``.
 bugfixes:
-  - validate - report the warnings of ``site`` about ACL rules, addresses, chassis settings, external ports and redundancy, and its errors for
-    duplicate interfaces in a namespace, managed bridges, bonds, patch ports and ``ovn_serial``.
-  - site, validate - detect a partly parsed inventory file even if it is the only one. ``validate`` fails, and ``site`` warns and removes nothing.
+  - site, validate - detect a partly parsed inventory file even if it is the only one. ``validate`` fails, and ``site`` warns and removes
+    nothing.
   - validate - with ``ovn_validate_expectations=required``, fail if ``ovn_expectations`` is misspelt, and warn if it is empty.
   - network, network_acl, networks - a configuration with ``renamed_from`` passes ``validate`` and can be applied to empty databases.
-  - networks, validate - a forward or pool may name an instance that is listed as absent, also on empty databases. A deployed pool that names
-    an unknown instance causes a warning.
+  - networks, validate - a forward or pool may name an instance that is listed as absent, also on empty databases. A deployed pool that
+    names an unknown instance causes a warning.
   - network_nic, networks - a new NIC whose derived MAC address is in use gets another one instead of an error. Existing NICs keep theirs.
   - networks - a boolean in an integer option no longer makes the stored configuration unreadable.
   - An error no longer ends with "Nothing was changed" if earlier tasks of the run made changes.
+  - validate - report the warnings of ``site`` about ACL rules, addresses, chassis settings, and external ports, and its errors for
+    duplicate interfaces in a namespace, managed bridges, bonds, patch ports and ``ovn_serial``.
+breaking_changes:
+  - validate playbook - it now rejects more of the input that ``site`` rejects, and inventory files that Ansible parses only partly. Run it
+    once before you update your CI jobs. Also update scripts that match the option paths in the errors of ``site``.
