@@ -13,7 +13,7 @@ description:
   - Bootstraps a RAFT cluster from the host's northbound or southbound database, joins an existing cluster, or removes a member.
   - To bootstrap or join a cluster, the module stops the database server and saves the previous database file next to the new one. Start the
     server with the cluster's options afterwards.
-  - With O(state=present), a database that is already a cluster member is not changed.
+  - With O(state=present), a database that is already a cluster member is not changed, unless you set O(update_election_timer).
   - The P(overlay.ovn.central#role) role uses this module and decides automatically which hosts bootstrap or join the cluster.
 author:
   - overlay.ovn contributors (@overlay-ovn)
@@ -55,8 +55,16 @@ options:
   election_timer:
     description:
       - The RAFT election timeout of a new cluster, in milliseconds. Members start an election if the leader is silent for this long.
+      - To apply it to an existing cluster too, set O(update_election_timer).
     type: int
     default: 4000
+  update_election_timer:
+    description:
+      - Whether O(state=present) raises or lowers the timer of a running cluster to O(election_timer). No server restarts.
+      - Run the task on the leader. A follower only waits up to 30 seconds for the new value.
+    type: bool
+    default: false
+    version_added: 0.4.0
   state:
     description:
       - The desired RAFT cluster membership.

@@ -8,7 +8,9 @@ from __future__ import annotations
 import re
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
+from typing import Any
 
 from ..errors import Fault, InvalidInput, NotReached, Refused
 from ..ovsdb.transport import RpcError
@@ -27,6 +29,7 @@ ARGUMENTS = {
     "cluster_id": {"type": "str"},
     "discard": {"type": "str"},
     "election_timer": {"type": "int", "default": 4000},
+    "update_election_timer": {"type": "bool", "default": False},
     "server_id": {"type": "str"},
     "force": {"type": "bool", "default": False},
     "state": {"type": "str", "choices": ["present", "absent", "left", "standalone"], "default": "present"},
@@ -57,7 +60,7 @@ def _present(place: Places, params: dict, check_mode: bool) -> dict:
                 f"{place.file} belongs to the cluster {file.cluster_id}, not {params['cluster_id']}. "
                 "Correct the cluster ID, or remove this host from its current cluster first."
             ))])
-        return result()
+        return _update_timer(place, params["election_timer"], check_mode) if params["update_election_timer"] else result()
     if remotes and file.model == STANDALONE and has_rows(place.file, place.database):
         raise Refused(
             f"{place.file} is a standalone database with data, which would be lost by joining a cluster. "
@@ -70,6 +73,24 @@ def _present(place: Places, params: dict, check_mode: bool) -> dict:
             (_join if remotes else _found)(place, new, params)
             exchange(place, new, backup)
     return result(f"{place.database} {'joins the' if remotes else 'bootstraps a'} cluster with the RAFT address {params['address']}.", backup)
+
+
+def _update_timer(place: Places, wanted: int, check_mode: bool) -> dict[str, Any]:
+    """Change the election timer on the leader, or wait for that change on a follower. Each request can at most double the timer."""
+    before = _member(place).election_timer
+    if before == wanted:
+        return result()
+    deadline = time.monotonic() + PATIENCE
+    while not check_mode and (status := _member(place)).election_timer != wanted:
+        if time.monotonic() > deadline:
+            raise NotReached(
+                f"The election timer of {place.database} is {status.election_timer} ms instead of {wanted} ms after {PATIENCE} s. Only a leader "
+                f"with a quorum can change it, and this server is a {status.role}. Run the playbook again, or run this task on the leader."
+            )
+        with suppress(RpcError):  # this server is not the leader, or the previous request is not committed yet
+            place.ask("cluster/change-election-timer", place.database, str(min(wanted, 2 * status.election_timer)))
+        time.sleep(0.2)
+    return result(f"Change the election timer of {place.database} from {before} to {wanted} ms.")
 
 
 def _join(place: Places, new: Path, params: dict) -> None:

@@ -12,6 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHE
 from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.closed_listeners import chassis_left, southbound_lost
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import central_faults
 
+from ..cluster.election_timer import timer_changes
 from ..cluster.plans import cluster_plan
 from ..contract.step import Context, PlanError, Result, StepResult
 from ..inventory.template_values import template_value_errors
@@ -82,6 +83,7 @@ class ClusterWork(StepResult):
     updates: list[str]
     restarts: list[dict[str, Any]]
     rejoins: list[dict[str, Any]]
+    timers: list[dict[str, Any]]
     listeners: dict[str, list[dict[str, Any]]]
 
 
@@ -93,6 +95,7 @@ def plan(context: Context) -> ClusterWork:
     site, waited = context.site, context.options.get("waited")
     members = read_members(site)
     planned = cluster_plan(members, running=site.hosts.active, **Central(site).plan_arguments)
+    planned["timers"] = timer_changes(members, Central(site).election_timer)
     if faults := planned["faults"]:
         raise PlanError(faults.replace(UNTOUCHED, "Changes made earlier in this run remain in place.") if waited else faults)
     if planned["restarts"] or planned["rejoins"] or any(planned["steps"].values()):
@@ -108,7 +111,7 @@ def plan(context: Context) -> ClusterWork:
              for key in ("restarts", "rejoins")}
     phases = _phases(site, planned)
     return {"setup": phases["setup"], "updates": phases["updates"], "restarts": turns["restarts"], "rejoins": turns["rejoins"],
-            "listeners": _listeners(members, planned)}
+            "timers": planned["timers"], "listeners": _listeners(members, planned)}
 
 
 def _phases(site: Site, planned: Mapping[str, Any]) -> dict[str, list[str]]:
@@ -122,7 +125,8 @@ def _phases(site: Site, planned: Mapping[str, Any]) -> dict[str, list[str]]:
             "predict" if site.run.check_mode else "settle": True,
         },
         "updates": {
-            "restart": planned["restarts"], "listen": planned["listeners"],
+            # The timer comes first, because restarts change the leaders.
+            "election_timer": planned["timers"], "restart": planned["restarts"], "listen": planned["listeners"],
             "record_transport": planned["listeners"] and site.db.detected.get("tls") != site.db.tls, "switch_transport": planned["rejoins"],
         },
     }

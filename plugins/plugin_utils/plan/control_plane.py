@@ -11,6 +11,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.files import ABSENT
 
+from ..cluster.election_timer import timer_changes
 from ..cluster.plans import cluster_plan, pki_plan
 from ..contract.step import Context, Result
 from ..runtime import run_state
@@ -21,7 +22,7 @@ from ..settings.site import Site
 from ..settings.variables import require_resolved
 
 KEY: run_state.Key[dict[str, Any]] = run_state.Key("run/control-plane")
-CLUSTER_WORK = ("faults", "moves", "restarts", "rejoins", "failing", "listeners")
+CLUSTER_WORK = ("faults", "moves", "restarts", "rejoins", "failing", "listeners", "timers")
 HOST: run_state.Key[dict[str, Any]] = run_state.Key("run/control-plane.host")
 
 
@@ -54,6 +55,7 @@ def read(context: Context) -> None:
     run_state.save(HOST.of(site.host.name), require_resolved({
         **{report["type"]: report["result"] for report in reports if report["converged"]},
         "cluster": central.plan_arguments, "pki": pki.plan_arguments, "ca_hosts": pki.ca_hosts, "firewall": central.uses_firewall,
+        "election_timer": central.election_timer if site.host.is_central else None,
     }))
 
 
@@ -76,6 +78,8 @@ def compare(site: Site) -> ControlPlane:
 def _compare(site: Site, settings: Mapping[str, Any]) -> ControlPlane:
     members, ca_hosts = _results(site.hosts.central, "cluster_info"), _results(settings["ca_hosts"], "pki_info")
     cluster = cluster_plan(members, running=site.hosts.active, **settings["cluster"]) if members else {}
+    if cluster:
+        cluster["timers"] = timer_changes(members, _saved(site.hosts.central[0])["election_timer"])
     cas = pki_plan(ca_hosts, missed=Pki(site).missed, **settings["pki"]) if ca_hosts else {}
     run_state.save(CLUSTER, {"members": members, "plan": cluster})
     run_state.save(CA_RESULTS, {"results": ca_hosts, **settings["pki"]})
@@ -105,6 +109,7 @@ def _pending(cluster: Mapping[str, Any], cas: Mapping[str, Any]) -> Iterator[str
         yield from (f"{host}: {actions[step['action']]} {step['name']}" for step in steps)
     for key, action in (("restarts", "restart"), ("rejoins", "switch the RAFT transport of")):
         yield from (f"{turn['host']}: {action} {', '.join(turn['daemons'])}" for turn in cluster.get(key, ()))
+    yield from (f"{each['name']}: change the election timer from {each['before']} to {each['after']} ms" for each in cluster.get("timers", ()))
     for each in cluster.get("listeners", ()):
         yield (f"{each['name']}: listener {each['target']} {each['state']}, RBAC role {each['role'] or 'none'}, "
                f"inactivity probe {each['inactivity_probe']} ms")

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from functools import cached_property
 from hashlib import sha1
 from typing import Any
@@ -12,8 +13,10 @@ from typing import Any
 from ansible import constants as C
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.configuration import NORTHD_FILE
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.member import TIMERS
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import DATABASES
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.plan import ALONE, FOUND, JOIN
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import PORTS, central_arguments, central_listeners
 
 from ..runtime import run_state
@@ -95,6 +98,17 @@ class Central(RoleSettings):
             "addresses": self.site.db.central["places"], "tls": self.site.db.tls, "rbac": self.variables.flag("ovn_rbac", True),
             "probe": int(self.variables.value("ovn_central_inactivity_probe", 60000)), "keep_transport": not self.variables.is_set("ovn_tls"),
         }
+
+    @property
+    def election_timer(self) -> int | None:
+        """The timer that the inventory requires of a cluster. The default applies only to a new cluster."""
+        name = "ovn_central_election_timer"
+        if not self.clustered or (value := self.variables.value(name)) is None:
+            return None
+        with suppress(TypeError, ValueError):
+            if int(value) in TIMERS:
+                return int(value)
+        raise InvalidInput([Fault(name, f"{value!r} is not a valid timer. Use a number of milliseconds between {TIMERS[0]} and {TIMERS[-1]}.")])
 
     @property
     def unit_files(self) -> list[dict[str, str]]:

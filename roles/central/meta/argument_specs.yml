@@ -33,7 +33,8 @@ argument_specs:
       ovn_central_election_timer:
         description:
           - RAFT election timeout in milliseconds. If the leader is silent for this long, the other members elect a new leader.
-          - The timeout is applied only when a cluster is created. An existing cluster keeps its value.
+          - Use the same value, from 100 to 600000, on all central hosts. Changing it restarts nothing.
+          - If this variable is not set, a new or restored cluster gets the default, and an existing cluster keeps its value.
         type: int
         default: 4000
       ovn_central_inactivity_probe:

@@ -12,6 +12,7 @@ import signal
 import subprocess
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
@@ -20,6 +21,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.cluster import info
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.files import read_log, write_log
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.site import Site
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.election_timer import timer_changes
 from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.rebuild import recovery
 
 from ...support.servers import SCHEMAS
@@ -292,3 +294,23 @@ def test_all_members_have_the_election_timer_that_the_cluster_was_founded_with(h
     second.member(address=second.address, remotes=[first.address])
     second.start()
     assert [host.look()[0]["election_timer"] for host in (second, first)] == [1700, 1700]
+
+
+@pytest.mark.each_release
+def test_the_election_timer_is_raised_and_lowered_only_on_request(members):
+    hosts = {host.address: host for host in members}
+
+    def planned(wanted):
+        return timer_changes([{"item": name, "databases": [host.look()[0]]} for name, host in hosts.items()], wanted)
+
+    assert not planned(None) and not planned(1000) and not members[0].member(address=members[0].address)["changed"]
+    for before, wanted in ((1000, 9000), (9000, 3000)):
+        def update(host, check=False, wanted=wanted):
+            return host.member(check, address=host.address, election_timer=wanted, update_election_timer=True)["changed"]
+
+        assert update(members[0], check=True) and members[0].look()[0]["election_timer"] == before
+        # All members take part, because load can cause an election.
+        with ThreadPoolExecutor() as pool:
+            assert any(list(pool.map(update, members)))
+        assert [host.look()[0]["election_timer"] for host in members] == [wanted] * 3
+        assert not any(map(update, members)) and not planned(wanted)
