@@ -34,7 +34,7 @@ def _preload() -> None:
     import_module(f"{PLUGINS}.action.northbound")
     lookup_loader.get("overlay.ovn._settings", class_only=True)
     import_module(f"{PLUGINS}.plugin_utils.inventory.role_input").declared_variables()
-    import_module(f"{PLUGINS}.plugin_utils.actions.launcher").packed_module_utils()
+    import_module(f"{PLUGINS}.plugin_utils.actions.payload").dependencies()
 
 
 atexit.register(print_unreported)

@@ -31,7 +31,6 @@ import base64
 import runpy
 import sys
 import tempfile
-import zipfile
 import zlib
 
 # Ansible transfers only the files of ansible.module_utils that this file imports, directly or indirectly.
@@ -40,12 +39,10 @@ from ansible.module_utils import ansible_release, basic  # noqa: F401, pylint: d
 PLUGINS = "ansible_collections.overlay.ovn.plugins"
 
 
-def launch(name: str, module: str, module_utils: str) -> None:
-    """Run the source code `module`, with the encoded zip archive `module_utils` on the collection's import path."""
+def launch(name: str, archive: str) -> None:
+    """Run the module `name` from the encoded zip archive that contains it and its imports."""
     with tempfile.NamedTemporaryFile(prefix="ansible_overlay.ovn_", suffix=".zip") as file:
-        file.write(zlib.decompress(base64.b64decode(module_utils)))
-        with zipfile.ZipFile(file, "a") as archive:
-            archive.writestr(zipfile.ZipInfo(f"modules/{name}.py"), module)
+        file.write(zlib.decompress(base64.b64decode(archive)))
         file.flush()
         sys.modules[PLUGINS].__path__ = [file.name]
         sys.modules[f"{PLUGINS}.modules"].__path__ = [f"{file.name}/modules"]

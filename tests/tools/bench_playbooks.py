@@ -23,6 +23,8 @@ from lab import PROJECT, comes_true, host, variables
 RUNS = 3
 MANY_NETWORKS = 250
 INVENTORY = sys.argv[1:]
+# An interpreter that keeps a copy of each pipelined module.
+RECORDER = '#!/bin/sh\ntee "$(mktemp /var/tmp/sent/module.XXXXXX)" | /usr/bin/python3 "$@"\n'
 
 
 def timed(*command: str) -> tuple[float, str]:
@@ -65,6 +67,17 @@ def new_instance(name: str, overrides: dict[str, Any]) -> tuple[tuple[float, str
         return playbook.result(), answered
 
 
+def transfer(name: str, overrides: dict[str, Any]) -> str:
+    """Return how much a playbook sends to all hosts, after gzip because Ansible's SSH connections are compressed."""
+    hosts = [host(f"host{number}") for number in (1, 2, 3)]
+    for each in hosts:
+        each.check_output("mkdir /var/tmp/sent && cd /var/tmp/sent && printf %%s %s > python3 && chmod +x python3", RECORDER)
+    play(name, {**overrides, "ansible_python_interpreter": "/var/tmp/sent/python3", "ansible_pipelining": True})
+    sizes = [int(size) for each in hosts
+             for size in each.check_output("for file in /var/tmp/sent/module.*; do gzip < $file | wc -c; done; rm -r /var/tmp/sent").split()]
+    return f"{sum(sizes) / 1e6:6.1f} MB in {len(sizes)} module runs"
+
+
 def line(title: str, result: tuple[float, str], target: int | None = None) -> None:
     """Print one result. The ping is timed again for each, because the speed of a shared machine changes during a run."""
     seconds, tasks = result
@@ -75,7 +88,8 @@ def line(title: str, result: tuple[float, str], target: int | None = None) -> No
 
 def main() -> None:
     line("first site, packages present", play("site", with_acl(80)))
-    line("unchanged site", median(lambda _number: play("site", with_acl(80))), 8)
+    line("unchanged site", median(lambda _number: play("site", with_acl(80))), 7)
+    print(f"{'  sent to the hosts':48} {transfer('site', with_acl(80))}  target 4.45 MB")
     line("unchanged site --check", median(lambda _number: play("site", with_acl(80), "--check")), 8)
     line("site after one ACL rule changes", median(lambda number: play("site", with_acl(81 + number))), 10)
     # The ACL blocks some pings, and status would wait for their replies.

@@ -1,7 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The checks that a survey can run. Each group is imported on first use, because compiling it takes longer than running it."""
+"""The checks that a survey can run. Each group is imported on first use, because compiling it takes longer than running it.
+
+The controller sends only the imports of the loaders that a survey needs, so a loader must not call another one.
+"""
 
 from __future__ import annotations
 

@@ -5,12 +5,6 @@
 
 from __future__ import annotations
 
-import base64
-import io
-import zipfile
-import zlib
-from functools import cache
-from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
@@ -26,19 +20,9 @@ from ..settings.site import Site
 from ..settings.variables import Variables
 from ..sources.messages import Messages
 from ..summary.recorder import Recorder, Result
+from .payload import PLUGINS, pack
 
-PLUGINS = Path(__file__).parents[2]
 SWITCH = "ovn_module_launcher"
-
-
-@cache
-def packed_module_utils() -> str:
-    """Return module_utils as a zip archive, compressed as a whole and encoded in Base64."""
-    data = io.BytesIO()
-    with zipfile.ZipFile(data, "w") as archive:
-        for file in (PLUGINS / "module_utils").rglob("[!.]*.py"):
-            archive.writestr(zipfile.ZipInfo(file.relative_to(PLUGINS).as_posix()), file.read_bytes())
-    return base64.b64encode(zlib.compress(data.getvalue(), 4)).decode()
 
 
 class LauncherAction(normal.ActionModule):
@@ -75,7 +59,7 @@ class LauncherAction(normal.ActionModule):
         if self._is_recorded and file.is_file():
             module_args = {**module_args, OWN_WARNINGS: True}
         if name != "_launcher" and file.is_file() and self._uses_launcher(task_vars):
-            sources = {"name": name, "module": file.read_text(encoding="utf-8"), "module_utils": packed_module_utils()}
+            sources = {"name": name, "archive": pack(name, module_args)}
             module_name, module_args = "overlay.ovn._launcher", {**module_args, "_ovn_sources": sources}
         return super()._configure_module(module_name=module_name, module_args=module_args, task_vars=task_vars, **options)
 
