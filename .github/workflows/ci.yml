@@ -7,6 +7,9 @@ on:
   push:
     branches: [main]
   pull_request:
+  # New releases of ansible-core and Debian's packages can break an unchanged collection.
+  schedule:
+    - cron: "17 4 * * 1"
 
 permissions:
   contents: read
@@ -25,6 +28,12 @@ jobs:
       matrix:
         include:
           - target: lint
+            options: --init
+          - target: sanity CORE=oldest
+            options: --init
+          - target: sanity
+            options: --init
+          - target: sanity CORE=newest
             options: --init
           # The unit tests create network namespaces and mounts, and need an init process to reap the daemons that they stop.
           - target: unit

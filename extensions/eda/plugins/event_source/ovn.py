@@ -101,8 +101,8 @@ LOOKS = 10
 
 async def main(queue: asyncio.Queue, args: dict[str, Any]) -> None:
     """Put events into the queue until this is cancelled."""
-    files = (args.get(name) or os.environ.get(f"OVN_{name.upper()}") for name in ("ca_cert", "certificate", "private_key"))
-    tls = Tls(*files, verify_host=bool(args.get("verify_host", True)))
+    ca_cert, certificate, key = (args.get(name) or os.environ.get(f"OVN_{name.upper()}") for name in ("ca_cert", "certificate", "private_key"))
+    tls = Tls(ca_cert, certificate, key, verify_host=bool(args.get("verify_host", True)))
     southbound = _endpoints(args.get("sb_connection") or os.environ.get("OVN_SB_DB", ""), "sb_connection")
     watches: list[tuple[Callable, str, list[Endpoint]]] = [(Watch, SOUTHBOUND, southbound)]
     if period := int(args.get("heartbeat") or 0):
