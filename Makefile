@@ -17,7 +17,7 @@ endif
 T := tests/tools
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-down test test-integration test-long lint docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel bench bench-bgp bench-containers bench-engine bench-failover bench-scale clean setup
+.PHONY: help demo demo-down test test-integration test-long lint docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel test-stock bench bench-bgp bench-containers bench-engine bench-failover bench-scale clean setup
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-17s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -28,10 +28,10 @@ demo: ## build an OVN cluster on three containers and pass packets
 demo-down: ## delete the demo's containers, networks and images
 	@$(T)/demo down
 
-test: ## run Ruff, mypy and most unit tests, without root or containers (about ten minutes)
+test: ## run Ruff, mypy and most unit tests, without root or containers
 	@$(T)/run-tests quick
 
-test-integration: ## run the other linters and unit tests, and the short molecule scenarios, as root (about 40 minutes)
+test-integration: ## run the other linters and unit tests, and the short molecule scenarios, as root
 	@$(T)/run-tests integration
 
 test-long: ## run the long scenarios and the extended property tests (several hours)
@@ -55,7 +55,7 @@ unit-lab: ## run unit tests in a container, with the Python version of the lab h
 oracle: ## compare the collection's database rows with rows recorded from LXD and Incus
 	@$(T)/run-tests oracle
 
-sanity: ## run ansible-test sanity
+sanity: ## run ansible-test sanity; select another ansible-core with CORE=oldest or CORE=newest
 	@$(T)/run-tests sanity
 
 cores: ## test the oldest and newest supported versions of ansible-core and Python
@@ -75,6 +75,9 @@ molecule: ## run the short molecule scenarios in containers
 
 test-kernel: ## test the kernel datapath, bonds and VLANs on two User Mode Linux hosts
 	@$(T)/run-tests kernel
+
+test-stock: ## run the quick start on an emulated machine with Debian's kernel, before a release
+	@$(T)/setup lab vm && $(T)/test-kernel stock
 
 bench: ## benchmark the modules, and the playbooks on lab hosts
 	@$(T)/bench-engine

@@ -6,12 +6,14 @@
 from __future__ import annotations
 
 import json
+import os
 import re
 import shlex
 import shutil
 import subprocess
 
 import forgery
+import pytest
 import yaml
 from conftest import HERE, comes_true, output, run
 
@@ -30,6 +32,8 @@ VARIABLES |= {"ovn_networks": [*EXAMPLE["ovn_networks"], forgery.NETWORK], "ovn_
 DNS = "10.173.0.1"
 PROJECTS = ("blog", "shop")
 TRAEFIK = shutil.which("traefik")
+# The commit of an earlier release, which then deploys the site.
+BASELINE = os.environ.get("KERNEL_BASELINE")
 
 
 def play(name: str) -> str:
@@ -50,7 +54,11 @@ def test_install_runtimes() -> None:
         assert done.returncode == 0, done.stderr
 
 
-def test_deploy_before_the_containers_exist() -> None:
+def test_deploy_before_the_containers_exist(tmp_path, monkeypatch) -> None:
+    if BASELINE:
+        archive = subprocess.check_output(["git", "-C", HERE.parents[1], "archive", "--prefix=ansible_collections/overlay/ovn/", BASELINE])
+        subprocess.run(["tar", "-xC", tmp_path], input=archive, check=True)
+        monkeypatch.setenv("ANSIBLE_COLLECTIONS_PATH", str(tmp_path))
     play("site")
     assert "system@ovs-system" in output("host1", "ovs-appctl dpctl/dump-dps")
 
@@ -62,6 +70,27 @@ def test_packets_before_and_after_a_restart() -> None:
         assert comes_true(lambda: run("host2", "curl -sf -m 5 http://198.18.0.11").stdout) == "client 198.18.0.12\n"
         assert comes_true(lambda: "client 10.173.1." in run("host1", "docker exec web timeout 10 wget -qO- db:6379").stdout)
         assert "(7)" in run("host1", "ip netns exec c1 curl -sS -m 10 db:6379").stderr
+
+
+@pytest.mark.skipif(not BASELINE, reason="KERNEL_BASELINE is not set")
+def test_update_of_the_collection_disturbs_no_workload() -> None:
+    output("host1", "docker run --detach --runtime crun --network 0-apps --name pooled app")
+    inspect = "docker inspect --format '{{ .State.Pid }} {{ json .NetworkSettings.Networks }}' web pooled"
+    containers = output("host1", inspect)
+    output("host1", "systemd-run --unit update-ping --property KillSignal=SIGINT --property StandardOutput=file:/run/update-ping "
+                    "ip netns exec c1 ping -q -i 0.2 198.18.0.12")
+    report = play("site")
+    sent, received = map(int, re.search(r"(\d+) packets transmitted, (\d+) received",
+                                        output("host1", "systemctl stop update-ping && cat /run/update-ping")).groups())
+    print(f"{report[-3000:]}\nThe update lost {sent - received} of {sent} pings.")
+    assert re.search("changed=[1-9]", report) and received > 20 and sent - received <= 5
+    assert output("host1", inspect) == containers
+    assert output("host2", "curl -sf -m 10 http://198.18.0.11") == "client 198.18.0.12\n"
+    database = output("host1", "ip netns exec c1 getent ahostsv4 db").split()[0]
+    for name in ("web", "pooled"):
+        assert "client 10.173.1." in output("host1", f"docker exec {name} timeout 10 wget -qO- {database}:6379")
+    output("host1", "docker rm --force pooled")
+    play("drift")
 
 
 def test_masqueraded_packets_enter_no_tunnel() -> None:
