@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 minor_changes:
+  - roles - cloud servers whose ``ansible_host`` is a translated public address no longer need ``ovn_central_address`` and ``ovn_encap_ip``.
+    They use their default IPv4 address. Deployed hosts keep their addresses.
   - cluster_member - the new option ``update_election_timer`` changes the timer of a running cluster.
 bugfixes:
   - central role - ``ovn_central_election_timer`` also applies to an existing cluster.

@@ -13,6 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory import fault
 from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted import text_filters
 from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster import closed_listeners
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory import central, distributions, networks, uplinks, zones
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.addresses import chassis_identities
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import (
     host_values,
     names,
@@ -80,7 +81,7 @@ class FilterModule:
             "central_listeners": central.central_listeners,
             "change_keeper": networks.rollback_host,
             "chassis_faults": chassis_faults,
-            "chassis_identities": hosts.chassis_identities,
+            "chassis_identities": chassis_identities,
             "chassis_left": closed_listeners.chassis_left,
             "distribution_faults": distribution_faults,
             "extra_lists": extra_lists,

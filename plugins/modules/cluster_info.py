@@ -27,6 +27,11 @@ options:
         contact the database servers and does not require root privileges.
     type: bool
     default: false
+  connection_address:
+    description:
+      - The IP address at which Ansible reaches the host. The module derives RV(configuration.address) from it.
+    type: str
+    version_added: 0.4.0
   rows:
     description:
       - Whether to check each standalone (non-clustered) database for user data, and return the result in RV(databases[].has_rows). The
@@ -102,6 +107,13 @@ configuration:
   returned: success
   type: dict
   contains:
+    address:
+      description:
+        - The address on which the databases listen by default. This is O(connection_address), unless the host lacks that address. Then it is
+          the address already in use, or else the default IPv4 address.
+      returned: if O(connection_address) is set
+      type: str
+      version_added: 0.4.0
     transport:
       description:
         - How clients connect to the databases on this host. Null if the host is not configured.

@@ -10,6 +10,8 @@ import re
 from pathlib import Path
 from typing import Any
 
+from ..system.addresses import service_address
+
 TLS, TCP, CUSTOM = "tls", "tcp", "custom"
 DEBIAN_OPTIONS, RPM_OPTIONS = "/etc/default/ovn-central", "/etc/sysconfig/ovn-northd"
 # Every release of the central role has put its name into the options file.
@@ -25,10 +27,13 @@ def read_configuration(params: dict[str, Any]) -> dict[str, Any]:
     options = _read(Path(params["options_file"]))
     if not options and params["options_file"] == DEBIAN_OPTIONS:
         options = _read(Path(RPM_OPTIONS))
+    members = re.findall(r"(?:ssl|tcp):([^,\s]+):6641\b", _read(Path(NORTHD_FILE)))
+    deployed, connection = re.findall(r"(?m)^[^#\n]*--db-sb-addr=\[?([\da-fA-F.:]+)", options), params.get("connection_address")
     return {
+        **({"address": service_address(connection, [*deployed, *members])} if connection else {}),
         "transport": _transport(options, params["certificate_folder"]),
         "interrupted_restore": _read(Path(params["database_folder"], RESTORE_MARKER)).strip() or None,
-        "members": re.findall(r"(?:ssl|tcp):([^,\s]+):6641\b", _read(Path(NORTHD_FILE))),
+        "members": members,
         "root": os.geteuid() == 0,
     }
 

@@ -34,6 +34,7 @@ from .status import MEMBER, Status, ask_status, read_northd, read_sessions, read
 
 ARGUMENTS = {
     **PLACES,
+    "connection_address": {"type": "str"},
     "configuration_only": {"type": "bool", "default": False},
     "rows": {"type": "bool", "default": False},
     "logs": {"type": "bool", "default": False},

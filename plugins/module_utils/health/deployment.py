@@ -27,12 +27,16 @@ from ..model.stored_format import newer_format
 from ..ovsdb import operations as op
 from ..ovsdb.endpoint import Endpoint, Tls, parse_endpoints
 from ..ovsdb.transport import RpcError, TlsFileError, Transport
+from ..system.addresses import service_address
 from ..system.commands import command_output
 
 ARGUMENTS = {
     **TLS, **OPEN_VSWITCH_CONNECTION, **PLACES,
     "sb_connection": {"type": "list", "elements": "str", "default": []},
     "backup": {"type": "path"},
+    # The arguments of service_address(), for a chassis whose tunnel address is not in the inventory.
+    "connection_address": {"type": "str"},
+    "fall_back": {"type": "bool", "default": False},
     # Where to read the contents of the site's databases: on this host, or at nb_connection and sb_connection.
     "contents": {"type": "str", "choices": ["local", "remote"]},
     "nb_connection": {"type": "list", "elements": "str", "default": []},
@@ -58,8 +62,10 @@ def run_deployment(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     client.credentials = [Tls(each["ca_cert"], each["certificate"], each["private_key"], False) for each in (*switch.get("SSL", ()), params)]
     chassis, database = _chassis(switch, client, target), _local_database(params, client)
     needs_target = not chassis["uses_target"] if chassis else database and database["in_use"]
+    connection = params.get("connection_address")
     return {
         "changed": False, "chassis": chassis, "database": database,
+        **({"tunnel_address": service_address(connection, chassis["addresses"] if chassis else [], params["fall_back"])} if connection else {}),
         "target": _describe(client.read(target, "OVN_Southbound", MEMBERS)) if needs_target else None,
         "backup": _describe(_read_southbound_file(Path(params["backup"]))) if params["backup"] else None,
         "contents": _contents(params, client, database) if params["contents"] else None,

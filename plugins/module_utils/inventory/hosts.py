@@ -9,7 +9,7 @@ Each lookup in `hostvars` is expensive, so every function reads a host only once
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 # The value types and exceptions that a template produces when it references an undefined variable.
@@ -65,20 +65,3 @@ def facts_of(variables: Mapping) -> Mapping:
 
 def reached_by(host: str, variables: Mapping) -> str:
     return told(variables, "ansible_host") or host
-
-
-def tunnel_addresses(host: str, variables: Mapping) -> list[str]:
-    """Return the tunnel endpoint addresses of a host, or an empty list if they are not known yet."""
-    given = told(variables, "ovn_encap_ip")
-    if given is None:
-        given = address(reached_by(host, variables), variables)
-    return [each for each in (given if isinstance(given, list) else [given]) if each]
-
-
-def chassis_identities(hostvars: Mapping[str, Mapping], hosts: Iterable[str], running: Collection[str] = ()) -> list[dict]:
-    """Return the host name, system ID and tunnel addresses of each chassis, and whether it is in `running`."""
-    running = set(running)
-    return [
-        {"host": host, "system_id": system_id(host, variables), "encap_ips": tunnel_addresses(host, variables), "running": host in running}
-        for host, variables in ((host, hostvars[host]) for host in hosts)
-    ]

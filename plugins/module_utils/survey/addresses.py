@@ -8,10 +8,11 @@ from __future__ import annotations
 import json
 from typing import Any
 
+from ..system.addresses import DEFAULT_TARGET
 from ..system.commands import command_output, run
 
 # The addresses whose routes define the default addresses in Ansible's facts. No packet is sent.
-DEFAULT_TARGETS = {"ipv4": "8.8.8.8", "ipv6": "2404:6800:400a:800::1012"}
+DEFAULT_TARGETS = {"ipv4": DEFAULT_TARGET, "ipv6": "2404:6800:400a:800::1012"}
 FAMILIES = {"ipv4": "inet", "ipv6": "inet6"}
 
 

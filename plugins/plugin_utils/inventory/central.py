@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Derive database endpoints, the host for database tasks and ovn-ctl options from the inventory. No I/O."""
+"""Derive database endpoints, the host for database tasks and ovn-ctl options from the inventory."""
 
 from __future__ import annotations
 
@@ -13,6 +13,8 @@ from pathlib import PurePosixPath
 from ...module_utils.cluster.places import ADMIN_PORT
 from ...module_utils.errors import Fault, first_few
 from ...module_utils.inventory.hosts import NOTHING, address, facts_of, reached_by, told
+from ..runtime import run_state
+from .addresses import CENTRAL_FALLBACKS, connection_address
 from .distributions import PACKAGES, lacks_central
 
 PORTS = {"northbound": 6641, "southbound": 6642}
@@ -35,9 +37,11 @@ def central_databases(hostvars: Mapping[str, Mapping], hosts: Iterable[str], tls
 
 
 def _address(host: str, variables: Mapping) -> str:
-    """Return ovn_central_address, otherwise the connection address, otherwise the default IPv4 address."""
+    """Return ovn_central_address, otherwise the connection address if the host has it, otherwise the default IPv4 address."""
     if isinstance(variables.get("ovn_central_address"), NOTHING):
         return ""
+    if connection := connection_address(host, variables, "ovn_central_address"):
+        return run_state.load(CENTRAL_FALLBACKS, {}).get(host, connection)
     return address(told(variables, "ovn_central_address", reached_by(host, variables)), variables)
 
 

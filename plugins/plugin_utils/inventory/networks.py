@@ -9,7 +9,8 @@ from collections.abc import Collection, Iterable, Mapping
 from pathlib import PurePath
 
 from ...module_utils.features.containers.records import RUNTIMES
-from ...module_utils.inventory.hosts import facts_of, tunnel_addresses
+from ...module_utils.inventory.hosts import facts_of
+from .addresses import tunnel_addresses
 
 
 def network_entries(networks: Iterable[dict], wired: Mapping[str, list[str]], underlay: Mapping, rejected: Collection[str] = ()) -> list[dict]:

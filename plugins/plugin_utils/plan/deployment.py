@@ -13,6 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHE
 
 from ..cluster.deployments import Deployment
 from ..contract.step import Context, PlanError, Result, succeeded
+from ..inventory.addresses import MAY_FALL_BACK, TUNNEL_ADDRESS, connection_address
 from ..runtime import run_state
 from ..runtime.survey import Check, checks
 from ..settings import contributions
@@ -51,6 +52,8 @@ def check(site: Site, backup: str | None = None) -> Check:
         files |= {"database_folder": "/var/lib/ovn", "ovs_file": None if connection else "/etc/openvswitch/conf.db"}
     if site.host.name in site.hosts.central:
         files |= {"contents": "local"} if site.host.manages_services else _remote_contents(site)
+    if connection_ip := connection_address(site.host.name, site.variables, "ovn_encap_ip"):
+        files |= {"connection_address": connection_ip, "fall_back": run_state.load(MAY_FALL_BACK.of(site.host.name))}
     (only,) = checks([files], "deployment", sb_connection=site.db.southbound, ovs_connection=connection, backup=backup)
     return {**only, "independent": True}
 
@@ -73,6 +76,8 @@ def record(site: Site, result: Result) -> None:
     """Save the result of a host's check."""
     report = {key: succeeded(result).get(key) for key in ("database", "chassis", "target", "backup", "contents")}
     run_state.save(REPORT.of(site.hosts.site_id, site.host.name), {**report, "force": site.variables.flag(FORCE)})
+    if "tunnel_address" in result:
+        run_state.save(TUNNEL_ADDRESS.of(site.host.name), result["tunnel_address"])
 
 
 def inspect(context: Context) -> None:

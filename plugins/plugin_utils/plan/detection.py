@@ -13,6 +13,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHE
 
 from ..cluster.site_detection import detect_site
 from ..contract.step import Context, PlanError
+from ..inventory.addresses import CENTRAL_FALLBACKS, MAY_FALL_BACK, central_fallbacks
+from ..inventory.central import central_databases
 from ..runtime import run_state
 from ..summary import journal
 
@@ -32,9 +34,23 @@ def record(context: Context) -> None:
         Display().warning(warning)
         journal.notice(warning)
     run_state.save(site.db.detection_key, detected)
+    _record_addresses(context)
     reads_key = site.db.client_files and not any(map(site.variables.is_set, ("ovn_private_key", "ovn_northbound_host")))
     if root or root is not None and reads_key:
         require_root(detected["unprivileged"])
+
+
+def _record_addresses(context: Context) -> None:
+    """Record the central hosts that lack their connection address."""
+    site, connections = context.site, context.site.db.connection_addresses
+    explicit = central_databases(site.hostvars, [host for host in site.hosts.central if host not in connections], False)["places"]
+    configurations = {each["item"]: each["configuration"] for each in context.options["results"] if "configuration" in each}
+    if not (fallbacks := central_fallbacks(connections, configurations, explicit.values())):
+        return
+    run_state.save(CENTRAL_FALLBACKS, {**run_state.load(CENTRAL_FALLBACKS, {}), **fallbacks})
+    for host in site.hosts.chassis:
+        run_state.save(MAY_FALL_BACK.of(host), True)
+    context.lines += [f"{host} does not have the address {connections[host]}, so its databases use {own}." for host, own in fallbacks.items() if own]
 
 
 def record_transport(context: Context) -> None:

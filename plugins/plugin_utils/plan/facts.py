@@ -15,12 +15,13 @@ from ansible import constants as C
 from ansible.errors import AnsibleError
 from jinja2 import Undefined
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import reached_by, tunnel_addresses
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import reached_by
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import central_databases
 
 from ..contract.hooks import Hooks
 from ..contract.step import Context, PlanError, Result, StepResult, succeeded
+from ..inventory.addresses import tunnel_addresses
 from ..inventory.playbook_variables import PLAYBOOK_ARGUMENTS
 from ..inventory.role_input import defaulted_names, known_names
 from ..runtime import run_state

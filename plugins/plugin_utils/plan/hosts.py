@@ -11,9 +11,11 @@ from typing import Any
 from ansible.vars.clean import namespace_facts
 
 from ..contract.step import Context, Result, StepResult
+from ..inventory.addresses import connection_address
 from ..runtime import run_state
 from ..runtime.survey import checks
 from ..summary import journal
+from . import deployment
 from .detection import require_root
 from .facts import address_facts
 from .packages import read_releases
@@ -26,12 +28,22 @@ def gather(context: Context) -> StepResult:
     """Return the facts that the site playbook needs, and record whether the host lacks root privileges."""
     host = context.site.host
     facts = context.module("_builtin", {"module": "gather_facts", "args": {"gather_subset": host.fact_subsets}}).get("ansible_facts", {})
+    facts = {**facts, **_addresses(context)}
     host.facts = {**host.facts, **namespace_facts(facts)["ansible_facts"]}
     if _lacks_root(context, host.facts):
         run_state.append(UNPRIVILEGED, host.name)
     elif host.is_central or host.is_chassis:
         read_releases(host, lambda wanted: context.module("survey", {"checks": wanted}))
-    return {"ansible_facts": {**facts, **_addresses(context)}, "_ansible_verbose_override": True}
+        _read_tunnel_address(context)
+    return {"ansible_facts": facts, "_ansible_verbose_override": True}
+
+
+def _read_tunnel_address(context: Context) -> None:
+    """Inspect a chassis that lacks its connection address before the survey, whose checks depend on the tunnel address."""
+    host = context.site.host
+    connection = connection_address(host.name, context.site.variables, "ovn_encap_ip") if host.is_chassis else ""
+    if connection and not connection.startswith("127.") and connection not in host.facts.get("all_ipv4_addresses", [connection]):
+        deployment.inspect(context)
 
 
 def prepare(context: Context) -> StepResult:

@@ -12,8 +12,9 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import ADMIN_PORT, CLUSTER_PORTS, PORTS
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ports import TUNNEL_PORTS
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, facts_of, told, tunnel_addresses
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, facts_of, told
 
+from ..inventory.addresses import tunnel_addresses
 from ..runtime.survey import HostVars
 
 # Every host checks its tunnel ports for this many chassis, because all pairs would not scale.

@@ -16,12 +16,12 @@ from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import tunnel_addresses
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import failed_ping_expectations, status_pings
 
 from ..contract.step import Context, PlanError, Result, StepResult
+from ..inventory.addresses import tunnel_addresses
 from ..reports.health import observations, router_plan, tunnel_sample
 from ..reports.health.forwarding import required_uplinks
 from ..reports.health.report import build_report

@@ -8,8 +8,7 @@ from __future__ import annotations
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import tunnel_addresses
-
+from ..inventory.addresses import tunnel_addresses
 from ..runtime.survey import Check, checks, without_nulls
 from . import contributions
 from .exports import exported

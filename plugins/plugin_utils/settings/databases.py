@@ -13,6 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format im
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import central_databases, northbound_hosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import manages
 
+from ..inventory.addresses import connection_address
 from ..runtime import run_state
 from .exports import exported
 from .hosts import Hosts
@@ -48,6 +49,11 @@ class Databases:
         hostvars, name = self._variables.hostvars, "ovn_central_options_file"
         return {host: hostvars[host].optional(name) or self._variables.optional(name, "") for host in self._hosts.central
                 if manages(hostvars[host], "services")}
+
+    @property
+    def connection_addresses(self) -> dict[str, str]:
+        """The managed central hosts whose address is derived from an IPv4 address in ansible_host, each with that address."""
+        return {host: found for host in self.options_files if (found := connection_address(host, self._variables.hostvars[host], "ovn_central_address"))}
 
     @exported
     def external(self) -> bool:

@@ -9,9 +9,10 @@ from collections.abc import Sequence
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import chassis_identities, system_ids
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_ids
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
+from ..inventory.addresses import chassis_identities
 from ..runtime import run_state
 from .exports import exported
 from .variables import Variables

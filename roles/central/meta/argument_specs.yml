@@ -27,7 +27,7 @@ argument_specs:
       ovn_central_address:
         description:
           - IP address on which the OVN databases of a central host listen. Set it per host.
-          - Defaults to C(ansible_host) if that is an IP address, otherwise to the host's default IPv4 address.
+          - Defaults to C(ansible_host) if that is an IP address of the host, otherwise to the host's default IPv4 address.
           - The address of a RAFT cluster member cannot be changed.
         type: str
       ovn_central_election_timer:
@@ -174,7 +174,7 @@ argument_specs:
       ovn_central_address: &central_address
         description:
           - IP address on which the OVN databases of a central host listen. Set it per host.
-          - Defaults to C(ansible_host) if that is an IP address, otherwise to the host's default IPv4 address.
+          - Defaults to C(ansible_host) if that is an IP address of the host, otherwise to the host's default IPv4 address.
         type: str
       ovn_central_options: *central_options
       ovn_tls:

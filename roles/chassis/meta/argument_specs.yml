@@ -26,7 +26,7 @@ argument_specs:
       ovn_central_address: &id003
         description:
           - IP address on which the OVN databases of a central host listen. Set it per host.
-          - Defaults to C(ansible_host) if that is an IP address, otherwise to the host's default IPv4 address.
+          - Defaults to C(ansible_host) if that is an IP address of the host, otherwise to the host's default IPv4 address.
         type: str
       ovn_southbound_connection: &id004
         description:
@@ -49,6 +49,8 @@ argument_specs:
         description:
           - IP addresses of the host's tunnel endpoints. Set them per host, because no two chassis may share an address.
           - Defaults to C(ansible_host) if that is an IP address, otherwise to the host's default IPv4 address.
+          - A host that does not have the address in C(ansible_host) keeps its current tunnel address. A new one uses its default IPv4
+            address if the central hosts fall back to theirs in the same way.
         type: list
         elements: str
       ovn_encap_type:

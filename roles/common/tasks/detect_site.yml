@@ -6,11 +6,14 @@
   overlay.ovn.cluster_info:
     configuration_only: true
     options_file: "{{ lookup('overlay.ovn._settings', 'db.options_files')[item] or omit }}"
+    connection_address: "{{ lookup('overlay.ovn._settings', 'db.connection_addresses')[item] | default(omit) }}"
   loop: "{{ lookup('overlay.ovn._settings', 'db.options_files') | list }}"
-  # The first host that uses TLS decides, so the remaining hosts are skipped.
+  # The first host that uses TLS decides, so the remaining hosts are skipped if it knows them by their connection addresses.
   when: >-
     item == lookup('overlay.ovn._settings', 'db.options_files') | first
-    or not (__common_inspected.skipped | default(false) or __common_inspected.configuration.transport | default('') == 'tls')
+    or not (__common_inspected.skipped | default(false) or __common_inspected.configuration.transport | default('') == 'tls'
+            and lookup('overlay.ovn._settings', 'db.connection_addresses').values() | list
+                is subset(__common_inspected.configuration.members | default([])))
   register: __common_inspected
   delegate_to: "{{ item }}"
   run_once: true

@@ -67,7 +67,7 @@ argument_specs:
       ovn_central_address: &central_address
         description:
           - IP address on which the OVN databases of a central host listen. Set it per host.
-          - Defaults to C(ansible_host) if that is an IP address, otherwise to the host's default IPv4 address.
+          - Defaults to C(ansible_host) if that is an IP address of the host, otherwise to the host's default IPv4 address.
         type: str
       ovn_northbound_connection: &northbound_connection
         description:

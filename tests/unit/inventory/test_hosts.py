@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import chassis_identities, system_ids
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_ids
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.addresses import chassis_identities
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import rollback_host
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import attached_gateways
 

@@ -7,11 +7,11 @@ for the files that hold a name, too."""
 from __future__ import annotations
 
 import os
-import socket
 from collections.abc import Set
 
 from ...errors import Fault, InvalidInput
 from ...model.edits import Merge
+from ...system.addresses import is_local
 from ..links.actions import Step, WriteFile
 from .southbound import Known
 from .spec import Chassis
@@ -102,22 +102,11 @@ def names(chassis: Chassis, now: dict) -> set[str]:
 
 def host_warnings(chassis: Chassis) -> list[str]:
     """What is written as wished and will hardly work: an address that the host has not, a name that every host has."""
-    missing = [ip for ip in chassis.encap_ip if not _is_here(ip)]
+    missing = [ip for ip in chassis.encap_ip if not is_local(ip)]
     warnings = [f"encap_ip: this host does not have the address {', '.join(missing)}, so tunnels to it will fail."] if missing else []
     if chassis.hostname.partition(".")[0] == "localhost":
         warnings.append(f"hostname: {chassis.hostname} does not identify this host. Give the host a unique name, or set the hostname option.")
     return warnings
-
-
-def _is_here(address: str) -> bool:
-    """Whether the host has an address: only then one can listen there."""
-    family = socket.AF_INET6 if ":" in address else socket.AF_INET
-    try:
-        with socket.socket(family, socket.SOCK_DGRAM) as probe:
-            probe.bind((address, 0))
-    except OSError:
-        return False
-    return True
 
 
 def override_faults(chassis: Chassis) -> list[Fault]:

@@ -10,10 +10,11 @@ from dataclasses import asdict
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp.settings import Speaker
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_id, told, tunnel_addresses
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import system_id, told
 
 from ...contract.feature import Event, Feature
 from ...contract.step import Context, Result, StepResult
+from ...inventory.addresses import tunnel_addresses
 from ...reports.health.causes import ROUTERS
 from ...runtime.survey import Check, checks
 from ...summary import journal

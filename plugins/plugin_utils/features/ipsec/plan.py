@@ -12,12 +12,13 @@ from typing import Any
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import facts_of, system_id, told, tunnel_addresses
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import facts_of, system_id, told
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.settings import IPSEC_OVERHEAD, OVERHEAD
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import name_faults, spelt
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import is_enabled
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import tunnel_underlay
 
+from ...inventory.addresses import tunnel_addresses
 from ...runtime.feature_classes import SITE_TAGS
 from ...runtime.survey import HostVars
 

@@ -15,10 +15,11 @@ from ansible_collections.overlay.ovn.plugins.module_utils.cluster.firewall impor
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import ADMIN_PORT, CLUSTER_PORTS, IC_CLUSTER_PORTS, PORTS
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ports import TUNNEL_PORTS
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import reached_by, told, tunnel_addresses
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import reached_by, told
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Endpoint, parse_endpoints
 
 from ...contract.feature import SYNC
+from ...inventory.addresses import tunnel_addresses
 from ...inventory.lists import names
 from ...runtime import run_state
 from ...settings import contributions
