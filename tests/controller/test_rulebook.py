@@ -93,6 +93,8 @@ def test_status_is_run_also_after_the_database_was_killed(cloud, start):
 
 
 def test_drift_is_run_after_a_manual_change(cloud, start):
+    cloud.variables.update({f"ovn_{kind}": WHOLE[kind] for kind in ("networks", "network_acls", "network_address_sets")},
+                           ovn_uplinks=[{**each, "parent": "eth1"} for each in WHOLE["uplinks"]], ovn_instances=[])
     running = start("drift")
     running.follows(cloud.northbound)
     time.sleep(FIRST_LOOK)
