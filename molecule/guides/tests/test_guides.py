@@ -19,7 +19,7 @@ from lab import INVENTORY, PROJECT, host
 
 # The tutorial's steps, by their numbers.
 STEPS = re.split(r"^\d\. .*\n-+$", (GUIDES / "guide_tutorial.rst").read_text(), flags=re.MULTILINE)
-LAST_INSTANCE = "- {name: c2, host: host2, nics: [{network: net1, netns: c2}]}"
+LAST_INSTANCE = "- {name: c2, host: host2, nics: [{network: net1, netns: c2, configure_netns: true}]}"
 # The expected messages of commands that do not apply to the tutorial's site.
 REFUSED = {
     "import_lxd": "ovn_lxd", "upgrade -e ovn_upgrade_tasks=os-upgrade.yml": "os-upgrade.yml does not exist",
@@ -28,7 +28,7 @@ REFUSED = {
     "central_restore -e ovn_restore_backup=last": "-e ovn_central_confirm=true", "dns": "ovn_dns", "undo": "no change is selected",
     "explain -e ovn_from=c1 -e ovn_to=www -e ovn_port=443": "'www' is not a known", "instances -e ovn_only=web": "ovn_instances: web",
 }
-# These run before the commands in the guides' code blocks, while the instances still have their DHCP leases.
+# These run before the commands in the guides' code blocks, while the site is as the tutorial left it.
 FIRST = ("status -e ovn_status_outside=198.18.1.1", "status -e ovn_status_json=health.json", "explain -e ovn_from=c1 -e ovn_to=c2 -e ovn_port=443",
          "dns", "teardown --check", "import_lxd", "backup", "central_restore -e ovn_restore_backup=last", "central_recover", "upgrade")
 # The errors of check mode on hosts without OVN. The other playbooks succeed.
@@ -119,9 +119,8 @@ def test_the_tutorial_ends_with_working_traffic(reader: Reader) -> None:
         reader.follows(step)
     inventory = reader.folder / "inventory.yml"
     inventory.write_text(inventory.read_text().replace(LAST_INSTANCE, f"{LAST_INSTANCE}\n      {LAST_INSTANCE.replace('c2', 'c3')}"))
-    reader.types("host2# ip netns add c3")
     reader.follows(STEPS[5])
-    reader.types("host2# rm /var/lib/dhcpcd/eth0.lease && ip netns exec c3 dhcpcd --oneshot --ipv4only --nohook resolv.conf eth0")
+    reader.types("host2# ip netns exec c3 ping -c 1 -w 30 10.10.1.2")
 
 
 def test_the_host_commands_of_the_guides_succeed(reader: Reader) -> None:
