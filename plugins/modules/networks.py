@@ -212,6 +212,13 @@ options:
       - A range, subnet, external route, NAT address or listen address that contains one causes a warning.
     type: dict
     version_added: 0.4.0
+  reserved_ranges:
+    description:
+      - A dictionary that maps network names to lists of IPv4 CIDR blocks. The roles set it to the ranges of the container pools.
+      - A new NIC of this task gets an automatic address from these blocks only if no other address is free, which causes a warning.
+        Existing NICs keep their addresses. The blocks are not stored, so they do not affect other tasks.
+    type: dict
+    version_added: 0.4.0
   uplink_addresses:
     description:
       - A dictionary that maps network names to the IP addresses that their routers had on the uplink. A rollback uses it to restore those

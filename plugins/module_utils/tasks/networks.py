@@ -43,6 +43,7 @@ ARGUMENTS = merge(
         UPLINK_ADDRESSES: {"type": "dict"},
         NIC_ADDRESSES: {"type": "dict"},
         "host_addresses": {"type": "dict"},
+        "reserved_ranges": {"type": "dict"},
         "restore_since": {"type": "bool", "default": False, "aliases": ["rollback_since"]},
         "origin": {"type": "str"},
         "prune": {"type": "dict", "options": {
@@ -177,6 +178,7 @@ def _change(params: dict) -> DocumentChange:
         in_place=bool(params["restore"]),
         nic_addresses={port: _nic_address(port, text) for port, text in (params.get(NIC_ADDRESSES) or {}).items()},
         hosts=HostAddresses({name: _addresses(f"host_addresses.{name}", texts) for name, texts in (params.get("host_addresses") or {}).items()}),
+        reserved_ranges={name: _blocks(f"reserved_ranges.{name}", texts) for name, texts in (params.get("reserved_ranges") or {}).items()},
         uplink_addresses={name: _addresses(f"{UPLINK_ADDRESSES}.{name}", texts) for name, texts in (params.get(UPLINK_ADDRESSES) or {}).items()},
     )
 
@@ -204,6 +206,13 @@ def _addresses(path: str, texts: list) -> list:
         return [ipaddress.ip_address(str(text)) for text in texts]
     except (TypeError, ValueError):
         raise InvalidInput([Fault(path, f"{texts!r} is not a list of IP addresses.")]) from None
+
+
+def _blocks(path: str, texts: list[str]) -> list[ipaddress.IPv4Network]:
+    try:
+        return [ipaddress.IPv4Network(str(text)) for text in texts]
+    except (TypeError, ValueError):
+        raise InvalidInput([Fault(path, f"{texts!r} is not a list of IPv4 CIDR blocks. Use a value such as [10.10.1.64/26].")]) from None
 
 
 def _nic_address(port: str, text: object) -> ipaddress.IPv4Address:

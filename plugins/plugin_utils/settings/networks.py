@@ -149,6 +149,14 @@ class Networks(RoleSettings):
             "leaving": [each["named"] for each in self.nics.entries if each["state"] != "present"],
         })
 
+    @property
+    def pool_ranges(self) -> dict[str, list[str]]:
+        """The address blocks of the container pools, by network."""
+        ranges: dict[str, list[str]] = {}
+        for pool in (each for each in self.site.resources.pools if each.present):
+            ranges.setdefault(pool.network["name"], []).append(str(pool.block))
+        return ranges
+
     def arguments(self, resources: dict[str, list[Resource]]) -> dict[str, Any]:
         """Return the module arguments that compare some resources with the database."""
         value = self.variables.value
@@ -156,7 +164,7 @@ class Networks(RoleSettings):
             **{kind: with_extra_origin(listed, kind, value("ovn_extra")) for kind, listed in resources.items()}, **self.site.db.connections,
             "origin": self.origin, "state": value("ovn_state"), "adopt": self.site.resources.has_base_names,
             "wait": "none", "wait_timeout": value("ovn_wait_timeout"),
-            "host_addresses": {} if self.site.run.removing else self.own_addresses.argument,
+            "host_addresses": {} if self.site.run.removing else self.own_addresses.argument, "reserved_ranges": self.pool_ranges,
         }
 
     @cached_property

@@ -44,7 +44,7 @@ argument_specs:
             description:
               - The CIDR block of the dynamic addresses. Its first address is reserved. Docker cannot change it while the pool has
                 containers, so leave room to grow.
-              - Other NICs can get the unused part as automatic addresses, unless the network's C(ipv4_dhcp_ranges) exclude it.
+              - The inventory's other NICs get automatic addresses from the unused part only if the rest of the network is full.
             type: str
             required: true
           size:

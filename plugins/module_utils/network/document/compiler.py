@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from functools import partial
-from ipaddress import ip_network
+from ipaddress import IPv4Network, ip_network
 from itertools import chain, product
 from typing import Any
 
@@ -102,6 +102,7 @@ class DocumentChange:
     origins: dict[str, str | None] = field(default_factory=dict)
     prune: PruneScope | None = None
     hosts: HostAddresses = NO_HOSTS
+    reserved_ranges: dict[str, list[IPv4Network]] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -469,7 +470,8 @@ class _Compiler:
                     entries[name][identity] = self.made.of(kind, reading, entries)
         networks = Entries("networks", self.looks, by_name=True)
         document = Document(entries, observed=self.observed, networks=networks, looks=self.looks, references_of=references_of,
-                            inside=INSIDE, force=self.change.force, outdated_acls=outdated_acls(self.homes), hosts=self.change.hosts)
+                            inside=INSIDE, force=self.change.force, outdated_acls=outdated_acls(self.homes), hosts=self.change.hosts,
+                            reserved_ranges=self.change.reserved_ranges)
         for (name,), settings in dict.items(entries["networks"]):
             document.networks[name] = Network(settings, present_addresses(settings, self.observed), self._members(settings))
         return document

@@ -166,12 +166,17 @@ def _allocate(nics: list[Nic], settings: Settings, used: set[Address], document:
     stored = {each.address for each in all_references(settings.name, former) if each.grants} if former and references else set()
     withheld = {each.address: each for each in references if each.grants and each.address in stored}
     users = {each.address: each.user for each in references}
-    free = (each for each in _free_addresses(settings, used) if each not in document.hosts.names)
+    blocks = document.reserved_ranges.get(settings.name, [])
+    free = (each for is_reserved in (False, True) for each in _free_addresses(settings, used)
+            if each not in document.hosts.names and any(each in block for block in blocks) == is_reserved)
     skipped: list[Reference] = []
     for nic in nics:
         while (address := next(free, None)) and address in withheld:
             skipped.append(withheld[address])
         document.allocated[nic.port] = address
+        document.notices += [f"{_label(nic)} gets {address} from the reserved range {block}, because no other address is free. "
+                             "A container pool cannot grow beyond that address. Extend the network's subnet or ipv4_dhcp_ranges."
+                             for block in blocks if address and address in block]
         if address and address in users:
             document.notices.append(f"{_label(nic)} gets the automatic address {address}, which is used by {users[address]}. "
                                     "Set ipv4_address on the intended NIC, because automatic addresses depend on the order of creation.")

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cached_property
+from ipaddress import IPv4Network
 from typing import Any, TypeVar
 
 from ...model import northbound as nb
@@ -183,6 +184,8 @@ class Document:
     # Warnings about the effects of valid input. The option strict does not turn them into errors.
     notices: list[str] = field(default_factory=list)
     hosts: HostAddresses = NO_HOSTS
+    # By network, the blocks from which a NIC gets an automatic address only if no other is free.
+    reserved_ranges: dict[str, list[IPv4Network]] = field(default_factory=dict)
     # The network and instance of each NIC that the task lists as absent. Targets may keep naming it, even on a new site.
     absent_instances: frozenset[tuple[str, str]] = frozenset()
 

@@ -1,0 +1,6 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+minor_changes:
+  - containers role - new automatic addresses avoid the whole ``ipv4_range`` of a pool, so that the pool can grow. Existing NICs keep
+    their addresses. The ``networks`` module has the new option ``reserved_ranges`` for this.
