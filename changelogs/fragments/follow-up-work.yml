@@ -4,3 +4,5 @@
 minor_changes:
   - containers role - new automatic addresses avoid the whole ``ipv4_range`` of a pool, so that the pool can grow. Existing NICs keep
     their addresses. The ``networks`` module has the new option ``reserved_ranges`` for this.
+  - site playbook - delete the wrong MAC bindings that ``drift`` reports for the inventory's routers. The ``networks`` module has the new
+    option ``delete_wrong_mac_bindings`` for this.

@@ -64,7 +64,7 @@ def _row(each: dict) -> str:
 
 def _mac_binding(row: dict) -> str:
     return (f"router port {row['logical_port']} has learned {row['mac']} for {row['ip']} instead of {row['expected']}. Check that no other device "
-            f"uses that address, then run: ovn-sbctl destroy MAC_Binding {row['uuid']}")
+            f"uses that address, then run the site playbook or: ovn-sbctl destroy MAC_Binding {row['uuid']}")
 
 
 def _values(each: dict, template: str) -> str:

@@ -251,6 +251,14 @@ options:
     type: bool
     default: false
     version_added: 0.3.0
+  delete_wrong_mac_bindings:
+    description:
+      - Whether to delete the learned MAC bindings that contradict the MAC address of a NIC or of another router on the uplink. The router
+        then resolves the address again.
+      - This applies only to the routers of O(networks), and only with O(sb_connection). The task then reads all networks.
+    type: bool
+    version_added: 0.4.0
+    default: false
   return_published_ports:
     description:
       - Whether to return the ports that hosts should publish after this task, in RV(published_ports). The task then reads all networks.
@@ -399,6 +407,12 @@ stale_udp:
   returned: when O(return_stale_udp=true) and the task changed a translation of UDP
   type: dict
   version_added: 0.3.0
+deleted_mac_bindings:
+  description: The deleted C(MAC_Binding) rows, each with its C(uuid), C(logical_port), C(ip), C(mac) and the C(expected) MAC address.
+  returned: if O(delete_wrong_mac_bindings) finds any
+  type: list
+  elements: dict
+  version_added: 0.4.0
 gateway_moves:
   description: The existing networks in which another chassis gets the highest gateway priority.
   returned: if the preferred gateway of a network changes

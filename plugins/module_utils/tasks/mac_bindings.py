@@ -1,13 +1,16 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Find learned MAC bindings (ovn-sb(5), MAC_Binding) that contradict the northbound database."""
+"""Find and delete learned MAC bindings (ovn-sb(5), MAC_Binding) that contradict the northbound database."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Any
 
 from ..connect import Connection
+from ..errors import OvnError
+from ..network.document.compiler import Compiled
 from ..network.state.document import Document
 from ..network.state.nic_addressing import addressing
 from ..ovsdb import operations as op
@@ -25,6 +28,22 @@ def wrong_mac_bindings(connection: Connection, document: Document) -> list[dict]
         for row in sorted(rows, key=lambda row: (row["logical_port"], row["ip"]))
         if (true := neighbours.get(row["logical_port"], {}).get(row["ip"])) and true != row["mac"]
     ]
+
+
+def delete_wrong_bindings(connection: Connection, compiled: Compiled, check_mode: bool) -> dict[str, Any]:
+    """Delete the wrong bindings of the routers of the task's networks, and return the additions to its result."""
+    listed = [compiled.document.networks[identity[0]].names for kind, identity in compiled.given if kind == "networks"]
+    ports = {port for names in listed for port in (names.internal_router_port, names.external_router_port)}
+    try:
+        wrong = [row for row in wrong_mac_bindings(connection, compiled.document) if row["logical_port"] in ports] if ports else []
+        if wrong and not check_mode:
+            with connection.southbound() as session:
+                # A router may have corrected the row since it was read.
+                session.commit([op.delete("MAC_Binding", [op.by_uuid(row["uuid"]), ["mac", "==", row["mac"]]]) for row in wrong])
+    except OvnError as exc:
+        return {"warnings": [f"Wrong MAC bindings could not be checked or deleted: {exc.reason} Fix the cause and run the task again."]}
+    text = "".join(f"Delete the MAC binding of {row['ip']} to {row['mac']} on router port {row['logical_port']}.\n" for row in wrong)
+    return {"changed": True, "deleted_mac_bindings": wrong, "diff": [{"prepared": text}]} if wrong else {}
 
 
 def _neighbours(document: Document) -> Iterator[tuple[str, dict[str, str]]]:

@@ -29,6 +29,7 @@ from .backup import is_wanted, record_rollback, require_backup_dir, rollback_rec
 from .document.change import run_change
 from .document.stale_udp import flush_arguments
 from .gateway_moves import gateway_moves
+from .mac_bindings import delete_wrong_bindings
 from .options.checked import Checker
 from .options.entries import DOCUMENT, ENTRIES
 from .reachability import EXPECTATIONS
@@ -56,6 +57,7 @@ ARGUMENTS = merge(
         "expectations": EXPECTATIONS,
         "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},
         "verify_unchanged": {"type": "bool", "default": True},
+        "delete_wrong_mac_bindings": {"type": "bool", "default": False},
         "return_bgp_routes": {"type": "bool", "default": False},
         "return_stale_udp": {"type": "bool", "default": False},
         "return_published_ports": {"type": "bool", "default": False},
@@ -82,7 +84,7 @@ def run_networks(params: dict, check_mode: bool) -> dict:
         if is_wanted(params):
             kept.update(record_rollback(params, compiled.back()))
 
-    whole = bool(params.get("return_bgp_routes") or params.get("return_published_ports"))
+    whole = bool(params.get("return_bgp_routes") or params.get("return_published_ports") or params.get("delete_wrong_mac_bindings"))
     run = partial(run_change, change=_change(params), adopt=params["adopt"], whole=whole)
     options = TaskOptions.of(params, check_mode)
     # A teardown remains possible during an upgrade.
@@ -102,6 +104,9 @@ def run_networks(params: dict, check_mode: bool) -> dict:
             result["stale_udp"] = flush_arguments(compiled.stale_udp, options.connection)
     if params.get("return_published_ports"):
         result["published_ports"] = published_ports(compiled.document)
+    if params.get("delete_wrong_mac_bindings") and (deleted := delete_wrong_bindings(options.connection, compiled, check_mode)):
+        warnings += deleted.pop("warnings", ())
+        result.update(deleted, diff=[*result.get("diff", ()), *deleted.get("diff", ())])
     if params["prune"] is not None:
         result["orphans"] = [orphan.result() for orphan in compiled.orphans]
     return {**result, **foreseen, **kept, **({"warnings": warnings} if warnings else {}),

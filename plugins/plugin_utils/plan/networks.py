@@ -48,6 +48,7 @@ class Validation:
     simulated: bool = False
     # A digest of the current values of all rows that would change.
     digest: str = ""
+    wrong_mac_bindings: bool = False
 
     @classmethod
     def load(cls) -> Validation:
@@ -94,7 +95,8 @@ def validate(context: Context) -> None:
         context.lines.append(f"{cause}, so only the inventory was validated.")
     digest = approval.digest(sorted(approval.digest(row["before"]) for row in result.get("diff", ()) if row.get("before")))
     hooks.record_prediction(site, result)
-    run_state.save(VALIDATION, asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest)))
+    run_state.save(VALIDATION, asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest,
+                                                 "deleted_mac_bindings" in result)))
     networks.nics.distribute(result.get("network_nics", ()))
 
 

@@ -176,6 +176,8 @@ class Networks(RoleSettings):
         return {
             **self.arguments(self.resources), "prune": prune, "ignore": self.prune_scope.get("ignore"),
             "max_deletes": str(value("ovn_prune_max_deletes")), "allow_empty": value("ovn_prune_allow_empty"), "force": value("ovn_networks_force"),
+            # The memberships are known only if the southbound database is available.
+            "delete_wrong_mac_bindings": bool(self.work.play_name and self.site.stored.membership),
         }
 
     @property

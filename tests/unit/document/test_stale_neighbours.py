@@ -64,3 +64,18 @@ def test_without_the_southbound_database_the_change_is_made_and_a_warning_says_w
     made = site.apply({"uplinks": [UPLINK], "networks": [ROUTED]}, sb_connection=["unix:/nowhere.sock"])
     assert made["changed"] and "stale MAC bindings" in made["warnings"][0]
     assert "warnings" not in site.apply({"networks": [ROUTED]})
+
+
+def test_wrong_bindings_are_deleted_only_on_request_and_only_for_the_listed_networks(site, southbound):
+    nics = [nic("c1", 11, hwaddr=C1), nic("c2", 12, hwaddr=C2), nic("c3", 11, "net2")]
+    site.apply({"uplinks": [UPLINK], "networks": [network(), network("net2", 2)], "network_nics": nics})
+    inner, outer = "overlay-net1-lr-lrp-int", "overlay-net1-lr-lrp-ext"
+    kept = [(inner, "10.10.1.12", C2), (outer, "198.18.1.1", OLD), ("overlay-net2-lr-lrp-int", "10.10.2.11", OLD), ("foreign", "10.10.1.11", C2)]
+    learn(southbound, (inner, "10.10.1.11", OLD), (outer, "198.18.1.101", OLD), *kept)
+    task = {"networks": [network()], "sb_connection": [southbound.endpoint]}
+    assert not site.apply(task)["changed"]
+    for check in (True, False):
+        result = site.apply(task, check, delete_wrong_mac_bindings=True)
+        assert result["changed"] and [each["ip"] for each in result["deleted_mac_bindings"]] == ["198.18.1.101", "10.10.1.11"]
+    assert learnt(southbound) == {each[1:] for each in kept}
+    assert not site.apply(task, delete_wrong_mac_bindings=True)["changed"]

@@ -64,5 +64,5 @@ def test_wrong_mac_bindings_are_reported(site):
     (learnt,) = site.southbound.session().read([op.select("MAC_Binding", [["ip", "==", back["uplink_ipv4_address"]]], ["_uuid"])])[0]
     router, nic = told["differences"]
     assert router == (f"router port {outer} has learned {other} for {back['uplink_ipv4_address']} instead of {back['hwaddr']}. "
-                      f"Check that no other device uses that address, then run: ovn-sbctl destroy MAC_Binding {learnt['_uuid']}")
+                      f"Check that no other device uses that address, then run the site playbook or: ovn-sbctl destroy MAC_Binding {learnt['_uuid']}")
     assert nic.startswith(f"router port {inner} has learned {other} for 10.10.1.10 ")
