@@ -6,3 +6,5 @@ minor_changes:
     their addresses. The ``networks`` module has the new option ``reserved_ranges`` for this.
   - site playbook - delete the wrong MAC bindings that ``drift`` reports for the inventory's routers. The ``networks`` module has the new
     option ``delete_wrong_mac_bindings`` for this.
+  - upgrade playbook - adapt the stored networks to the new release of OVN, so that ``site`` need not run afterwards. The ``networks``
+    module has the new option ``refresh`` for this.

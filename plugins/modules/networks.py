@@ -212,6 +212,15 @@ options:
       - A range, subnet, external route, NAT address or listen address that contains one causes a warning.
     type: dict
     version_added: 0.4.0
+  refresh:
+    description:
+      - Whether to adapt the existing resources of O(owner) to the running release of OVN, as the C(upgrade) playbook does. The release
+        determines how load balancers check their backends, how DNS queries are answered, and which options are available.
+      - The task uses the stored configuration, so it cannot list, delete or roll back resources, and it saves no rollback data.
+      - If the rows also differ from that configuration in other ways, the task changes nothing and warns.
+    type: bool
+    default: false
+    version_added: 0.4.0
   reserved_ranges:
     description:
       - A dictionary that maps network names to lists of IPv4 CIDR blocks. The roles set it to the ranges of the container pools.

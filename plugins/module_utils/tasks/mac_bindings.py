@@ -30,8 +30,8 @@ def wrong_mac_bindings(connection: Connection, document: Document) -> list[dict]
     ]
 
 
-def delete_wrong_bindings(connection: Connection, compiled: Compiled, check_mode: bool) -> dict[str, Any]:
-    """Delete the wrong bindings of the routers of the task's networks, and return the additions to its result."""
+def delete_wrong_bindings(connection: Connection, compiled: Compiled, check_mode: bool, result: dict[str, Any]) -> dict[str, Any]:
+    """Delete the wrong bindings of the routers of the task's networks, and return its C(result) with that change."""
     listed = [compiled.document.networks[identity[0]].names for kind, identity in compiled.given if kind == "networks"]
     ports = {port for names in listed for port in (names.internal_router_port, names.external_router_port)}
     try:
@@ -41,9 +41,10 @@ def delete_wrong_bindings(connection: Connection, compiled: Compiled, check_mode
                 # A router may have corrected the row since it was read.
                 session.commit([op.delete("MAC_Binding", [op.by_uuid(row["uuid"]), ["mac", "==", row["mac"]]]) for row in wrong])
     except OvnError as exc:
-        return {"warnings": [f"Wrong MAC bindings could not be checked or deleted: {exc.reason} Fix the cause and run the task again."]}
+        warning = f"Wrong MAC bindings could not be checked or deleted: {exc.reason} Fix the cause and run the task again."
+        return {**result, "warnings": [*result.get("warnings", ()), warning]}
     text = "".join(f"Delete the MAC binding of {row['ip']} to {row['mac']} on router port {row['logical_port']}.\n" for row in wrong)
-    return {"changed": True, "deleted_mac_bindings": wrong, "diff": [{"prepared": text}]} if wrong else {}
+    return {**result, "changed": True, "deleted_mac_bindings": wrong, "diff": [*result.get("diff", ()), {"prepared": text}]} if wrong else result
 
 
 def _neighbours(document: Document) -> Iterator[tuple[str, dict[str, str]]]:

@@ -33,12 +33,14 @@ from .mac_bindings import delete_wrong_bindings
 from .options.checked import Checker
 from .options.entries import DOCUMENT, ENTRIES
 from .reachability import EXPECTATIONS
+from .release_refresh import refresh_rows
 from .simulation import FAIL, WARN, simulate
 
 ARGUMENTS = merge(
     {kind: {"type": "list", "elements": "dict"} for kind in ENTRIES},
     {
         "purge": {"type": "bool", "default": False},
+        "refresh": {"type": "bool", "default": False},
         "adopt": {"type": "bool", "default": False},
         "force": {"type": "bool", "default": False},
         UPLINK_ADDRESSES: {"type": "dict"},
@@ -75,6 +77,10 @@ ARGUMENTS = merge(
 def run_networks(params: dict, check_mode: bool) -> dict:
     """The result of the module."""
     params = {**params, **normalize(DOCUMENT, {kind: params[kind] for kind in DOCUMENT})}
+    return (_refresh if params.get("refresh") else _apply)(params, check_mode)
+
+
+def _apply(params: dict, check_mode: bool) -> dict:
     params = _taking_back(params) if params["restore"] else params
     kept: dict = {}
     if params["backup"] and not check_mode:
@@ -104,13 +110,18 @@ def run_networks(params: dict, check_mode: bool) -> dict:
             result["stale_udp"] = flush_arguments(compiled.stale_udp, options.connection)
     if params.get("return_published_ports"):
         result["published_ports"] = published_ports(compiled.document)
-    if params.get("delete_wrong_mac_bindings") and (deleted := delete_wrong_bindings(options.connection, compiled, check_mode)):
-        warnings += deleted.pop("warnings", ())
-        result.update(deleted, diff=[*result.get("diff", ()), *deleted.get("diff", ())])
     if params["prune"] is not None:
         result["orphans"] = [orphan.result() for orphan in compiled.orphans]
-    return {**result, **foreseen, **kept, **({"warnings": warnings} if warnings else {}),
-            "networks": _networks(params, compiled), nic.KIND: _nics(params, compiled)}
+    result = {**result, **foreseen, **kept, **({"warnings": warnings} if warnings else {}),
+              "networks": _networks(params, compiled), nic.KIND: _nics(params, compiled)}
+    return delete_wrong_bindings(options.connection, compiled, check_mode, result) if params.get("delete_wrong_mac_bindings") else result
+
+
+def _refresh(params: dict, check_mode: bool) -> dict:
+    others = [name for name in (*ENTRIES, "purge", "prune", "restore", "expectations", "graph") if params[name]]
+    if others or params["state"] == "absent":
+        raise InvalidInput([Fault("refresh", f"true cannot be combined with {', '.join(others) or 'state: absent'}. Use a separate task.")])
+    return {**refresh_rows(TaskOptions.of(params, check_mode)), "networks": [], nic.KIND: []}
 
 
 def compile_networks(params: dict, _check_mode: bool) -> dict:

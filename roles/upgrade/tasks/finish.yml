@@ -6,6 +6,15 @@
   vars:
     __upgrade_verified: "{{ __upgrade_plan.chassis }}"
 
+- name: Adapt the existing networks to the installed release of OVN
+  overlay.ovn.networks:
+    refresh: true
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
+  run_once: true
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
+
 - name: Record that the upgrade is complete
   overlay.ovn.upgrade_step:
     step: finish

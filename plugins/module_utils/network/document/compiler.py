@@ -101,6 +101,8 @@ class DocumentChange:
     # The origin to record for each resource, by its path in the task's input.
     origins: dict[str, str | None] = field(default_factory=dict)
     prune: PruneScope | None = None
+    # The owner whose resources are compiled again from their stored configuration.
+    refresh: str | None = None
     hosts: HostAddresses = NO_HOSTS
     reserved_ranges: dict[str, list[IPv4Network]] = field(default_factory=dict)
 
@@ -494,7 +496,8 @@ class _Compiler:
 
     def _touched(self, document: Document, former: Document) -> list[Address]:
         """The entries whose rows may change: those that are given, and those that follow from what is given or removed."""
-        touched = dict.fromkeys([*self.given, *self._rewritten()])
+        refreshed = [address for address, homes in self.homes.items() if homes[0].owner == self.change.refresh] if self.change.refresh else []
+        touched = dict.fromkeys([*self.given, *self._rewritten(), *refreshed])
         for address in [*filter(self._is_news, self.given), *self.removed]:
             for other in KINDS[address[0]].followers(address[1], document, former):
                 touched.setdefault(other)

@@ -21,6 +21,7 @@ from .uplink_use import listeners
 
 # Above every ACL rule of a user.
 SHARED_PRIORITY = 700
+PROBE_MATCH = 'inport == "none"'
 
 
 def shared_rows(network: Network, document: Document) -> list[Row]:
@@ -48,7 +49,7 @@ def _probe_rows(versions: set[int], network: Network, document: Document) -> lis
     """
     routers = {version: network.settings.sides[version].router for version in sorted(versions)}
     return [
-        row(nb.ACL, ("to-lport", SHARED_PRIORITY, f'inport == "none" && ip{version}.src == {router}', None),
+        row(nb.ACL, ("to-lport", SHARED_PRIORITY, f"{PROBE_MATCH} && ip{version}.src == {router}", None),
             {"action": "allow", "external_ids": derived_marks(network.names)}, parent=refs_of(network.names).internal_switch)
         for version, router in routers.items() if router and probe_source(network, version, document) == router
     ]

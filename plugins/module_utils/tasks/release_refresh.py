@@ -1,0 +1,69 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Adapt the rows of the stored resources to the running release of OVN, without reverting anything else."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ..apply import TaskOptions, apply_northbound
+from ..errors import Fault, InvalidInput, first_few
+from ..model.northbound import TABLES
+from ..model.rows import Want
+from ..network.document.compiler import DocumentChange
+from ..network.listener.shared_rows import PROBE_MATCH
+from ..network.nic.dns import MAPPED_PREFIX
+from ..ovsdb.database import Database
+from ..reconcile.engine import reconcile
+from ..reconcile.state.change import ColumnChange, Plan, RowChange
+from ..reconcile.summary import NOTHING
+from .document.recollection import OPTIONAL_KEYS, compiled
+
+# The switch excludes the source address of health checks from allocation.
+KEYS = {"options": set(OPTIONAL_KEYS), "other_config": {"exclude_ips"}}
+COLUMNS = {("Load_Balancer", "ip_port_mappings"), ("Load_Balancer", "health_check")}
+
+
+def refresh_rows(options: TaskOptions) -> dict[str, Any]:
+    """Return the result of the networks module. If the rows also differ in other ways, only warn."""
+    def program(database: Database) -> Want:
+        return compiled(database, DocumentChange(refresh=options.owner), whole=True).want
+
+    unchanged = {"changed": False, "plan": NOTHING, "diff": []}
+    try:
+        with options.connection.northbound() as session:
+            plan = reconcile(session, TABLES, program, owner=options.owner, check_mode=True).plan
+        if not any(True in _causes(change) for change in plan.changes):
+            return unchanged
+        _require_only_release_changes(plan)
+        return apply_northbound(options, program, beside=_require_only_release_changes)
+    except InvalidInput as exc:
+        return {**unchanged, "warnings": [
+            f"The networks were not adapted to the running release of OVN, so load balancer health checks may fail: {first_few(map(str, exc.faults))} "
+            "Review the output of the drift playbook, and then run the site playbook or the tasks that manage the networks."]}
+
+
+def _require_only_release_changes(plan: Plan) -> list[dict[str, Any]]:
+    """Raise InvalidInput if a plan would revert a manual change. The transaction needs no additional operations."""
+    if others := [change.label for change in plan.changes if False in _causes(change)]:
+        raise InvalidInput([Fault(first_few(others), "the rows differ from the stored configuration for another reason.")])
+    return []
+
+
+def _causes(change: RowChange) -> set[bool]:
+    """Return for each part of a change whether the release of OVN explains it."""
+    if change.action == "update":
+        return {_depends_on_release(change.table, name, column) for name, column in change.columns.items()}
+    match = change.columns.get("match")
+    is_probe_rule = change.table == "ACL" and match is not None and str(match.new or match.old).startswith(PROBE_MATCH)
+    return {is_probe_rule or change.table == "Load_Balancer_Health_Check"}
+
+
+def _depends_on_release(table: str, name: str, column: ColumnChange) -> bool:
+    if name in KEYS:
+        return {key for key, _value in column.old.items() ^ column.new.items()} <= KEYS[name]
+    if (table, name) == ("DNS", "records"):
+        old, new = ({key: value.partition(f" {MAPPED_PREFIX}")[0] for key, value in each.items()} for each in (column.old, column.new))
+        return old == new
+    return (table, name) in COLUMNS

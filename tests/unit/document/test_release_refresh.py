@@ -1,0 +1,59 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The option refresh of the networks module follows an upgrade or rollback of OVN, and changes nothing else."""
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import recollection
+
+from .conftest import WHOLE, network
+
+PROBED = {**WHOLE, "network_load_balancers": [{**WHOLE["network_load_balancers"][0], "healthcheck": True}]}
+
+
+def run_release(site, release):
+    site.write([{"op": "update", "table": "NB_Global", "where": [], "row": {"options": ["map", [["northd_internal_version", f"{release}.0-20.0.0-70.0"]]]}}])
+
+
+def sources(site):
+    return {value.rpartition(":")[2] for row in site.rows("Load_Balancer")["Load_Balancer"].values() for value in row["ip_port_mappings"].values()}
+
+
+@pytest.mark.parametrize(("l3only", "former"), [(False, {"10.10.2.254"}), (True, set())])
+def test_health_checks_follow_an_upgrade_and_a_rollback(site, l3only, former):
+    resources = {**PROBED, "networks": [WHOLE["networks"][0], network("net2", 2, ipv4_l3only=l3only, chassis=["h1", "h2"])], "origin": "inventory"}
+    run_release(site, "25.03")
+    site.apply(resources)
+    for release, expected in (("26.03", {"10.10.2.1"}), ("25.03", former)):
+        run_release(site, release)
+        assert not site.apply({}, refresh=True, owner="other")["changed"]
+        results = [site.apply({}, check, refresh=True) for check in (True, False, False)]
+        assert [each["changed"] for each in results] == [True, True, False], results
+        assert sources(site) == expected and not site.apply(resources)["changed"]
+
+
+def test_options_that_became_available_are_set(site, monkeypatch):
+    resources = {**WHOLE, "networks": [*WHOLE["networks"], {"name": "alone", "ipv6_address": "none"}],
+                 "network_nics": [*WHOLE["network_nics"], {"network": "alone", "instance": "c9"}]}
+    with monkeypatch.context() as patch:
+        patch.setattr(recollection, "is_older", lambda *_arguments: True)
+        site.apply(resources)
+    assert site.apply({}, refresh=True)["changed"] and not site.apply(resources)["changed"]
+
+
+def test_a_manual_change_is_not_reverted(site):
+    run_release(site, "25.03")
+    site.apply(PROBED)
+    site.write([{"op": "update", "table": "NAT", "where": [["logical_ip", "==", "10.10.1.0/24"]], "row": {"external_ip": "198.18.1.77"}}])
+    before = site.rows()
+    assert "warnings" not in site.apply({}, refresh=True)
+    run_release(site, "26.03")
+    assert "NAT" in site.apply({}, refresh=True)["warnings"][0] and site.rows() == before
+
+
+def test_resources_are_rejected(site):
+    with pytest.raises(InvalidInput) as error:
+        site.apply(WHOLE, refresh=True)
+    assert [each.path for each in error.value.faults] == ["refresh"]
