@@ -80,6 +80,14 @@
         common_event: restored
       when: not ansible_check_mode
 
+    - name: Update the optional features that follow the stored networks
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
+      vars:
+        common_event: rolled_back
+      when: not ansible_check_mode
+
     - name: Update the optional features that depend on networks and gateways
       ansible.builtin.import_role:
         name: overlay.ovn.common

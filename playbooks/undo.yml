@@ -22,7 +22,8 @@
 - name: Check the deployment of the hosts
   hosts: >-
     {{ [ovn_central_group | default('ovn_central')]
-       + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts') }}
+       + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts')
+       + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.rollback_hosts') }}
   gather_facts: false
   strategy: linear
   tasks:
@@ -47,6 +48,14 @@
       ansible.builtin.import_role:
         name: overlay.ovn.network
         tasks_from: undo
+
+    - name: Update the optional features that follow the stored networks
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
+      vars:
+        common_event: rolled_back
+      when: not ansible_check_mode and ovn_undo_confirm | default(false) | overlay.ovn._bool('ovn_undo_confirm')
 
     - name: Update the optional features that depend on networks and gateways
       ansible.builtin.import_role:

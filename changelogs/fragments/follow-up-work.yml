@@ -8,3 +8,4 @@ minor_changes:
     option ``delete_wrong_mac_bindings`` for this.
   - upgrade playbook - adapt the stored networks to the new release of OVN, so that ``site`` need not run afterwards. The ``networks``
     module has the new option ``refresh`` for this.
+  - undo and central_restore playbooks - update the published ports of the gateway hosts to match the restored forwards.

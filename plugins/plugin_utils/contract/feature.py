@@ -43,6 +43,8 @@ class Event(Enum):
     # The central hosts
     BACKUP = "backup"
     RESTORED = "restored"
+    # The networks have returned to an earlier state, which the inventory may not describe
+    ROLLED_BACK = "rolled_back"
     BEFORE_ROTATION = "before_rotation"
     AFTER_ROTATION = "after_rotation"
     UPGRADED = "upgraded"
@@ -186,6 +188,10 @@ class Feature(Contributor, ABC):
 
     def refreshed_hosts(self) -> list[str]:
         """Return the hosts that the tasks for Event.NETWORKS_CHANGED modify even if they are outside the play."""
+        return []
+
+    def rollback_hosts(self) -> list[str]:
+        """Return the hosts that the tasks for Event.ROLLED_BACK modify."""
         return []
 
     def upgraded_hosts(self) -> list[str]:

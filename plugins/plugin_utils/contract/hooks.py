@@ -41,6 +41,10 @@ class Hooks(RoleSettings):
         return [host for each in features(self.site) for host in each.refreshed_hosts()] if "hostvars" in self.variables.raw else []
 
     @property
+    def rollback_hosts(self) -> list[str]:
+        return [host for each in features(self.site) for host in each.rollback_hosts()] if "hostvars" in self.variables.raw else []
+
+    @property
     def remaining(self) -> list[str]:
         """The features whose removal from this host is incomplete."""
         return [each.name for each in features(self.site) if each.remains()]

@@ -6,17 +6,20 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
 
-from ..contract.feature import Feature
-from ..contract.step import Context, PlanError, Result
+from ..contract.feature import Event, Feature
+from ..contract.record import line_for
+from ..contract.step import Context, PlanError, Result, StepResult
+from ..inventory.booleans import is_enabled
 from ..runtime import run_state
 from ..runtime.survey import Check, checks
 from ..settings.resources import Resource
+from ..summary import journal
 
 # The return value published_ports of the last read of the northbound database, or None if it is unknown.
 DESIRED: run_state.Key[dict[str, list[dict[str, Any]]] | None] = run_state.Key("run/published-ports")
@@ -27,6 +30,7 @@ class PublishedPorts(Feature):
 
     name = "published_ports"
     tags = ("networks",)
+    events = {Event.ROLLED_BACK: "refresh"}
     network_results = ("published_ports",)
 
     @cached_property
@@ -55,6 +59,14 @@ class PublishedPorts(Feature):
         run_state.save(DESIRED, desired)
         listed = {each["host"] for each in self.listed.values()} if current is None else ()
         return [host for host in among if host in listed or desired and self.site.hosts.system_ids.get(host) in desired]
+
+    def rollback_hosts(self) -> list[str]:
+        """A rollback can restore a forward that the inventory lacks, so this selects every gateway that may have a managed bridge."""
+        return [host for host in self.site.hosts.gateways for variables in [self.site.hostvars[host]]
+                if not variables.is_resolved("ovn_uplinks") or _has_managed_bridge(variables.value("ovn_uplinks"))]
+
+    def event_hosts(self, event: Event, among: Sequence[str]) -> list[str]:
+        return list(among) if self.rollback_hosts() else []
 
     def network_options(self) -> dict[str, Any]:
         used = self.listed or any("host" in each for each in self.site.stored.document.get("network_forwards", ()))
@@ -95,6 +107,11 @@ class PublishedPorts(Feature):
             yield f"published ports: {result.get('msg') or 'the rules differ from the forwards in the northbound database'}"
 
 
+def _has_managed_bridge(uplinks: Any) -> bool:
+    """The list is not validated, because an error in the inventory must not prevent a rollback."""
+    return isinstance(uplinks, list) and any(isinstance(each, Mapping) and is_enabled(each.get("managed")) for each in uplinks)
+
+
 def validate(context: Context) -> None:
     """Fail if the host lacks a listen address or uses one of the ports itself."""
     forwards = PublishedPorts(context.site).unresolved
@@ -110,3 +127,21 @@ def read(context: Context) -> None:
     if desired is None and not site.db.missing:
         desired = context.module("networks", {"return_published_ports": True, "nb_connection": site.db.northbound, "wait": "none"})[name]
     run_state.save(DESIRED, desired)
+
+
+class Refresh(StepResult):
+    forwards: dict[str, list[Resource]]
+    publishing: list[str]
+    record: str
+
+
+def plan_refresh(context: Context) -> Refresh:
+    """Return the stored `forwards` of each gateway, the `publishing` gateways, and the line for their `record` of features."""
+    site, feature = context.site, PublishedPorts(context.site)
+    read(context)
+    desired, hosts = run_state.load(DESIRED), feature.rollback_hosts()
+    known = [host for host in hosts if site.hostvars[host].is_resolved("ovn_system_id")]
+    for host in sorted(set(hosts) - set(known)):
+        journal.warn(f"The published ports of {host} may be outdated, because its ovn_system_id cannot be evaluated. Run the site playbook.")
+    forwards = {} if desired is None else {host: desired.get(name, []) for host, name in site.hosts.system_ids_of(known).items()}
+    return {"forwards": forwards, "publishing": [host for host, own in forwards.items() if own], "record": line_for(feature)}

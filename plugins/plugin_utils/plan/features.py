@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from ansible.errors import AnsibleError
 from jinja2 import UndefinedError
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, InvalidInput, first_few
 
 from ..contract import registry, surveyed
 from ..contract.feature import ROLES, Event, Feature
@@ -23,6 +23,7 @@ from ..inventory.inventory_sources import inventory_problem
 from ..runtime.survey import Check
 from ..settings.site import Site
 from ..settings.work import Step
+from ..summary import journal
 from .feature_removal import removal_steps
 
 
@@ -66,6 +67,14 @@ def review(site: Site, names: Collection[str], reports: Sequence[Result]) -> lis
             surveyed.save_checks(each.name, site.host.name, results)
         found += [{"type": each.name, "stage": each.name, "item": text, "converged": False, "result": {"msg": text}} for text in each.differences(results)]
     return found
+
+
+def report_outdated(context: Context) -> None:
+    """Warn about the failures among the `results` of a loop that updates `what` on other hosts. The run's own change has succeeded."""
+    options = context.options
+    for each in (each for each in options["results"] if each.get("failed")):
+        reason = str(each.get("msg", "")).replace(UNTOUCHED, "").replace("Nothing was changed on this host.", "").strip().rstrip(".")
+        journal.warn(f"The {options['what']} of {each[each['ansible_loop_var']]} may be outdated: {reason}. Fix the cause, and run the site playbook.")
 
 
 def _is_available(feature: Feature, host: str) -> bool:

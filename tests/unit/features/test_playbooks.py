@@ -75,3 +75,17 @@ def test_teardown_removes_the_features_of_different_hosts_in_order(cloud: Cloud)
     run = cloud.play("teardown.yml", "-e", json.dumps({"scale_optional_roles": records}))
     modules = re.findall(r"lxd_connection|bgp_speaker|uplink|ipsec_host|metrics_timer", " ".join(each["module"] for each in run.modules))
     assert (run.status, list(dict.fromkeys(modules))) == (0, ["lxd_connection", "bgp_speaker", "uplink", "ipsec_host"]), run.text
+
+
+def test_a_rollback_publishes_the_stored_ports_although_a_gateway_is_down(cloud: Cloud) -> None:
+    bridge = {"name": "br0", "type": "bridge", "managed": True, "ipv4_address": "10.173.0.1/24", "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"]}
+    ports = [{"protocol": "tcp", "listen_port": "80", "target_address": "10.173.1.2"}]
+    stored = {"nb_connection": [cloud.northbound.endpoint], "uplinks": [bridge],
+              "networks": [{"name": "web", "network": "br0", "ipv4_address": "10.173.1.1/24", "ipv4_nat": True, "ipv6_address": "none"}],
+              "network_forwards": [{"network": "web", "host": f"h{n}", "listen_address": f"198.18.4.{n + 1}", "ports": ports} for n in (0, 1)]}
+    play = yaml.safe_load((PLACE / "playbooks/undo.yml").read_text())[2]
+    tasks = [{"overlay.ovn.networks": stored}, {"ansible.builtin.add_host": {"name": "h0", **DOWN}}, play["tasks"][2],
+             {"overlay.ovn.networks": {**stored, "state": "absent"}}]
+    run = cloud.play([{**play, "tasks": tasks, "any_errors_fatal": True}], "-e", json.dumps({"ovn_undo_confirm": True, "ovn_uplinks": [bridge]}))
+    published = [forward["listen_address"] for each in run.modules for forward in each["args"].get("forwards", ())]
+    assert (run.status, published, len(run.on("lineinfile"))) == (0, ["198.18.4.2"], 1) and "ports of h0" in run.text, run.text
