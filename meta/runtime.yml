@@ -180,6 +180,7 @@ plugin_routing:
     topology_info: {action_plugin: overlay.ovn.northbound}
     # The other modules only use the launcher: plugins/plugin_utils/actions/launcher.py
     _certificates: {action_plugin: overlay.ovn._launcher}
+    _dns_zones: {action_plugin: overlay.ovn._launcher}
     _host_config: {action_plugin: overlay.ovn._launcher}
     _pypi_libraries: {action_plugin: overlay.ovn._launcher}
     _underlay_firewall: {action_plugin: overlay.ovn._launcher}

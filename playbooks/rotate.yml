@@ -19,6 +19,7 @@
 - name: Gather host facts
   hosts: &certified >-
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
+       + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.clients')
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   gather_facts: false
   strategy: linear

@@ -29,7 +29,7 @@
         common_playbook: site
         common_tags: &stages
           [central, chassis, uplinks, networks, nics,
-           ovn_backup_schedule, ovn_bgp, ovn_containers, ovn_external_ports, ovn_interconnect, ovn_ipsec, ovn_lxd,
+           ovn_backup_schedule, ovn_bgp, ovn_containers, ovn_dns_zone, ovn_external_ports, ovn_interconnect, ovn_ipsec, ovn_lxd,
            ovn_metrics, ovn_published_ports, ovn_underlay_firewall, ovn_uplink_failover]
         common_limit: true
 
@@ -58,7 +58,7 @@
     strategy: linear
   tasks:
     - name:
-        Run the planned roles (underlay_firewall, external_ports, ipsec, interconnect, containers, lxd, published_ports, bgp,
+        Run the planned roles (underlay_firewall, external_ports, ipsec, interconnect, containers, lxd, published_ports, bgp, dns_zone,
         uplink_failover, backup_schedule, metrics, uplink, common, central)  # noqa: key-order[task]
       <<: &planned_roles
         ansible.builtin.include_role:
@@ -127,7 +127,7 @@
   <<: *planned_hosts
   tasks:
     - name:
-        Run the planned roles (common, external_ports, interconnect, containers, published_ports, bgp, uplink_failover,
+        Run the planned roles (common, external_ports, interconnect, containers, published_ports, bgp, dns_zone, uplink_failover,
         backup_schedule, metrics, underlay_firewall)  # noqa: key-order[task]
       <<: *planned_roles
 

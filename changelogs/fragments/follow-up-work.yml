@@ -9,3 +9,5 @@ minor_changes:
   - upgrade playbook - adapt the stored networks to the new release of OVN, so that ``site`` need not run afterwards. The ``networks``
     module has the new option ``refresh`` for this.
   - undo and central_restore playbooks - update the published ports of the gateway hosts to match the restored forwards.
+  - dns_zone role - with ``ovn_dns_auto_update``, ``site`` deploys the DNS servers, the playbooks that change instances update the
+    records, ``rotate`` replaces the servers' certificates, and ``status`` checks the zones.

@@ -17,10 +17,10 @@ from ansible_collections.overlay.ovn.plugins.module_utils.host.links.actions imp
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.boot import UNITS, Unit, unit_text
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.reading import Reading
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.zone import read_zone, zone_file
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.dns_zone.settings import DnsZone
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import central_faults
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.template_values import template_value_errors
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.central import Central
-from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.dns_zone import DnsZone
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
 

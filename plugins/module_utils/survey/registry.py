@@ -123,6 +123,12 @@ def _lxd() -> dict[str, Task]:
     return {"lxd_connection": Task(connection.ARGUMENTS, connection.run_check, connection.RULES)}
 
 
+def _dns_zones() -> dict[str, Task]:
+    from ..features import dns_zones
+
+    return {"dns_zones": Task(dns_zones.CHECK_ARGUMENTS, dns_zones.run_check)}
+
+
 def _timers() -> dict[str, Task]:
     from ..features.timers import backup, metrics
 
@@ -150,6 +156,7 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     **dict.fromkeys(("interconnect", "interconnect_daemon"), _interconnect),
     **dict.fromkeys(("ipsec_host", "ipsec_info"), _ipsec),
     "lxd_connection": _lxd,
+    "dns_zones": _dns_zones,
     "bgp_speaker": _bgp,
     "container_driver": _containers,
     "underlay_firewall": _underlay_firewall,

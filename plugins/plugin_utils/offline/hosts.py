@@ -18,8 +18,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import
 
 from ..contract.registry import features
 from ..contract.step import Context
+from ..features.dns_zone import plan as dns_zone
 from ..features.lxd.validation import zone_errors
-from ..plan import central, dns_zone
+from ..plan import central
 from ..settings.chassis import OVS_OBJECTS, Chassis
 from ..settings.inventory_paths import option_path
 from ..settings.site import Site

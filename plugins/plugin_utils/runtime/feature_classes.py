@@ -20,6 +20,7 @@ FEATURES = {
     "lxd": "lxd.feature:Lxd",
     "published_ports": "published_ports:PublishedPorts",
     "bgp": "bgp.feature:Bgp",
+    "dns_zone": "dns_zone.feature:DnsZones",
     "uplink_failover": "uplink_failover:UplinkFailover",
     "backup_schedule": "backup_schedule:BackupSchedule",
     "metrics": "metrics:Metrics",

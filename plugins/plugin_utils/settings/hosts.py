@@ -13,6 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
 from ..inventory.addresses import chassis_identities
+from ..inventory.booleans import is_enabled
 from ..runtime import run_state
 from .exports import exported
 from .variables import Variables
@@ -65,10 +66,16 @@ class Hosts:
     def dns(self) -> list[str]:
         return self.group("ovn_dns")
 
+    @cached_property
+    def updated_dns(self) -> list[str]:
+        """The DNS servers that the site playbook manages. With --list-hosts, Ansible provides no host variables."""
+        hostvars = self._variables.hostvars
+        return [host for host in self.dns if host in hostvars and is_enabled(hostvars[host].value("ovn_dns_auto_update"))]
+
     @exported
     def certified(self) -> list[str]:
         """The hosts to which the site playbook issues certificates."""
-        return list(dict.fromkeys([*self.central, *self.chassis, *self.clients]))
+        return list(dict.fromkeys([*self.central, *self.chassis, *self.clients, *self.updated_dns]))
 
     @cached_property
     def named(self) -> list[str]:

@@ -2,8 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Validate the zone transfer peers, addresses and keys
-  overlay.ovn._plan:
-    step: plan.dns_zone.validate
+  ansible.builtin.import_tasks: validate.yml
 
 - name: Prepare the TLS certificates
   ansible.builtin.import_role:
@@ -27,7 +26,7 @@
 
 - name: Determine which DNS zones to write and delete
   overlay.ovn._plan:
-    step: plan.dns_zone.plan
+    step: features.dns_zone.plan.plan
     existing: "{{ __dns_zone_found.files }}"
   register: __dns_zone_plan
 

@@ -28,15 +28,15 @@
       validate: nsd-checkconf %s
     change: write {{ __dns_zone_settings.configuration }}
   vars:
-    dns_zone_zones: "{{ lookup('overlay.ovn._settings', 'settings.dns_zone:DnsZone.zones') }}"
+    dns_zone_zones: "{{ lookup('overlay.ovn._settings', 'features.dns_zone.settings:DnsZone.zones') }}"
   # The file contains keys.
   diff: false
   notify: Restart NSD
 
-- name: Delete obsolete zone files and start NSD
+- name: Store the zone options, delete obsolete zone files and start NSD
   overlay.ovn._host_config:
     config:
-      files: "{{ __dns_zone_plan.obsolete }}"
+      files: "{{ __dns_zone_plan.files }}"
       units: [{name: nsd, enabled: true}]
 
 - name: Restart or reload NSD if its configuration or zones changed

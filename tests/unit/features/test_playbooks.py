@@ -89,3 +89,14 @@ def test_a_rollback_publishes_the_stored_ports_although_a_gateway_is_down(cloud:
     run = cloud.play([{**play, "tasks": tasks, "any_errors_fatal": True}], "-e", json.dumps({"ovn_undo_confirm": True, "ovn_uplinks": [bridge]}))
     published = [forward["listen_address"] for each in run.modules for forward in each["args"].get("forwards", ())]
     assert (run.status, published, len(run.on("lineinfile"))) == (0, ["198.18.4.2"], 1) and "ports of h0" in run.text, run.text
+
+
+@pytest.mark.long
+def test_site_and_rotate_include_a_dedicated_dns_server(cloud: Cloud, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(cloud, "strangers", ["ns"])
+    variables = json.dumps({"ovn_dns_group": "others", "ovn_dns_auto_update": True, "ovn_dns_zones": [], "ovn_tls": True, "scale_tls": True,
+                            "scale_converged": ["central", *cloud.hosts]})
+    run = cloud.play("site.yml", "-e", variables)
+    assert run.status == 0 and "ns" in run.on("_certificates") and "ns" in run.on("_host_config"), run.text
+    run = cloud.play("rotate.yml", "-e", variables)
+    assert run.status == 0 and "ns" in run.on("_certificates"), run.text

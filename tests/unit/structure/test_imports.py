@@ -74,7 +74,7 @@ ALLOWED = {
     # Execution of one module inside another
     "runtime/nested": "errors input/normalize run",
     # Execution of many read-only host checks in one module run
-    "survey": "features/containers features/bgp features/interconnect features/ipsec features/lxd features/timers runtime/nested "
+    "survey": "features/containers features/dns_zones features/bgp features/interconnect features/ipsec features/lxd features/timers runtime/nested "
               "features/uplink_failover services/host_config services/host_integration errors firewall input/normalize run cluster health pki tasks",
     # Validation of planned changes against the OVN release, the RBAC permissions and the OVN template variables
     "prerequisites": "errors ovsdb model reconcile connect",
@@ -139,6 +139,8 @@ ALLOWED = {
     "services/host_changes": "errors",
     # The needrestart exemptions, and the cleanup after a component is removed
     "services/host_integration": "services/host_changes features/units",
+    # Updates of the zones of NSD
+    "features/dns_zones": "errors arguments run runtime/nested services/host_changes tasks",
     # The services that the features declare
     "features/units": "features/bgp/unit features/ipsec/unit",
     # The files, units and firewall of a service in one module run

@@ -14,8 +14,11 @@ from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.st
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instance_nics
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.container_pools import former_instances, read_pools
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.inventory_graph import inventory_graph
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import Networks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.resources import Resources
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
+
+from ....support.planning import Inventory
 
 pytestmark = pytest.mark.once
 NETWORK = {"name": "net1", "ipv4_address": "10.1.0.1/24"}
@@ -74,3 +77,9 @@ def test_missing_resolver(comment: str, version: str, expected: bool) -> None:
 def test_port_security_is_on_by_default(options: dict[str, Any], secured: bool) -> None:
     resources = Resources(Variables({"ovn_networks": [NETWORK], "ovn_container_pools": [{**POOL, **fixed("10.1.0.9"), **options}]}))
     assert [each["nics"][0]["port_security"] for each in resources.instances] == [secured] * 4
+
+
+def test_the_roles_reserve_the_ranges_of_present_pools() -> None:
+    pools = [POOL, {**POOL, "name": "old", "ipv4_range": "10.1.0.128/28", "state": "absent"}]
+    site = Inventory({"a": {"ansible_host": "198.18.0.11"}}, ovn_networks=[NETWORK], ovn_container_pools=pools).site()
+    assert Networks(site).arguments({})["reserved_ranges"] == {"net1": ["10.1.0.64/28"]}

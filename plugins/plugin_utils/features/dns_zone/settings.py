@@ -5,10 +5,13 @@
 
 from __future__ import annotations
 
+import json
 from typing import Any
 
-from .exports import exported
-from .site import RoleSettings
+from ansible_collections.overlay.ovn.plugins.module_utils.features.dns_zones import MANIFEST
+
+from ...settings.exports import exported
+from ...settings.site import RoleSettings
 
 
 class DnsZone(RoleSettings):
@@ -28,13 +31,30 @@ class DnsZone(RoleSettings):
 
     @exported
     def folder(self) -> str:
-        return "/etc/nsd/overlay-ovn"
+        return str(MANIFEST.parent)
+
+    @exported
+    def manifest_path(self) -> str:
+        return str(MANIFEST)
 
     @property
     def zones(self) -> list[dict[str, Any]]:
         """The zones, each with the `path` of its file."""
         given = self.site.resources.given("ovn_dns_zones") or []
         return [{**zone, "path": f"{self.folder}/{str(zone['name']).replace('/', '_')}.zone"} for zone in given]
+
+    @property
+    def zone_arguments(self) -> list[dict[str, Any]]:
+        """The options of the network_zone module for each zone."""
+        return [{key: value for key, value in zone.items() if key != "peers" and value is not None} for zone in self.zones]
+
+    @property
+    def manifest(self) -> dict[str, Any]:
+        """The file from which other playbooks update the zones, so that they apply no edits of the inventory."""
+        db = self.site.db
+        tls = {option: value for option in ("ca_cert", "certificate", "private_key", "verify_host") if (value := db.credentials.get(f"OVN_{option.upper()}"))}
+        content = json.dumps([{**zone, **tls, "nb_connection": db.northbound} for zone in self.zone_arguments], indent=2, sort_keys=True, default=str)
+        return {"path": self.manifest_path, "content": f"{content}\n" if self.variables.flag("ovn_dns_auto_update") else None}
 
     @property
     def may_delete(self) -> bool:
