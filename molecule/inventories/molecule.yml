@@ -3,4 +3,4 @@
 ---
 # One site, written in five ways, and runs that end early or overlap.
 scenario:
-  test_sequence: [verify]
+  test_sequence: [prepare, verify]

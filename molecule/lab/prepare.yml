@@ -12,3 +12,6 @@
         enabled: true
         state: started
       loop: "{{ lab_instances | default(ovn_instances | selectattr('host', 'equalto', inventory_hostname) | map(attribute='name')) }}"
+
+- name: Start a DNS server for the instances
+  ansible.builtin.import_playbook: resolver.yml

@@ -10,7 +10,8 @@ network would not do: the controller answers for its own addresses on the bridge
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
+from pathlib import Path
 from shlex import quote
 
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import run
@@ -21,6 +22,7 @@ from .substitutes import UNDERLAY_BRIDGE, UNDERLAY_INTERFACE
 from .underlay import Underlay, with_prefix
 
 UNDERLAY = "underlay"
+RESOLVER = Path(__file__).parents[3] / "extensions/lab/resolver.py"
 ADDRESS_SCRIPT = "/etc/lab/addresses"
 # The image's unit creates an Open vSwitch bridge with the first address. Until then a Linux bridge has its name, so that facts stay the same.
 DROP_IN = f"""[Service]
@@ -46,6 +48,7 @@ def connect_underlay(router: Container, hosts: Mapping[str, Container], underlay
         hosts[host].shell(f"""
             sysctl -qw net.ipv4.ip_forward=0 net.ipv6.conf.all.forwarding=0
             printf %s {quote(known)} >> /etc/hosts
+            echo nameserver {underlay.gateways[addresses[0]]} > /etc/resolv.conf
             printf %s {quote(script)} > {ADDRESS_SCRIPT}
             mkdir -p /etc/systemd/system/lab-underlay.service.d
             printf %s {quote(DROP_IN)} > /etc/systemd/system/lab-underlay.service.d/addresses.conf
@@ -73,6 +76,21 @@ def add_addresses(container: Container, addresses: Iterable[str]) -> None:
     """Let a container answer for addresses that it does not have yet."""
     if commands := [f"ip address show to {each} | grep -q . || {_address(each, 'lo')}" for each in addresses]:
         container.shell("\n".join(commands))
+
+
+def serve_dns(router: Container, servers: Sequence[str]) -> None:
+    """Answer DNS queries at these addresses and the router's own. A server on the link also needs answers to neighbor solicitations."""
+    add_addresses(router, servers)
+    router.shell(f"""
+        for bridge in $(ip -brief link show type bridge | cut -d' ' -f1); do
+            sysctl -qw net.ipv6.conf.all.proxy_ndp=1 net.ipv6.conf.$bridge.proxy_ndp=1
+            for server in {' '.join(each for each in servers if ':' in each)}; do ip neighbor replace proxy $server dev $bridge; done
+        done
+        printf %s {quote(RESOLVER.read_text(encoding='utf-8'))} > /run/resolver.py
+        ! systemctl is-active lab-resolver || systemctl stop lab-resolver
+        addresses=$(ip -oneline address show scope global | awk -F'[ /]+' '{{print $4}}' | sort -u)
+        systemd-run --collect --unit=lab-resolver python3 /run/resolver.py $addresses
+    """)
 
 
 def add_routes(router: Container, routes: Mapping[str, Mapping[str, str]]) -> None:

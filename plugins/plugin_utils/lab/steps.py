@@ -112,9 +112,10 @@ class Lab:
         return {"untested": list(dict.fromkeys(untested))}
 
     def route(self) -> Result:
-        """Give the router the option `routes`, and the outside addresses that the status playbook pings."""
+        """Give the router the option `routes`, and the outside addresses and DNS servers that the status playbook tests."""
         network.add_routes(self._router, self.options["routes"])
         network.add_addresses(self._router, set(usable(names(self.site.variables.value("ovn_status_outside")))) - set(self._underlay.gateways))
+        network.serve_dns(self._router, [each for each, is_outside in Substitutes(self.site).resolvers.items() if is_outside])
         return {}
 
     def _image(self) -> str:

@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
+from ipaddress import ip_address, ip_network
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import NETNS_NAME
@@ -24,6 +25,7 @@ from ..settings.distributions import DEBIAN
 from ..settings.resources import Resource
 from ..settings.site import RoleSettings
 from ..settings.uplinks import Uplinks
+from .underlay import Underlay, usable
 
 UNDERLAY_INTERFACE, UNDERLAY_BRIDGE = "eth0", "br-underlay"
 VLAN_OPTIONS = ("vlan", "vlan_tagged", "gvrp")
@@ -54,7 +56,7 @@ class Substitutes(RoleSettings):
     def all(self) -> list[Substitute]:
         if self.site.host.name not in (*self.site.hosts.certified, *self.site.hosts.dns):
             return []
-        return [each for part in (self._datapath, self._installation, self._uplinks, self._instances, self._features) for each in part()]
+        return [each for part in (self._datapath, self._installation, self._uplinks, self._resolvers, self._instances, self._features) for each in part()]
 
     @property
     def overrides(self) -> dict[str, Any]:
@@ -81,6 +83,22 @@ class Substitutes(RoleSettings):
                 found[each["name"]] = each["parent"] if is_plain else f"uplink{index}"
                 taken.add(found[each["name"]])
         return found
+
+    @cached_property
+    def resolvers(self) -> dict[str, bool]:
+        """Whether the lab's router can play each configured DNS server. It cannot if the address belongs to a host or to a managed subnet."""
+        resources = [*self.site.resources.uplinks, *self.site.resources.networks]
+        servers = list(usable(server for each in resources for server in names(each.get("dns_nameservers"))))
+        inside = [ip_network(prefix, strict=False) for each in resources for option in ("ipv4_address", "ipv6_address", "ipv4_routes", "ipv6_routes")
+                  for prefix in names(each.get(option)) if "/" in prefix and any(usable([prefix.partition("/")[0]]))]
+        hosts = {each for own in Underlay(self.site).addresses.values() for each in own} if servers else set()
+        return {each: each not in hosts and not any(ip_address(each) in prefix for prefix in inside) for each in servers}
+
+    def _resolvers(self) -> Iterator[Substitute]:
+        """The lab's router has no route to the private bridges of the hosts."""
+        uplinks = self.site.resources.uplinks
+        if not all(self.resolvers.values()) or any(each.get("type") == "bridge" and not (each.get("managed") and each.get("ipv4_nat")) for each in uplinks):
+            yield Substitute("DNS servers on hosts, in instances or behind a bridge without managed NAT", ignored=("resolver-down", "resolver-unconfirmed"))
 
     def _datapath(self) -> Iterator[Substitute]:
         value = self.variables.value if self.site.host.is_chassis else self.variables.optional
@@ -109,7 +127,7 @@ class Substitutes(RoleSettings):
         replaced = {each["name"]: {"parent": self.parents[each["name"]], "mtu": each.get("mtu"), **dict.fromkeys(VLAN_OPTIONS)}
                     for each in Uplinks(self.site).wanted if each["name"] in self.parents and self.parents[each["name"]] != each["parent"]}
         if self.parents:
-            yield Substitute("your upstream routers and their routes")
+            yield Substitute("your upstream routers, their routes and your DNS servers")
         if replaced:
             yield Substitute(f"the VLAN, bridge or shared parent of uplink {', '.join(replaced)}, which gets an interface of its own",
                              {"ovn_uplink_parents": {**self.site.host.uplink_parents, **replaced}})

@@ -4,6 +4,7 @@
 # A TLS site for tests/test_workloads.py, which sets the instances and forwards.
 all:
   vars:
+    ovn_status_ignore: [resolver-down]  # these hosts have no upstream router
     ovn_uplinks:
       - {name: ovnbr0, type: bridge, managed: true, ipv4_address: 10.173.0.1/24, ipv4_nat: true,
          ipv4_ovn_ranges: [10.173.0.100-10.173.0.199], dns_nameservers: [198.18.0.1]}
