@@ -56,6 +56,10 @@ options:
         description: The address to ping.
         type: str
         required: true
+      size:
+        description: The size of an IP packet with which to repeat an answered ping, in bytes.
+        type: int
+        version_added: 0.4.0
   uplinks:
     description:
       - The uplinks to inspect if O(gather) includes V(forwarding).
@@ -83,6 +87,13 @@ options:
       - The module adds temporary flows for these packets, also in check mode. If it is interrupted, they expire after two minutes.
     type: dict
     version_added: 0.3.0
+  services:
+    description:
+      - The NICs for which to test DHCP, DNS and full-size packets. The conditions and remarks of O(routers) apply.
+    type: list
+    elements: dict
+    default: []
+    version_added: 0.4.0
   addresses:
     description:
       - IP addresses that the host should have.
@@ -159,6 +170,13 @@ routers:
   elements: dict
   version_added: 0.3.0
   sample: [{stage: ANSWERED}]
+services:
+  description: For each NIC in O(services), whether each of its tests C(works), or V(null) if the NIC is not attached.
+  returned: if O(services) is not empty and the integration bridge has its flows
+  type: list
+  elements: raw
+  version_added: 0.4.0
+  sample: [[{works: true}]]
 northd:
   description: The state of ovn-northd. For a stopped or unresponsive daemon, only C(state) is returned.
   returned: if requested and readable
@@ -213,6 +231,7 @@ forwarding:
 pings:
   description:
     - The result of each item of O(pings). C(answered) is V(null) if the namespace does not exist. C(error) is set if nothing could be sent.
+    - With O(pings[].size), C(large_lost) is V(true) if the large ping got neither a reply nor an ICMP error.
   returned: if O(pings) is not empty
   type: list
   elements: dict

@@ -177,6 +177,12 @@ networks:
     mtu:
       description: The MTU of the instances' interfaces, in bytes.
       type: int
+    services:
+      description:
+        - The IP versions with C(dhcp), the C(dns_domain) of the instances' names, and the C(dns_nameservers) that instances are given.
+          The domain is null if the network has no DNS records.
+      type: dict
+      version_added: 0.4.0
     ipv4_address:
       description: The router's IPv4 address in the network, in CIDR notation. Null if the network has no IPv4 subnet.
       type: str

@@ -8,7 +8,10 @@ The flows send packets to a controller ID of their own, so ovn-controller does n
 
 from __future__ import annotations
 
+import fcntl
+import os
 import struct
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -39,6 +42,7 @@ FIELDS = {
     "eth_dst": 0x80000606, "eth_src": 0x80000806, "eth_type": 0x80000A02, "ip_proto": 0x80001401,
     "ip_src": 0x80001604, "ip_dst": 0x80001804, "ipv6_src": 0x80003410, "ipv6_dst": 0x80003610,
     "tcp_src": 0x80001A02, "tcp_dst": 0x80001C02, "icmp_type": 0x80002601, "icmpv6_type": 0x80003A01, "arp_spa": 0x80002C04, "arp_tpa": 0x80002E04,
+    "udp_src": 0x80001E02, "udp_dst": 0x80002002, "nw_ttl": 0x00013A01,
 }
 HAS_MASK = 0x100
 
@@ -51,9 +55,9 @@ class Capture:
         bridge.send(EXPERIMENTER, struct.pack("!II6xH", NICIRA, SET_CONTROLLER_ID, CONTROLLER_ID))
         bridge.send(SET_CONFIG, struct.pack("!2xH", WHOLE_PACKET))
 
-    def tables(self, cookie: int, match: Match) -> set[int]:
-        """Return the tables that have a flow with this cookie and at least these fields."""
-        request = struct.pack("!B3xII4xQq", ALL_TABLES, ANY_PORT, ANY_GROUP, cookie, -1) + _match(match)
+    def tables(self, cookie: int, match: Match, out_port: int = ANY_PORT) -> set[int]:
+        """Return the tables that have a flow with this cookie, at least these fields, and an output to `out_port`."""
+        request = struct.pack("!B3xII4xQq", ALL_TABLES, out_port, ANY_GROUP, cookie, -1) + _match(match)
         return {entry[4] for entry in self.bridge.dump(FLOW_DESCRIPTIONS, request)}
 
     def copy(self, label: int, table: int, match: Match, marker: str) -> None:
@@ -109,6 +113,23 @@ def open_capture(path: Path, timeout: float, lifetime: int) -> Iterator[Capture]
         finally:
             with suppress(OSError):
                 capture.clear()
+
+
+@contextmanager
+def exclusive(folder: Path, timeout: float) -> Iterator[None]:
+    """Wait for other probes on this host, which would replace and delete the same flows."""
+    descriptor, deadline = os.open(folder, os.O_RDONLY), time.monotonic() + timeout
+    try:
+        while True:
+            with suppress(BlockingIOError):
+                fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+                break
+            if time.monotonic() > deadline:
+                raise TimeoutError(f"another process keeps {folder} locked")
+            time.sleep(0.1)
+        yield
+    finally:
+        os.close(descriptor)
 
 
 def _field(name: str, value: int) -> bytes:

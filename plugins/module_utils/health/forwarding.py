@@ -86,6 +86,19 @@ class Switch:
                                                    "managed": NIC_MARK in self._port_of[row["_uuid"]]["external_ids"]})
         return found
 
+    def port_numbers(self) -> dict[str, list[int]]:
+        """Return the OpenFlow ports of each logical port."""
+        found: dict[str, list[int]] = {}
+        for row in self._interfaces.get(self.name, ()):
+            if (port := row["external_ids"].get("iface-id")) and (row["ofport"] or 0) > 0:
+                found.setdefault(port, []).append(row["ofport"])
+        return found
+
+    def sends_through_kernel(self, bridge: str) -> bool:
+        """Return whether a packet socket sees all that a bridge sends to the external network, unlike with DPDK, tunnel or patch ports."""
+        types = {row["type"] or "system" for row in self._interfaces[bridge] if row["name"] != bridge and not self._port_of[row["_uuid"]]["tag"]}
+        return types == {"system"}
+
     def mapped_bridge(self, uplink: str) -> str | None:
         """Return the bridge that an uplink is mapped to, if it exists."""
         mappings = dict(each.strip().partition(":")[::2] for each in self._root["external_ids"].get("ovn-bridge-mappings", "").split(","))

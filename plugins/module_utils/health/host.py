@@ -23,6 +23,7 @@ from .forwarding import Switch, read_forwarding
 from .probes import is_local, send_pings
 from .rejections import read_rejections
 from .router_probe import probe_routers
+from .service_probe import probe_services
 from .storage import newest_backup, read_disks
 from .tunnels import probe_paths, read_tunnels, reported_tunnels, with_peers
 
@@ -33,10 +34,11 @@ ARGUMENTS = {
     "mtus": {"type": "list", "elements": "int", "default": []},
     "peers": {"type": "list", "elements": "str"},
     "pings": {"type": "list", "elements": "dict", "default": [], "options": {
-        "netns": {"type": "str", "required": True}, "address": {"type": "str", "required": True}}},
+        "netns": {"type": "str", "required": True}, "address": {"type": "str", "required": True}, "size": {"type": "int"}}},
     "uplinks": {"type": "list", "elements": "dict", "default": [], "options": {
         "name": {"type": "str", "required": True}, "gateways": {"type": "list", "elements": "str", "default": []}, "vlan": {"type": "int"}}},
     "routers": {"type": "dict"},
+    "services": {"type": "list", "elements": "dict", "default": []},
     "addresses": {"type": "list", "elements": "str", "default": []},
     "wait_timeout": {"type": "int", "default": 10},
     "run_folder": {"type": "path", "default": "/var/run/ovn"},
@@ -63,11 +65,13 @@ def run_health_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]
         "switch": lambda: _switch(params),
         "paths": lambda: probe_paths(with_peers(result["switch"]["tunnels"], params["peers"]), params["mtus"]),
         "forwarding": lambda: _forwarding(params, result),
-        "routers": lambda: _routers(params),
+        "routers": lambda: probe_routers(_snapshot(params), params),
+        "services": lambda: probe_services(_snapshot(params), params),
         "pings": lambda: send_pings(params["pings"]),
     }
     for name, read in readers.items():
-        implied = {"paths": "switch" in result, "routers": params["routers"] and result.get("forwarding", {}).get("has_flows"), "pings": params["pings"]}
+        has_flows = result.get("forwarding", {}).get("has_flows")
+        implied = {"paths": "switch" in result, "pings": params["pings"], **{probe: params[probe] and has_flows for probe in ("routers", "services")}}
         if name in params["gather"] or implied.get(name):
             if name in ("switch", "forwarding") and not (_works(result, "vswitchd") and _works(result, "ovsdb")):
                 # The database keeps the last BFD and link states of a dead ovs-vswitchd.
@@ -114,10 +118,9 @@ def _forwarding(params: dict[str, Any], result: dict[str, Any]) -> dict[str, Any
         return read_forwarding(session, params, params["wait_timeout"] if _works(result, "controller") else 0)
 
 
-def _routers(params: dict[str, Any]) -> list[dict[str, Any]]:
+def _snapshot(params: dict[str, Any]) -> Switch:
     with Connection.of(params).open_vswitch() as session:
-        switch = Switch(session, params)
-    return probe_routers(switch, params)
+        return Switch(session, params)
 
 
 def _backup(folder: str) -> dict[str, Any] | None:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from ipaddress import ip_address
+from typing import Any
 
 from ..model.marks import FORWARD_MARK, LOAD_BALANCER_MARK, NETWORK_MARK
 from ..ovsdb import operations as op
@@ -21,6 +22,17 @@ def read_listen_addresses(northbound: Database) -> dict[str, list[str]]:
                  for row in (*balancers, *nats) if row["external_ids"].keys() & {FORWARD_MARK, LOAD_BALANCER_MARK}}
     return {row["external_ids"][NETWORK_MARK]: sorted({each for uuid in row["load_balancer"] | row["nat"] for each in addresses.get(uuid, ()) if each})
             for row in routers if NETWORK_MARK in row["external_ids"]}
+
+
+def read_checked_vips(northbound: Database) -> list[dict[str, Any]]:
+    """Return the VIPs of the load balancers that have health checks. Each backend is a logical port, an address and a port number."""
+    found = []
+    for row in northbound.read([op.select("Load_Balancer", [["health_check", "!=", ["set", []]]], ["vips", "protocol", "ip_port_mappings"])])[0]:
+        ports = {address: mapping.partition(":")[0] for address, mapping in row["ip_port_mappings"].items()}
+        for vip, targets in row["vips"].items():
+            backends = [[ports.get(address, ""), address.strip("[]"), port] for each in targets.split(",") for address, _colon, port in [each.rpartition(":")]]
+            found.append({"vip": vip, "protocol": row["protocol"] or "tcp", "backends": backends})
+    return found
 
 
 def _address(vip: str) -> str:

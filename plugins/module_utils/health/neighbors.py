@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Collection, Mapping
-from dataclasses import dataclass
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, field
 from itertools import cycle
 
 from .capture import Capture
@@ -26,16 +26,33 @@ class ProviderBridge:
 
     capture: Capture
     ports: Mapping[int, int]
+    # Whether a packet socket sees what leaves through these ports.
+    is_observable: bool = False
+    # The IP and MAC addresses in all answers so far.
+    heard: set[tuple[str, str]] = field(default_factory=set)
+
+    def ask(self, addresses: Collection[str]) -> None:
+        """Ask who has these addresses, without waiting. No router of this host sees the requests or the answers."""
+        for port, mac in self.ports.items():
+            self.capture.consume(LABEL, 0, {"eth_dst": mac})
+            for address in addresses:
+                self.capture.bridge.transmit(port, solicitation(mac, address))
+
+    def collect(self) -> Iterator[tuple[int, bytes]]:
+        """Yield the captured packets, and remember the answers among them."""
+        for label, frame in self.capture.collect():
+            if label == LABEL and (answer := advertised(frame)):
+                self.heard.add(answer)
+            yield label, frame
+
+    def owners(self, address: str) -> set[str]:
+        return {mac for each, mac in self.heard if each == address}
 
     def probe(self, addresses: Collection[str]) -> set[tuple[str, str]]:
-        """Return the IP and MAC addresses in the answers. No router of this host sees the requests or the answers."""
-        for mac in self.ports.values():
-            self.capture.consume(LABEL, 0, {"eth_dst": mac})
+        """Like ask(), but wait for the answers and return their IP and MAC addresses."""
         answers: set[tuple[str, str]] = set()
         for _attempt in range(ATTEMPTS):
-            for port, mac in self.ports.items():
-                for address in addresses:
-                    self.capture.bridge.transmit(port, solicitation(mac, address))
+            self.ask(addresses)
             answers |= self._answers()
         return answers
 

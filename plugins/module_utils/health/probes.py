@@ -27,23 +27,41 @@ ARP_FILTER = [(0x28, 0, 0, 12), (0x15, 0, 1, 0x0806), (0x06, 0, 0, 64), (0x06, 0
 SO_ATTACH_FILTER = 26
 
 
-def send_pings(pings: Sequence[dict[str, str]]) -> list[dict[str, Any]]:
+def send_pings(pings: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
     """Send all pings concurrently, and return their results in the same order."""
     with ThreadPoolExecutor(20) as pool:
         return list(pool.map(_ping, pings))
 
 
-def _ping(ping: dict[str, str]) -> dict[str, Any]:
+def _ping(ping: dict[str, Any]) -> dict[str, Any]:
     if Path("/run/netns", ping["netns"]) not in Path("/run/netns").glob("*"):
         return {"answered": None, "error": ""}
     if not find_program("ping"):
         raise CommandNotFound("The program ping is not installed.")
+    if failure := _ping_failure(ping):
+        return {"answered": False, "error": "" if "packets transmitted" in failure else failure}
+    return {"answered": True, "error": "", **({"large_lost": _loses_large_pings(ping)} if ping.get("size") else {})}
+
+
+def _loses_large_pings(ping: dict[str, Any]) -> bool:
+    """Return whether full-size pings vanish while small ones still work. The summary of ping counts "packet too big" among its errors."""
+    failure = _ping_failure(ping, "-Mdo", f"-s{ping['size'] - (48 if ':' in ping['address'] else 28)}")
+    return " 0 received, 100% packet loss" in failure and not _ping_failure(ping)
+
+
+def _ping_failure(ping: dict[str, Any], *options: str) -> str:
+    """Return the output of ping if it fails. With a deadline, it repeats the request until it gets a reply."""
     try:
-        # With a deadline, ping repeats the request until it gets a reply.
-        run("ip", "netns", "exec", ping["netns"], "ping", "-nq", "-c1", "-w4", "--", ping["address"], timeout=3 * PROBE_TIMEOUT)
+        run("ip", "netns", "exec", ping["netns"], "ping", "-nq", "-c1", "-w4", *options, "--", ping["address"], timeout=3 * PROBE_TIMEOUT)
     except CommandError as exc:
-        return {"answered": False, "error": "" if "packets transmitted" in exc.output else exc.output or exc.reason}
-    return {"answered": True, "error": ""}
+        return exc.output or exc.reason
+    return ""
+
+
+def attach_filter(raw: socket.socket, instructions: Sequence[tuple[int, int, int, int]]) -> None:
+    """Let a socket receive only what a classic BPF program accepts."""
+    program = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *each) for each in instructions))
+    raw.setsockopt(socket.SOL_SOCKET, SO_ATTACH_FILTER, struct.pack("HP", len(instructions), ctypes.addressof(program)))
 
 
 def is_local(address: str) -> bool:
@@ -64,12 +82,11 @@ def answers_arp(interfaces: Sequence[str], address: str, vlan: int | None) -> bo
     target = socket.inet_aton(address)
     # An interface may add the VLAN tag by itself.
     tags = [b"", struct.pack("!2H", VLAN, vlan)] if vlan else [b""]
-    program = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *instruction) for instruction in ARP_FILTER))
     with ExitStack() as stack:
         sources = {}
         for name in interfaces:
             raw = stack.enter_context(socket.socket(socket.AF_PACKET, socket.SOCK_RAW))
-            raw.setsockopt(socket.SOL_SOCKET, SO_ATTACH_FILTER, struct.pack("HP", len(ARP_FILTER), ctypes.addressof(program)))
+            attach_filter(raw, ARP_FILTER)
             # Only a socket for all protocols sees a frame before Open vSwitch takes it.
             raw.bind((name, ALL_PROTOCOLS))
             raw.setblocking(False)

@@ -4,36 +4,37 @@
 """Send packets through the logical routers of a gateway chassis to the uplink's gateway, and report how far they get.
 
 A packet enters its router as if the internal switch had delivered it. Temporary flows copy it at each stage, and drop the reply before it
-leaves the router. All routers are probed together.
+leaves the router. All routers are probed together. Where the gateway is a managed bridge, a second packet goes on through the host.
 """
 
 from __future__ import annotations
 
-import fcntl
-import os
 import random
 import re
 import time
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager, suppress
-from dataclasses import dataclass, field
+from collections.abc import Mapping, Sequence
+from contextlib import ExitStack, closing, suppress
+from dataclasses import dataclass, field, replace
 from enum import IntEnum
+from functools import cache, partial
 from ipaddress import ip_address
 from pathlib import Path
 from typing import Any
 
 from ..ovsdb.transport import RpcError
-from .capture import Capture, open_capture
+from .capture import Capture, exclusive, open_capture
 from .daemons import Daemon, find_daemon
+from .egress import Egress, next_hop
+from .exchanges import BATCH, LABEL, PAUSE, SizeTest, exchange, request_numbers
 from .forwarding import Switch
 from .neighbors import MARKER, ProviderBridge
-from .packets import ARP, Match, Request, request_index, source_address
+from .packets import ARP, PAYLOAD, Endpoints, Match, Request, mac_number, request_index, source_address
 
 ROUND_SECONDS, MIN_ROUNDS, MAX_SECONDS = 1, 3, 60
-# ovs-vswitchd drops captured packets that are not read in time, and gateways limit the rate of their replies.
-BATCH, PAUSE = 10, 0.02
 # Each search for a duplicate address is a broadcast.
 MAX_SEARCHES = 20
+# The least time that other devices get to claim a listen address. The other tests run meanwhile.
+SEARCH_SECONDS = 0.25
 SENDER_MAC = 0x020000000001
 Row = dict[str, Any]
 
@@ -72,10 +73,14 @@ class RouterPath:
     # The addresses for which the router must answer ARP or NDP. It answers ARP only to a source in the uplink's subnet.
     answers: Sequence[str] = ()
     arp_source: str = ""
+    # The size of the largest packet that must pass.
+    size: int = 0
+    # If the host routes the uplink's packets: a target beyond it, or an empty string for its default gateway.
+    beyond: str | None = None
 
     @property
     def mac_number(self) -> int:
-        return int(self.mac.replace(":", ""), 16)
+        return mac_number(self.mac)
 
     @property
     def entry_fields(self) -> Match:
@@ -94,45 +99,43 @@ class Progress:
     requests: list[Request] = field(default_factory=list)
     stage: Stage = Stage.NOT_SENT
     details: Row = field(default_factory=dict)
+    # Whether the target is beyond the gateway.
+    is_onward: bool = False
+    ping_sent: bool = False
+
+    @property
+    def result(self) -> Row:
+        return {"stage": self.stage.name, **self.details}
 
 
 def probe_routers(switch: Switch, params: Row) -> list[Row]:
     """Return the subset `routers` of health_info: the `stage` of each path, and what is known about the cause of a loss."""
     plan, folder = params["routers"], Path(params["ovs_run_folder"])
     paths = [Progress(RouterPath(**each)) for each in plan["paths"]]
-    with _exclusive(folder), ExitStack() as stack:
+    default_gateway = cache(next_hop)
+    onward = {index: Progress(replace(each.path, gateway=target, answers=(), arp_source=""), details={"gateway": target}, is_onward=True)
+              for index, each in enumerate(paths)
+              if each.path.beyond is not None and (target := each.path.beyond or default_gateway(ip_address(each.path.gateway).version))}
+    with exclusive(folder, 2 * MAX_SECONDS), ExitStack() as stack:
         def connect(bridge: str) -> Capture:
             return stack.enter_context(open_capture(folder / f"{bridge}.mgmt", params["timeout"], 2 * MAX_SECONDS))
 
         integration = connect(switch.name)
         if tables := _find_tables(integration, plan["pipeline"], paths):
             names = {each.path.uplink: name for each in paths if (name := switch.mapped_bridge(each.path.uplink))}
-            bridges = {name: ProviderBridge(connect(name), switch.external_ports(name)) for name in set(names.values())}
-            probe = Probe(integration, {uplink: bridges[name] for uplink, name in names.items()}, tables, paths)
+            bridges = {name: ProviderBridge(connect(name), switch.external_ports(name), switch.sends_through_kernel(name)) for name in set(names.values())}
+            probe = Probe(integration, {uplink: bridges[name] for uplink, name in names.items()}, tables, [*paths, *onward.values()])
+            probe.ask_for_listen_addresses()
             probe.run(params["wait_timeout"])
+            probe.ask_for_listen_addresses()
+            probe.test_sizes(params["wait_timeout"])
+            probe.record_duplicates()
             probe.ask_neighbors()
             probe.ask_routers(params["wait_timeout"])
             with suppress(RpcError):
                 if probe.pending and (vswitchd := find_daemon(str(folder), "ovs-vswitchd", params["timeout"])):
                     probe.trace_policies(vswitchd, switch.name)
-    return [{"stage": each.stage.name, **each.details} for each in paths]
-
-
-@contextmanager
-def _exclusive(folder: Path) -> Iterator[None]:
-    """Wait for other probes on this host, which would replace and delete the same flows."""
-    descriptor, deadline = os.open(folder, os.O_RDONLY), time.monotonic() + 2 * MAX_SECONDS
-    try:
-        while True:
-            with suppress(BlockingIOError):
-                fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-                break
-            if time.monotonic() > deadline:
-                raise TimeoutError(f"another process keeps {folder} locked")
-            time.sleep(0.1)
-        yield
-    finally:
-        os.close(descriptor)
+    return [{**each.result, **({"onward": onward[index].result} if index in onward else {})} for index, each in enumerate(paths)]
 
 
 def _find_tables(bridge: Capture, pipeline: Row, paths: Sequence[Progress]) -> dict[str, int]:
@@ -151,22 +154,67 @@ class Probe:
     def __init__(self, integration: Capture, uplinks: Mapping[str, ProviderBridge], tables: Mapping[str, int], paths: Sequence[Progress]) -> None:
         self._integration, self._uplinks, self._tables, self._paths = integration, uplinks, tables, paths
         # With a new ICMP ID and TCP port, the packets need new conntrack entries, as an instance's would.
-        self._identifier = random.randrange(1024, 32768)
+        self._identifier = random.randrange(1024, 11000)
+        self._egress: Egress | None = None
+        self._started = time.monotonic()
+        listening = [(each, address) for each in paths for address in each.path.answers if address != each.path.address and each.path.uplink in uplinks]
+        self._searches = random.sample(listening, min(len(listening), MAX_SEARCHES))
 
     @property
     def pending(self) -> list[Progress]:
         return [each for each in self._paths if each.stage != Stage.ANSWERED]
 
     def run(self, wait: float) -> None:
-        """Repeat the unanswered requests for `wait` seconds, and beyond that for as long as they get further."""
-        started, idle = time.monotonic(), 0
+        """Send the requests. Those without a prompt reply are repeated, and followed until they leave the host."""
         self._add_requests(tcp=False)
         self._round()
-        if self.pending:
+        if not self.pending:
+            return
+        with ExitStack() as stack:
+            with suppress(PermissionError):
+                self._egress = stack.enter_context(closing(Egress()))
             self._add_requests(tcp=True)
             self._watch_uplinks()
             time.sleep(0.2)  # for the datapath to revalidate its cached flows
-        while self.pending and (elapsed := time.monotonic() - started) < MAX_SECONDS:
+            self._repeat(wait)
+            for index, each in enumerate(self._paths):
+                if self._egress and each.stage == Stage.SENT and each.ping_sent and (each.is_onward or self._uplinks[each.path.uplink].is_observable):
+                    each.details.update(self._egress.outcome(index, each.path.uplink, each.path.gateway))
+            self._egress = None
+
+    def test_sizes(self, wait: float) -> None:
+        """Repeat the answered pings at full size."""
+        numbers, tests = request_numbers(), []
+        answered = [each for each in self._paths if each.stage == Stage.ANSWERED and each.path.ping_source and each.path.size]
+        for path in (each.path for each in answered):
+            # Any router on the way can send "packet too big".
+            reply = path.match(Request(path.ping_source, path.gateway, 0), reply=True)
+            self._integration.consume(LABEL, self._tables["ip_routing"], {key: value for key, value in reply.items() if not re.match("icmp|.*_src", key)})
+            tests.append(SizeTest(partial(self._integration.inject, self._tables["output"], path.entry_fields),
+                                  Endpoints(SENDER_MAC, path.mac_number, path.ping_source, path.gateway), path.size, next(numbers), next(numbers)))
+        exchange(self._integration, tests, wait)
+        for each, test in zip(answered, tests):
+            each.details.update(size=test.size, size_passes=test.passes)
+
+    def ask_for_listen_addresses(self) -> None:
+        for uplink in {each.path.uplink for each, _address in self._searches}:
+            self._uplinks[uplink].ask({asked for each, address in self._searches if each.path.uplink == uplink
+                                       for asked in (address, each.path.address, each.path.gateway)})
+
+    def record_duplicates(self) -> None:
+        """Record the devices that claimed each listen address. One that also answers for the router or the gateway may be an ARP proxy."""
+        if self._searches:
+            time.sleep(max(0, self._started + SEARCH_SECONDS - time.monotonic()))
+            self._collect()
+        for each, address in self._searches:
+            owners = self._uplinks[each.path.uplink].owners
+            others = owners(address) - owners(each.path.address) - owners(each.path.gateway) - {each.path.mac}
+            each.details.setdefault("duplicates", {})[address] = sorted(others)
+
+    def _repeat(self, wait: float) -> None:
+        """Repeat the unanswered requests for `wait` seconds, and beyond that for as long as they get further."""
+        idle = 0
+        while self.pending and (elapsed := time.monotonic() - self._started) < MAX_SECONDS:
             if idle >= MIN_ROUNDS and (elapsed >= wait or all(each.stage in (Stage.SENT, Stage.NOT_SENT) for each in self.pending)):
                 break
             before = [each.stage for each in self._paths]
@@ -176,7 +224,7 @@ class Probe:
     def ask_neighbors(self) -> None:
         """Find out who has the addresses of the gateway and of each router whose packets got no reply."""
         for uplink, bridge in self._uplinks.items():
-            lost = [each for each in self._paths if each.path.uplink == uplink and each.stage in (Stage.ALLOWED, Stage.SENT)]
+            lost = [each for each in self._paths if each.path.uplink == uplink and each.stage in (Stage.ALLOWED, Stage.SENT) and not each.is_onward]
             gateways = {each.path.gateway: each.path for each in lost}
             answers = bridge.probe({*gateways, *(each.path.address for each in lost[:MAX_SEARCHES])}) if lost else set()
             for gateway in gateways.keys() - dict(answers):
@@ -252,10 +300,13 @@ class Probe:
 
     def _collect(self) -> None:
         time.sleep(PAUSE)
-        for capture in (self._integration, *(each.capture for each in self._uplinks.values())):
-            for label, frame in capture.collect():
+        if self._egress:
+            self._egress.collect()
+        for captured in (self._integration.collect(), *(each.collect() for each in self._uplinks.values())):
+            for label, frame in captured:
                 if label <= Stage.ANSWERED and (index := request_index(frame)) is not None and index < len(self._paths):
                     progress = self._paths[index]
                     progress.stage = max(progress.stage, Stage(label))
                     if label == Stage.SENT:
+                        progress.ping_sent |= frame.endswith(PAYLOAD)
                         progress.details.update(sent_to=frame[:6].hex(":"), sent_from=source_address(frame))

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Sequence
 from typing import Any
 
 from ..ovsdb import operations as op
@@ -13,6 +14,8 @@ from ..ovsdb.database import Database
 
 # The stages of a router's ingress pipeline that the router probe uses, in the order on which it relies.
 STAGES = ("learn_neighbor", "ip_routing", "policy", "arp_resolve")
+# ovn-northd adds this to the priority of an ACL.
+ACL_OFFSET = 1000
 SAMPLES, PAUSE = 40, 0.05
 Encaps = set[tuple[str, str, str]]
 
@@ -30,13 +33,23 @@ def read_routing(southbound: Database) -> dict[str, Any]:
     is_known = all(stages) and len(tables) == len(STAGES) and tables == sorted(tables)
     return {
         "ports": sorted(row["logical_port"] for row in ports),
-        "patch_ports": {row["logical_port"]: {"datapath": keys[row["datapath"]], "key": row["tunnel_key"], "cookie": int(row["_uuid"][:8], 16)}
-                        for row in ports if row["type"] == "patch"},
+        **{name: {row["logical_port"]: {"datapath": keys[row["datapath"]], "key": row["tunnel_key"], "cookie": int(row["_uuid"][:8], 16)}
+                  for row in ports if row["type"] == kind} for name, kind in (("patch_ports", "patch"), ("nic_ports", ""))},
         "mac_bindings": {f"{row['logical_port']} {row['ip']} {row['mac']}": row["_uuid"] for row in bindings},
         "policy_flows": {row["_uuid"][:8]: {"stage": "lr_in_policy", "priority": row["priority"], "match": row["match"]} for row in policies},
         "pipeline": {"stages": dict(zip(STAGES, tables)) if is_known else {},
                      "default_policies": [int(row["_uuid"][:8], 16) for row in policies if row["priority"] == 0]},
     }
+
+
+def read_acl_flows(southbound: Database, rules: Sequence[dict[str, Any]]) -> dict[str, dict[str, Any]]:
+    """Return the logical flows, by cookie, with which these rules might keep a request from OVN's DHCP and DNS."""
+    priorities = {row["priority"] for rule in rules for row in [rule["columns"]]
+                  if row.get("direction") == "from-lport" and row.get("action") in ("drop", "reject")}
+    queries = [op.select("Logical_Flow", [["pipeline", "==", "ingress"], ["priority", "==", each + ACL_OFFSET]], ["_uuid", "priority", "match"])
+               for each in priorities]
+    return {row["_uuid"][:8]: {"stage": "ls_in_acl", "priority": row["priority"], "match": row["match"]}
+            for rows in (southbound.read(queries) if queries else ()) for row in rows}
 
 
 def _flows(stage: str, columns: list[str]) -> dict[str, Any]:

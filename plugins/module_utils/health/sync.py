@@ -12,9 +12,9 @@ from ..arguments import CONNECTION, SOUTHBOUND
 from ..connect import Connection, read_only
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
-from .listen_addresses import read_listen_addresses
+from .listen_addresses import read_checked_vips, read_listen_addresses
 from .rules import read_extra_rules
-from .southbound import contested_chassis, read_encaps, read_routing
+from .southbound import contested_chassis, read_acl_flows, read_encaps, read_routing
 
 ARGUMENTS = {
     **CONNECTION,
@@ -45,8 +45,9 @@ def run_sync_info(params: dict[str, Any], connection: Connection) -> dict[str, A
 
 
 def _diagnostics(northbound: Database, southbound: Database) -> dict[str, Any]:
-    encaps = read_encaps(southbound)
-    return {"rules": read_extra_rules(northbound), "listen_addresses": read_listen_addresses(northbound), **read_routing(southbound),
+    encaps, rules = read_encaps(southbound), read_extra_rules(northbound)
+    return {"rules": rules, "acl_flows": read_acl_flows(southbound, rules), **read_routing(southbound),
+            "listen_addresses": read_listen_addresses(northbound), "checked_vips": read_checked_vips(northbound),
             "contested": contested_chassis(southbound, encaps), "tunnel_addresses": {address: name for name, address, _uuid in encaps}}
 
 

@@ -26,6 +26,7 @@ from ..network.listener.published import published_ports
 from ..network.state.document import Document, Network
 from ..network.state.nic import Nic
 from ..network.state.nic_addressing import addressing
+from ..network.state.settings import served
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.session import Session
@@ -186,6 +187,8 @@ def _network(network: Network, document: Document, south: dict) -> dict:
         "base_name": network.names.base,
         "hwaddr": settings.mac,
         "mtu": settings.mtu,
+        "services": {"dhcp": served(settings), "dns_domain": None if settings.dns_mode == "none" else settings.domain,
+                     "dns_nameservers": [str(each) for each in settings.resolvers()]},
         **{f"ipv{version}_address": _text(side.interface) for version, side in settings.sides.items()},
         **{f"uplink_ipv{version}_address": str(network.outer[version].ip) if version in network.outer else None for version in (4, 6)},
         "active_chassis": south["bound"].get(f"cr-{network.names.external_router_port}", {}).get("chassis"),

@@ -15,16 +15,17 @@ from typing import Any
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from jinja2 import UndefinedError
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import failed_ping_expectations, status_pings
 
 from ..contract.step import Context, PlanError, Result, StepResult
 from ..inventory.addresses import tunnel_addresses
-from ..reports.health import observations, router_plan, tunnel_sample
+from ..reports.health import observations, router_plan, service_plan, tunnel_sample
 from ..reports.health.forwarding import required_uplinks
 from ..reports.health.report import build_report
+from ..reports.health.services import Services
 from ..reports.health.site import Site as Observed
 from ..runtime import run_state
 from ..runtime.survey import without_nulls
@@ -67,18 +68,28 @@ def read_databases(context: Context) -> None:
         nic.update({"host": None, "hosts": hosts} if len(hosts) > 1 else {"host": next(iter(hosts), None)})
     site.stored.save_networks(info)
     known, skip = Observed(info, {}, {}, site.hosts.system_ids, shared), settings.names("ovn_status_skip")
-    known.shared["probes"] = list(router_plan.plan_probes(known, skip if site.variables.flag("ovn_status_probe_routers", True) else known.networks))
+    unprobed, outside = skip if site.variables.flag("ovn_status_probe_routers", True) else list(known.networks), settings.names("ovn_status_outside")
+    known.shared["probes"] = list(router_plan.plan_probes(known, unprobed, outside, _answering_uplinks(settings, known)))
+    services = service_plan.plan_services(known, unprobed, outside)
     peers = math.ceil(settings.number("ovn_status_tunnel_peers"))
     known.shared["tunnel_sample"] = sample = tunnel_sample.select_peers(known, peers)
     run_state.save(DATABASES, {"info": info, "shared": known.shared})
     tested = {**info, "nics": [nic for nic in info.get("nics", ()) if nic["instance"] not in skip and nic["network"] not in skip]}
-    pings, uplinks = status_pings(tested, instances, settings.names("ovn_status_outside")), required_uplinks(info)
+    pings, uplinks = service_plan.with_sizes(known, status_pings(tested, instances, outside)), required_uplinks(info)
     mtus = sorted({each["mtu"] for each in info.get("networks", ()) if each["mtu"]})
     for host in _hosts(site):
         observations.reset(host, tests=host in in_service and {
             "mtus": mtus, "peers": sample.get(in_service[host]), "pings": pings.get(host, []), "routers": router_plan.arguments(known, host),
-            "uplinks": [_uplink_test(each) for each in uplinks.get(in_service[host], {}).values()]})
+            "services": services.get(host, []), "uplinks": [_uplink_test(each) for each in uplinks.get(in_service[host], {}).values()]})
     feature_inspection.select_for_status(site, _hosts(site), shared.get("sync", {}))
+
+
+def _answering_uplinks(settings: Diagnostics, known: Observed) -> list[str]:
+    """Reject an unknown name, which would leave outages unreported."""
+    uplinks = settings.names("ovn_status_gateway_answers")
+    if known.is_readable and (unknown := [name for name in uplinks if name not in known.stored["uplinks"]]):
+        raise InvalidInput([Fault("ovn_status_gateway_answers", f"{unknown[0]!r} is not a deployed uplink. Give the names of uplinks.")])
+    return uplinks
 
 
 def _hosts(site: Site) -> list[str]:
@@ -107,7 +118,7 @@ def inspect_host(context: Context) -> Inspection:
     tests = observations.load(host.name).get("tests") or {}
     subsets = [*(["northd", "backup", "disks"] if host.is_central else []), *([*DAEMONS[1:], "switch", "forwarding", "disks"] if tests else [])]
     checks: dict[str, tuple[str, dict[str, Any]]] = {"health": ("health_info", {
-        **tests, "pings": [{"netns": each["netns"], "address": each["address"]} for each in tests.get("pings", ())],
+        **tests, "pings": [{key: each[key] for key in ("netns", "address", "size")} for each in tests.get("pings", ())],
         **({"gather": subsets} if host.manages_services else _without_daemons(subsets, host.ovs_connection)),
         "ovs_connection": host.ovs_connection, "backup_folder": site.run.backup_dir, "wait_timeout": wait,
         "addresses": names(site.db.central["addresses"].get(host.name)),
@@ -165,12 +176,13 @@ def count_frames(context: Context) -> None:
 
 
 def report(context: Context) -> None:
-    """Trace the unanswered pings on the host for database tasks, evaluate all checks and print the tables."""
+    """Trace the unanswered pings and queries on the host for database tasks, evaluate all checks and print the tables."""
     site, settings = context.site, Diagnostics(context.site)
     databases = run_state.load(DATABASES, {"info": {"msg": "they were not read in this run"}, "shared": {}})
     observed = Observed(databases["info"], observations.load_all(_hosts(site)), site.db.central["addresses"], site.hosts.system_ids, databases["shared"])
-    if expectations := failed_ping_expectations(observed.pings):
-        observed.shared["ping_traces"] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations, "details": True})
+    for name, expectations in (("ping_traces", failed_ping_expectations(observed.pings)), ("resolver_traces", Services(observed).expectations())):
+        if expectations:
+            observed.shared[name] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations, "details": True})
     result = build_report(observed, settings.names("ovn_status_ignore"), settings.number("ovn_status_backup_max_age"))
     context.lines += result.pop("lines")
     if observed.is_readable:

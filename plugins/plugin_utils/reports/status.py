@@ -9,6 +9,7 @@ import ipaddress
 from collections.abc import Iterable, Iterator, Mapping
 from shlex import quote
 
+from ...module_utils.errors import first_few
 from ...module_utils.features.containers.records import RUNTIMES
 from ...module_utils.finding import Finding
 from ...module_utils.inventory.nics import PRESENT
@@ -217,15 +218,23 @@ def _drift_locations(info: dict) -> tuple[str, ...]:
 
 
 def _backend_findings(info: dict) -> Iterator[Finding]:
+    """Yield the backends that fail their health check. The key C(checked_vips) of C(info) has their load balancers."""
     nics = {nic["lsp"]: nic for nic in info["nics"]}
-    working = {nics[each["logical_port"]]["network"] for each in info["health"] if each["status"] == "online" and each["logical_port"] in nics}
-    for check in info["health"]:
-        if check["status"] != "online":
-            message = f"load balancer backend {check['ip']} port {check['port']} is {check['status']}."
-            if nic := nics.get(check["logical_port"]):
-                message += f" It is instance {nic['instance']} of network {nic['network']}"
-                message += "." if nic["network"] in working else ", where no backend passes its health check."
-            yield Finding("backend-offline", message, related=nic_locations(nic) if nic else ())
+    failing = {(each.get("protocol") or "tcp", each["logical_port"], each["ip"], str(each["port"])): each
+               for each in info["health"] if each["status"] != "online"}
+    effects: dict[tuple, list[str]] = {}
+    for vip in info.get("checked_vips", ()):
+        backends = {(vip["protocol"], *each) for each in vip["backends"]}
+        lost = backends & failing.keys()
+        instances = first_few(sorted(nics[port]["instance"] if port in nics else address for _protocol, port, address, _number in lost))
+        left = "no backend" if lost == backends else f"{len(backends - lost)} of {len(backends)} backends"
+        for backend in lost:
+            effects.setdefault(backend, []).append(f" Load balancer {vip['vip']}/{vip['protocol']} has {left} left (failing: {instances}).")
+    for backend, check in sorted(failing.items()):
+        message = f"load balancer backend {check['ip']} port {check['port']} is {check['status']}."
+        if nic := nics.get(check["logical_port"]):
+            message += f" It is instance {nic['instance']} of network {nic['network']}."
+        yield Finding("backend-offline", message + "".join(sorted(effects.get(backend, ()))[:3]), related=nic_locations(nic) if nic else ())
 
 
 def _migration_findings(nic: dict, is_enabled: bool) -> Iterator[Finding]:

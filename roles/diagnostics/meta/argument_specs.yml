@@ -16,6 +16,14 @@ argument_specs:
             string separated by commas or newlines.
         type: raw
         default: ""
+      ovn_status_gateway_answers:
+        description:
+          - Names of the uplinks whose gateway answers pings, so that the C(status) playbook fails if it is silent. For a managed bridge,
+            this applies to the host's default gateway, or to the first address in C(ovn_status_outside). Give a list, or a string
+            separated by commas.
+        type: raw
+        default: ""
+        version_added: 0.4.0
       ovn_status_json:
         description:
           - Path on the Ansible controller to which the C(status) playbook writes the results of the health checks as JSON.
@@ -42,8 +50,8 @@ argument_specs:
         version_added: 0.3.0
       ovn_status_probe_routers:
         description:
-          - Whether the C(status) playbook sends test packets through each network's router to the uplink's gateway. This adds temporary
-            OpenFlow flows on the gateway hosts.
+          - Whether the C(status) playbook sends test packets through each network's router to the uplink's gateway, and tests DHCP
+            and DNS on behalf of NICs. This adds temporary OpenFlow flows on the chassis.
         type: bool
         default: true
         version_added: 0.3.0

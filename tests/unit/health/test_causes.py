@@ -10,10 +10,12 @@ from typing import Any
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.health.listen_addresses import read_checked_vips
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.causes import root_causes
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.data_plane import tunnels as tunnel_findings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.routers import Routers
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import status
 
 from .conftest import EMPTY, UPLINK, run, site_status, summary
 
@@ -120,6 +122,19 @@ def test_drift_explains_only_its_own_backends(read, northbound, damage, explains
     info = {**read(), "health": [{"logical_port": "overlay-n1-instance-c1-eth0", "ip": "10.0.1.11", "port": 80, "status": "offline"}]}
     found = summary(site_status(info, {}, [], HOSTS)["health"])
     assert found[0] == "error configuration-drift" and ("error backend-offline" not in found) == explains
+
+
+@pytest.mark.parametrize("second, effect", [("online", "1 of 2 backends left (failing: c1)"), ("offline", "no backend left (failing: c1, c2)")])
+def test_an_offline_backend_names_its_load_balancer(read, northbound, second, effect) -> None:
+    run("networks", nb_connection=[northbound.endpoint], uplinks=[{**UPLINK, "ipv4_routes": ["198.18.2.0/24"]}], network_load_balancers=[{
+        "network": "n1", "listen_address": "198.18.2.1", "healthcheck": True,
+        "backends": [{"name": f"c{each}", "target_address": f"10.0.1.1{each}"} for each in (1, 2)],
+        "ports": [{"protocol": "tcp", "listen_port": ["80"], "target_backend": ["c1", "c2"]}]}])
+    health = [{"logical_port": f"overlay-n1-instance-c{number}-eth0", "ip": f"10.0.1.1{number}", "port": 80, "protocol": "tcp", "status": state}
+              for number, state in ((1, "offline"), (2, second))]
+    with northbound.session() as session:
+        faults = status({**read(), "health": health, "checked_vips": read_checked_vips(session)}, [], [])["faults"]
+    assert f"198.18.2.1:80/tcp has {effect}" in faults[0]
 
 
 def test_a_bridge_explains_only_the_pings_that_cross_it(read) -> None:

@@ -64,11 +64,11 @@ class Gateway:
             if not each["caused_by"]:
                 self.ctl(re.search(r"un '(.+)' on ", each["remedy"])[1])
 
-    def plan(self):
+    def plan(self, **options):
         wait_for_chassis(self.fabric.northbound)
         databases = {**self.north, "sb_connection": [self.fabric.southbound.endpoint]}
         site = Site(run("networks_info", **databases), {}, {"central": ""}, {"hv0": "hv0"}, {"sync": run("sync_info", diagnostics=True, **databases)})
-        site.shared["probes"] = list(router_plan.plan_probes(site))
+        site.shared["probes"] = list(router_plan.plan_probes(site, **options))
         return site
 
     def status(self, site=None):
@@ -109,10 +109,11 @@ def test_a_working_path_and_dead_ones(gateway):
 
 
 @pytest.mark.once
-def test_a_silent_gateway_is_an_error_only_if_it_is_down(gateway):
+def test_a_silent_gateway_is_an_error_only_if_it_is_down_or_must_answer(gateway):
     gateway.deploy(network(1))
     gateway.upstream.run(IGNORE_PINGS, IGNORE_TCP)
     gateway.expect("SENT SENT", "warning router-path-unconfirmed hv0")
+    assert summary(gateway.status(gateway.plan(answering=["UPLINK"]))) == ["error router-path hv0"] * 2
     gateway.upstream.run("ip address flush dev eth0")
     gateway.expect("SENT SENT", "error router-path hv0", "error router-path hv0")
 

@@ -25,6 +25,8 @@ class Upstream:
     """A network namespace whose interface eth0 is a port of the bridge br-ext."""
 
     def __init__(self, name: str, chassis: DummyChassis, stack: ExitStack, *addresses: str):
+        # Longer frames are dropped on their way to the router.
+        self.largest = 2048
         self.netns = f"{name}{os.getpid()}"
         subprocess.run(["ip", "netns", "add", self.netns], check=True)
         stack.callback(subprocess.run, ["ip", "netns", "delete", self.netns], check=True)
@@ -54,6 +56,7 @@ class Upstream:
                     frame = os.read(self._tap, 2048)
                     self._wire.sendall(struct.pack("!H", len(frame)) + frame)
                 elif size := self._wire.recv(2, socket.MSG_WAITALL):
-                    os.write(self._tap, self._wire.recv(int.from_bytes(size, "big"), socket.MSG_WAITALL))
+                    if len(frame := self._wire.recv(int.from_bytes(size, "big"), socket.MSG_WAITALL)) <= self.largest:
+                        os.write(self._tap, frame)
                 else:
                     return

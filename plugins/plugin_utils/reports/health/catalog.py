@@ -19,6 +19,7 @@ class Check(NamedTuple):
 
 
 SITE = "the overlay.ovn.site playbook"
+RESPONDER = "The ovn-controller of that host should answer. Read /var/log/ovn/ovn-controller.log there, and restart the daemon."
 # The findings of roles such as bgp have their own IDs, and are listed at the position of this check.
 FEATURE = "feature-status"
 # Findings are reported in this order, so list each check before the checks whose failure it can cause.
@@ -80,6 +81,11 @@ CHECKS = {
     "port-binding": Check(ERROR, f"Stop the copy of the instance on the wrong host, or correct its host in the inventory. Then run {SITE}."),
     "nic-down": Check(ERROR, f"Start the instance and run {SITE}."),
     "host-traffic": Check(ERROR, "The cause is unknown. Read the logs of ovs-vswitchd and ovn-controller on {host}."),
+    "dhcp-failed": Check(ERROR, RESPONDER),
+    "name-failed": Check(ERROR, RESPONDER),
+    "resolver-down": Check(ERROR, "Check the DNS server, or correct dns_nameservers."),
+    "packet-size": Check(ERROR, "Large transfers will hang. Raise the MTU along the path, let its ICMP errors pass, or lower bridge_mtu of the network. "
+                                "If the target only ignores large pings, add packet-size to ovn_status_ignore."),
     "backend-offline": Check(ERROR, "Start the service on the backend, and check that its ACLs allow the health check."),
     "expectation-unmet": Check(ERROR, "Trace the connection with the overlay.ovn.explain playbook and -e ovn_from=SOURCE -e ovn_to=TARGET."),
     "ping-failed": Check(ERROR, "Check the addresses and routes in the instance."),
@@ -88,6 +94,8 @@ CHECKS = {
     "certificate-expiring": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
     "backup-age": Check(ERROR, "Run the overlay.ovn.backup playbook, and check the job that should create the backups."),
     "router-path-unconfirmed": Check(WARNING, "Test the connection from an instance."),
+    "resolver-unconfirmed": Check(WARNING, "Set dns_nameservers of the uplink or network to a server that instances can reach. "
+                                           "If they use other servers, add resolver-unconfirmed to ovn_status_ignore."),
     "gateway-demoted": Check(WARNING, "Check the cable and the switch port. The gateway returns when the carrier is stable. "
                                       "If ovn_uplink_failover is off, evacuate the host and return it to service."),
     "uplink-capacity": Check(WARNING, "Move some networks to another uplink."),

@@ -19,14 +19,18 @@ from .site import Site
 
 TRAFFIC = "host-traffic backend-offline ping-failed"
 ROUTERS = "router-*"
-# Stands for the ping-failed findings whose target is beyond the uplink.
+# What the ovn-controller of a NIC's own host provides. Every DNS query passes through it.
+SERVICES = "dhcp-failed name-failed resolver-*"
+# Stands for the ping-failed findings whose target is beyond the uplink. Whatever explains a lost ping also explains a silent resolver.
 OUTSIDE_PING = "outside-ping"
 TUNNELS = f"tunnel-* gateway-missing {TRAFFIC}"
-CHASSIS = f"chassis-* flows-missing port-binding nic-down {ROUTERS} {TUNNELS}"
+CHASSIS = f"chassis-* flows-missing port-binding nic-down packet-size {SERVICES} {ROUTERS} {TUNNELS}"
 # The underlay can be an Open vSwitch bridge, and then the host loses all of its connections.
 OFFLINE = f"host-address host-network raft-member database-unreadable northd-down controller-down feature-status {CHASSIS}"
 DATABASE = "database-down raft-member timer-failed backup-age"
 CLIENTS = "database-unreadable northd-* controller-down feature-status"
+# Each sender reports these for a target. The first finding without another cause stands for the rest.
+REPEATED = ("dhcp-failed", "resolver-down", "resolver-unconfirmed", "packet-size")
 # What a finding can cause at its own location, which is a host, a network or a NIC. All IDs are glob patterns.
 LOCAL = {
     "disk-full": f"disk-* database-storage metrics-stale {DATABASE}",
@@ -47,36 +51,38 @@ LOCAL = {
     "raft-member": "raft-member timer-failed",
     "controller-down": CHASSIS,
     "version-pinned": CHASSIS,
-    "*-rejected": f"chassis-* nic-down gateway-missing {ROUTERS}",
+    "*-rejected": f"chassis-* nic-down gateway-missing {SERVICES} {ROUTERS}",
     "chassis-unregistered": CHASSIS,
-    "conntrack-full": f"{ROUTERS} {TRAFFIC}",
-    "chassis-lag": f"nic-down {ROUTERS}",
-    "flows-missing": f"chassis-lag {TRAFFIC}",
+    "conntrack-full": f"{SERVICES} {ROUTERS} {TRAFFIC}",
+    "chassis-lag": f"nic-down {SERVICES} {ROUTERS}",
+    "flows-missing": f"chassis-lag {SERVICES} {TRAFFIC}",
     "uplink-down": f"gateway-missing bridge-drift {ROUTERS} {TRAFFIC}",
     "uplink-firewall": f"{OUTSIDE_PING} {ROUTERS}",
     "uplink-gateway": f"{OUTSIDE_PING} {ROUTERS}",
     "bridge-drift": f"uplink-gateway {OUTSIDE_PING} {ROUTERS}",
-    "bridge-firewall": OUTSIDE_PING,
-    "configuration-drift": f"gateway-missing {TRAFFIC}",
+    "uplink-mtu": "packet-size",
+    "bridge-firewall": f"{OUTSIDE_PING} {ROUTERS}",
+    "configuration-drift": f"gateway-missing {SERVICES} {TRAFFIC}",
     "timer-failed": "metrics-stale backup-age",
     "tunnel-bridge": TUNNELS,
     "tunnel-down": f"tunnel-mtu gateway-missing {ROUTERS} {TRAFFIC}",
-    "tunnel-mtu": "tunnel-mtu",
+    "tunnel-mtu": "tunnel-mtu packet-size",
     "gateway-missing": "ping-failed",
-    "unmanaged-drop": f"unmanaged-rule {ROUTERS} ping-failed",
+    "unmanaged-drop": f"unmanaged-rule {SERVICES} {ROUTERS} ping-failed",
     "address-conflict": OUTSIDE_PING,
     "gateway-mac": OUTSIDE_PING,
     "router-address": f"router-path* {OUTSIDE_PING}",
-    "router-path": "uplink-gateway ping-failed",
-    "port-*": f"nic-down {TRAFFIC}",
+    "router-path": "ping-failed",
+    "port-*": f"nic-down {SERVICES} {TRAFFIC}",
     "host-traffic": TRAFFIC,
-    "nic-down": TRAFFIC,
+    "nic-down": f"{SERVICES} {TRAFFIC}",
+    **{check: check for check in REPEATED},
     "ping-failed": "ping-failed",
     "firewall-missing": "underlay-firewall",
 }
 # What a finding can cause anywhere in the site, if it concerns a central host or no particular host.
 SITE_WIDE = {
-    "raft-quorum": f"{DATABASE} {CLIENTS} {ROUTERS}",
+    "raft-quorum": f"{DATABASE} {CLIENTS} {SERVICES} {ROUTERS}",
     "host-unreachable": "database-unreadable",
     "database-down": "database-unreadable",
     "database-unreadable": CLIENTS,
@@ -96,12 +102,15 @@ def root_causes(findings: Sequence[Finding], site: Site) -> list[int]:
     causes: dict[str | None, dict[str, int]] = {}
     for index, finding in enumerate(findings):
         locations = _locations(finding, site)
-        is_outside_ping = finding.id == "ping-failed" and any(each.startswith(EGRESS) for each in locations)
-        effects = (finding.id, OUTSIDE_PING) if is_outside_ping else (finding.id,)
+        effects = [finding.id]
+        if finding.id in ("ping-failed", "resolver-down", "resolver-unconfirmed"):
+            effects += ["ping-failed", OUTSIDE_PING] if any(each.startswith(EGRESS) for each in locations) else ["ping-failed"]
         candidates = [roots[earlier] for location in (*locations, None) for check, earlier in causes.get(location, {}).items()
                       if any(_can_cause(check, effect, location is None) for effect in effects)]
         roots.append(min(candidates, default=index))
-        if finding.severity == WARNING:
+        if finding.id in REPEATED and locations and not candidates:
+            causes.setdefault(locations[0], {}).setdefault(finding.id, index)
+        if finding.severity == WARNING or finding.id in REPEATED:
             continue
         if finding.id in SCOPED:
             for name in finding.related:

@@ -28,10 +28,15 @@ def required_uplinks(info: Result) -> dict[str, dict[str, Result]]:
     required: dict[str, dict[str, Result]] = {}
     for network in sorted(info.get("networks", ()), key=lambda each: each["mtu"] or 0):
         if uplink := by_network.get(network["name"]):
-            mtu = min(network["mtu"] or 0, uplink.get("mtu") or ETHERNET_MTU)
+            mtu = outbound_size(network["mtu"], uplink)
             for gateway in (*(each["name"] for each in network["chassis"]), *network.get("standby", ())):
                 required.setdefault(gateway, {})[uplink["name"]] = {**uplink, "mtu": mtu}
     return required
+
+
+def outbound_size(mtu: int | None, uplink: Result) -> int:
+    """Return the size of the largest packet that an uplink must carry for a network or NIC with this MTU."""
+    return min(mtu or 0, int(uplink.get("mtu") or uplink.get("bridge_mtu") or ETHERNET_MTU))
 
 
 def flows(site: Site) -> Iterator[Finding]:
@@ -116,14 +121,10 @@ def _outage(uplink: Result | None, host: str) -> tuple[str, str] | None:
 
 
 def _silent_router(uplink: str, answers: dict[str, bool]) -> Iterator[Finding]:
-    """A router may ignore ARP probes, so silence is an error only if another host gets an answer."""
+    """A router may ignore ARP probes, so silence is an error only if another host gets an answer. The router probe finds a dead router."""
     if answered := [host for host, answer in answers.items() if answer]:
         for host in sorted(answers.keys() - answered):
             yield Finding("uplink-gateway", f"host {host}: the router of uplink {uplink} does not answer, although it answers {first_few(answered)}", host=host)
-    else:
-        yield Finding("uplink-gateway", f"the router of uplink {uplink} answers no ARP probe from {first_few(list(answers))}",
-                      "Check the router and ipv4_gateway. If the router ignores such probes, add uplink-gateway to ovn_status_ignore.", WARNING,
-                      related=tuple(answers))
 
 
 def _describe(link: Result) -> str:

@@ -20,7 +20,7 @@ SUBSETS = {
     "disks": ("disk-low", "the disk space"), "backup": ("backup-age", "the backups"), "switch": ("tunnel-down", "the tunnels"),
     "paths": ("tunnel-mtu", "the path MTU"), "ovsdb": ("ovsdb-down", "the Open vSwitch database"),
     "forwarding": ("flows-missing", "the flows and interfaces"), "pings": ("ping-failed", "the instances with pings"),
-    "routers": ("router-path", "the paths through its routers"),
+    "routers": ("router-path", "the paths through its routers"), "services": ("dhcp-failed", "DHCP and DNS"),
 }
 # Disk space is low if it is below both limits.
 LOW_SHARE, LOW_BYTES = 0.1, 2 << 30

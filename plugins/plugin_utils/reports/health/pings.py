@@ -63,6 +63,17 @@ def failures(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
             yield Finding("ping-failed", message, f"The cause is unknown. {_trace_remedy(ping)}", related=related)
 
 
+def size_losses(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
+    for ping in (each for each in pings if each.get("large_lost")):
+        gateways = network_locations(site.networks[ping["nics"][0]["network"]]) if len(ping["nics"]) == 1 else ()
+        yield Finding("packet-size", f"{ping['to']} ({ping['address']}) answers small pings from {ping['from']}, but none of {ping['size']} bytes",
+                      related=(size_location(ping["address"]), *gateways, *(name for nic in ping["nics"] for name in nic_locations(nic))))
+
+
+def size_location(target: str) -> str:
+    return f"large packets to {target}"
+
+
 def egress_location(chassis: str, uplink: str, traffic: str) -> str:
     """Return the location of one type of traffic that leaves through a gateway's uplink."""
     return f"{EGRESS}{chassis} {uplink} {traffic}"

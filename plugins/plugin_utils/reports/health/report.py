@@ -16,6 +16,7 @@ from . import capacity, control_plane, data_plane, forwarding, hosts, identity, 
 from .catalog import CHECKS, FEATURE
 from .causes import is_symptom, root_causes
 from .routers import Routers
+from .services import Services
 from .site import Site
 
 EVALUATORS = (
@@ -30,15 +31,16 @@ RETRY = "Fix the cause and run the overlay.ovn.status playbook again."
 
 def build_report(site: Site, ignore: Collection[str] = (), backup_max_age: float = 0) -> dict[str, Any]:
     """Return the report, as documented in plugins/filter/status.yml."""
-    sent, routers = pings.diagnosed(site), Routers(site)
-    tables = status(site.info, site.system_ids.values(), sent) if site.is_readable else {"lines": [], "findings": []}
+    sent, routers, services = pings.diagnosed(site), Routers(site), Services(site)
+    info = {**site.info, "checked_vips": site.diagnostics.get("checked_vips", ())}
+    tables = status(info, site.system_ids.values(), sent) if site.is_readable else {"lines": [], "findings": []}
     found = [*tables["findings"], *(each for evaluate in EVALUATORS for each in evaluate(site)), *hosts.backups(site, backup_max_age)]
-    found += [*identity.partitions(site, found), *routers.findings(), *pings.failures(site, sent)]
+    found += [*identity.partitions(site, found), *routers.findings(), *services.findings(), *pings.failures(site, sent), *pings.size_losses(site, sent)]
     ordered = sorted(dict.fromkeys(map(_completed, found)), key=_position)
     findings, ignored = [each for each in ordered if each.id not in ignore], [each for each in ordered if each.id in ignore]
-    not_checked, roots = [*_not_checked(site), *routers.not_checked()], root_causes(findings, site)
+    not_checked, roots = [*_not_checked(site), *routers.not_checked(), *services.not_checked()], root_causes(findings, site)
     return {
-        "lines": [*tables["lines"], *routers.lines(), *_backup_lines(site), *_feature_lines(site), *_section("Not checked", not_checked),
+        "lines": [*tables["lines"], *routers.lines(), *services.lines(), *_backup_lines(site), *_feature_lines(site), *_section("Not checked", not_checked),
                   *_section("Ignored", [f"{each.id}: {each.message}" for each in ignored])],
         "faults": [f"{each.message} {each.remedy}" for each in findings if each.severity != WARNING],
         "problems": list(_problems(findings, roots)),

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import asdict
 from ipaddress import ip_address, ip_interface
 from typing import Any
@@ -13,23 +14,42 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.health.router_probe import RouterPath
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import Names
 
+from .forwarding import outbound_size
 from .site import Result, Site
 
 
-def plan_probes(site: Site, skip: Collection[str] = ()) -> Iterator[dict[str, Any]]:
-    """Yield each address family of each network with an uplink. It has a `host` and a `path`, or the reason why it is `omitted`."""
-    stored = {kind: {each["name"]: each for each in site.info.get("document", {}).get(kind, ())} for kind in ("uplinks", "networks")}
+def plan_probes(site: Site, skip: Collection[str] = (), outside: Sequence[str] = (), answering: Collection[str] = ()) -> Iterator[dict[str, Any]]:
+    """Yield each address family of each network with an uplink. It has a `host` and a `path`, or the reason why it is `omitted`.
+
+    `outside` has the addresses that instances should reach, and `answering` the uplinks whose gateway must answer.
+    """
     addresses: dict[tuple[str, int], list[str]] = {}
     for nic in site.info.get("nics", ()):
         for address in nic["addresses"]:
             addresses.setdefault((nic["network"], ip_address(address).version), []).append(address)
     for name, network in site.networks.items():
-        options = stored["networks"].get(name, {})
+        options = site.stored["networks"].get(name, {})
         for version in (4, 6):
-            if (uplink := stored["uplinks"].get(options.get("network"))) and network[f"ipv{version}_address"]:
-                probe = {"omitted": "turned off"} if name in skip else _probe(
+            if (uplink := site.uplink_of(name)) and network[f"ipv{version}_address"]:
+                probe: Result = {"omitted": "turned off"} if name in skip else _probe(
                     site, _family(network, version), _family(options, version), _family(uplink, version), addresses.get((name, version), []))
-                yield {"network": name, "family": f"IPv{version}", **probe}
+                if probe.get("expects_reply") and uplink.get("managed") and uplink.get(f"ipv{version}_routing") is not False:
+                    probe["path"]["beyond"] = _beyond(_family(uplink, version), ip_addresses(outside, version))
+                yield {"network": name, "family": f"IPv{version}", "must_answer": uplink["name"] in answering, **probe}
+
+
+def ip_addresses(targets: Sequence[str], version: int) -> Iterator[str]:
+    """Yield those targets that are addresses of one family, and not host names."""
+    for each in targets:
+        with suppress(ValueError):
+            if (address := ip_address(each)).version == version and not (address.is_link_local or address.is_loopback):
+                yield str(address)
+
+
+def _beyond(uplink: Result, outside: Iterator[str]) -> str:
+    """Return the first address that the host does not route back to a managed bridge, or an empty string."""
+    inside = [ip_interface(each).network for each in (uplink["address"], *(uplink.get("routes") or ()))]
+    return next((each for each in outside if not any(ip_address(each) in prefix for prefix in inside)), "")
 
 
 def arguments(site: Site, host: str) -> dict[str, Any] | None:
@@ -65,9 +85,11 @@ def _probe(site: Site, network: Result, options: Result, uplink: Result, used: S
     is_known_upstream = options.get("nat") or uplink.get("ovn_ingress_mode") == "routed"
     return {
         "host": site.in_service[network["active_chassis"]], "nat": bool(options.get("nat")), "static_mac": uplink.get("gateway_hwaddr"),
+        "host_nat": bool(uplink.get("nat")),
         "expects_reply": bool(unused and is_known_upstream and not (uses_routes and uplink.get("routes_anycast"))),
         "path": asdict(RouterPath(uplink["name"], str(ip_interface(gateway).ip), network["uplink_address"], network["hwaddr"].lower(),
-                                  unused, tcp_source, bool(options.get("l3only")), *keys)) | _neighbor_requests(site, network, uplink, gateway),
+                                  unused, tcp_source, bool(options.get("l3only")), *keys))
+        | {"size": outbound_size(network["mtu"], uplink)} | _neighbor_requests(site, network, uplink, gateway),
     }
 
 

@@ -11,13 +11,14 @@ from typing import NamedTuple
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import Finding
-from ansible_collections.overlay.ovn.plugins.module_utils.health.router_probe import Stage
+from ansible_collections.overlay.ovn.plugins.module_utils.health.router_probe import MAX_SEARCHES, Stage
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import Names, shared_switch_name
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import table
 
 from . import rules
 from .catalog import SITE
 from .data_plane import broken_tunnels
+from .pings import egress_location, size_location
 from .site import Result, Site
 
 DEAD, UNCONFIRMED = "router-path", "router-path-unconfirmed"
@@ -27,12 +28,14 @@ PROGRESS = {
     Stage.ROUTED: "the packet was routed, but a router policy dropped it",
     Stage.DIVERTED: "the packet was routed away from the uplink",
     Stage.ALLOWED: "the packet passed the router's policies, but did not reach the uplink",
-    Stage.SENT: "the packet reached the uplink, but no reply came back",
+    Stage.SENT: "the packet entered the uplink's bridge, but no reply came back",
     Stage.RETURNED: "the reply came back from the uplink, but the router did not accept or translate it",
     Stage.TRANSLATED: "the reply entered the router, but was not routed",
     Stage.REPLY_ROUTED: "the reply was routed, but a router policy dropped it",
     Stage.ANSWERED: "answered",
 }
+# The texts for Stage.SENT if the host could observe its interfaces.
+EGRESS = {True: "the packet reached the uplink, but no reply came back", False: "the packet left OVN, but not the host", None: ""}
 # The kind of rule, other than a policy, that can stop a packet after each stage. Such ACLs are those of the external switch.
 OBSTACLES = {Stage.ENTERED: "static_routes", Stage.DIVERTED: "static_routes", Stage.TRANSLATED: "static_routes", Stage.ALLOWED: "acls", Stage.RETURNED: "acls"}
 
@@ -57,6 +60,10 @@ class Routers:
         self._answering = {(each["uplink"], each["gateway"]) for each in self._probes if each["stage"] > Stage.SENT}
         self._broken_tunnels = broken_tunnels(site)
         self._verdicts = [(each, self._verdict(each)) for each in sorted(self._probes, key=_label)]
+        onward = [{**each, "policy": None, "left": None, "size_passes": None, "duplicates": {}, **each["onward"], "stage": Stage[each["onward"]["stage"]],
+                   "is_onward": True}
+                  for each, verdict in self._verdicts if "onward" in each and each["stage"] >= Stage.SENT and verdict.check in ("", UNCONFIRMED)]
+        self._verdicts += [(each, self._verdict(each)) for each in onward]
 
     def lines(self) -> list[str]:
         rows = [(each["network"], each["host"], each["gateway"], _text(each, verdict)) for each, verdict in self._verdicts]
@@ -69,10 +76,16 @@ class Routers:
             reasons[_label(each)] = _text(each, verdict) if is_open else ""
         for reason in filter(None, dict.fromkeys(reasons.values())):
             yield f"path to the uplink's gateway of {first_few(label for label, text in reasons.items() if text == reason)}: {reason}"
+        if labels := [_label(each) for each in self._probes if each.get("beyond") == "" and "onward" not in each]:
+            yield f"path through the host of {first_few(labels)}: its default gateway is missing or link-local. Name a target in ovn_status_outside"
+        if hosts := sorted({each["host"] for each in self._probes if each["stage"] and len(each.get("duplicates", ())) < len(each.get("answers", ())) - 1}):
+            yield f"duplicates of some listen addresses on {first_few(hosts)}: each run tests a random sample of {MAX_SEARCHES} per gateway"
 
     def findings(self) -> Iterator[Finding]:
         """Yield one finding for the networks of a host that fail in the same way."""
         yield from self._unanswered()
+        yield from self._duplicates()
+        yield from self._size_losses()
         groups: dict[tuple[str, str, Verdict], list[Result]] = {}
         for each, verdict in self._verdicts:
             if verdict.check:
@@ -80,9 +93,28 @@ class Routers:
         for (host, text, verdict), probes in groups.items():
             blockers = [rule for each in probes if (rule := self._policy(each))]
             yield from (rules.blocking(self._site, rule) for rule in blockers)
-            yield Finding(verdict.check, f"host {host}: path from {first_few(map(_label, probes))} to the uplink's gateway: {text}",
+            target = probes[0]["gateway"] if "is_onward" in probes[0] else "the uplink's gateway"
+            egress = [egress_location(self._site.system_ids[host], each["uplink"], each["family"]) for each in probes if "is_onward" in each]
+            yield Finding(verdict.check, f"host {host}: path from {first_few(map(_label, probes))} to {target}: {text}",
                           verdict.remedy.replace("{bindings}", " ".join(map(self._binding, probes))), host=host,
-                          related=(*map(rules.location, blockers), *verdict.related))
+                          related=(*map(rules.location, blockers), *verdict.related, *egress))
+
+    def _duplicates(self) -> Iterator[Finding]:
+        for each in self._probes:
+            for address, macs in sorted(each.get("duplicates", {}).items()):
+                if macs:
+                    yield Finding("address-conflict", f"the device {first_few(macs)} on uplink {each['uplink']} also has the listen address {address} "
+                                                      f"of network {each['network']}, and can take its connections",
+                                  "Remove the address from that device, or choose another listen address.", related=(f"address {address}",))
+
+    def _size_losses(self) -> Iterator[Finding]:
+        groups: dict[tuple[str, str, int], list[str]] = {}
+        for each, _verdict in self._verdicts:
+            if each.get("size_passes") is False:
+                groups.setdefault((each["host"], each["gateway"], each["size"]), []).append(each["network"])
+        for (host, target, size), networks in groups.items():
+            yield Finding("packet-size", f"{target} answers small pings from the router of {first_few(networks)} on {host}, but none of {size} bytes",
+                          related=(size_location(target), host))
 
     def _unanswered(self) -> Iterator[Finding]:
         groups: dict[tuple[str, str], list[str]] = {}
@@ -103,8 +135,12 @@ class Routers:
             return Verdict(detail=f"The declared {rules.describe(rule)} applies") if rule["declared"] else Verdict(DEAD, f"See {rules.describe(rule)}")
         if probe["nat"] and probe.get("sent_from") in (probe["ping_source"], probe["tcp_source"]):
             return Verdict(DEAD, "The router did not translate its source address")
-        if verdict := self._neighbor_problem(probe):
+        if "is_onward" in probe and probe["stage"] == Stage.DIVERTED:
+            return Verdict(detail="The target is inside OVN")
+        if verdict := None if "is_onward" in probe else self._neighbor_problem(probe):
             return verdict
+        if probe.get("left") is False:
+            return _lost_in_host(probe)
         if probe["stage"] == Stage.SENT:
             return self._silence(probe)
         if rule := min(self._suspects(probe), key=lambda each: each["declared"], default=None):
@@ -138,8 +174,18 @@ class Routers:
         if not probe["expects_reply"]:
             return Verdict(detail="The gateway may have no route to the test address")
         skip = "add the network to ovn_status_skip."
+        if "is_onward" in probe and probe["host_nat"] and probe.get("left") and probe["left_from"] == probe["address"] and not probe["to_host"]:
+            return Verdict(DEAD, "The host did not translate its source address", f"Run {SITE}, and check the other NAT rules on {{host}}.")
+        if probe["must_answer"] and ("is_onward" in probe or "onward" not in probe):
+            return Verdict(DEAD, "The uplink is in ovn_status_gateway_answers", f"Check {probe['gateway']} and the network between it and {{host}}.")
+        if "is_onward" in probe:
+            return Verdict(detail=f"{probe['gateway']} may ignore pings")
+        if probe.get("onward", {}).get("stage") == Stage.ANSWERED.name:
+            return Verdict(detail="The host ignores pings, but forwards them")
         if (probe["uplink"], probe["gateway"]) not in self._answering:
-            return Verdict(UNCONFIRMED, "The gateway may ignore pings", f"Allow pings to the gateway, or add {UNCONFIRMED} to ovn_status_ignore.")
+            return Verdict(UNCONFIRMED, "The gateway may ignore pings",
+                           "If it normally answers, this is an outage: add the uplink to ovn_status_gateway_answers to make it an error. "
+                           f"Otherwise, allow pings to the gateway, or add {UNCONFIRMED} to ovn_status_ignore.")
         cause = "The cause is unknown." if probe["nat"] else "The network has no NAT, so the gateway needs a route to its subnet."
         return Verdict(DEAD, "The gateway answers other networks", f"{cause} If the gateway ignores this network on purpose, {skip}")
 
@@ -164,6 +210,18 @@ class Routers:
         return Names(self._site.networks[probe["network"]]["base_name"])
 
 
+def _lost_in_host(probe: Result) -> Verdict:
+    """Evaluate a packet that did not leave the host. A firewall can protect the LAN's router on purpose, and still pass other traffic."""
+    if not probe["interface"]:
+        return Verdict(DEAD, "No interface transmitted it", "Check the flows (ovs-ofctl dump-flows) and the interfaces of the uplink's bridge on {host}.")
+    detail = f"It was last seen on {probe['interface']}"
+    remedy = f"Check the firewall, bridge ports and routing rules of {{host}}, and its connection to {probe['gateway']}."
+    if probe["filtered"] and not probe["must_answer"] and not probe["beyond"]:
+        advice = "name an allowed target in ovn_status_outside" if "is_onward" in probe else f"add {UNCONFIRMED} to ovn_status_ignore"
+        return Verdict(UNCONFIRMED, f"{detail}, and the host's firewall may drop it", f"{remedy} If only this test is blocked, {advice}.")
+    return Verdict(DEAD, detail, f"{remedy} If the network is isolated on purpose, add it to ovn_status_skip.")
+
+
 def _covers(prefix: str, address: str) -> bool:
     try:
         return ip_address(address) in ip_network(prefix, strict=False)
@@ -172,8 +230,8 @@ def _covers(prefix: str, address: str) -> bool:
 
 
 def _label(probe: Result) -> str:
-    return f"{probe['network']} ({probe['family']})"
+    return f"{probe['network']} ({probe['family']}{', through the host' if 'is_onward' in probe else ''})"
 
 
 def _text(probe: Result, verdict: Verdict) -> str:
-    return ". ".join(filter(None, [PROGRESS[probe["stage"]], verdict.detail]))
+    return ". ".join(filter(None, [EGRESS.get(probe.get("left")) or PROGRESS[probe["stage"]], verdict.detail]))

@@ -41,6 +41,26 @@ class Site:
         """The planned router probes."""
         return list(self.shared.get("probes", ()))
 
+    @cached_property
+    def stored(self) -> dict[str, dict[str, Result]]:
+        """The stored options of the `uplinks` and `networks` by name."""
+        return {kind: {each["name"]: each for each in self.info.get("document", {}).get(kind, ())} for kind in ("uplinks", "networks")}
+
+    def uplink_of(self, network: str) -> Result:
+        """Return the stored options of a network's uplink, which are empty if it has none."""
+        return self.stored["uplinks"].get(self.stored["networks"].get(network, {}).get("network", ""), {})
+
+    def nic_options(self, nic: Result) -> Result:
+        return self._stored_nics.get((nic["network"], nic["instance"], nic["name"]), {})
+
+    def nic_mtu(self, nic: Result) -> int:
+        mtu: int = self.networks.get(nic["network"], {}).get("mtu") or 0
+        return min(mtu, int(self.nic_options(nic).get("mtu") or mtu))
+
+    @cached_property
+    def _stored_nics(self) -> dict[tuple[str, str, str], Result]:
+        return {(each["network"], each["instance"], each.get("name", "eth0")): each for each in self.info.get("document", {}).get("network_nics", ())}
+
     def results(self, name: str) -> dict[str, Result]:
         """Return one result of each host that has it."""
         return {host: results[name] for host, results in sorted(self.observed.items()) if results.get(name)}

@@ -1,0 +1,111 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Repeat test packets until their replies are captured."""
+
+from __future__ import annotations
+
+import random
+import time
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field
+from itertools import count
+
+from .capture import Capture
+from .packets import Endpoints, Reply, parse_reply
+from .path_mtu import SMALL
+
+# The first round is short, because its packets can be lost to address resolution and to cached datapath flows.
+FIRST_ROUND, ROUND_SECONDS, MIN_ROUNDS, MAX_SECONDS = 0.3, 1, 4, 30
+# ovs-vswitchd drops captured packets that are not read in time, and gateways limit the rate of their replies.
+BATCH, PAUSE = 10, 0.02
+LABEL = 15
+Sender = Callable[[bytes], None]
+Replies = dict[int, Reply]
+
+
+def request_numbers() -> Iterator[int]:
+    """Return numbers that can be source ports, below the ephemeral ports of instances."""
+    return count(random.randrange(11000, 26000))
+
+
+@dataclass
+class Query:
+    """A request that needs one reply. Only an `essential` one is repeated for the whole waiting time."""
+
+    sender: Sender
+    number: int
+    frame: bytes
+    essential: bool = True
+    reply: Reply | None = None
+    # A query whose reply makes this one unnecessary.
+    unless: Query | None = None
+
+    def send(self) -> None:
+        self.sender(self.frame)
+
+    def receive(self, replies: Replies) -> None:
+        self.reply = self.reply or replies.get(self.number)
+
+    def is_open(self, rounds: int, expired: bool) -> bool:
+        return not (self.reply or self.unless and self.unless.reply) and (rounds < MIN_ROUNDS or self.essential and not expired)
+
+
+@dataclass
+class SizeTest:
+    """A full-size ping, and a small one that shows whether the target answers. Like a real sender, the test obeys "packet too big"."""
+
+    sender: Sender
+    endpoints: Endpoints
+    size: int
+    large: int
+    small: int
+    _passed: bool = False
+    _sent: int = 0
+    # The rounds in which the small ping was answered.
+    _answered: set[int] = field(default_factory=set)
+
+    @property
+    def passes(self) -> bool | None:
+        """None if too few small pings were answered to tell."""
+        return self._passed or (False if len(self._answered) >= MIN_ROUNDS - 1 else None)
+
+    def send(self) -> None:
+        """The large ping comes first, so that a rate limit cannot favor the small one."""
+        self._sent += 1
+        self.sender(self.endpoints.echo(self.large, self.size))
+        self.sender(self.endpoints.echo(self.small, SMALL))
+
+    def receive(self, replies: Replies) -> None:
+        if self.small in replies:
+            self._answered.add(self._sent)
+        if reply := replies.get(self.large):
+            if reply.mtu is None:
+                self._passed = True
+            elif SMALL < reply.mtu < self.size:
+                self.size, self._answered = reply.mtu, set()
+                self.send()
+
+    def is_open(self, rounds: int, expired: bool) -> bool:
+        return not self._passed and (rounds < 2 or bool(self._answered) and (rounds < MIN_ROUNDS or not expired))
+
+
+def exchange(capture: Capture, tests: Sequence[Query | SizeTest], wait: float) -> None:
+    """Run all tests together, and return as soon as each has its result."""
+    def collect() -> None:
+        time.sleep(PAUSE)
+        if replies := {reply.number: reply for _label, frame in capture.collect() if (reply := parse_reply(frame))}:
+            for each in tests:
+                each.receive(replies)
+
+    started, rounds = time.monotonic(), 0
+    collect()
+    while pending := [each for each in tests if each.is_open(rounds, time.monotonic() - started >= min(wait, MAX_SECONDS))]:
+        for number, test in enumerate(pending, 1):
+            test.send()
+            if number % BATCH == 0:
+                collect()
+        deadline = time.monotonic() + (ROUND_SECONDS if rounds else FIRST_ROUND)
+        while time.monotonic() < deadline and any(each.is_open(rounds, False) for each in pending):
+            collect()
+        rounds += 1

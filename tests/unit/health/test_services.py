@@ -1,0 +1,172 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Test DHCP, DNS and packet sizes for NICs without a network namespace, through real flows and a tunnel."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from contextlib import ExitStack
+from pathlib import Path
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.health.packets import Endpoints, parse_reply
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import router_plan, service_plan
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.report import build_report
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.services import Services
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
+
+from .conftest import inspect, run, summary
+from .test_routers import NIC, UPLINK, Gateway, network
+from .upstream import Upstream
+
+pytestmark = pytest.mark.skipif(os.geteuid() != 0 or not os.path.exists("/dev/net/tun"), reason="needs root and /dev/net/tun")
+RESOLVER = Path(__file__).parents[3] / "extensions/lab/resolver.py"
+SERVERS = ["198.18.1.1", "fd42:18:1::1"]
+FAR = {"network": "net1", "instance": "far", "requested_chassis": "hv1", "port_security": True}
+HOSTS = {"hv0": "hv0", "hv1": "hv1"}
+
+
+class Cloud(Gateway):
+    """A gateway with the NIC vm, and another chassis with the NIC far."""
+
+    def start(self, first=None, nics=(), **resources):
+        nics = [NIC, FAR, *nics]
+        run("networks", **{"uplinks": [{**UPLINK, "dns_nameservers": SERVERS}], "networks": [first or network(1)], **resources},
+            network_nics=nics, **self.north)
+        self.chassis.vsctl("wait-until Interface patch-br-int-to-overlay-net1-ls-ext-lsp-provider ofport>0")
+        self.fabric.attach(nics)
+        other = self.fabric.chassis_of("far")
+        if not (other.folder / "db.sock").exists():
+            (other.folder / "db.sock").symlink_to(other.server.socket)
+            (other.folder / "ovs-vswitchd.ctl").symlink_to(other.folder / "vswitchd.ctl")
+
+    def serve(self, *addresses):
+        command = ["ip", "netns", "exec", self.upstream.netns, sys.executable, RESOLVER, *addresses]
+        server = self.stack.enter_context(subprocess.Popen(command, stdout=subprocess.PIPE))
+        self.stack.callback(server.kill)
+        assert server.stdout.readline()
+        return server
+
+    def check(self, *findings, outside=(), skip=()):
+        """Return the report, with whether the tests of each host `work`."""
+        known = self.plan()
+        plan = service_plan.plan_services(Site(known.info, {}, known.central, HOSTS, known.shared), skip, outside)
+        observed = {}
+        for chassis in map(self.fabric.chassis_of, ("vm", "far")):
+            tests = {"services": plan.get(chassis.name, []), "routers": router_plan.arguments(known, chassis.name)}
+            observed[chassis.name] = {"tests": tests, "health": inspect(chassis.folder, "forwarding", **tests)}
+        site = Site(known.info, observed, known.central, HOSTS, known.shared)
+        if expectations := Services(site).expectations():
+            site.shared["resolver_traces"] = run("reachability", expectations=expectations, details=True,
+                                                 sb_connection=[self.fabric.southbound.endpoint], **self.north)
+        report = build_report(site)
+        assert summary(report["health"]) == list(findings), report["problems"]
+        return {**report["health"], "results": [each for nics in site.subsets("services").values() for tests in nics for each in tests]}
+
+
+@pytest.fixture(name="cloud")
+def _cloud(fabric):
+    with ExitStack() as stack:
+        yield Cloud(fabric, stack)
+
+
+def works(report):
+    return [each["works"] for each in report["results"]]
+
+
+@pytest.mark.each_release
+def test_services_work_behind_a_default_deny_acl_and_the_instance_gets_no_reply(cloud):
+    cloud.serve(*SERVERS)
+    cloud.start(network(1, security_acls=["web"]), network_acls=[{"name": "web", "ingress": [{"action": "allow", "protocol": "tcp"}]}])
+    # DHCP in two families, the name, two resolvers, and two pings that the ACL rejects.
+    assert works(cloud.check()) == [*[True] * 5, None, None] * 2
+    received = (cloud.fabric.chassis_of("far").folder / "far.pcap").read_bytes()
+    assert not any(each in received for each in (bytes([0, 67, 0, 68]), bytes([2, 35, 2, 34]), b"\x03far\x03ovn"))
+    assert not cloud.temporary_flows()
+
+
+@pytest.mark.once
+def test_independent_outages_are_all_named(cloud):
+    cloud.start(network(1, ipv6_address="none"), uplinks=[{**UPLINK, "dns_nameservers": SERVERS, "ipv4_routes": ["198.18.1.48/28"]}],
+                network_forwards=[{"network": "net1", "listen_address": "198.18.1.50", "target_address": NIC["ipv4_address"]}])
+    cloud.ctl("ovn-nbctl acl-add overlay-net1-ls-int from-lport 900 'udp.src == 68 && udp.dst == 67' drop")
+    Upstream("dup", cloud.chassis, cloud.stack, "198.18.1.50/24")
+    cloud.upstream.largest = 1300
+    report = cloud.check("error unmanaged-drop", "error address-conflict", "error resolver-down", "error packet-size", skip=["vm"])
+    assert ("dhcp-failed", "unmanaged-drop") in [(each["id"], each["caused_by"]) for each in report["findings"]]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("options", [{}, {"nat": False}, {"ipv4_l3only": True, "ipv6_l3only": True, "ipv6_dhcp_stateful": True}, {"flavor": "incus"}], ids=str)
+def test_healthy_networks(cloud, options):
+    cloud.serve(*SERVERS)
+    cloud.upstream.run("ip route add 10.10.1.0/24 via 198.18.1.100", "ip route add fd42:10:1::/64 via fd42:18:1::100")
+    cloud.start(network(1, **options))
+    assert works(cloud.check()) == [True] * 14
+
+
+@pytest.mark.long
+def test_the_severity_of_a_silent_resolver(cloud):
+    cloud.start(network(1, ipv6_address="none"), uplinks=[UPLINK])
+    cloud.check("warning resolver-unconfirmed", skip=["vm"])
+    cloud.serve(SERVERS[0])
+    cloud.start(network(1, ipv6_address="none", dns_nameservers=["198.18.1.53", SERVERS[0]]))
+    cloud.check("warning resolver-unconfirmed", skip=["vm"])
+    cloud.start(network(1, ipv6_address="none", dns_nameservers=[NIC["ipv4_address"]]))
+    cloud.check("error resolver-down")
+
+
+@pytest.mark.long
+def test_only_declared_rules_excuse_a_loss(cloud):
+    cloud.serve(*SERVERS)
+    cloud.start(network(1, security_acls=["closed"]), network_acls=[{"name": "closed", "egress": [{"action": "drop"}]}])
+    run("acl", switch="overlay-net1-ls-int", direction="from-lport", priority=900, match="udp.dst == {67, 547}", action="drop", **cloud.north)
+    assert works(cloud.check(skip=["vm"]))[:5] == [False, False, True, False, False]
+    cloud.start()
+    cloud.ctl("ovn-nbctl acl-add overlay-net1-ls-int to-lport 900 'udp.dst == 53' drop")
+    cloud.check("error unmanaged-drop", skip=["vm"])
+
+
+@pytest.mark.long
+def test_drift_explains_a_lost_lease_and_name(cloud):
+    cloud.serve(*SERVERS)
+    cloud.start()
+    cloud.ctl("ovn-nbctl lsp-set-dhcpv4-options overlay-net1-instance-far-eth0 -- clear Logical_Switch overlay-net1-ls-int dns_records")
+    assert {each["id"] for each in cloud.check("error configuration-drift")["findings"]} == {"configuration-drift", "dhcp-failed", "name-failed"}
+
+
+@pytest.mark.long
+def test_packet_too_big_is_no_fault_if_it_is_correct(cloud):
+    targets = ["198.18.9.2", "fd42:18:9::2"]
+    cloud.serve(*SERVERS)
+    remote = Upstream("remote", cloud.chassis, cloud.stack)
+    cloud.upstream.run(f"ip link add wan mtu 1350 up type veth peer wan mtu 1350 netns {remote.netns}", "ip address add 198.18.9.1/24 dev wan",
+                       "ip address add fd42:18:9::1/64 dev wan nodad", "sysctl -qw net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1")
+    remote.run("ip link set wan up", "ip address add 198.18.9.2/24 dev wan", "ip address add fd42:18:9::2/64 dev wan nodad",
+               "ip route add default via 198.18.9.1", "ip route add default via fd42:18:9::1")
+    cloud.start()
+    cloud.upstream.run(f"ping -qc1 -w20 {targets[1]}")
+    assert [(each["works"], each["size"]) for each in cloud.check(outside=targets)["results"] if "size" in each] == [(True, 1442), (True, 1350)] * 4
+    remote.run("ip link set wan mtu 1290")
+    cloud.check("error packet-size", "error packet-size", outside=targets, skip=["vm"])
+
+
+@pytest.mark.long
+def test_samples_are_reported_and_an_arp_proxy_is_no_duplicate(cloud, monkeypatch):
+    cloud.serve(*SERVERS)
+    for module in (service_plan, sys.modules[Services.__module__]):
+        monkeypatch.setattr(module, "MAX_NETWORKS", 1)
+    cloud.upstream.run("ip link set lo up", "ip route add local 10.10.9.0/24 dev lo")
+    cloud.start(networks=[network(1), network(2, network="none", chassis=[])], nics=[{**FAR, "network": "net2", "instance": "more"}],
+                network_forwards=[{"network": "net1", "listen_address": f"10.10.9.{last}", "target_address": NIC["ipv4_address"]} for last in range(1, 23)])
+    assert sum("random sample" in each for each in cloud.check()["not_checked"]) == 2
+
+
+def test_truncated_frames_are_ignored():
+    for source in SERVERS:
+        frame = Endpoints(1, 2, source, source).echo(7, 100)
+        assert not any(parse_reply(frame[:length]) for length in range(len(frame) + 1))
