@@ -6,6 +6,7 @@ minor_changes:
     They use their default IPv4 address. Deployed hosts keep their addresses.
   - cluster_member - the new option ``update_election_timer`` changes the timer of a running cluster.
 bugfixes:
+  - roles - with ``ovn_pypi_libraries``, a damaged installation is replaced, and a new one is written to disk before it is used.
   - central role - ``ovn_central_election_timer`` also applies to an existing cluster.
 breaking_changes:
   - central role - if you set ``ovn_central_election_timer`` and later changed the timer with ``ovs-appctl``, update or remove the variable.

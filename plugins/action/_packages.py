@@ -27,7 +27,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables imp
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder
 
 # Other tasks read from the facts whether these are installed.
-ALWAYS_QUERIED = (*redhat.PATTERNS, "rdo-openvswitch", *pypi.PACKAGES, "openssl", "nftables")
+ALWAYS_QUERIED = (*redhat.PATTERNS, "rdo-openvswitch", *pypi.PACKAGES, pypi.DAMAGED, "openssl", "nftables")
 INSTALLED: run_state.Key[list[str]] = run_state.Key("run/packages")
 
 

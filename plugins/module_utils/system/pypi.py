@@ -5,19 +5,23 @@
 
 from __future__ import annotations
 
+import csv
 import os
 import shutil
 import sys
+from base64 import urlsafe_b64encode
+from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
 from . import interpreter
 from .commands import CommandError, command_output, run
-from .files import create_directory, move_into_place, remove_empty_directories
+from .files import create_directory, move_into_place, remove_empty_directories, sync
 
 # The names that stand for this installation in package lists.
 PACKAGES = tuple(f"pypi:{name}" for name in interpreter.LIBRARIES)
+DAMAGED = "pypi:damaged"
 REQUIREMENTS = ("ovsdbapp>=1.15.1,<4", "pyroute2>=0.7,<0.10")
 OVS = "ovs>=2.17,<5"
 VERIFY = "import sys; sys.path.insert(0, sys.argv[1]); import ovsdbapp.backend.ovs_idl.connection, pyroute2"
@@ -27,8 +31,26 @@ ARGUMENTS = {"state": {"type": "str", "choices": ["present", "absent"], "default
 
 
 def installed() -> list[str]:
-    """Return those of PACKAGES that are installed."""
-    return [package for package, name in zip(PACKAGES, interpreter.LIBRARIES) if os.path.isdir(interpreter.PRIVATE_LIBRARIES / name)]
+    """Return PACKAGES for an intact installation, only DAMAGED for another one, and otherwise nothing."""
+    target = interpreter.PRIVATE_LIBRARIES
+    if not os.path.isdir(target):
+        return []
+    complete = all(any(target.glob(f"{name}-*.dist-info")) for name in interpreter.LIBRARIES)
+    return list(PACKAGES) if complete and all(map(_is_intact, target.glob("*.dist-info"))) else [DAMAGED]
+
+
+def _is_intact(metadata: Path) -> bool:
+    """Compare a distribution's code with the hashes that pip recorded. An import would succeed even if the files were empty."""
+    try:
+        rows = list(csv.reader((metadata / "RECORD").read_text(encoding="utf-8").splitlines()))
+        hashes = {name: value for name, value, _size in rows if value.startswith("sha256=") and name.endswith((".py", ".so")) and not name.startswith("..")}
+        return bool(rows) and all(_hash(metadata.parent / name) == value for name, value in hashes.items())
+    except (OSError, ValueError, csv.Error):
+        return False
+
+
+def _hash(file: Path) -> str:
+    return f"sha256={urlsafe_b64encode(sha256(file.read_bytes()).digest()).decode().rstrip('=')}"
 
 
 def require_available() -> None:
@@ -62,6 +84,8 @@ def _replace(target: Path, present: bool) -> None:
         if present:
             _pip(work, "install", f"--target={work}/new", *REQUIREMENTS, OVS)
             run(_python(), "-I", "-c", VERIFY, work / "new", timeout=TIMEOUT)
+            for path in (work / "new").rglob("*"):
+                sync(path)
         if target.exists():
             move_into_place(target, work / "old")
         if present:

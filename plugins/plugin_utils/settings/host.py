@@ -103,7 +103,7 @@ class Host:
     @property
     def unwanted_packages(self) -> list[str]:
         """The libraries from PyPI are deleted only if the inventory turns them off."""
-        return [] if self._variables.flag("ovn_pypi_libraries", True) else list(pypi.PACKAGES)
+        return [] if self._variables.flag("ovn_pypi_libraries", True) else [*pypi.PACKAGES, pypi.DAMAGED]
 
     @exported
     def ovs_service(self) -> str:

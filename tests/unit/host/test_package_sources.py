@@ -8,6 +8,8 @@ from __future__ import annotations
 import os
 import sys
 import zipfile
+from base64 import urlsafe_b64encode
+from hashlib import sha256
 
 import pytest
 
@@ -52,14 +54,21 @@ def test_private_libraries_are_complete_or_absent(tmp_path, monkeypatch):
     with pytest.raises(CommandError, match="No matching distribution"):
         pypi.run_pypi_libraries({"state": "present"}, False)
     assert not target.parent.exists()
+    digest = urlsafe_b64encode(sha256(b"pass").digest()).decode().rstrip("=")
     for name, version, module in (("ovsdbapp", "2.0", "backend/ovs_idl/connection"), ("pyroute2", "0.8", "netns"), ("ovs", "3.0", "poller")):
         with zipfile.ZipFile(tmp_path / f"{name}-{version}-py3-none-any.whl", "w") as wheel:
-            metadata = {"METADATA": f"Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n", "WHEEL": "Wheel-Version: 1.0\n", "RECORD": ""}
+            metadata = {"METADATA": f"Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n", "WHEEL": "Wheel-Version: 1.0\n",
+                        "RECORD": f"{name}/{module}.py,sha256={digest},4\n"}
             for file, text in metadata.items():
                 wheel.writestr(f"{name}-{version}.dist-info/{file}", text)
             for file in ("__init__", module):
-                wheel.writestr(f"{name}/{file}.py", "")
+                wheel.writestr(f"{name}/{file}.py", "pass")
+    (target / "ovsdbapp").mkdir(parents=True)
+    (target / "pyroute2").mkdir()
     for state, expected in (("present", list(pypi.PACKAGES)), ("absent", [])):
         assert [pypi.run_pypi_libraries({"state": state}, check)["changed"] for check in (True, False, False)] == [True, True, False]
         assert pypi.installed() == expected
+        for file in (target / "ovs/poller.py", target / "ovs-3.0.dist-info/RECORD") if expected else ():
+            file.write_bytes(b"")
+            assert pypi.installed() == [pypi.DAMAGED] and pypi.run_pypi_libraries({"state": state}, True)["changed"]
     assert not target.parent.exists()
