@@ -182,6 +182,8 @@ plugin_routing:
     _certificates: {action_plugin: overlay.ovn._launcher}
     _dns_zones: {action_plugin: overlay.ovn._launcher}
     _host_config: {action_plugin: overlay.ovn._launcher}
+    _package_holds: {action_plugin: overlay.ovn._launcher}
+    _host_firewall: {action_plugin: overlay.ovn._launcher}
     _pypi_libraries: {action_plugin: overlay.ovn._launcher}
     _underlay_firewall: {action_plugin: overlay.ovn._launcher}
     _uplink_failover: {action_plugin: overlay.ovn._launcher}

@@ -30,7 +30,7 @@
         common_tags: &stages
           [central, chassis, uplinks, networks, nics,
            ovn_backup_schedule, ovn_bgp, ovn_containers, ovn_dns_zone, ovn_external_ports, ovn_interconnect, ovn_ipsec, ovn_lxd,
-           ovn_metrics, ovn_published_ports, ovn_underlay_firewall, ovn_uplink_failover]
+           ovn_metrics, ovn_published_ports, ovn_underlay_firewall, ovn_uplink_failover, ovn_host_firewall, ovn_package_holds]
         common_limit: true
 
 # The chassis come first, so that the resource lists are read from the same host as in the plays that apply them.
@@ -77,11 +77,11 @@
     - name: Run the planned roles (pki)  # noqa: key-order[task]
       <<: *planned_roles
 
-- name: Protect the OVN ports from masqueraded traffic  # noqa: key-order[play]
+- name: Configure the firewalls of the hosts  # noqa: key-order[play]
   vars: {__common_play: first_features}
   <<: *planned_hosts
   tasks:
-    - name: Run the planned roles (common, underlay_firewall)  # noqa: key-order[task]
+    - name: Run the planned roles (common, underlay_firewall, host_firewall)  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Configure the OVN databases and ovn-northd  # noqa: key-order[play]
@@ -128,7 +128,7 @@
   tasks:
     - name:
         Run the planned roles (common, external_ports, interconnect, containers, published_ports, bgp, dns_zone, uplink_failover,
-        backup_schedule, metrics, underlay_firewall)  # noqa: key-order[task]
+        backup_schedule, metrics, package_holds, host_firewall, underlay_firewall)  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Remove obsolete gateways and uplinks  # noqa: key-order[play]

@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 minor_changes:
+  - site playbook - ``ovn_host_firewall`` adds the rules that OVN hosts, managed bridges and published ports need to ufw or firewalld.
+  - site playbook - ``ovn_package_holds`` holds the OVN and Open vSwitch packages, so that only the ``upgrade`` playbook updates them.
   - roles - cloud servers whose ``ansible_host`` is a translated public address no longer need ``ovn_central_address`` and ``ovn_encap_ip``.
     They use their default IPv4 address. Deployed hosts keep their addresses.
   - cluster_member - the new option ``update_election_timer`` changes the timer of a running cluster.

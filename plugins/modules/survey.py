@@ -54,6 +54,7 @@ options:
         choices: [packages, services, file, port, host_config, host_integration,
                   pki_info, pki_certificate, cluster_info, deployment, health_info, ovs_ssl, chassis, ovs_bridge, ovs_bond,
                   ovs_patch, ovs_manager, uplink, nics, managed_bridges, ufw, firewall, installable, rpm_releases, addresses,
+                  host_firewall, package_holds,
                   external_ports, interconnect, interconnect_daemon, ipsec_host, ipsec_info, lxd_connection, dns_zones,
                   bgp_speaker, container_driver, underlay_firewall, published_ports, backup_timer, metrics_timer, uplink_failover]
       args:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Warn when firewalld blocks ports that OVN needs. The collection never changes the firewalld configuration."""
+"""Warn when firewalld blocks ports that OVN needs."""
 
 from __future__ import annotations
 
@@ -62,7 +62,20 @@ def query(option: str) -> str:
 
 def read_zones() -> list[Zone]:
     """Return the zones of a running firewalld, or raise CommandError."""
-    return [Zone(text.split()[0], text) for text in re.split(r"\n(?=\S)", query("--list-all-zones")) if text.strip()]
+    return parse_zones(query("--list-all-zones"))
+
+
+def parse_zones(output: str) -> list[Zone]:
+    """Return the zones in the output of --list-all-zones."""
+    return [Zone(text.split()[0], text) for text in re.split(r"\n(?=\S)", output) if text.strip()]
+
+
+def deciding_zones(zones: list[Zone], local: Mapping[str, str]) -> dict[str, Zone]:
+    """Return the zone that filters the packets of each source. `local` has the destination address of each source."""
+    ask, interfaces = cache(query), _interfaces()
+    return {source: ([zone for zone in zones if any(_contains(each, source) for each in zone.values("sources"))]
+                     or [zone for zone in zones if interfaces.get(address) in zone.values("interfaces")]
+                     or [zone for zone in zones if zone.name == ask("--get-default-zone").strip()])[0] for source, address in local.items()}
 
 
 def unchecked_warning(traffic: str, error: CommandError) -> str:
@@ -87,12 +100,10 @@ def firewalld_warnings(ports: Mapping[str, Collection[str]], address: str = "") 
 
 def _blocked_by_zone(zones: list[Zone], ports: Mapping[str, Collection[str]], local: Mapping[str, str]) -> dict[str, dict[str, list[str]]]:
     """Return the blocked ports by zone and source. `local` has the destination address of each source."""
-    ask, interfaces = cache(query), _interfaces()
+    ask = cache(query)
     blocked: dict[str, dict[str, list[str]]] = {}
-    for source, address in local.items():
+    for source, deciding in deciding_zones(zones, local).items():
         matches = [(zone, _contains(each, source)) for zone in zones for each in zone.values("sources")]
-        deciding = ([zone for zone, match in matches if match] or [zone for zone in zones if interfaces.get(address) in zone.values("interfaces")]
-                    or [zone for zone in zones if zone.name == ask("--get-default-zone").strip()])[0]
         closed = list(ports[source])
         for zone in (deciding, *(zone for zone, match in matches if match is None)):
             closed = zone.blocked(source, closed, ask)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Warn when ufw blocks connections from other OVN hosts. The collection never changes the ufw configuration."""
+"""Warn when ufw blocks connections from other OVN hosts."""
 
 from __future__ import annotations
 

@@ -141,6 +141,18 @@ def _uplink_failover() -> dict[str, Task]:
     return {"uplink_failover": Task(task.ARGUMENTS, task.run_uplink_failover)}
 
 
+def _package_holds() -> dict[str, Task]:
+    from ..upgrade.holds import ARGUMENTS, run_package_holds
+
+    return {"package_holds": Task(ARGUMENTS, run_package_holds)}
+
+
+def _host_firewall() -> dict[str, Task]:
+    from ..tasks.host.host_firewall import ARGUMENTS, run_host_firewall
+
+    return {"host_firewall": Task(ARGUMENTS, run_host_firewall)}
+
+
 LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     **dict.fromkeys(("packages", "services", "file", "port", "host_config", "host_integration"), _system),
     **dict.fromkeys(("pki_info", "pki_certificate"), _certificates),
@@ -152,6 +164,8 @@ LOADERS: dict[str, Callable[[], dict[str, Task]]] = {
     **dict.fromkeys(("ufw", "firewall"), _firewall),
     **dict.fromkeys(("installable", "rpm_releases"), _repositories),
     "addresses": _system,
+    "host_firewall": _host_firewall,
+    "package_holds": _package_holds,
     "external_ports": _external_ports,
     **dict.fromkeys(("interconnect", "interconnect_daemon"), _interconnect),
     **dict.fromkeys(("ipsec_host", "ipsec_info"), _ipsec),

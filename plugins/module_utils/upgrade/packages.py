@@ -53,6 +53,12 @@ def hold(names: Collection[str]) -> None:
         run("apt-mark", "hold", *names)
 
 
+def release(names: Collection[str]) -> None:
+    """Cancel the holds of packages."""
+    if names:
+        run("apt-mark", "unhold", *names)
+
+
 def _damaged() -> list[str]:
     """Return the packages that must be reinstalled, because dpkg was killed while it unpacked them."""
     lines = run("dpkg-query", "--show", "--showformat=${db:Status-Eflag}\t${Package}\n").splitlines()

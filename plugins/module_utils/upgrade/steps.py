@@ -23,7 +23,7 @@ from ..ovsdb.transport import TIMEOUTS, RpcError
 from ..prerequisites import pinning
 from ..system import flow_restore
 from ..system.files import create_directory, write_file
-from . import packages
+from . import holds, packages
 from .daemons import (
     CONTROLLER,
     NORTHD,
@@ -186,18 +186,20 @@ class Host:
                 self._record(settings={**{key: current.get(key) for key in settings}, **self.progress.settings})
                 self._do(f"Set {', '.join(settings)}", partial(write_chassis_settings, settings))
         if needed:
-            self._record(target_packages=wanted, holds=sorted({*self.progress.holds, *packages.held(wanted)}))
+            # The collection's holds have their own record, so that an unfinished upgrade does not restore released ones.
+            self._record(target_packages=wanted, holds=sorted({*self.progress.holds, *packages.held(wanted)} - holds.recorded()))
             self._do(f"Install {', '.join(map(' '.join, wanted.items()))}", self._install_packages, "install")
 
     def _install_packages(self) -> None:
         """Install the recorded versions and restore their holds. After a failure, the holds stay recorded for the next run."""
+        held = sorted({*self.progress.holds, *holds.recorded().intersection(self.progress.target_packages)})
         try:
             packages.install(self.progress.target_packages, self.params["timeout"])
         except OvnError:
             with suppress(OvnError):
-                packages.hold(self.progress.holds)
+                packages.hold(held)
             raise
-        packages.hold(self.progress.holds)
+        packages.hold(held)
         self._record(holds=[])
 
     def controllers(self) -> None:

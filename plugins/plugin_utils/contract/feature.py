@@ -51,6 +51,8 @@ class Event(Enum):
     # The chassis, at the end of the chassis role and before the changes of the uplink role
     CHASSIS_ROLE = "chassis_role"
     UPLINK_ROLE = "uplink_role"
+    # The chassis, after the site playbook detached their obsolete uplinks
+    UPLINKS_DETACHED = "uplinks_detached"
     # The hosts that join or leave
     HOST_RETURNING = "host_returning"
     BEFORE_DECOMMISSION = "before_decommission"

@@ -20,6 +20,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks impo
 from ..contract import hooks
 from ..contract.step import Context, PlanError, StepResult
 from ..inventory.inventory_sources import inventory_problem
+from ..inventory.required_ports import required_ports
 from ..runtime import run_state
 from ..runtime.awx_output import in_awx
 from ..settings.networks import Networks
@@ -35,7 +36,6 @@ from .control_plane import ControlPlane, has_no_databases
 from .hosts import PORTS
 from .networks import Validation, save_deletions
 from .nics import require_registered
-from .required_ports import required_ports
 from .survey import HostState, Scope
 
 MAX_REASONS = 20

@@ -13,6 +13,7 @@ PACKAGE = "ansible_collections.overlay.ovn.plugins.plugin_utils.features"
 # The file and class of each feature, in the order in which the features are applied.
 FEATURES = {
     "underlay_firewall": "underlay_firewall.feature:UnderlayFirewall",
+    "host_firewall": "host_firewall:HostFirewall",
     "external_ports": "external_ports:ExternalPorts",
     "ipsec": "ipsec.feature:Ipsec",
     "interconnect": "interconnect.feature:Interconnect",
@@ -24,6 +25,7 @@ FEATURES = {
     "uplink_failover": "uplink_failover:UplinkFailover",
     "backup_schedule": "backup_schedule:BackupSchedule",
     "metrics": "metrics:Metrics",
+    "package_holds": "package_holds:PackageHolds",
 }
 # Optional parts of the core roles. They have health checks, but neither a tag nor a record.
 BUILT_IN = {"uplink": "managed_bridges:ManagedBridges"}

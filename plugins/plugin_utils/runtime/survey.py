@@ -23,6 +23,8 @@ DIFFERENCES = {
     "ipsec_host": "the IPsec services, files or policies differ from the inventory",
     "lxd_connection": "the OVN connection of LXD or Incus differs from the inventory",
     "underlay_firewall": "the underlay firewall is missing or outdated",
+    "host_firewall": "the rules in ufw or firewalld are missing or outdated",
+    "package_holds": "the package holds are missing or outdated",
     "nics": "the instance interfaces differ from the inventory",
 }
 

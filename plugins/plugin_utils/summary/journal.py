@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import asdict, dataclass, field
@@ -24,6 +25,7 @@ APPLIED: run_state.Key[bool] = run_state.Key("run/journal.applied")
 CHANGES: run_state.Log[dict[str, Any]] = run_state.Log("run/journal.changes")
 NOTICES: run_state.Log[str] = run_state.Log("run/journal.notices")
 WARNINGS: run_state.Log[tuple[str, str]] = run_state.Log("run/journal.warnings")
+RETRACTED: run_state.Log[str] = run_state.Log("run/journal.retracted")
 FAILURES: run_state.Log[tuple[str, str]] = run_state.Log("run/journal.failures")
 NETWORKS_CHECKED: run_state.Key[bool] = run_state.Key("run/journal.networks")
 PLAN_ID: run_state.Key[str] = run_state.Key("run/journal.id")
@@ -67,10 +69,15 @@ class Journal:
 
 def read() -> Journal:
     """Return the journal of the current playbook."""
+    retracted = [re.compile(each) for each in set(run_state.items(RETRACTED))]
+
+    def applies(text: str) -> bool:
+        return not any(each.match(text) for each in retracted)
+
     return Journal(
         changes=[Change(**each) for each in run_state.items(CHANGES)],
-        notices=list(dict.fromkeys(run_state.items(NOTICES))),
-        warnings=run_state.items(WARNINGS),
+        notices=list(dict.fromkeys(filter(applies, run_state.items(NOTICES)))),
+        warnings=[each for each in run_state.items(WARNINGS) if applies(each[1])],
         failures=dict(run_state.items(FAILURES)),
         unreachable=sorted(set(run_state.items(run_state.UNREACHABLE))),
         connection_errors=connection_errors(),
@@ -115,6 +122,11 @@ def warn(text: str) -> None:
 def warning(host: str, text: str) -> None:
     """Record the warning of a module."""
     run_state.append(WARNINGS, (host, text))
+
+
+def retract(pattern: str) -> None:
+    """Omit the notices and warnings that match a regular expression, because this run removes their cause."""
+    run_state.append(RETRACTED, pattern)
 
 
 def connection_failed(host: str, reason: str) -> None:

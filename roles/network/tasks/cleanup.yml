@@ -10,6 +10,13 @@
       ansible.builtin.import_role:
         name: overlay.ovn.uplink
         tasks_from: left
+
+    - name: Update the optional features that served the detached uplinks
+      ansible.builtin.import_role:
+        name: overlay.ovn.common
+        tasks_from: feature_event
+      vars:
+        common_event: uplinks_detached
   # A gateway that cannot be removed ends the run, and must not hide these failures.
   always:
     - name: Report NICs that could not be attached

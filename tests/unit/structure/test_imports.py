@@ -75,6 +75,7 @@ ALLOWED = {
     "runtime/nested": "errors input/normalize run",
     # Execution of many read-only host checks in one module run
     "survey": "features/containers features/dns_zones features/bgp features/interconnect features/ipsec features/lxd features/timers runtime/nested "
+              "upgrade/holds "
               "features/uplink_failover services/host_config services/host_integration errors firewall input/normalize run cluster health pki tasks",
     # Validation of planned changes against the OVN release, the RBAC permissions and the OVN template variables
     "prerequisites": "errors ovsdb model reconcile connect",
@@ -170,6 +171,8 @@ ALLOWED = {
     # Modules that configure a host
     "tasks/host": "firewall input/normalize errors ovsdb model reconcile arguments connect run host network/base network/state "
                   "health/daemons tasks/options",
+    # The rules that allow the traffic of OVN in ufw and firewalld
+    "tasks/host/host_firewall": "errors firewall host tasks/host",
     # The remaining modules that manage more than one table
     "tasks": "runtime/nested input/normalize errors ovsdb model reconcile arguments input/table_arguments connect run runtime/progress "
              "report apply drift network host/links reach picture tasks/options tasks/document tasks/gateway",

@@ -95,7 +95,9 @@ def test_replaced_library_needs_a_restart_except_in_a_rollback(tmp_path: Path) -
 
 
 @pytest.mark.parametrize("error", [KeyboardInterrupt(), OvnError("dpkg failed")], ids=["killed", "failed"])
-def test_holds_survive_an_unfinished_installation(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, error: BaseException) -> None:
+@pytest.mark.parametrize("own", [set(), {"ovn-host"}])
+def test_holds_survive_an_unfinished_installation(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, error: BaseException, own: set[str]) -> None:
+    monkeypatch.setattr(steps.holds, "recorded", lambda: own)
     holds, errors = {"ovn-host", "other"}, [error]
 
     def apt(*command: str, **_options: Any) -> str:

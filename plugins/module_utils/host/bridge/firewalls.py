@@ -137,16 +137,21 @@ def _iptables(bridge: Bridge, tables: Mapping[int, Table]) -> Iterator[Drop]:
                 yield Drop(name, traffic, remedy, (version,) if _is_outage(bridge, version, traffic, table, hook.upper()) else ())
 
 
+def ufw_rules(bridge: Bridge, version: int) -> dict[str, list[str]]:
+    """Return the ufw rules that allow each type of traffic."""
+    device = bridge.name
+    return {
+        "outbound": [f"route allow in on {device}"],
+        "inbound": [f"route allow out on {device} to {prefix}" for prefix in bridge.uplink.sides[version].routes],
+        "services": [f"allow in on {device} to any port 53,67,547 proto udp", f"allow in on {device} to any port 53"],
+    }
+
+
 def _iptables_remedy(bridge: Bridge, version: int, table: Table, traffic: str) -> tuple[str, str]:
     """Return the name of the firewall that wrote the table, and the remedy."""
     device, prefixes, program, hook = bridge.name, bridge.uplink.sides[version].routes, IPTABLES[version], TRAFFIC[traffic][0]
     if table.is_ufw:
-        rules = {
-            "outbound": [f"route allow in on {device}"],
-            "inbound": [f"route allow out on {device} to {prefix}" for prefix in prefixes],
-            "services": [f"allow in on {device} to any port 53,67,547 proto udp", f"allow in on {device} to any port 53"],
-        }[traffic]
-        return "ufw", "To allow the traffic, run: " + " && ".join(f"ufw {rule}" for rule in rules)
+        return "ufw", "To allow the traffic, run: " + " && ".join(f"ufw {rule}" for rule in ufw_rules(bridge, version)[traffic])
     rules = {
         "outbound": [f"-i {device}", f"-o {device} -m conntrack --ctstate RELATED,ESTABLISHED"],
         "inbound": [f"-o {device} -d {prefix}" for prefix in prefixes],

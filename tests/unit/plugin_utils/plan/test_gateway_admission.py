@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.required_ports import required_ports
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.gateway_admission import tunnel_test_plan, tunnel_test_verdict
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.required_ports import required_ports
 
 # a is the active gateway, c has only instances, and n is new.
 HOSTS = ["a", "c", "n"]

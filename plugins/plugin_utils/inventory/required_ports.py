@@ -14,20 +14,22 @@ from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import 
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ports import TUNNEL_PORTS
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, facts_of, told
 
-from ..inventory.addresses import tunnel_addresses
 from ..runtime.survey import HostVars
+from .addresses import tunnel_addresses
+from .lists import names
 
 # Every host checks its tunnel ports for this many chassis, because all pairs would not scale.
 MAX_SOURCES = 10
 
 
-def required_ports(hostvars: HostVars, chassis: Collection[str], central: Mapping[str, str], tls: bool) -> dict[str, dict[str, list[str]]]:
+def required_ports(hostvars: HostVars, chassis: Collection[str], central: Mapping[str, str], tls: bool,
+                   max_sources: int | None = MAX_SOURCES) -> dict[str, dict[str, list[str]]]:
     """Return the ports by destination host and source address.
 
     `chassis` begins with the hosts that this run changes. `central` maps the central hosts to their addresses.
     """
     variables = {host: hostvars[host] for host in chassis}
-    addresses = {host: tunnel_addresses(host, its) for host, its in variables.items()}
+    addresses = {host: names(tunnel_addresses(host, its)) for host, its in variables.items()}
     types = {host: str(told(its, "ovn_encap_type") or "geneve") for host, its in variables.items()}
     cluster = [f"{port}/tcp" for port in (*PORTS.values(), *CLUSTER_PORTS.values(), *([ADMIN_PORT] if tls else []))]
     required: dict[str, dict[str, list[str]]] = {}
@@ -39,14 +41,14 @@ def required_ports(hostvars: HostVars, chassis: Collection[str], central: Mappin
     for host, peer in permutations(central, 2):
         require(host, [central[peer]], cluster)
     for host, peer in product(central, [each for each in chassis if each not in central]):
-        require(host, _database_source(variables[peer], central[host]) or addresses[peer][:1], [f"{PORTS['OVN_Southbound']}/tcp"])
-    for host, peer in product(chassis, islice(chassis, MAX_SOURCES)):
+        require(host, database_source(variables[peer], central[host]) or addresses[peer][:1], [f"{PORTS['OVN_Southbound']}/tcp"])
+    for host, peer in product(chassis, islice(chassis, max_sources)):
         if host != peer:
             require(host, addresses[peer], [port for name, port in TUNNEL_PORTS.items() if name in types[host] and name in types[peer]][:1])
     return required
 
 
-def _database_source(variables: Mapping[str, Any], database: str) -> list[str]:
+def database_source(variables: Mapping[str, Any], database: str) -> list[str]:
     """Return the host's IPv4 address that is most similar to the database's address, because the tunnels may use another network."""
     if ":" in database or not ADDRESS.fullmatch(database):
         return []

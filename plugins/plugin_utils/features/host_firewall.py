@@ -1,0 +1,131 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The rules that allow the traffic of OVN in a host's own ufw or firewalld."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Sequence
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import PORTS
+from ansible_collections.overlay.ovn.plugins.module_utils.firewall.firewalld import ANY_CLIENT
+from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ports import IKE_PORTS, TUNNEL_PORTS
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, reached_by
+
+from ..contract.feature import Event, Feature
+from ..contract.record import lines_of, recorded
+from ..contract.step import Context
+from ..inventory.inventory_sources import inventory_problem
+from ..inventory.required_ports import database_source, required_ports
+from ..runtime import run_state
+from ..runtime.survey import Check, checks
+from ..settings import contributions
+from ..settings.central import Central
+from ..settings.uplinks import Uplinks
+from ..settings.work import SCOPE
+from ..summary import journal
+from .ipsec.feature import Ipsec
+from .published_ports import DESIRED, PublishedPorts
+
+# By host: the options `ports` and `keep` of the module.
+PLAN: run_state.Key[dict[str, Any]] = run_state.Key("run/host-firewall")
+KEEP_ALL = ("databases", "tunnels", "bridges")
+RESOLVED_WARNINGS = rf"(ufw|firewalld) (blocks (?!.*{ANY_CLIENT})|drops .*(of the managed bridge|to published ports))"
+
+
+class HostFirewall(Feature):
+    """The site playbook adds rules before the other roles need them, and deletes obsolete ones afterwards."""
+
+    name = "host_firewall"
+    switch = "ovn_host_firewall"
+    tags = ("central", "chassis", "uplinks", "networks", "ovn_ipsec", "ovn_published_ports")
+    first = True
+    while_evacuated = True
+    outlasts_networks = True
+    events = {Event.UPLINKS_DETACHED: "uplinks_detached", Event.CENTRAL_STOPPING: "central_stopping"}
+
+    def enabled(self) -> bool:
+        return (self.is_in("ovn_central") or self.is_in("ovn_chassis")) and self.variables.flag(self.switch)
+
+    def event_hosts(self, event: Event, among: Sequence[str]) -> list[str]:
+        if event is Event.UPLINKS_DETACHED:
+            return self.hosts(among)
+        used = self.variables.is_set(self.switch) or lines_of(self.name, recorded(self.site, self.site.host.name))
+        return list(among) if used and (self._in_removal_playbook or not self.is_in("ovn_chassis")) else []
+
+    def reason_to_keep(self) -> str:
+        return "" if self.variables.is_set(self.switch) else f"{self.switch} is no longer defined. To delete its rules, set it to false"
+
+    def repeats_after(self, busy_features: Collection[str]) -> bool:
+        return self.name in busy_features or PublishedPorts.name in busy_features
+
+    def remains(self) -> bool:
+        """The other members and the leaving chassis need the database ports until the databases stop."""
+        return self._in_removal_playbook and self.is_in("ovn_central")
+
+    @property
+    def _in_removal_playbook(self) -> bool:
+        return self.site.run.removing and self.variables.is_set("__common_removals")
+
+    @property
+    def removal(self) -> dict[str, Any]:
+        return {"keep": ["databases"] if self.remains() else []}
+
+    @property
+    def planned(self) -> dict[str, Any]:
+        """The options of the module. A dry run has no second pass, so its first one also reports the deletions."""
+        site = self.site
+        arguments = dict(run_state.require(PLAN.of(site.host.name)))
+        if site.host.is_gateway:
+            arguments.update(uplinks=Uplinks(site).managed, forwards=PublishedPorts(site).forwards)
+        if self.variables.value("__common_play") == "first_features" and not site.run.check_mode:
+            arguments["keep"] = list(KEEP_ALL)
+        return arguments
+
+    def prepare_survey(self) -> None:
+        site, published = self.site.on_chassis, PublishedPorts(self.site.on_chassis)
+        if run_state.load(DESIRED) is None:
+            published.hosts([])
+        central, ipsec = self.site.db.central["addresses"], Ipsec(site)
+        required = required_ports(site.hostvars, site.hosts.chassis, central, self.site.db.tls, max_sources=None)
+        keep = [*(() if self._knows_all_hosts() else ("databases", "tunnels")), "bridges" if published.reason_to_keep() else "unlisted_bridges"]
+        encryption = [*IKE_PORTS, "esp"] if ipsec.switched_on or any(ipsec.stored.values()) else []
+        for host in self.site.hosts.active:
+            ports = {source: [*own, *(encryption if set(own) & set(TUNNEL_PORTS.values()) else ())] for source, own in required.get(host, {}).items()}
+            for source in self._clients(central[host]) if host in central else ():
+                ports.setdefault(source, []).extend(f"{port}/tcp" for port in PORTS.values())
+            run_state.save(PLAN.of(host), {"ports": ports, "keep": keep})
+
+    def _clients(self, database: str) -> list[str]:
+        """Return the known addresses of the hosts that use both databases."""
+        site = self.site
+        clients = {*site.hosts.clients, *site.hosts.dns, *contributions.northbound_clients(site), site.db.host} - set(site.hosts.central)
+        return [source for host in sorted(clients) if host in site.hostvars
+                for source in database_source(site.hostvars[host], database) or [str(reached_by(host, site.hostvars[host]))] if ADDRESS.fullmatch(source)]
+
+    def _knows_all_hosts(self) -> bool:
+        """Return whether this run reaches all hosts, and the databases know no chassis or member that the inventory lacks."""
+        site, membership = self.site, self.site.stored.membership
+        known = set(site.hosts.system_ids.values())
+        return ("chassis" in membership and all(each["name"] in known or each["remote"] for each in membership["chassis"])
+                and set(site.hosts.certified) <= set(site.hosts.active) and {"central", "chassis"} <= set(run_state.load(SCOPE, {}).get("tags", ()))
+                and not Central(site).cluster["plan"].get("faults") and not inventory_problem(site.hostvars))
+
+    def checks(self) -> list[Check] | None:
+        return checks([self.planned], self.name) if run_state.load(PLAN.of(self.site.host.name)) else None
+
+    def health(self, context: Context) -> None:
+        """The checks of tunnels, databases and bridges already report a firewall that blocks them."""
+
+
+def prepare(context: Context) -> None:
+    """Save the ports of each host."""
+    HostFirewall(context.site).prepare_survey()
+
+
+def retract_warnings(context: Context) -> None:
+    """Keep the summary from recommending commands that the role has run."""
+    if hostname := context.site.host.facts.get("nodename"):
+        journal.retract(f"On {re.escape(hostname)}, {RESOLVED_WARNINGS}")

@@ -1,0 +1,5 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The site playbook treats an undefined variable differently from false:
+# ovn_host_firewall: false

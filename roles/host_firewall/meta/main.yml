@@ -1,0 +1,13 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+galaxy_info:
+  author: overlay.ovn contributors
+  description: Allow the traffic of OVN in ufw and firewalld.
+  license: GPL-3.0-or-later
+  min_ansible_version: "2.16"
+  platforms:
+    - name: Debian
+      versions: [bookworm, trixie]
+dependencies:
+  - role: overlay.ovn.common

@@ -1,0 +1,59 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The rules for ufw and firewalld. The listings have the format of ufw 0.36 and firewalld 2.3."""
+
+import json
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.firewall import firewalld, firewalld_config, ufw_config
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.host_firewall import run_host_firewall
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.host_firewall import HostFirewall
+
+from ...support.planning import SurveyedSite
+
+pytestmark = pytest.mark.once
+UFW = """Added user rules (see 'ufw status' for running firewall):
+ufw deny log from 198.18.0.12 to any port 6081 proto udp comment 'mine'
+ufw allow from 198.18.0.13 to any port 6081 proto udp
+ufw allow from 198.18.0.14 to any port 6642 proto tcp comment 'overlay.ovn'
+ufw route allow in on lo comment 'overlay.ovn'
+"""
+RULE = 'rule family="ipv4" source address="198.18.0.{}" port port="6081" protocol="udp" accept'
+
+
+def test_every_peer_is_admitted_and_only_a_complete_run_deletes_rules():
+    site = SurveyedSite(chassis=13)
+    site.variables["ovn_host_firewall"] = True
+    site.differing = {"h0": "host_firewall"}
+    plays = site.plan().plays
+    assert [step.entry for name in ("first_features", "late_features") for step in plays[name].steps if step.role == "host_firewall"] == ["main", "refresh"]
+    planned = HostFirewall(site.site()).planned
+    assert planned["ports"] == {f"198.18.4.{number}": ["6642/tcp", "6081/udp"] for number in range(2, 14)} and planned["keep"] == ["unlisted_bridges"]
+    site.active.pop()
+    site.plan()
+    assert {"databases", "tunnels"} < set(HostFirewall(site.site()).planned["keep"])
+
+
+@pytest.mark.parametrize(("keep", "deleted"), [
+    (["databases"], "ufw route delete allow in on lo"), (["tunnels", "unlisted_bridges"], "ufw delete allow from 198.18.0.14 to any port 6642 proto tcp"),
+])
+def test_ufw_rules_of_the_user_stay(monkeypatch, keep, deleted):
+    monkeypatch.setattr(ufw_config, "find_program", str)
+    monkeypatch.setattr(ufw_config, "run", lambda *_command, **_options: UFW)
+    monkeypatch.setattr(firewalld_config, "update", lambda *_arguments: [])
+    result = run_host_firewall({"ports": {"198.18.0.12": ["6081/udp", "esp"]}, "uplinks": [], "forwards": [], "keep": keep}, True)
+    assert [each["prepared"].strip() for each in result["diff"]] == ["ufw allow from 198.18.0.12 proto esp comment overlay.ovn", deleted]
+
+
+def test_firewalld_rules_of_the_user_stay(tmp_path, monkeypatch):
+    listing = f"work (active)\n  interfaces: ovnbr0\n  sources: 198.18.0.0/24\n  rich rules: \n\t{RULE.format(12)}\n\t{RULE.format(13)}\n"
+    monkeypatch.setattr(firewalld, "query", lambda _option: listing)
+    monkeypatch.setattr(firewalld_config, "run", lambda *_command, **_options: listing)
+    monkeypatch.setattr(firewalld_config, "RECORD", tmp_path / "record")
+    firewalld_config.RECORD.write_text(json.dumps([["work", "rich-rule", RULE.format(13)]]))
+    changes = firewalld_config.update(dict.fromkeys(["198.18.0.12", "198.18.0.14"], ["6081/udp"]), ["ovnbr0"], lambda _rule: False, False)
+    assert changes == [f"firewall-cmd{scope} --zone=work '--{verb}-rich-rule={RULE.format(number)}'"
+                       for scope in (" --permanent", "") for verb, number in (("add", 14), ("remove", 13))]
+    assert json.loads(firewalld_config.RECORD.read_text()) == [["work", "rich-rule", RULE.format(14)]]
