@@ -8,6 +8,7 @@ minor_changes:
     They use their default IPv4 address. Deployed hosts keep their addresses.
   - cluster_member - the new option ``update_election_timer`` changes the timer of a running cluster.
 bugfixes:
+  - cluster_member, pki_authority - warn if ``election_timer`` or ``valid_days`` has no effect on an existing cluster or CA.
   - roles - with ``ovn_pypi_libraries``, a damaged installation is replaced, and a new one is written to disk before it is used.
   - central role - ``ovn_central_election_timer`` also applies to an existing cluster.
 breaking_changes:

@@ -21,6 +21,7 @@ from .places import ARGUMENTS as PLACES
 from .places import DATABASES, IC_DATABASES, Places, places
 from .status import Status, ask_status
 
+DEFAULT_TIMER = 4000
 ARGUMENTS = {
     **PLACES,
     "name": {"type": "str", "choices": [*DATABASES, *IC_DATABASES], "required": True},
@@ -28,7 +29,7 @@ ARGUMENTS = {
     "remotes": {"type": "list", "elements": "str", "default": []},
     "cluster_id": {"type": "str"},
     "discard": {"type": "str"},
-    "election_timer": {"type": "int", "default": 4000},
+    "election_timer": {"type": "int", "default": DEFAULT_TIMER},
     "update_election_timer": {"type": "bool", "default": False},
     "server_id": {"type": "str"},
     "force": {"type": "bool", "default": False},
@@ -60,7 +61,12 @@ def _present(place: Places, params: dict, check_mode: bool) -> dict:
                 f"{place.file} belongs to the cluster {file.cluster_id}, not {params['cluster_id']}. "
                 "Correct the cluster ID, or remove this host from its current cluster first."
             ))])
-        return _update_timer(place, params["election_timer"], check_mode) if params["update_election_timer"] else result()
+        timer = params["election_timer"]
+        if params["update_election_timer"]:
+            return _update_timer(place, timer, check_mode)
+        if timer != DEFAULT_TIMER and (status := ask_status(place)[1]) and status.settled and status.election_timer != timer:
+            return {**result(), "warnings": [f"election_timer: the cluster keeps {status.election_timer} ms. To change it, set update_election_timer: true."]}
+        return result()
     if remotes and file.model == STANDALONE and has_rows(place.file, place.database):
         raise Refused(
             f"{place.file} is a standalone database with data, which would be lost by joining a cluster. "

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import secrets
+import ssl
 import tempfile
 import time
 from pathlib import Path
@@ -15,6 +16,7 @@ from ..system.files import create_directory
 from .generations import CERTIFICATE, CURRENT, KEY, put
 from .openssl import TIMEOUT, alternative, name_faults, openssl, own_files
 
+DEFAULT_DAYS = 3650
 REQUEST = {
     "common_name": {"type": "str", "required": True},
     "names": {"type": "list", "elements": "str", "default": []},
@@ -25,7 +27,7 @@ ARGUMENTS = {
     **TIMEOUT,
     "name": {"type": "str", "required": True},
     "folder": {"type": "path", "default": "/etc/overlay-ovn/authorities"},
-    "valid_days": {"type": "int", "default": 3650},
+    "valid_days": {"type": "int", "default": DEFAULT_DAYS},
     "renew": {"type": "bool", "default": False},
     "requests": {"type": "list", "elements": "dict", "options": REQUEST, "default": []},
     "certificate_days": {"type": "int", "default": 730},
@@ -94,7 +96,16 @@ def _run(authority: Path, params: dict, check_mode: bool) -> dict:
         _make(authority, params["name"], params["valid_days"])
     signed = {} if check_mode else {each["common_name"]: _sign(files, each, params["certificate_days"]) for each in params["requests"]}
     certificate = "" if new and check_mode else (files / CERTIFICATE).read_text()
-    return {"changed": new or bool(params["requests"]), "certificate": certificate, "signed": signed}
+    result = {"changed": new or bool(params["requests"]), "certificate": certificate, "signed": signed}
+    if not new and files != authority and params["valid_days"] != DEFAULT_DAYS and (days := _valid_days(certificate)) != params["valid_days"]:
+        return {**result, "warnings": [f"valid_days: the existing CA keeps its validity period of {days} days. To replace the CA, set renew: true."]}
+    return result
+
+
+def _valid_days(certificate: str) -> int:
+    """Return the validity period with which a certificate was issued."""
+    start, end = (ssl.cert_time_to_seconds(line.partition("=")[2]) for line in openssl("x509", "-noout", "-dates", given=certificate).splitlines())
+    return round((end - start - BACKDATE) / 86400)
 
 
 def _make(authority: Path, name: str, days: int) -> None:

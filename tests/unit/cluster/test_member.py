@@ -304,6 +304,7 @@ def test_the_election_timer_is_raised_and_lowered_only_on_request(members):
         return timer_changes([{"item": name, "databases": [host.look()[0]]} for name, host in hosts.items()], wanted)
 
     assert not planned(None) and not planned(1000) and not members[0].member(address=members[0].address)["changed"]
+    assert members[0].member(address=members[0].address, election_timer=2000)["warnings"]
     for before, wanted in ((1000, 9000), (9000, 3000)):
         def update(host, check=False, wanted=wanted):
             return host.member(check, address=host.address, election_timer=wanted, update_election_timer=True)["changed"]
