@@ -5,6 +5,7 @@
 
 The system package uses only the standard library, because the timer programs and the action plugins have no AnsibleModule.
 """
+# pylint: disable=ansible-bad-function
 
 from __future__ import annotations
 

@@ -66,7 +66,7 @@ class Sieve:
     def _holds(self, old: Any, value: Any) -> bool:
         """Return whether a column's current value satisfies the desired value or edit."""
         kind = type(value)
-        if kind is type(old) and value == old:
+        if kind is type(old) and value == old:  # pylint: disable=unidiomatic-typecheck
             return True
         if kind is Merge:
             return value.items.items() <= old.items() or value.apply(old) == old
