@@ -150,12 +150,13 @@ class FeaturePlanner:
         return differing
 
     def _refresh(self, feature: Feature, applied: Collection[str], available: Sequence[str]) -> Iterator[Step]:
-        """Yield the step for the chassis that skip the role although the networks change, and for those that were not surveyed."""
+        """Yield the step for the hosts that skip the role although the networks change, and for those that were not surveyed."""
         event = Event.NETWORKS_CHANGED
         current = set(applied if self.networks_change else self.records)
-        if event not in feature.events or not (others := [host for host in self.site.hosts.chassis if host not in current]):
+        candidates = list(dict.fromkeys([*self.site.hosts.chassis, *(feature.northbound_clients() if self.networks_change else ())]))
+        if event not in feature.events or not (others := [host for host in candidates if host not in current]):
             return
-        users = {*self.wanted[feature.name], *(feature.hosts(self.site.hosts.chassis) if set(others) - set(self.records) else ())}
+        users = {*self.wanted[feature.name], *(feature.hosts(candidates) if set(others) - set(self.records) else ())}
         if (outdated := [host for host in others if host in users]) and (hosts := feature.event_hosts(event, available)):
             yield Step(feature.name, feature.events[event], hosts, {"outdated": outdated})
 

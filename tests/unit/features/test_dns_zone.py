@@ -39,7 +39,8 @@ def test_servers_join_the_site_only_on_request_and_run_the_role_only_after_a_cha
     site = with_server(ovn_dns_auto_update=enabled)
     assert ("ns" in Hooks(site.site()).clients, "ns" in site.site().hosts.certified, work(site)) == (enabled, enabled, [])
     site.change["plan"] = summary([("add", "Logical_Switch_Port", "port")])
-    assert work(site) == ([("validate", ["h1"]), ("main", ["h1"])] if enabled else [])
+    # The server ns is outside the play, as with --limit, so the other hosts delegate to it.
+    assert work(site) == ([("validate", ["h1"]), ("main", ["h1"]), ("refresh", ["h0", "h1"])] if enabled else [])
 
 
 def test_the_plan_id_covers_the_zones():
