@@ -6,18 +6,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import PORTS
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall.firewalld import ANY_CLIENT
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ports import IKE_PORTS, TUNNEL_PORTS
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, reached_by
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, facts_of, reached_by
 
 from ..contract.feature import Event, Feature
 from ..contract.record import lines_of, recorded
 from ..contract.step import Context
 from ..inventory.inventory_sources import inventory_problem
+from ..inventory.lists import names
 from ..inventory.required_ports import database_source, required_ports
 from ..runtime import run_state
 from ..runtime.survey import Check, checks
@@ -90,13 +91,25 @@ class HostFirewall(Feature):
             published.hosts([])
         central, ipsec = self.site.db.central["addresses"], Ipsec(site)
         required = required_ports(site.hostvars, site.hosts.chassis, central, self.site.db.tls, max_sources=None)
-        keep = [*(() if self._knows_all_hosts() else ("databases", "tunnels")), "bridges" if published.reason_to_keep() else "unlisted_bridges"]
+        # The rules of a bridge follow the inventory's uplinks and forwards, whose changes other tags do not apply.
+        scope = run_state.load(SCOPE)
+        keeps_bridges = scope and not {"uplinks", "networks"} <= set(scope["tags"]) or published.reason_to_keep()
+        keep = [*(() if self._knows_all_hosts() else ("databases", "tunnels")), "bridges" if keeps_bridges else "unlisted_bridges"]
         encryption = [*IKE_PORTS, "esp"] if ipsec.switched_on or any(ipsec.stored.values()) else []
         for host in self.site.hosts.active:
             ports = {source: [*own, *(encryption if set(own) & set(TUNNEL_PORTS.values()) else ())] for source, own in required.get(host, {}).items()}
             for source in self._clients(central[host]) if host in central else ():
                 ports.setdefault(source, []).extend(f"{port}/tcp" for port in PORTS.values())
+            for source in self._translated_chassis() if host in central else ():
+                ports.setdefault(source, []).append(f"{PORTS['OVN_Southbound']}/tcp")
             run_state.save(PLAN.of(host), {"ports": ports, "keep": keep})
+
+    def _translated_chassis(self) -> Iterator[str]:
+        """Yield the tunnel addresses that chassis behind NAT do not have themselves. Their database connections come from these too."""
+        site = self.site.on_chassis
+        for each in site.hosts.identities:
+            if own := facts_of(site.hostvars[each["host"]]).get("all_ipv4_addresses"):
+                yield from (address for address in names(each["encap_ips"]) if ADDRESS.fullmatch(address) and ":" not in address and address not in own)
 
     def _clients(self, database: str) -> list[str]:
         """Return the known addresses of the hosts that use both databases."""

@@ -36,6 +36,22 @@ def test_every_peer_is_admitted_and_only_a_complete_run_deletes_rules():
     assert {"databases", "tunnels"} < set(HostFirewall(site.site()).planned["keep"])
 
 
+@pytest.mark.parametrize("tags", [["chassis"], ["uplinks"], ["networks"]])
+def test_tags_that_skip_uplinks_or_forwards_keep_the_rules_of_bridges(tags):
+    site = SurveyedSite(chassis=2)
+    site.variables["ovn_host_firewall"], site.play["ansible_run_tags"] = True, tags
+    site.plan()
+    assert "bridges" in HostFirewall(site.site()).planned["keep"]
+
+
+def test_a_chassis_behind_nat_reaches_the_database_from_its_public_address():
+    site = SurveyedSite(chassis=2)
+    site.variables["ovn_host_firewall"] = True
+    site.manager.set_host_facts("h1", {"ansible_all_ipv4_addresses": ["198.19.0.2"]})
+    site.plan()
+    assert HostFirewall(site.site()).planned["ports"] == {"198.19.0.2": ["6642/tcp"], "198.18.4.2": ["6081/udp", "6642/tcp"]}
+
+
 @pytest.mark.parametrize(("keep", "deleted"), [
     (["databases"], "ufw route delete allow in on lo"), (["tunnels", "unlisted_bridges"], "ufw delete allow from 198.18.0.14 to any port 6642 proto tcp"),
 ])
