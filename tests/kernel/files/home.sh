@@ -16,3 +16,6 @@ printf 'net.bridge.bridge-nf-call-%s = 1\n' iptables ip6tables > /etc/sysctl.d/b
 ln -sf ../run/systemd/resolve/stub-resolv.conf /etc/resolv.conf
 systemctl unmask systemd-sysctl.service
 systemctl disable NetworkManager.service
+# "netplan apply" fails if this unit takes more than ten seconds, as it does on a busy test machine.
+mkdir -p /etc/systemd/system/netplan-ovs-cleanup.service.d
+printf '[Service]\nTimeoutStartSec=300\n' > /etc/systemd/system/netplan-ovs-cleanup.service.d/lab.conf
