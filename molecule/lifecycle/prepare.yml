@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Make FRR available to apt
+- name: Make dnsmasq and FRR available to apt
   ansible.builtin.import_playbook: ../lab/packages.yml
   vars:
-    lab_packages: [frr]
+    lab_packages: [dnsmasq-base, frr]
 
 - name: Start the instances
   ansible.builtin.import_playbook: ../lab/prepare.yml

@@ -60,4 +60,6 @@ def choose(environment: Mapping[str, str], model: Model) -> tuple[int, list[str]
         return number, [f"fault:{name}" for name in (FAULTS if faults == "all" else faults.split(","))]
     if steps and not steps.isdecimal():
         return number, steps.split(",")
-    return number, generate(number, int(steps or STEPS), model) if seed or steps or environment.get("OVN_TEST_LONG") else SHORT
+    if environment.get("OVN_TEST_LONG") and not steps:
+        return number, [*generate(number, STEPS, model), "outages"]
+    return number, generate(number, int(steps or STEPS), model) if seed or steps else SHORT

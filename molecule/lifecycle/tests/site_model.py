@@ -11,8 +11,24 @@ from typing import Any, NamedTuple
 from lab import CHASSIS, underlay
 
 ROUTER, FORWARD, SECOND_FORWARD = "198.18.1.1", "198.19.0.2", "198.19.0.3"
+MTU = 1442
 # The NICs of a decommissioned host are not pruned.
 LOST_INSTANCE = {"name": "a3", "host": "host3", "state": "absent", "nics": [{"network": "net1", "netns": "a3"}]}
+BALANCER = "10.173.2.1"
+# A managed bridge with two networks. The first has a load balancer, and the second denies all traffic.
+BRIDGE_RESOURCES = {
+    "ovn_uplinks": [{"name": "ovnbr0", "type": "bridge", "managed": True, "ipv4_address": "10.173.0.1/24", "ipv4_nat": True,
+                     "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"], "ipv4_routes": ["10.173.2.0/24"]}],
+    "ovn_network_acls": [{"name": "closed"}],
+    "ovn_networks": [{"name": f"net{number}", "network": "ovnbr0", "ipv4_address": f"10.10.{number}.1/24", "ipv4_nat": True, "ipv6_address": "none",
+                      "chassis_order": ["host2", "host1"], "security_acls": acls} for number, acls in ((4, []), (5, ["closed"]))],
+    "ovn_instances": [{"name": name, "host": "host3",
+                       "nics": [{"network": f"net{number}", "netns": name, "configure_netns": True, "ipv4_address": f"10.10.{number}.10"}]}
+                      for number, name in ((4, "app"), (5, "locked"))],
+    "ovn_network_load_balancers": [{"network": "net4", "listen_address": BALANCER, "healthcheck": True, "healthcheck_interval": 1, "healthcheck_timeout": 2,
+                                    "backends": [{"name": "app", "target_address": "10.10.4.10"}],
+                                    "ports": [{"protocol": "tcp", "listen_port": "80", "target_backend": ["app"]}]}],
+}
 
 
 class Guest(NamedTuple):
@@ -44,6 +60,7 @@ class Model:
     standby_gateway: bool = True
     # Besides being a central host, host3 is a "chassis", a "gateway" or only "central".
     host3: str = "chassis"
+    managed_bridge: bool = False
 
     @property
     def chassis(self) -> tuple[str, ...]:
@@ -75,20 +92,22 @@ class Model:
             "vars": {
                 "ansible_user": "deploy", "ansible_become": True, "ansible_pipelining": True, "ansible_python_interpreter": "/usr/bin/python3",
                 "ovn_bridge_datapath_type": "netdev", "ovn_prune": True, "ovn_bgp_asn": 65000, "ovn_central_backup_schedule": "daily",
-                "ovn_metrics": True, "ovn_metrics_interval": self.metrics_interval, **self._resources(),
+                "ovn_metrics": True, "ovn_metrics_interval": self.metrics_interval,
+                **{name: own + (BRIDGE_RESOURCES.get(name, []) if self.managed_bridge else []) for name, own in self._resources().items()},
             },
         }}
 
     def _resources(self) -> dict[str, Any]:
         return {
             "ovn_uplinks": [{"name": "UPLINK", "parent": "eth1", "ovn_ingress_mode": "routed", "ipv4_gateway": f"{ROUTER}/24",
-                             "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.199"], "ipv4_routes": ["198.19.0.0/24"],
+                             "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.199"], "ipv4_routes": ["198.19.0.0/24"], "dns_nameservers": [ROUTER],
                              "bgp_peers": [{"address": underlay("outside"), "asn": 65001, "holdtime": 15}]}],
             "ovn_network_acls": [{"name": "www", "egress": [{"action": "allow"}], "ingress": [
                 {"action": "allow", "protocol": "tcp", "destination_port": "80,8080" if self.port_8080_open else "80"}]}],
             "ovn_networks": [{"name": f"net{number}", "network": "UPLINK", "ipv4_address": f"10.10.{number}.1/24", "ipv4_nat": True,
                               "ipv6_address": "none", "chassis_order": self.gateways, "security_acls": ["www"] if number == 2 else []}
                              for number in range(1, 3 + self.third_network)],
+            "ovn_network_load_balancers": [],
             "ovn_network_forwards": [{"network": "net2", "listen_address": address, "target_address": self.guests["web"].address}
                                      for address in (FORWARD, SECOND_FORWARD)[:1 + self.second_forward]],
             "ovn_instances": [{"name": name, "host": guest.host, "nics": [{"network": guest.network, "netns": name, "ipv4_address": guest.address}]}

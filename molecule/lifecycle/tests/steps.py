@@ -11,6 +11,9 @@ import shlex
 import subprocess
 import time
 from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
@@ -19,6 +22,7 @@ import traffic
 from faults import FAULTS, POWER_OFF, POWER_ON, Fault
 from generator import edited, prepared
 from lab import LAB, comes_true, host, restart
+from outages import HARMLESS, OUTAGES, SERVE, SIDE_EFFECTS, USE_ROUTER, Outage
 from site_model import Model
 
 BASELINE = os.environ.get("LIFECYCLE_BASELINE", "")
@@ -28,7 +32,7 @@ Findings = list[dict[str, Any]]
 
 
 class Lifecycle:
-    """The running site. The methods edit, interrupt, reboot and fault are the kinds of steps."""
+    """The running site. The methods edit, interrupt, reboot, fault and outages are the kinds of steps."""
 
     def __init__(self) -> None:
         self.model = controller.load() or Model()
@@ -67,6 +71,25 @@ class Lifecycle:
         self._apply(prepared(self.model, name))
         self.diagnose_and_repair(FAULTS[name])
         self.require_healthy()
+
+    def outages(self, *groups: str) -> None:
+        """Add a managed bridge, run some or all groups of outages and the healthy cases, and delete the bridge again."""
+        self._apply(replace(self.model, host3="chassis", standby_gateway=True))
+        _execute(self.model.gateways, USE_ROUTER)
+        self._set_bridge(True)
+        _execute(("host3",), SERVE)
+        for name in groups or OUTAGES:
+            _diagnose_together(OUTAGES[name], SIDE_EFFECTS.get(name, []))
+        self.require_healthy()
+        _require_no_false_errors()
+        _execute(("host3",), "systemctl stop app")
+        self._set_bridge(False)
+        self.require_healthy()
+
+    def _set_bridge(self, exists: bool) -> None:
+        self.model = replace(self.model, managed_bridge=exists)
+        controller.save(self.model)
+        controller.run("site")
 
     @cached_property
     def baseline_noise(self) -> Findings:
@@ -124,6 +147,40 @@ class Lifecycle:
         assert done["changed"] or interrupt_after
         compared = _outline if joining else _changes
         assert compared(planned) == compared(done), f"The dry run planned\n{planned}\nbut the run did\n{done}"
+
+
+def _diagnose_together(outages: list[Outage], side_effects: list[str]) -> None:
+    """Each outage must be reported as a cause of its own."""
+    def require_clients(work: bool) -> None:
+        for name, command in (each.client for each in outages):
+            assert comes_true(lambda name=name, command=command: (host(name).run(command).rc == 0) == work, 60), (command, work)
+
+    require_clients(True)
+    with ExitStack() as stack:
+        for each in outages:
+            _execute((each.host,), each.damage)
+            stack.callback(_execute, (each.host,), each.manual)
+        require_clients(False)
+        output, findings = controller.status()
+    causes = [each for each in findings if not each["caused_by"] and each["severity"] != "warning"]
+    print(*(f"  {each['id']}: {each['message']}" for each in causes), sep="\n")
+    _follow([each["remedy"] for each in causes])
+    assert (output.rc, [each["id"] for each in causes]) == (2, [*(each.finding for each in outages), *side_effects]), findings
+    require_clients(True)
+
+
+def _require_no_false_errors() -> None:
+    with ExitStack() as stack:
+        for name, change, reversal, warnings in HARMLESS:
+            _execute((name,), change)
+            stack.callback(_execute, (name,), reversal)
+            output, findings = controller.status()
+            assert (output.rc, {each["id"] for each in findings}) == (0, warnings), output.text[-5000:]
+    controller.run("evacuate", "-e", "ovn_hosts=host2")
+    controller.run("status")
+    controller.run("return_to_service", "-e", "ovn_hosts=host2")
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(controller.run, ["status"] * 2))
 
 
 def _plan_and_apply() -> tuple[dict[str, Any], dict[str, Any]]:

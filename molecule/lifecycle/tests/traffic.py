@@ -11,9 +11,8 @@ from contextlib import ExitStack, contextmanager
 
 from lab import Instance, comes_true, host
 from loss import pinging
-from site_model import ROUTER, Flow, Model
+from site_model import MTU, ROUTER, Flow, Model
 
-MTU = 1442
 # The seconds between two pings of a flow. Faster pings would take a fifth of the machine on the userspace datapath.
 PACE = 0.25
 # The longest gap, in seconds, that does not count as an interruption.
