@@ -15,6 +15,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distribution
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import host_values, texts_for_lists
 
 from ..contract.step import Context, PlanError, StepResult
+from ..inventory.addresses import connection_address
 from ..inventory.container_pools import host_faults
 from ..inventory.inventory_sources import awx_warnings, inventory_problem
 from ..inventory.invocation import Invocation, invocation_error, is_imported, starts_at_task
@@ -126,7 +127,11 @@ def inventory_errors(site: Site) -> list[Fault]:
     instances = resources.canonical("ovn_instances") if misplaced else resources.instances
     lists = {"ovn_uplinks": resources.uplinks, "ovn_networks": resources.networks, "ovn_instances": instances,
              "ovn_network_forwards": resources.canonical("ovn_network_forwards"), "ovn_state": site.variables.value("ovn_state")}
-    return [*misplaced, *faults.inventory_faults(lists, hosts.chassis, hosts.gateways, hosts.identities, bool(site.db.southbound)),
+    # Without facts, a host behind NAT reports its tunnel address only when a role inspects it.
+    identities = [{**each, "encap_ips": [address]}
+                  if each["running"] and not each["encap_ips"] and (address := connection_address(each["host"], site.hostvars[each["host"]], "ovn_encap_ip"))
+                  else each for each in hosts.identities]
+    return [*misplaced, *faults.inventory_faults(lists, hosts.chassis, hosts.gateways, identities, bool(site.db.southbound)),
             *tls_faults(_tls_settings(site) if site.db.tls else {}), *distribution_faults(site.hostvars, hosts.active, hosts.central, DISTRIBUTIONS)]
 
 
