@@ -7,7 +7,7 @@ ovn_networks:
 
 ovn_instances:
   - {name: p, host: host1, nics: [{network: net1, netns: p}]}
-  - {name: web, host: host4, nics: [{network: net1, ipv4_address: 10.10.1.11, netns: web, persistent: true}]}
+  - {name: web, host: host4, nics: [{network: net1, ipv4_address: 10.10.1.11, netns: web, configure_netns: true}]}
   - name: vm1
     host: host4
     nics: [{network: net1, ipv4_address: 10.10.1.12, type: tap, host_name: tap-vm1, hwaddr: "52:54:00:00:00:01"}]

@@ -17,7 +17,7 @@ from lab import PROJECT, Instance, ask, comes_true, first_process, host, rows
 GUIDE = (GUIDES / "guide_instances.rst").read_text()
 PINGER = Instance("p", "host1", "net1", "p")
 FILES = Path(os.environ.get("OVN_CACHE", PROJECT / ".cache")) / "vm" / os.environ.get("LAB_SUITE", "trixie")
-DHCP, _SERVICE, NSPAWN, NSPAWN_UNIT = blocks(GUIDE, "ini")
+_SERVICE, NSPAWN, NSPAWN_UNIT = blocks(GUIDE, "ini")
 # The lab's datapath does not notice a link that is replaced, as the guide says.
 NOTICE = "systemctl restart openvswitch-switch"
 DOMAIN = """<domain type='qemu'><name>{name}</name><memory unit='MiB'>256</memory><cpu><model>qemu64</model><feature policy='disable' name='cx16'/></cpu>
@@ -46,15 +46,14 @@ def _prepared() -> None:
 
 def test_podman() -> None:
     """The namespace answers without it, so the container has to ping."""
-    put("/etc/systemd/system/dhcp@.service", DHCP)
-    host("host4").check_output("systemctl enable --now dhcp@web")
     assert comes_true(lambda: PINGER.pings("10.10.1.11"), 60)
     podman = "podman --runtime=runc --storage-driver=vfs --cgroup-manager=cgroupfs"
     nested = "--cap-add=NET_RAW --volume /sys/fs/cgroup:/sys/fs/cgroup:ro --ulimit=host --rootfs /srv/guest"
-    host("host4").check_output(f"{podman} create --name web --network ns:/run/netns/web --dns 10.10.1.1 {nested} /bin/ping -c 2 {PINGER.address('inet')}")
+    options = GUIDE.partition("podman run --detach ")[2].partition(" IMAGE")[0]
+    host("host4").check_output(f"{podman} create {options} {nested} /bin/ping -c 2 {PINGER.address('inet')}")
     for _time in range(2):
         assert "2 packets received" in host("host4").check_output(f"{podman} start --attach web")
-    host("host4").check_output(f"{podman} rm web && systemctl disable --now dhcp@web")
+    host("host4").check_output(f"{podman} rm web")
 
 
 def test_lxc() -> None:
