@@ -136,7 +136,10 @@ def test_the_steps_of_both_playbooks_agree(cloud, page):
     for edited, edit in cases:
         offline, online = playbooks(edited).validate(), playbooks(edited).check()
         # Only the hosts report which external ports they attached.
-        if bool(offline.error) != bool(online.error) or any("external ports" not in text for text in offline.warnings ^ online.warnings):
+        differing = {text for text in offline.warnings ^ online.warnings if "external ports" not in text}
+        # validate does not know the release of OVN, so it also warns about the limits of older ones.
+        differing -= {text for text in offline.warnings if "Upgrade to OVN" in text}
+        if bool(offline.error) != bool(online.error) or differing:
             differences.append(f"{edit}\n  validate: {offline}\n  site: {online}")
         # A deployed network keeps its subnet when that becomes automatic.
         rejected += [(edited, edit)] if offline.error and not re.match(r"(un)?set ovn_networks\[\d+\]\.ipv._address", edit) else []
@@ -144,7 +147,9 @@ def test_the_steps_of_both_playbooks_agree(cloud, page):
     run_module("networks", original.arguments, check_mode=False)
     for edited, edit in rejected:
         # The summary lists the deployed resources that the inventory lacks, and that a new site would therefore miss.
-        if not (deployed := playbooks(edited)).check().error and not deployed.result["orphans"]:
+        # The NIC of a pool is deleted instead, with a warning about the targets that still name it.
+        verdict = (deployed := playbooks(edited)).check()
+        if not verdict.error and not deployed.result["orphans"] and not any("receives no traffic" in text for text in verdict.warnings):
             differences.append(f"{edit}\n  only a deployed site accepts: {deployed.validate()}")
     assert not differences, "\n".join(differences)
 
