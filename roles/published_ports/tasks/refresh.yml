@@ -20,7 +20,8 @@
     loop_var: published_ports_host
   delegate_to: "{{ published_ports_host | default(inventory_hostname) }}"
   run_once: true
-  ignore_errors: true  # noqa: ignore-errors
+  ignore_errors: true
+  register: __published_ports_recorded
 
 - name: Update the published ports of the gateway hosts
   overlay.ovn.published_ports:
@@ -37,5 +38,5 @@
   overlay.ovn._plan:
     step: plan.features.report_outdated
     what: published ports
-    results: "{{ __published_ports_refreshed.results | default([]) }}"
+    results: "{{ __published_ports_recorded.results | default([]) + __published_ports_refreshed.results | default([]) }}"
   run_once: true
