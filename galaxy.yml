@@ -51,7 +51,7 @@ build_ignore:
   - requirements-dev.txt
   - mypy.ini
   - ruff.toml
-  # All but tests/sanity, which Galaxy reads.
+  # All but tests/sanity and tests/config.yml, which Galaxy reads.
   - "tests/*.py"
   - tests/browser
   - tests/controller
