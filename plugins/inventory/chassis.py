@@ -82,10 +82,7 @@ EXAMPLES = r"""
 plugin: overlay.ovn.chassis
 sb_connection: [tcp:198.18.0.11:6642]
 
----
-# Group the chassis by bridge mapping and connect to them by host name
-plugin: overlay.ovn.chassis
-sb_connection: [tcp:198.18.0.11:6642]
+# Optional: group the chassis by bridge mapping, and connect to them by host name instead
 keyed_groups:
   - key: ovn_bridge_mappings
     prefix: wired_to
