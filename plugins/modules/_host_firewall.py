@@ -42,7 +42,13 @@ EXAMPLES = r"""
   overlay.ovn._host_firewall:
 """
 
-RETURN = r"""#"""
+RETURN = r"""
+changes:
+  description: The addresses and bridges whose rules changed. The diff has the commands.
+  returned: success
+  type: list
+  elements: str
+"""
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.host_firewall import ARGUMENTS, run_host_firewall

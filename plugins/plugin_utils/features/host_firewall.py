@@ -54,7 +54,7 @@ class HostFirewall(Feature):
         if event is Event.UPLINKS_DETACHED:
             return self.hosts(among)
         used = self.variables.is_set(self.switch) or lines_of(self.name, recorded(self.site, self.site.host.name))
-        return list(among) if used and (self._in_removal_playbook or not self.is_in("ovn_chassis")) else []
+        return list(among) if used and (self.in_removal_playbook or not self.is_in("ovn_chassis")) else []
 
     def reason_to_keep(self) -> str:
         return "" if self.variables.is_set(self.switch) else f"{self.switch} is no longer defined. To delete its rules, set it to false"
@@ -64,10 +64,10 @@ class HostFirewall(Feature):
 
     def remains(self) -> bool:
         """The other members and the leaving chassis need the database ports until the databases stop."""
-        return self._in_removal_playbook and self.is_in("ovn_central")
+        return self.in_removal_playbook and self.is_in("ovn_central")
 
     @property
-    def _in_removal_playbook(self) -> bool:
+    def in_removal_playbook(self) -> bool:
         return self.site.run.removing and self.variables.is_set("__common_removals")
 
     @property
@@ -142,3 +142,10 @@ def retract_warnings(context: Context) -> None:
     """Keep the summary from recommending commands that the role has run."""
     if hostname := context.site.host.facts.get("nodename"):
         journal.retract(f"On {re.escape(hostname)}, {RESOLVED_WARNINGS}")
+
+
+def warn_about_removal(context: Context) -> None:
+    """Warn if rules were `deleted` on a host that stays in the deployment."""
+    if context.options["deleted"] and not HostFirewall(context.site).in_removal_playbook:
+        journal.warn("Without the rules of ovn_host_firewall, ufw or firewalld can block the databases, tunnels and managed bridges. "
+                     "Allow this traffic yourself and run the status playbook, or set ovn_host_firewall: true again.")

@@ -10,6 +10,8 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall import firewalld, firewalld_config, ufw_config
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.host_firewall import run_host_firewall
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.host_firewall import HostFirewall
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.disruptions import disruptions
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.results import describe
 
 from ...support.planning import SurveyedSite
 
@@ -61,6 +63,7 @@ def test_ufw_rules_of_the_user_stay(monkeypatch, keep, deleted):
     monkeypatch.setattr(firewalld_config, "update", lambda *_arguments: [])
     result = run_host_firewall({"ports": {"198.18.0.12": ["6081/udp", "esp"]}, "uplinks": [], "forwards": [], "keep": keep}, True)
     assert [each["prepared"].strip() for each in result["diff"]] == ["ufw allow from 198.18.0.12 proto esp comment overlay.ovn", deleted]
+    assert result["changes"] == ["add ufw rules for 198.18.0.12", f"delete ufw rules for {'lo' if 'route' in deleted else '198.18.0.14'}"]
 
 
 def test_firewalld_rules_of_the_user_stay(tmp_path, monkeypatch):
@@ -73,3 +76,12 @@ def test_firewalld_rules_of_the_user_stay(tmp_path, monkeypatch):
     assert changes == [f"firewall-cmd{scope} --zone=work '--{verb}-rich-rule={RULE.format(number)}'"
                        for scope in (" --permanent", "") for verb, number in (("add", 14), ("remove", 13))]
     assert json.loads(firewalld_config.RECORD.read_text()) == [["work", "rich-rule", RULE.format(14)]]
+
+
+def test_an_approver_sees_the_deleted_firewalld_rules(monkeypatch):
+    monkeypatch.setattr(ufw_config, "update", lambda *_arguments: [])
+    monkeypatch.setattr(firewalld_config, "update", lambda *_arguments: [
+        f"firewall-cmd --zone=work '--add-rich-rule={RULE.format(14)}'", f"firewall-cmd --zone=work '--remove-rich-rule={RULE.format(13)}'",
+        "firewall-cmd --zone=trusted --remove-interface=ovnbr0"])
+    result = run_host_firewall({"ports": {}, "uplinks": [], "forwards": [], "keep": []}, True)
+    assert disruptions(describe("h1", "_host_firewall", {}, result)) == ["h1: delete firewalld rules for 198.18.0.13, ovnbr0."]

@@ -12,7 +12,7 @@ from functools import partial
 from ipaddress import ip_address
 from typing import Any
 
-from ...errors import Fault, InvalidInput
+from ...errors import Fault, InvalidInput, first_few
 from ...firewall import firewalld_config, ufw_config
 from ...firewall.ports import TUNNEL_PORTS
 from ...host.bridge.firewalls import ufw_rules
@@ -37,8 +37,18 @@ def run_host_firewall(params: dict[str, Any], check_mode: bool) -> dict[str, Any
              *(f"route allow out on {each['bridge']} to {_address(each['router_address'])}" for each in params["forwards"]
                if each.get("bridge") in names and each.get("router_address"))]
     keeps = partial(_keeps, params["keep"], names)
-    changes = [*ufw_config.update(rules, keeps, check_mode), *firewalld_config.update(ports, names, keeps, check_mode)]
-    return {"changed": bool(changes), "diff": [{"prepared": f"{each}\n"} for each in changes]}
+    ufw, firewalld = ufw_config.update(rules, keeps, check_mode), firewalld_config.update(ports, names, keeps, check_mode)
+    return {"changed": bool(ufw or firewalld), "changes": [*_summarize("ufw", ufw), *_summarize("firewalld", firewalld)],
+            "diff": [{"prepared": f"{each}\n"} for each in (*ufw, *firewalld)]}
+
+
+def _summarize(firewall: str, commands: list[str]) -> list[str]:
+    """Return one phrase for the added rules and one for the deleted rules, with their source addresses and bridges."""
+    subjects: dict[str, set[str]] = {}
+    for command in commands:
+        verb = "delete" if re.search(r"^ufw (route )?delete |--remove-", command) else "add"
+        subjects.setdefault(verb, set()).update(re.findall(r'(?: from | on |source address="|-interface=)([^\s"]+)', command))
+    return [f"{verb} {firewall} rules for {first_few(sorted(names))}" for verb, names in sorted(subjects.items()) if names] or commands
 
 
 def _address(text: str) -> str:
