@@ -10,5 +10,6 @@ bugfixes:
 breaking_changes:
   - metrics role - to get the new alerts, run ``site`` and copy ``ovn.rules.yml`` to Prometheus again.
   - status playbook - the playbook now fails if a managed bridge is down or has lost its NAT rules, IP forwarding or dnsmasq, or if a
-    firewall certainly blocks the bridge or a published port. These outages were warnings, so resolve them before you update. They keep the
+    firewall blocks the bridge or a published port for all clients. Earlier releases only warned about these outages. Resolve such warnings
+    before you update. The checks keep the
     IDs ``bridge-drift``, ``bridge-firewall`` and ``published-port-firewall``, so ``ovn_status_ignore`` still applies.

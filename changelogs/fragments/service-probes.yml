@@ -18,3 +18,5 @@ breaking_changes:
     ``dns_nameservers`` or the MTU, or add ``resolver-down`` or ``packet-size`` to ``ovn_status_ignore``. It also sends DNS queries and
     pings with the addresses of instances, and pings the default gateway of a host with a managed bridge. To prevent that, use
     ``ovn_status_skip`` or ``ovn_status_probe_routers``.
+  - status playbook - it now fails if OVN does not answer DHCP or an instance's name, if another device answers for a listen address, or if
+    the router probe is lost inside the gateway host. Follow the printed remedy, or exclude the check with ``ovn_status_ignore``.

@@ -8,7 +8,8 @@ security_fixes:
     ``underlay_firewall``, which ``site`` and the ``chassis`` role apply by default, drops this traffic.
 breaking_changes:
   - >-
-    Run ``site`` on all hosts of every site to install the underlay firewall. Until then, ``status`` fails for hosts that forward packets.
+    Run ``site`` on all hosts of every site to install the underlay firewall. Until then, ``status`` fails for hosts that forward packets,
+    and ``drift`` can fail for any host.
     The firewall installs nftables and turns on connection tracking. If a database relay, or a client without TLS, runs behind a NAT bridge
     of an OVN host, first add its address to ``ovn_underlay_firewall_clients``. To opt out, set ``ovn_underlay_firewall`` to ``false``.
 minor_changes:

@@ -49,7 +49,7 @@ argument_specs:
             required: true
           size:
             description:
-              - The number of dynamic addresses, at most 500. Each has a logical port and a unit that runs at boot.
+              - The number of dynamic addresses, at most 500. Each has a logical port and an interface on the host.
             type: int
             required: true
           runtime_network:
