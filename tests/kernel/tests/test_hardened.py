@@ -123,8 +123,16 @@ def test_turning_the_features_off_restores_the_settings():
     assert settings() == json.loads(ORIGINAL.read_bytes()) and resolves(1)
 
 
-def test_teardown_restores_the_settings():
+def test_turning_them_on_again_restores_the_traffic():
     play("site")
     assert_connected(1, 2, 3)
+
+
+def test_teardown_keeps_the_ports_of_running_databases():
     assert "Without the rules" not in play("teardown")
+    assert all("6643" in each and "ovnbr0" not in each and "ovn-host" not in each for each in settings().values())
+
+
+def test_teardown_of_the_databases_restores_the_settings():
+    play("teardown", ovn_teardown_central=True)
     assert settings() == json.loads(ORIGINAL.read_bytes())
