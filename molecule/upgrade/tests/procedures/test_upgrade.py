@@ -8,7 +8,9 @@ from __future__ import annotations
 import json
 import re
 import subprocess
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 
 import pytest
 from lab import CHASSIS, LAB, PROJECT, break_off, comes_true, host, rows
@@ -42,6 +44,27 @@ def assert_changes_are_rejected(site: Site) -> None:
         assert re.search(r"fatal:.*host3.*overlay\.ovn\.upgrade", run.text)
         assert not any(run.changed.values())
     assert policies() == before
+
+
+@contextmanager
+def health_check_adapted(site: Site) -> Iterator[None]:
+    """Check that a load balancer follows a change of release without the site playbook. OVN 26.03 probes from another address."""
+    def play(name: str, **options: object) -> None:
+        site.play(name, "-e", json.dumps({"ovn_network_load_balancers": [{"network": "net1", "listen_address": "198.18.1.100", **options}]}))
+
+    def is_online() -> bool:
+        return [row["status"] for row in rows("ovn-sbctl", "Service_Monitor", "status")] == ["online"]
+
+    balancer = {"healthcheck": True, "backends": [{"name": "c3", "target_address": C3.address("inet")}],
+                "ports": [{"protocol": "tcp", "listen_port": "8099", "target_backend": ["c3"]}]}
+    server = "import socket, time; server = socket.create_server((str(), 8099)); time.sleep(3600)"
+    with background("host3", "backend", f"exec ip netns exec c3 python3 -c '{server}'"):
+        play("site.yml", **balancer)
+        assert comes_true(is_online, 120)
+        yield
+        play("drift.yml", **balancer)
+        assert comes_true(is_online, 120)
+        play("site.yml", state="absent")
 
 
 def test_check_mode_prints_the_plan(site: Site) -> None:
@@ -154,7 +177,7 @@ def test_open_vswitch_starts_forwarding_without_the_southbound_database(site: Si
 
 
 def test_rollback_after_the_conversion(site: Site) -> None:
-    with nothing_lost(), site.pings("rollback after the conversion"):
+    with health_check_adapted(site), nothing_lost(), site.pings("rollback after the conversion"):
         site.upgrade(rollback=True)
     site.assert_runs(site.release)
     assert new_port_works()
