@@ -16,6 +16,7 @@ from ..cluster.places import Places
 from ..cluster.schema import served_version
 from ..cluster.status import ask_status, read_storage
 from ..errors import OvnError, Refused, first_few
+from ..model.marks import NIC_NETWORK_MARK
 from ..ovsdb import operations as op
 from ..prerequisites import pinning
 from .system import run, wait_until_healthy
@@ -88,7 +89,14 @@ def _dropped_columns(backup: Path, tables: dict[str, Any]) -> list[str]:
         for transaction in transactions for table, rows in transaction.items() if not table.startswith("_")
         for row in rows.values() for column, value in row.items()
         if column not in tables.get(table, {}).get("columns", {}) and column != "status" and value not in ("", 0, ["set", []], ["map", []])
+        and not _is_automatic(table, column, row)
     })
+
+
+def _is_automatic(table: str, column: str, row: dict[str, Any]) -> bool:
+    """Return whether the collection sets a value only because the release supports it. It adapts such rows after a rollback."""
+    return ((table, column, row[column]) == ("DNS", "options", ["map", [["ovn-owned", "true"]]])
+            and NIC_NETWORK_MARK in dict(row.get("external_ids", ("map", ()))[1]))
 
 
 def convert(place: Places) -> None:

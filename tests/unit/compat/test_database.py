@@ -5,11 +5,15 @@
 
 from __future__ import annotations
 
+import subprocess
+
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.files import records
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl import splitting
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.kinds import KINDS
+from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.databases import _dropped_columns
 
 from ...support.northd import Northd
 from ..document.conftest import Site
@@ -53,6 +57,21 @@ def test_applying_the_same_input_performs_only_the_format_updates(release, site,
     info = site.info()
     assert info["drift"] == info["format_updates"] == []
     assert_as_recorded(release, run)
+
+
+@pytest.mark.parametrize("release", LATER[-1:], indirect=True)
+def test_only_a_users_own_use_of_a_newer_ovn_prevents_a_rollback(release, site, database, tmp_path):
+    def dropped():
+        (tmp_path / "copy").write_bytes(subprocess.check_output(["ovsdb-client", "backup", site.server.endpoint, site.server.database]))
+        (_model, oldest), *_rows = records(release.folder / "northbound.db")
+        return _dropped_columns(tmp_path / "copy", oldest["tables"])
+
+    site.apply(release.facts["document"])
+    if not any(row.get("options") for row in database.rows("DNS")):
+        pytest.skip("requires OVN 24.03")
+    assert dropped() == []
+    database.nbctl("create", "DNS", "options:ovn-owned=true")
+    assert dropped() == ["DNS.options"]
 
 
 def test_splitting_long_lists_is_a_format_update(release, site, database, monkeypatch):
