@@ -70,6 +70,7 @@ options:
   verify_chassis:
     description:
       - With O(step=verify), increment C(nb_cfg) and wait until ovn-northd and the chassis with these names have processed the change.
+        Also delete the RBAC permissions that no role has, so that ovn-northd creates and assigns them again.
     type: list
     elements: str
   pinned_chassis:

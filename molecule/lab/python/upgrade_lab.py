@@ -75,6 +75,8 @@ class Site:
                 assert ask(f"ovsdb-client needs-conversion unix:/run/ovn/ovn{short}_db.sock /usr/share/ovn/ovn-{short}.ovsschema") == "no"
         assert "overlay_upgrade" not in rows("ovn-nbctl", "NB_Global", "external_ids")[0]["external_ids"]
         assert gateway_members() == set(CHASSIS)
+        (role,) = rows("ovn-sbctl", "RBAC_Role", "permissions")
+        assert all(row["_uuid"] in role["permissions"] for row in rows("ovn-sbctl", "RBAC_Permission", "_uuid"))
 
 
 SITES = (

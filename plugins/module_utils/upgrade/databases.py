@@ -61,6 +61,22 @@ def record_pinned_chassis(northbound: Places, chassis: list[str]) -> None:
     transact(northbound, op.mutate("NB_Global", [], [["external_ids", "delete", pinning.KEY], ["external_ids", "insert", ["map", entries]]]))
 
 
+def unassigned_permissions(southbound: Places) -> dict[str, str]:
+    """Return the tables of the RBAC permissions that no role has, by UUID.
+
+    When ovn-northd 23.03 replaces a permission of another release, its role does not get the new row. All transactions of a chassis then
+    fail while it tries to write to that table.
+    """
+    permissions = transact(southbound, op.select("RBAC_Permission", [], ["_uuid", "table"]))
+    assigned = [uuid for role in transact(southbound, op.select("RBAC_Role", [], ["permissions"])) for _table, uuid in role["permissions"][1]]
+    return {row["_uuid"][1]: row["table"] for row in permissions if row["_uuid"] not in assigned}
+
+
+def delete_permissions(southbound: Places, uuids: list[str]) -> None:
+    """Delete RBAC permissions. ovn-northd creates and assigns those that it needs."""
+    transact(southbound, *(op.delete("RBAC_Permission", [op.by_uuid(uuid)]) for uuid in uuids))
+
+
 def needs_conversion(place: Places) -> bool:
     """Return whether the served schema differs from the schema file."""
     served, wanted = place.call("get_schema") or {}, json.loads(place.schema.read_bytes())

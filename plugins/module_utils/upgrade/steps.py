@@ -41,10 +41,12 @@ from .databases import (
     conversion_problems,
     convert,
     database_problems,
+    delete_permissions,
     needs_conversion,
     pinned_chassis,
     record_pinned_chassis,
     transact,
+    unassigned_permissions,
     wait_for_propagation,
 )
 from .system import HOST_ARGUMENTS, SYSTEMD, Progress, wait_until_healthy
@@ -328,7 +330,11 @@ class Host:
             self._wait(partial(database_problems, server, all_members=not self.params["rollback"]))
         self._probe_pinned_chassis()
         if self.servers and self.params["verify_chassis"] is not None and not self.check_mode:
-            wait_for_propagation(self.servers[0], self.servers[1], self.params["verify_chassis"], self.params["northd_version"])
+            northbound, southbound = self.servers
+            wait_for_propagation(northbound, southbound, [], self.params["northd_version"])
+            if lost := unassigned_permissions(southbound):
+                self._do(f"Renew the RBAC permissions for {', '.join(sorted(lost.values()))}", partial(delete_permissions, southbound, list(lost)))
+            wait_for_propagation(northbound, southbound, self.params["verify_chassis"], self.params["northd_version"])
 
     def finish(self) -> None:
         """Record that the upgrade is complete."""
