@@ -488,3 +488,395 @@ releases:
         name: lab
         namespace: null
     release_date: '2026-12-30'
+  0.4.0:
+    changes:
+      breaking_changes:
+      - Load balancers no longer check the health of a NIC with several chassis in
+        ``requested_chassis``, and warn about that. The check took a working backend
+        offline on every chassis but the first. Such a backend now always receives
+        traffic. To keep its health check, request only one chassis.
+      - Run ``site`` on all hosts of every site to install the underlay firewall.
+        Until then, ``status`` fails for hosts that forward packets, and ``drift``
+        can fail for any host. The firewall installs nftables and turns on connection
+        tracking. If a database relay, or a client without TLS, runs behind a NAT
+        bridge of an OVN host, first add its address to ``ovn_underlay_firewall_clients``.
+        To opt out, set ``ovn_underlay_firewall`` to ``false``.
+      - awx - run the ``awx`` playbook again to update the workflow. It then no longer
+        runs ``OVN drift``, so schedule that template to detect unmanaged rows.
+      - central role - if you set ``ovn_central_election_timer`` and later changed
+        the timer with ``ovs-appctl``, update or remove the variable. The role now
+        applies it to both databases. Without the variable, a cluster keeps its timer.
+      - central, interconnect, lxd and pki roles - if your own play uses the ``free``
+        or ``host_pinned`` strategy, set its ``strategy`` to ``linear``. The roles
+        now fail instead of restarting or changing cluster members, or creating CAs,
+        on several hosts at once.
+      - chassis role - if a gateway is also a central host and you set ``remote_probe_interval``
+        to 60000, as ``site`` used to recommend, set it to 5000. The higher value
+        can delay a failover by two minutes.
+      - containers role - running containers keep their routing rules. After the first
+        ``site`` run, restart those that set their own default route, such as VPN
+        clients. ``status`` warns about a tunnel that is still bypassed.
+      - metrics role - to get the new alerts, run ``site`` and copy ``ovn.rules.yml``
+        to Prometheus again.
+      - network - new router policies at priorities 1 and 2 drop packets for the uplink's
+        routes that the router would send back to the uplink. If your own policies
+        handle such packets, give them priority 3 or higher.
+      - network - on a managed bridge, NAT also covers the internal routes of NICs.
+        If you route such a prefix on the host yourself and need its source addresses,
+        set ``ipv4_nat_routes`` or ``ipv6_nat_routes`` to false on the network.
+      - network - the next run updates the rows of existing networks without closing
+        connections. Update the collection on all controllers, because an earlier
+        release does not know the new rows.
+      - network - with multicast snooping, OVN now sends IGMP and MLD queries. To
+        rely on another querier, set ``other_config:mcast_querier=false`` on the network's
+        switch.
+      - network role - if your site has only two chassis and both are gateways, set
+        ``ovn_max_gateways`` to 1. Otherwise, a crash of either host still stops external
+        traffic, and ``site`` warns about it.
+      - network role - in an IPv4-only network with Docker or Podman NICs or pools,
+        names also have an IPv4-mapped address. Connections still use IPv4. In scripts,
+        use ``getent ahostsv4`` and ``ping -4``, or set ``dns_ipv4_mapped`` to false
+        on the network.
+      - network role - the next run adds a witness to existing networks with exactly
+        two gateways, so a third chassis loads their flows. To prevent this, set ``ovn_gateway_witness``
+        to ``false``.
+      - playbooks - a configured strategy, such as Mitogen's, no longer applies. The
+        playbooks always use ``linear``, because ``free`` and ``host_pinned`` could
+        restart several database servers at once.
+      - playbooks - a run now fails before any change if all hosts of ``ovn_gateways``
+        or ``ovn_interconnect_gateways`` have vanished from the inventory, as hosts
+        that are disabled in AWX do, instead of making other chassis gateways. Add
+        the hosts again, list the new gateways, or set ``ovn_deployment_force``.
+      - playbooks - a run now fails before any change if the managed databases serve
+        only chassis that the inventory lacks. A copied inventory that still named
+        the original's central hosts could overwrite the original's networks and ACLs.
+        If you replaced all chassis, decommission the old ones, or set ``ovn_deployment_force``.
+      - site playbook - ``ovn_serial`` now also takes effect in the inventory. Remove
+        it there if you do not want batches.
+      - site playbook - if it warns that an uplink's range contains a host's own address,
+        exclude that address from the range. A router that already has the address
+        keeps it until then.
+      - site playbook - if you used ``ovn_serial`` with release 0.3.0 and ansible-core
+        2.21 or later, hosts may have been skipped. The next run applies what they
+        missed, so preview it.
+      - site playbook - pass ``ovn_central_group`` and ``ovn_chassis_group`` with
+        ``-e`` or in the ``vars`` of an import. If setting them in the inventory would
+        skip hosts, the run now fails.
+      - site playbook - to leave out hosts, use ``--limit`` instead of a ``when``
+        condition on the import. A skipped host now fails the run.
+      - status playbook - it now fails if OVN does not answer DHCP or an instance's
+        name, if another device answers for a listen address, or if the router probe
+        is lost inside the gateway host. Follow the printed remedy, or exclude the
+        check with ``ovn_status_ignore``.
+      - status playbook - it now fails if no configured DNS server answers, or if
+        a target answers only small pings. Correct ``dns_nameservers`` or the MTU,
+        or add ``resolver-down`` or ``packet-size`` to ``ovn_status_ignore``. It also
+        sends DNS queries and pings with the addresses of instances, and pings the
+        default gateway of a host with a managed bridge. To prevent that, use ``ovn_status_skip``
+        or ``ovn_status_probe_routers``.
+      - status playbook - the playbook now fails if a firewall drops the packets on
+        an uplink's Linux bridge, or if the uplink's port has left that bridge. Follow
+        the printed remedy, or exclude the check with ``ovn_status_ignore``.
+      - status playbook - the playbook now fails if a managed bridge is down or has
+        lost its NAT rules, IP forwarding or dnsmasq, or if a firewall blocks the
+        bridge or a published port for all clients. Earlier releases only warned about
+        these outages. Resolve such warnings before you update. The checks keep the
+        IDs ``bridge-drift``, ``bridge-firewall`` and ``published-port-firewall``,
+        so ``ovn_status_ignore`` still applies.
+      - uplink - ``docker_firewall`` and ``ovn_docker_firewall`` also apply to an
+        uplink on an existing Linux bridge. They accept all packets that enter and
+        leave through that bridge, including those of other virtual machines. If you
+        relied on Docker's firewall to block some of them, add rules to ``DOCKER-USER``.
+      - validate playbook - it now rejects more of the input that ``site`` rejects,
+        and inventory files that Ansible parses only partly. Run it once before you
+        update your CI jobs. Also update scripts that match the option paths in the
+        errors of ``site``.
+      bugfixes:
+      - An error no longer ends with "Nothing was changed" if earlier tasks of the
+        run made changes.
+      - awx - no longer turn on a prompt for variables that an administrator turned
+        off, unless the workflow needs it.
+      - awx - the workflow verifies with a dry run of ``site`` that has the same limit
+        and tags. The former verification failed after a correct partial run, and
+        passed even if host settings differed.
+      - central role - ``ovn_central_election_timer`` also applies to an existing
+        cluster.
+      - chassis role - a gateway that boots after a crash no longer attracts traffic
+        while ovn-controller has not started.
+      - chassis_membership, decommission - no longer time out when a dead host is
+        forced out as the last gateway of a network.
+      - cluster_member, pki_authority - warn if ``election_timer`` or ``valid_days``
+        has no effect on an existing cluster or CA.
+      - containers role - a container that an update tool recreated with the MAC address
+        of its predecessor starts with any address of the pool.
+      - containers role - a container's own default route is obeyed, and ``status``
+        does not report it as an error.
+      - containers role - an undeclared ``--ip`` is no longer reported as a full pool.
+      - drift - no longer fail because of resources that have another origin, such
+        as ``ovn_extra`` or your own tasks, or because of resources and chassis in
+        ``ovn_prune_ignore``. The report names what it did not compare. The ``drift_info``
+        module still compares all resources.
+      - explain playbook - do not report that a chassis outside the traced path cannot
+        be inspected.
+      - network - a router without an IPv6 uplink advertises a low preference if the
+        network has external interfaces or tunnels.
+      - network - keep the DHCP options and router advertisement settings that the
+        network does not manage.
+      - network - packets for a closed port of a forward, or for an unused address
+        in the uplink's routes, no longer loop between router and uplink.
+      - network - the router follows an IPv4 address that moves between instances,
+        even if it is not in ``shared_addresses``.
+      - network - with multicast snooping, members no longer lose their groups after
+        five minutes.
+      - network, network_acl, networks - a configuration with ``renamed_from`` passes
+        ``validate`` and can be applied to empty databases.
+      - network_nic, networks - a new NIC whose derived MAC address is in use gets
+        another one instead of an error. Existing NICs keep theirs.
+      - networks - a boolean in an integer option no longer makes the stored configuration
+        unreadable.
+      - networks, validate - a forward or pool may name an instance that is listed
+        as absent, also on empty databases. A deployed pool that names an unknown
+        instance causes a warning.
+      - networks_info, chassis_info, reachability and the event source - a port that
+        works on the second or a later one of its requested chassis is no longer reported
+        as down.
+      - nic, uplink - harmless values of ``rp_filter`` and ``forwarding``, which udev
+        and Docker set at boot, no longer count as drift.
+      - playbooks - a template in the argument of one playbook, such as ``ovn_central_backup_name``,
+        no longer stops the other playbooks.
+      - playbooks - every playbook can be imported with a ``when`` condition that
+        is false.
+      - reachability - a working load balancer with several backends no longer fails
+        its expectation in a network with ``ipv4_l3only`` or ``ipv6_l3only`` and port
+        security.
+      - reachability - on OVN 22.03, large expectations and those from a backend to
+        its own listen address no longer fail with a database error.
+      - reachability - trace connections from a host on the uplink into a NAT network,
+        and detect a link-local NAT address.
+      - roles - with ``ovn_pypi_libraries``, a damaged installation is replaced, and
+        a new one is written to disk before it is used.
+      - site - a router, NIC, forward, load balancer or automatic subnet no longer
+        gets a host's own address. ``site`` and ``validate`` warn about ranges, subnets
+        and listen addresses that contain one.
+      - site playbook - with ansible-core 2.21 and later, ``ovn_serial`` no longer
+        skips hosts while reporting success.
+      - site, instances and upgrade playbooks - fail if planned work did not run.
+      - site, validate - detect a partly parsed inventory file even if it is the only
+        one. ``validate`` fails, and ``site`` warns and removes nothing.
+      - status - no longer suggest decommissioning a chassis in ``ovn_prune_ignore``.
+      - status playbook - drift of one NIC or network no longer hides the offline
+        backends and lost pings of others, and a fault beyond the uplink no longer
+        hides lost pings between instances. ``backend-offline`` names the instance.
+      - status playbook - fail if the router probe is lost in the uplink's bridges,
+        or in the routing or NAT of a host with a managed bridge. Such a packet was
+        reported as answered, or as having reached the uplink.
+      - status playbook - the remedy of ``chassis-database`` covers a central host
+        whose address has changed.
+      - udp_flush - with Open vSwitch before 3.1, as on Ubuntu 22.04, a changed UDP
+        forward or floating IP deleted all tracked connections of every chassis. The
+        module now deletes nothing there, and warns.
+      - upgrade playbook - a DNS option that the collection sets by itself no longer
+        prevents a rollback to a release before OVN 24.03.
+      - upgrade playbook - with RBAC, a rollback to OVN 23.03 no longer leaves the
+        chassis without permission to report health checks, BFD sessions, multicast
+        groups and learned MAC addresses. A chassis that tried to report them could
+        not write to the database at all.
+      - uplink - an uplink returns when its parent is recreated, for example by ``systemctl
+        restart networking``. The next run updates the uplink's unit without interrupting
+        traffic.
+      - validate - accept ``ovn_extra`` as a YAML string, as ``site`` does.
+      - validate - report the warnings of ``site`` about ACL rules, addresses, chassis
+        settings, and external ports, and its errors for duplicate interfaces in a
+        namespace, managed bridges, bonds, patch ports and ``ovn_serial``.
+      - validate - with ``ovn_validate_expectations=required``, fail if ``ovn_expectations``
+        is misspelt, and warn if it is empty.
+      minor_changes:
+      - A task sends only the files that its module can import, instead of the code
+        of all modules.
+      - Add JSON Schemas in ``docs/schemas``, with which editors complete, describe
+        and check inventories, ``group_vars`` and ``host_vars``.
+      - Errors suggest the right option for common guesses such as ``uplink``, ``subnet``,
+        ``mac`` and ``port``.
+      - The collection no longer installs an import hook or changes the garbage collection
+        settings of Ansible's main process.
+      - The manual shows how Ansible reaches instances through a jump namespace.
+      - awx - add the job template ``OVN validate``.
+      - chassis_membership - move networks to their cold standbys, replace witnesses,
+        and add the option ``keep_witness``.
+      - chassis_membership_info - return the ``tunnel_addresses`` of all chassis.
+      - chassis_membership_info, networks_info - return the cold standbys and the
+        witness of each network.
+      - cluster_member - the new option ``update_election_timer`` changes the timer
+        of a running cluster.
+      - containers role - after ``docker system prune``, restarting ``overlay-ovn-docker-networks.service``
+        restores the networks. Podman has ``overlay-ovn-podman-networks.service``.
+      - containers role - new automatic addresses avoid the whole ``ipv4_range`` of
+        a pool, so that the pool can grow. Existing NICs keep their addresses. The
+        ``networks`` module has the new option ``reserved_ranges`` for this.
+      - containers role - one unit per pool recreates its interfaces at boot, and
+        SSH no longer waits for a Docker pool. The next run replaces the units of
+        the single addresses while the containers keep running.
+      - dhcp_options, topology - warn about a change to a DHCP option that a network
+        manages.
+      - dns_zone role - with ``ovn_dns_auto_update``, ``site`` deploys the DNS servers,
+        the playbooks that change instances update the records, ``rotate`` replaces
+        the servers' certificates, and ``status`` checks the zones.
+      - drift playbook - name the interface settings that differ.
+      - instance_nic role - the ``host`` of a virtual machine can be a list. It can
+        then migrate between these hosts, or start on another one after a crash, without
+        a playbook run. ``status`` shows where it is, and has the new check ``nic-multiple-hosts``.
+      - lab playbooks - the router answers DNS queries, also at the addresses in ``dns_nameservers``.
+      - metrics role - add metrics for gateways and load balancer backends, and the
+        alerts ``OVNNetworkWithoutGateway``, ``OVNGatewayMissing``, ``OVNGatewayDemoted``,
+        ``OVNBackendOffline`` and ``OVNLoadBalancerDown``.
+      - network - add ``ipv4_dhcp_options`` and ``ipv6_dhcp_options`` for further
+        DHCP options, such as those for PXE.
+      - network - add ``ipv4_nat_routes`` and ``ipv6_nat_routes``, which apply NAT
+        to the internal routes of NICs, and warn about untranslated routes.
+      - network - add the uplink options ``ipv4_subnet`` and ``ipv6_subnet`` for a
+        gateway that is link-local or outside the subnet.
+      - network - warn about unrequested router advertisements on external interfaces
+        and tunnels, a link-local NAT address, many ephemeral listen ports on a NAT
+        address, and ``arp_proxy`` before OVN 23.06.
+      - network - with the new option ``dns_ipv4_mapped``, programs that use musl,
+        as on Alpine Linux, resolve the names of instances that have no IPv6 address.
+      - network role - ``ovn_max_gateways`` can be 1. The other gateway hosts are
+        then cold standbys, to which ``evacuate``, ``decommission`` and ``upgrade``
+        move the networks.
+      - network role - a third chassis becomes the witness of each network with exactly
+        two gateways, so that the crash of one gateway no longer takes the network
+        offline.
+      - network role - add ``ovn_gateway_detection_time``, which sets how soon BFD
+        detects a crashed gateway.
+      - network, networks - add the options ``chassis_standby`` and ``chassis_witnesses``.
+      - network_acl, networks, site, validate - warn if an empty list of sources,
+        destinations or ports makes an ACL rule match everything.
+      - networks - add ``prune.report_all``, which also returns ignored resources
+        and those of other origins.
+      - networks - add the option ``host_addresses``, which lists addresses that must
+        not be allocated.
+      - networks_info - return ``requested_chassis`` and ``bindings`` for a NIC with
+        several requested chassis.
+      - networks_info - return each network's DHCP versions, DNS domain and DNS servers
+        in ``services``.
+      - nic, nics - add the option ``warn_if_missing``.
+      - playbooks - warn in AWX if a fetched backup or another output file is written
+        to the job's temporary directory.
+      - playbooks and high-level modules - fail instead of reverting rows that a later
+        release stored in a newer format. ``ovn_allow_downgrade`` overrides this.
+      - roles - cloud servers whose ``ansible_host`` is a translated public address
+        no longer need ``ovn_central_address`` and ``ovn_encap_ip``. They use their
+        default IPv4 address. Deployed hosts keep their addresses.
+      - site - with ``ovn_plan_verify``, a dry run fails if it finds changes.
+      - site and status playbooks - report a firewall that drops the packets on an
+        uplink's Linux bridge (``uplink-firewall``), a port that has left that bridge
+        (``uplink-down``), and a host that ignores router advertisements because of
+        a managed bridge (``bridge-host-ipv6``).
+      - site playbook - ``ovn_host_firewall`` adds the rules that OVN hosts, managed
+        bridges and published ports need to ufw or firewalld.
+      - site playbook - ``ovn_package_holds`` holds the OVN and Open vSwitch packages,
+        so that only the ``upgrade`` playbook updates them.
+      - site playbook - delete the wrong MAC bindings that ``drift`` reports for the
+        inventory's routers. The ``networks`` module has the new option ``delete_wrong_mac_bindings``
+        for this.
+      - 'site playbook - with ``ovn_uplink_failover: true``, networks move to another
+        gateway when an uplink loses its carrier.'
+      - site, validate - errors name the inventory file and line, and hide vault values.
+        ``site`` reports the paths of the inventory, such as ``ovn_instances[3].nics[0]``,
+        instead of those of its modules.
+      - site, validate - warn about resource lists that differ between hosts or replace
+        each other, unknown keys in ``ovn_uplink_parents``, misspelt groups, variables
+        such as ``ovn_ipsec_enabled``, and ports that YAML reads in base 60.
+      - status and validate playbooks - report which host's crash would take which
+        networks offline. The ``site`` playbook warns about a layout that looks redundant
+        and is not.
+      - status playbook - ``backend-offline`` names the load balancer, and says when
+        it has no backend left.
+      - status playbook - ``ovn_status_gateway_answers`` makes a silent gateway an
+        error. ``uplink-gateway`` no longer warns about a router that ignores all
+        ARP probes, because ``router-path`` tells whether it is down.
+      - status playbook - test DHCP, instance names, DNS servers and full-size packets
+        for each network and host, also for virtual machines (``dhcp-failed``, ``name-failed``,
+        ``resolver-down``, ``resolver-unconfirmed``, ``packet-size``), and report
+        another device that answers for a listen address (``address-conflict``).
+      - undo and central_restore playbooks - update the published ports of the gateway
+        hosts to match the restored forwards.
+      - upgrade playbook - adapt the stored networks to the new release of OVN, so
+        that ``site`` need not run afterwards. The ``networks`` module has the new
+        option ``refresh`` for this.
+      - validate - add ``ovn_validate_strict``, which makes warnings fail, and ``ovn_validate_accepted_warnings``.
+      release_summary: This release makes sites of two or three hosts more reliable,
+        with gateway witnesses, cold standbys and optional failover when an uplink
+        loses its carrier. On request, ``site`` opens the required ports in ufw and
+        firewalld (``ovn_host_firewall``), holds the OVN packages (``ovn_package_holds``)
+        and keeps DNS zones up to date (``ovn_dns_auto_update``). It also changes
+        the election timer of a running cluster, and finds the addresses of cloud
+        servers behind NAT. ``upgrade`` adapts the networks to the new OVN release,
+        ``undo`` and ``central_restore`` update published ports, ``status`` tests
+        DHCP, DNS and packet sizes, and tasks send less code to the hosts. ``validate``
+        finds more errors and names their file and line, and ``ovn_serial`` no longer
+        skips hosts with ansible-core 2.21 and later. A security fix keeps instances
+        and containers behind a NAT bridge from sending packets into other networks,
+        and takes effect when you run ``site`` on all hosts. Read the porting guide
+        first. The update procedure is in ``docs/docsite/rst/guide_installation.rst``.
+      security_fixes:
+      - An instance behind a managed NAT bridge, or a container or VM behind any other
+        masquerading bridge of an OVN host, could use its host's address to send tunnel
+        packets into any network. It could also reach the cluster ports and, without
+        TLS, the databases. The new role ``underlay_firewall``, which ``site`` and
+        the ``chassis`` role apply by default, drops this traffic.
+    fragments:
+    - 0.4.0.yml
+    - batches.yml
+    - container-habits.yml
+    - converged.yml
+    - editor-schemas.yml
+    - explain-skipped-hosts.yml
+    - failure-detection.yml
+    - follow-up-work.yml
+    - gateway-witness.yml
+    - home-server.yml
+    - host-chores.yml
+    - host-lists.yml
+    - input-warnings.yml
+    - minimum-releases.yml
+    - outages.yml
+    - payload.yml
+    - rollback.yml
+    - service-probes.yml
+    - site-guards.yml
+    - underlay-firewall.yml
+    - validate-agreement.yml
+    - workload-traffic.yml
+    modules:
+    - description: Update the DNS zones that NSD serves (internal)
+      name: _dns_zones
+      namespace: ''
+    - description: Allow the traffic of OVN in ufw and firewalld (internal)
+      name: _host_firewall
+      namespace: ''
+    - description: Hold the OVN and Open vSwitch packages (internal)
+      name: _package_holds
+      namespace: ''
+    - description: Keep masqueraded traffic from the ports of OVN hosts (internal)
+      name: _underlay_firewall
+      namespace: ''
+    - description: Move gateways away from an uplink that has lost its carrier (internal)
+      name: _uplink_failover
+      namespace: ''
+    objects:
+      role:
+      - description: Allow the traffic of OVN in ufw and firewalld
+        name: host_firewall
+        namespace: null
+      - description: Hold the OVN and Open vSwitch packages
+        name: package_holds
+        namespace: null
+      - description: Keep masqueraded traffic from the tunnel and database ports of
+          OVN hosts
+        name: underlay_firewall
+        namespace: null
+      - description: Move gateways away from an uplink that has lost its carrier
+        name: uplink_failover
+        namespace: null
+    release_date: '2026-12-31'
