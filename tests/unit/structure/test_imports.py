@@ -115,7 +115,7 @@ ALLOWED = {
     # RAFT membership, database files and backups
     "cluster": "errors finding firewall ovsdb model/marks",
     # Package installation, daemon restarts and schema conversion on a host. plugins/plugin_utils/upgrade/planner.py plans their order.
-    "upgrade": "features/units prerequisites/pinning errors ovsdb cluster pki health",
+    "upgrade": "features/units prerequisites/pinning errors ovsdb cluster pki health model/marks",
     # Keys, certificates and CAs
     "pki": "errors ovsdb",
     # All certificates of a host in one module run

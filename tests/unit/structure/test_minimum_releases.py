@@ -34,6 +34,7 @@ GUARDED_COLUMNS = {
     "plugins/plugin_utils/eda/events.py": {"Port_Binding.additional_chassis"},
     "reach/placement.py": {"Port_Binding.additional_chassis"},
     "tasks/networks_info.py": {"Port_Binding.additional_chassis"},
+    "upgrade/databases.py": {"DNS.options"},
 }
 OPTIONS_OF_OTHER_PROGRAMS = {"system/repositories.py": {"--config-file"}}
 
