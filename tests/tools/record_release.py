@@ -28,6 +28,7 @@ from pyroute2 import netns
 from ..support.chassis import Vswitchd
 from ..support.northd import Northd
 from ..support.servers import Server
+from ..unit.compat.conftest import WITHOUT_DATABASE
 from ..unit.features.interconnect.conftest import Site, eventually
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -100,6 +101,11 @@ class Recorder:
             self.facts["document"][kind] += resources
         if (self.source / "plugins/modules/udp_flush.py").exists():
             self._add_format_5(self.facts["format_5"])
+        self.has_format_6 = (self.source / "roles/host_firewall").exists()
+        if self.has_format_6:
+            for kind, resources in self.facts["format_6"]["document"].items():
+                self.facts["document"][kind] += resources
+            self.format_4["host_tasks"] += self.facts["format_6"]["host_tasks"]
 
     def _add_format_5(self, added: dict) -> None:
         nics = [{**added["pool_nic"], "instance": f"apps-10-10-0-{number}", "ipv4_address": f"10.10.0.{number}"} for number in range(65, 115)]
@@ -130,7 +136,10 @@ class Recorder:
         self.run("networks", **self.facts["document"], **({"origin": "inventory"} if has_origins else {}))
         self.run("topology", topology=self.facts["topology"], owner="topology", wait="sb")
         self.facts["before_evacuation"] = self.run("networks_info")["networks"]
+        # A cold standby takes over only while it is registered.
+        subprocess.run(["ovn-sbctl", "chassis-add", "host1", "geneve", "198.18.0.11"], check=True)
         self.run("chassis_membership", name="host2", state="evacuated", force=True)
+        subprocess.run(["ovn-sbctl", "chassis-del", "host1"], check=True)
         self.facts["networks_info"] = self.run("networks_info")
         self.facts["topology_info"] = self.run("topology_info", owner="topology")
         self.save(server, "northbound.db")
@@ -145,6 +154,11 @@ class Recorder:
         for module, change in self.facts["changes"]:
             self.run(module, **change, backup=True, backup_dir=self.output / "undo", owner="topology" if module == "topology" else "ansible")
         self.save(server, "changed.db")
+        if self.has_format_6:
+            (services := self.output / "services").mkdir()
+            subprocess.run([sys.executable, ROOT / "tests/tools/record_services.py", services], env={**os.environ, "PYTHONPATH": str(self.work)}, check=True)
+            make_relocatable(services, "@ROOT@")
+            self.save(server, "demoted.db")
 
     def _start_host(self, stack: ExitStack, setup: list[str]) -> Server:
         """Enter a new network namespace, and start Open vSwitch in it."""
@@ -180,7 +194,7 @@ class Recorder:
         (root / "units").mkdir(parents=True)
         server = self._start_host(stack, self.format_4["host_setup"])
         for module, options in self.format_4["host_tasks"]:
-            self.run(module, root, **options, **({} if module == "published_ports" else {"ovs_connection": [server.endpoint]}))
+            self.run(module, root, **options, **({} if module in WITHOUT_DATABASE else {"ovs_connection": [server.endpoint]}))
         for record in (root / "etc/containers").glob("*.json"):
             stack.callback(netns.remove, json.loads(record.read_text())["netns"])
         subprocess.run([sys.executable, "-c", DOCKER_NETWORK, root], env={**os.environ, "PYTHONPATH": str(self.work)}, check=True)

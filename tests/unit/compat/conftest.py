@@ -20,13 +20,17 @@ from ..host.conftest import host, namespaces, southbound  # noqa: F401, pylint: 
 DATA = Path(__file__).parent / "data"
 FIRST = "7779d40"
 # The first release had no undo history, backups or PKI.
-LATER = ["1ff2070", "f515c0d5", "0c3bb8c4", "7b11b832"]
+LATER = ["1ff2070", "f515c0d5", "0c3bb8c4", "7b11b832", "32d0acce"]
 # The releases that have origins, interconnection, upgrades and optional features.
 WITH_FEATURES = LATER[1:]
 # The releases that have port security, migrations, published ports and container drivers.
 WITH_CONTAINERS = LATER[2:]
 # The releases that have shared external switches and container pools.
 WITH_POOLS = LATER[3:]
+# The releases that have witnesses, cold standbys, uplink failover, the underlay firewall and records of other host features.
+WITH_RESERVES = LATER[4:]
+# The recorded host modules that have no option ovs_connection.
+WITHOUT_DATABASE = ("published_ports", "_underlay_firewall")
 
 
 @dataclass

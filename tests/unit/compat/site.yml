@@ -201,6 +201,28 @@ format_5:
         guest_config: {addresses: [10.10.0.65/24], routes: [{to: 0.0.0.0/0, via: 10.10.0.1}]}
         wait: false
 
+# Since 0.4.0: witnesses, cold standbys, DHCP options, NICs with several hosts and the underlay firewall. The recorder evacuates host2.
+# tests/tools/record_services.py adds a failed uplink and the records of other host features.
+format_6:
+  document:
+    networks:
+      - name: boot
+        network: UPLINK
+        chassis: [host1, host3]
+        chassis_witnesses: [host4, host5]
+        ipv4_address: 10.13.0.1/24
+        ipv4_nat: true
+        ipv4_nat_routes: true
+        ipv4_dhcp_options: {bootfile_name: pxelinux.0, ntp_server: 10.13.0.5}
+        ipv6_address: none
+        dns_zone_forward: [lab.example]
+      - {name: cold, network: UPLINK, chassis: [host2], chassis_standby: [host1], ipv4_address: 10.14.0.1/24, ipv4_nat: true,
+         ipv6_address: none}
+    network_nics:
+      - {network: boot, instance: vm2, ipv4_address: 10.13.0.12, requested_chassis: "host1,host3", ipv4_routes: [10.22.0.0/24]}
+  host_tasks:
+    - [_underlay_firewall, {hosts: [198.18.0.11, 198.18.0.12], clients: [198.18.0.20], ports: [6081/udp, 6642/tcp]}]
+
 # Only 7779d40 accepted all of these.
 questionable:
   uplinks:

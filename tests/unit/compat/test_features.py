@@ -68,5 +68,6 @@ def test_recorded_features_belong_to_their_inventories(release: Release, run: Ru
                   for origin in ("inventory", "team b"))
     assert [step.options["pattern"] for step in own if step.options] == lines[:-1]
     assert [step.role for step in own if not step.options] == [line for line in lines if "metrics" not in line]
-    # IPsec belongs to the whole site.
-    assert [step.options.get("pattern", step.role) for step in other] == ["ipsec", "ipsec", lines[-1]]
+    # These features belong to the whole site. Each has a step for its role and one for its record.
+    shared = [line for line in lines if line in ("underlay_firewall", "ipsec") for _step in range(2)]
+    assert [step.options.get("pattern", step.role) for step in other] == [*shared, lines[-1]]

@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.splitting 
 
 from ...support.chassis import Vswitchd
 from ...support.host_system import forwarding, sh, start
-from .conftest import WITH_CONTAINERS, WITH_POOLS
+from .conftest import WITH_CONTAINERS, WITH_POOLS, WITH_RESERVES, WITHOUT_DATABASE
 from .test_host import interfaces
 
 pytestmark = pytest.mark.once
@@ -78,7 +78,7 @@ def tasks(release, host, monkeypatch):
     daemon = Vswitchd(host.folder, release.schemas, host.server)
     try:
         start(host)
-        yield [(module, options if module == "published_ports" else {**options, "ovs_connection": [host.server.endpoint]})
+        yield [(module, options if module in WITHOUT_DATABASE else {**options, "ovs_connection": [host.server.endpoint]})
                for module, options in facts["host_tasks"][1:]]
     finally:
         daemon.stop()
@@ -99,6 +99,9 @@ def test_a_recorded_host_serves_containers_and_can_be_cleaned_up(release, host, 
         podman_plugin.teardown(*pooled)
         reserved = find_nic("docker", "secure", ["s3"], project="shop")
         assert (reserved.compose_project, reserved.order, reserved.isolated) == ("shop", 1, True)
+    if release.name in WITH_RESERVES:
+        assert "198.18.0.12" in sh("nft list table inet overlay_ovn_underlay")
+        assert run("_underlay_firewall", **{**dict(tasks)["_underlay_firewall"], "hosts": []}, keep_hosts=True)["hosts"] == ["198.18.0.11", "198.18.0.12"]
 
     links = interfaces()
     for module, options in tasks:
