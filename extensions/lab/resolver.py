@@ -24,7 +24,7 @@ def serve(addresses: list[str]) -> None:
         for server in select.select(servers, [], [])[0]:
             with suppress(OSError, ValueError):
                 query, client = server.recvfrom(4096)
-                question = query[12:query.index(0, 12) + 5]
+                question = query[12 : query.index(0, 12) + 5]
                 server.sendto(query[:2] + bytes([0x80 | query[2] & 1, 0x83, 0, 1]) + bytes(6) + question, client)
 
 

@@ -25,7 +25,11 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
         super().run(tmp, task_vars)
         options, recorder = self._task.args, Recorder(self._task, task_vars)
-        if options["module"] == "gather_facts" and C.DEFAULT_GATHERING == "smart" and (task_vars or {}).get("ansible_facts", {}).get("module_setup"):
+        if (
+            options["module"] == "gather_facts"
+            and C.DEFAULT_GATHERING == "smart"
+            and (task_vars or {}).get("ansible_facts", {}).get("module_setup")
+        ):
             return {"changed": False}  # like a play's own fact gathering
         subsets = (options.get("args") or {}).get("gather_subset")
         if subsets and set(subsets) <= set(run_state.load(run_state.GATHERED.of(recorder.host), [])):

@@ -27,7 +27,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         result = {**super().run(tmp, task_vars), "changed": False}
         host = self._task.delegate_to
-        newest = {name: RECORDS[name] for name in sorted(RECORDS)[-int(self._task.args["keep"]):]}
+        newest = {name: RECORDS[name] for name in sorted(RECORDS)[-int(self._task.args["keep"]) :]}
         if host in FAILED or host in STORED and STORED[host].issuperset(newest):
             return result
         task = subtask(self, "overlay.ovn.undo_history", {**self._task.args, "records": newest, "export": True})

@@ -66,7 +66,7 @@ class ActionModule(ActionBase):
         """`settings` returns the settings of the host, according to the facts gathered so far."""
         host, names, install = settings(), plain(self._task.args.get("names", [])), self._task.args.get("install", True)
         central, chassis = host.central_packages, host.chassis_packages
-        for_central, for_chassis = (bool(own) and names[:len(own)] == own for own in (central, chassis))
+        for_central, for_chassis = (bool(own) and names[: len(own)] == own for own in (central, chassis))
         if "os_family" not in host.facts:
             module("ansible.builtin.setup", gather_subset=["!all", "min"])
             host = settings()
@@ -85,7 +85,7 @@ class ActionModule(ActionBase):
         # The default packages depend on these facts, which the task did not have when its arguments were evaluated.
         host = settings()
         if for_central or for_chassis:
-            names = [*host.central_packages, *names[len(central):]] if for_central else [*host.chassis_packages, *names[len(chassis):]]
+            names = [*host.central_packages, *names[len(central) :]] if for_central else [*host.chassis_packages, *names[len(chassis) :]]
         run_state.save(key, host.installed)
         return self._apply(module, host, names, sorted(unwanted.intersection(host.installed))) if install else {"changed": False}
 
@@ -102,9 +102,11 @@ class ActionModule(ActionBase):
 
     def _install(self, module: Callable[..., Result], host: Host, names: list[str]) -> Result:
         if host.family not in host.supported_families:
-            raise PlanError(f"No package list is defined for the distribution {host.family}. Set ovn_distribution to the closest of "
-                            f"{', '.join(host.supported_families)}, or install the packages yourself and set ovn_manage_packages: false. "
-                            "Nothing was changed on this host.")
+            raise PlanError(
+                f"No package list is defined for the distribution {host.family}. Set ovn_distribution to the closest of "
+                f"{', '.join(host.supported_families)}, or install the packages yourself and set ovn_manage_packages: false. "
+                "Nothing was changed on this host."
+            )
         if self._task.check_mode:
             return {"changed": True}
         try:

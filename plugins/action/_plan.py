@@ -39,10 +39,16 @@ class ActionModule(ActionBase):
         result = {**super().run(tmp, task_vars), "changed": False}
         options = plain(self._task.args)
         file, _dot, function = options.pop("step").rpartition(".")
-        context = Context(Site(Variables(task_vars or {}, self._templar)), partial(self._run_module, task_vars or {}, result), options,
-                          tags=list(self._task.tags), with_defaults=lambda name, arguments: self._subtask(name, arguments).args,
-                          play_variables=self._task.get_play().vars, concurrent_strategy=self._concurrent_strategy(),
-                          extra_variables=list(load_extra_vars(self._loader)))
+        context = Context(
+            Site(Variables(task_vars or {}, self._templar)),
+            partial(self._run_module, task_vars or {}, result),
+            options,
+            tags=list(self._task.tags),
+            with_defaults=lambda name, arguments: self._subtask(name, arguments).args,
+            play_variables=self._task.get_play().vars,
+            concurrent_strategy=self._concurrent_strategy(),
+            extra_variables=list(load_extra_vars(self._loader)),
+        )
         messages = context.messages = Messages(context.site, self._loader, self._task)
         try:
             require_started(context.site)
@@ -68,7 +74,11 @@ class ActionModule(ActionBase):
         """Return the play's strategy, unless it is known to keep the hosts in step or each batch has only one host."""
         play = self._task.get_play()
         name = str(self._templar.template(play.strategy))
-        return "" if name.rpartition(".")[2] in LINEAR_STRATEGIES or plain(self._templar.template(play.serial)) in (1, "1", [1], ["1"]) else name
+        return (
+            ""
+            if name.rpartition(".")[2] in LINEAR_STRATEGIES or plain(self._templar.template(play.serial)) in (1, "1", [1], ["1"])
+            else name
+        )
 
     def _run_module(self, task_vars: dict[str, Any], own_result: Result, name: str, arguments: Mapping[str, Any]) -> Result:
         """Run a module in check mode, and pass its warnings and the discovered Python interpreter on to `own_result`."""

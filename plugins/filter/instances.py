@@ -20,8 +20,10 @@ def instance_addresses(info: dict, instance: str, name: str | None = None) -> li
 
 
 def port_name(instance: str, network: str, name: str = ETH0, networks: list[dict] | None = None) -> str:
-    named = [{key: str(value) for key, value in each.items() if key in ("name", "base_name", "renamed_from") and value is not None}
-             for each in networks or []]
+    named = [
+        {key: str(value) for key, value in each.items() if key in ("name", "base_name", "renamed_from") and value is not None}
+        for each in networks or []
+    ]
     return port(base_names(named, {}), str(network), instance, name)
 
 

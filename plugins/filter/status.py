@@ -20,8 +20,16 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.support import support
 
 
-def site_status(info: Result, hostvars: Mapping[str, Result], central: Iterable[str], chassis: Iterable[str], clients: Iterable[str] = (), *,
-                ignore: Iterable[str] = (), backup_max_age: float = 0) -> dict[str, Any]:
+def site_status(
+    info: Result,
+    hostvars: Mapping[str, Result],
+    central: Iterable[str],
+    chassis: Iterable[str],
+    clients: Iterable[str] = (),
+    *,
+    ignore: Iterable[str] = (),
+    backup_max_age: float = 0,
+) -> dict[str, Any]:
     addresses, names = dict.fromkeys(central, ""), system_ids(hostvars, chassis)
     return build_report(Site(info, observations.load_all({*addresses, *names, *clients}), addresses, names), set(ignore), backup_max_age)
 
@@ -30,6 +38,12 @@ class FilterModule:
     """The filters of this collection."""
 
     def filters(self) -> dict:
-        return text_filters({
-            "drift": drift, "explain": explain, "status": site_status, "status_pings": status_pings, "support": support,
-        })
+        return text_filters(
+            {
+                "drift": drift,
+                "explain": explain,
+                "status": site_status,
+                "status_pings": status_pings,
+                "support": support,
+            }
+        )

@@ -118,7 +118,9 @@ class InventoryModule(BaseInventoryPlugin, Constructable, Cacheable):
         for name, variables in found.items():
             # A chassis chooses its own name, and Ansible evaluates host names in many places.
             if "{" in name or name.startswith("#"):
-                self.display.warning(f"Skipping chassis {name!r}, because Ansible could evaluate its name as a template. Rename the chassis.")
+                self.display.warning(
+                    f"Skipping chassis {name!r}, because Ansible could evaluate its name as a template. Rename the chassis."
+                )
                 continue
             self.inventory.add_host(name, group=group)
             for variable, value in variables.items():

@@ -62,8 +62,14 @@ class TaskOptions:
     @classmethod
     def of(cls, params: dict, check_mode: bool) -> TaskOptions:
         """Build the options from module parameters."""
-        return cls(Connection.of(params), Waiting(params["wait"], params["wait_timeout"]), params["owner"], bool(params.get("strict")),
-                   check_mode, params.get("report_rows"))
+        return cls(
+            Connection.of(params),
+            Waiting(params["wait"], params["wait_timeout"]),
+            params["owner"],
+            bool(params.get("strict")),
+            check_mode,
+            params.get("report_rows"),
+        )
 
 
 def table_task(table: Table) -> Task:
@@ -100,6 +106,7 @@ def apply_northbound(
     runs. C(beside) returns extra operations for the transaction that are not reported. C(landed) is called after a change is committed
     and before any wait, and may request rollback data.
     """
+
     def before_commit(plan: Plan) -> list[dict]:
         if plan and options.check_pinning:
             require_working_chassis(session, options.connection, options.waiting.timeout, probe=True)
@@ -108,9 +115,20 @@ def apply_northbound(
     with options.connection.northbound() as session:
         wait = _prepare_wait(session, options) if options.waiting.until != "none" else None
         outcome = reconcile(
-            session, TABLES, program, owner=options.owner, adopt=adopt, strict=options.strict, check_mode=options.check_mode, foresee=foresee,
-            counter=NB_CFG if wait else None, beside=before_commit, hints=hints, keeps=landed is not None,
-            most_rows=options.most_rows, review=lambda plan, compiled: missing_prerequisites(plan, session, options.connection, compiled),
+            session,
+            TABLES,
+            program,
+            owner=options.owner,
+            adopt=adopt,
+            strict=options.strict,
+            check_mode=options.check_mode,
+            foresee=foresee,
+            counter=NB_CFG if wait else None,
+            beside=before_commit,
+            hints=hints,
+            keeps=landed is not None,
+            most_rows=options.most_rows,
+            review=lambda plan, compiled: missing_prerequisites(plan, session, options.connection, compiled),
         )
         warnings = []
         if options.check_pinning and not outcome.changed:

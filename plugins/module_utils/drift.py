@@ -63,8 +63,10 @@ def _row(each: dict) -> str:
 
 
 def _mac_binding(row: dict) -> str:
-    return (f"router port {row['logical_port']} has learned {row['mac']} for {row['ip']} instead of {row['expected']}. Check that no other device "
-            f"uses that address, then run the site playbook or: ovn-sbctl destroy MAC_Binding {row['uuid']}")
+    return (
+        f"router port {row['logical_port']} has learned {row['mac']} for {row['ip']} instead of {row['expected']}. Check that no other device "
+        f"uses that address, then run the site playbook or: ovn-sbctl destroy MAC_Binding {row['uuid']}"
+    )
 
 
 def _values(each: dict, template: str) -> str:
@@ -85,4 +87,4 @@ def _told(value: object) -> str:
     if value is None:
         return "unset"
     text = value if isinstance(value, str) else json.dumps(value)
-    return text if len(text) <= LONGEST else f"{text[:LONGEST - 3]}..."
+    return text if len(text) <= LONGEST else f"{text[: LONGEST - 3]}..."

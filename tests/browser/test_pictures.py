@@ -30,7 +30,11 @@ def show(site, page):
 
 
 def lit(page) -> set[str]:
-    return set(page.locator("[data-key]:visible").evaluate_all("all => all.filter(one => getComputedStyle(one).opacity == 1).map(one => one.dataset.key)"))
+    return set(
+        page.locator("[data-key]:visible").evaluate_all(
+            "all => all.filter(one => getComputedStyle(one).opacity == 1).map(one => one.dataset.key)"
+        )
+    )
 
 
 def colour(element, part: str) -> list[int]:
@@ -39,7 +43,9 @@ def colour(element, part: str) -> list[int]:
 
 
 def test_search_finds_a_collapsed_entry_among_a_thousand(site, show, page):
-    nics = [{"network": "big", "instance": f"n{number}", "ipv4_address": f"10.20.{number // 250}.{number % 250 + 2}"} for number in range(1000)]
+    nics = [
+        {"network": "big", "instance": f"n{number}", "ipv4_address": f"10.20.{number // 250}.{number % 250 + 2}"} for number in range(1000)
+    ]
     site.networks(networks=[{"name": "big", "network": "none", "ipv4_address": "10.20.0.1/16", "ipv6_address": "none"}], network_nics=nics)
     show()
     page.get_by_label("Search").fill("n777 ")

@@ -59,7 +59,11 @@ class Awx(HTTPServer):
         number = next(self._ids)
         url = f"/api/v2/{collection}/{number}/"
         self.objects[number] = {
-            **fields, **(REVISION if collection.startswith("project") else {}), "id": number, "url": url, "summary_fields": {},
+            **fields,
+            **(REVISION if collection.startswith("project") else {}),
+            "id": number,
+            "url": url,
+            "summary_fields": {},
             "type": "inventory" if collection == "inventories" else collection[:-1],
             "related": {route: f"{url}{route}/" for route in ROUTES[collection]},
         }
@@ -68,14 +72,18 @@ class Awx(HTTPServer):
     def find(self, collection: str, **filters: str) -> list[dict]:
         """Return the objects of a collection that have the given field values."""
         collections = UNIFIED if collection == "unified_job_templates" else (collection,)
-        return [each for each in self.objects.values()
-                if each["url"].split("/")[3] in collections and matches(each, filters)]
+        return [each for each in self.objects.values() if each["url"].split("/")[3] in collections and matches(each, filters)]
 
     def synchronize(self, source: dict, checkout: Path) -> subprocess.CompletedProcess:
         """Import an inventory like RunInventoryUpdate and inventory_import.py, which merges the variables of "all" and replaces the rest."""
         environment = {**json.loads(source.get("source_vars", "{}")), **os.environ, "ANSIBLE_INVENTORY_UNPARSED_FAILED": "True"}
-        run = subprocess.run(["ansible-inventory", "--list", "--export", "-i", checkout / source["source_path"]],
-                             env=environment, capture_output=True, text=True, check=False)
+        run = subprocess.run(
+            ["ansible-inventory", "--list", "--export", "-i", checkout / source["source_path"]],
+            env=environment,
+            capture_output=True,
+            text=True,
+            check=False,
+        )
         if run.returncode == 0:
             inventory, groups = self.objects[source["inventory"]], json.loads(run.stdout)
             groups["all"]["vars"] = {**inventory.get("script", {}).get("all", {}).get("vars", {}), **groups["all"].get("vars", {})}
@@ -134,7 +142,9 @@ class Awx(HTTPServer):
         if "playbook" in body and not (PLACE / body["playbook"]).is_file():
             return "unknown playbook"
         questions = body.get("spec", [])
-        if len({each["variable"] for each in questions if {"type", "question_name", "variable", "required"} <= each.keys()}) < len(questions):
+        if len({each["variable"] for each in questions if {"type", "question_name", "variable", "required"} <= each.keys()}) < len(
+            questions
+        ):
             return "incomplete or duplicate survey question"
         template = self.objects.get(body.get("unified_job_template", 0))
         if template and any(field in body and not template.get(f"ask_{field}_on_launch") for field in ("job_type", "diff_mode")):
@@ -156,7 +166,11 @@ def launch(template: dict, given: dict) -> Reply:
     questions = template["survey_spec"]["spec"] if template.get("survey_enabled") else []
     for each in questions:
         value = given.get(each["variable"])
-        valid = value in each["choices"] if "choices" in each else isinstance(value, int if each["type"] == "integer" else str) and not isinstance(value, bool)
+        valid = (
+            value in each["choices"]
+            if "choices" in each
+            else isinstance(value, int if each["type"] == "integer" else str) and not isinstance(value, bool)
+        )
         if not valid and (each["variable"] in given or each["required"]):
             return 400, {"variables_needed_to_start": [each["variable"]]}
     defaults = {each["variable"]: each["default"] for each in questions if "default" in each}

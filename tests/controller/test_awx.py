@@ -20,11 +20,18 @@ from ..support.awx import DATA, TEMPLATES
 from ..support.cloud import PLACE
 from .awx_api import Awx
 
-VARIABLES = {"ovn_awx_image": "registry.example/ovn", "ovn_awx_inventory_url": "https://git.example/site.git",
-             "ovn_awx_playbooks_url": "https://git.example/ovn.git", "ovn_awx_credentials": ["hosts"], "ovn_awx_variables": {"ovn_central_group": "databases"}}
+VARIABLES = {
+    "ovn_awx_image": "registry.example/ovn",
+    "ovn_awx_inventory_url": "https://git.example/site.git",
+    "ovn_awx_playbooks_url": "https://git.example/ovn.git",
+    "ovn_awx_credentials": ["hosts"],
+    "ovn_awx_variables": {"ovn_central_group": "databases"},
+}
 # Each job template takes a second to create.
-FEW = {"ovn_awx_credential_types": [],
-       "ovn_awx_job_templates": [each for each in DATA["ovn_awx_job_templates"] if each["playbook"] in ("site", "drift", "teardown")]}
+FEW = {
+    "ovn_awx_credential_types": [],
+    "ovn_awx_job_templates": [each for each in DATA["ovn_awx_job_templates"] if each["playbook"] in ("site", "drift", "teardown")],
+}
 
 
 @pytest.fixture
@@ -37,8 +44,14 @@ def awx():
 
 
 def ansible(awx: Awx, *command: str) -> subprocess.CompletedProcess:
-    environment = {**os.environ, "CONTROLLER_HOST": f"http://127.0.0.1:{awx.server_port}", "CONTROLLER_OAUTH_TOKEN": "test",
-                   "ANSIBLE_NOCOLOR": "1", "ANSIBLE_PIPELINING": "1", "no_proxy": "127.0.0.1"}
+    environment = {
+        **os.environ,
+        "CONTROLLER_HOST": f"http://127.0.0.1:{awx.server_port}",
+        "CONTROLLER_OAUTH_TOKEN": "test",
+        "ANSIBLE_NOCOLOR": "1",
+        "ANSIBLE_PIPELINING": "1",
+        "no_proxy": "127.0.0.1",
+    }
     return subprocess.run(command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
 
 
@@ -56,8 +69,12 @@ def launch(awx: Awx, name: str, **variables) -> tuple[int, dict]:
 
 def links(awx: Awx, workflow: str) -> set[str]:
     nodes = awx.find("workflow_job_template_nodes", workflow_job_template=str(awx.find("workflow_job_templates", name=workflow)[0]["id"]))
-    return {f"{node['identifier']} {outcome} {awx.objects[each]['identifier']}"
-            for node in nodes for outcome in ("success", "failure") for each in node.get(f"{outcome}_nodes", ())}
+    return {
+        f"{node['identifier']} {outcome} {awx.objects[each]['identifier']}"
+        for node in nodes
+        for outcome in ("success", "failure")
+        for each in node.get(f"{outcome}_nodes", ())
+    }
 
 
 def test_the_playbook_configures_awx_and_is_idempotent(awx):
@@ -67,14 +84,24 @@ def test_the_playbook_configures_awx_and_is_idempotent(awx):
     assert [each["injectors"] for each in awx.find("credential_types")] == [each["injectors"] for each in DATA["ovn_awx_credential_types"]]
     assert awx.find("execution_environments")[0]["pull"] == "always"
     workflow = {
-        node["identifier"]: (awx.objects[node["unified_job_template"]]["name"], node.get("job_type"),
-                             [awx.objects[each]["identifier"] for each in node.get("success_nodes", [])])
+        node["identifier"]: (
+            awx.objects[node["unified_job_template"]]["name"],
+            node.get("job_type"),
+            [awx.objects[each]["identifier"] for each in node.get("success_nodes", [])],
+        )
         for node in awx.find("workflow_job_template_nodes")
     }
-    assert workflow == {"check": ("OVN site", "check", ["approve"]), "approve": ("Make these changes?", None, ["apply"]),
-                        "apply": ("OVN site", "run", ["verify"]), "verify": ("OVN site", "check", [])}
+    assert workflow == {
+        "check": ("OVN site", "check", ["approve"]),
+        "approve": ("Make these changes?", None, ["apply"]),
+        "apply": ("OVN site", "run", ["verify"]),
+        "verify": ("OVN site", "check", []),
+    }
     assert {node["identifier"]: list(node["extra_data"]) for node in awx.find("workflow_job_template_nodes") if node.get("extra_data")} == {
-        "check": ["ovn_plan_publish_id"], "apply": ["ovn_plan_id"], "verify": ["ovn_plan_verify"]}
+        "check": ["ovn_plan_publish_id"],
+        "apply": ["ovn_plan_id"],
+        "verify": ["ovn_plan_verify"],
+    }
 
     assert launch(awx, "OVN teardown") == (201, {"extra_vars": VARIABLES["ovn_awx_variables"]})
     assert launch(awx, "OVN change", ovn_prune=True)[0] == 201 and launch(awx, "OVN site", ovn_prune=True)[0] == 400
@@ -96,7 +123,11 @@ def test_a_workflow_that_verifies_with_drift_is_updated(awx):
     (workflow,), (node,) = awx.find("workflow_job_templates"), awx.find("workflow_job_template_nodes", identifier="verify")
     before, workflow["ask_variables_on_launch"] = links(awx, "OVN change"), False
     configure(awx, **FEW)
-    assert (awx.objects[node["unified_job_template"]]["name"], node["job_type"], node["extra_data"]) == ("OVN site", "check", {"ovn_plan_verify": True})
+    assert (awx.objects[node["unified_job_template"]]["name"], node["job_type"], node["extra_data"]) == (
+        "OVN site",
+        "check",
+        {"ovn_plan_verify": True},
+    )
     assert links(awx, "OVN change") == before and workflow["ask_variables_on_launch"] is False
 
 
@@ -105,21 +136,38 @@ def test_a_second_site_has_its_own_objects_and_options(awx):
     first = copy.deepcopy(awx.objects)
     awx.create("organizations", {"name": "East"})
     awx.create("credentials", {"name": "new hosts", "credential_type": 1})
-    git, registry = (awx.create("credentials", {"name": name, "credential_type": number})["id"] for number, name in ((2, "git"), (3, "registry")))
+    git, registry = (
+        awx.create("credentials", {"name": name, "credential_type": number})["id"] for number, name in ((2, "git"), (3, "registry"))
+    )
     east = {**FEW, "ovn_awx_name": "OVN east", "ovn_awx_organization": "East", "ovn_awx_inventory_url": "https://git.example/east.git"}
     options = ("ovn_awx_confirm_teardown", "ovn_awx_workflow_survey", "ovn_awx_skip_empty_approval")
-    configure(awx, **east, **dict.fromkeys(options, "true"), ovn_awx_approval_timeout="3600", ovn_awx_inventory_branch="stable",
-              ovn_awx_playbooks_credential="git", ovn_awx_registry_credential="registry")
+    configure(
+        awx,
+        **east,
+        **dict.fromkeys(options, "true"),
+        ovn_awx_approval_timeout="3600",
+        ovn_awx_inventory_branch="stable",
+        ovn_awx_playbooks_credential="git",
+        ovn_awx_registry_credential="registry",
+    )
     assert "changed=0" in configure(awx, **east)
     assert {number: awx.objects[number] for number in first} == first
     references = ("project", "source_project", "inventory", "execution_environment", "unified_job_template", "workflow_job_template")
     assert not [each for number, each in awx.objects.items() if number not in first and any(each.get(key) in first for key in references)]
-    assert awx.find("projects", name="OVN east inventory", scm_branch="stable") and awx.find("projects", name="OVN east playbooks", credential=str(git))
+    assert awx.find("projects", name="OVN east inventory", scm_branch="stable") and awx.find(
+        "projects", name="OVN east playbooks", credential=str(git)
+    )
     assert awx.find("execution_environments", credential=str(registry)) and awx.find("workflow_approval_templates", timeout="3600")
     assert launch(awx, "OVN east teardown")[1]["extra_vars"]["ovn_teardown_confirm"] == "false"
     assert launch(awx, "OVN east change", ovn_prune="maybe")[0] == 400
-    assert links(awx, "OVN east change") == {"check success changed", "changed success approve", "changed failure unchanged",
-                                             "unchanged success verify", "approve success apply", "apply success verify"}
+    assert links(awx, "OVN east change") == {
+        "check success changed",
+        "changed success approve",
+        "changed failure unchanged",
+        "unchanged success verify",
+        "approve success apply",
+        "apply success verify",
+    }
 
     configure(awx, **east, **dict.fromkeys(options, False), ovn_awx_credentials=["new hosts"])
     assert links(awx, "OVN east change") == links(awx, "OVN change") and not awx.find("job_templates", name="OVN east plan gate")
@@ -143,12 +191,16 @@ def test_synchronization_deletes_variables_and_rejects_broken_files(awx, tmp_pat
     assert run.returncode != 0 and "broken.yml" in run.stderr
 
 
-@pytest.mark.parametrize(("artifacts", "passing"), [({"ovn_plan": {"changed": True}}, ["changed"]), ({"ovn_plan": {"changed": False}}, ["unchanged"]),
-                                                    ({}, [])])
+@pytest.mark.parametrize(
+    ("artifacts", "passing"), [({"ovn_plan": {"changed": True}}, ["changed"]), ({"ovn_plan": {"changed": False}}, ["unchanged"]), ({}, [])]
+)
 def test_only_an_empty_plan_skips_the_approval(awx, artifacts, passing):
     playbook = PLACE / f"playbooks/{DATA['ovn_awx_gate_template']['playbook']}.yml"
-    assert [node["identifier"] for node in DATA["ovn_awx_gate_nodes"]
-            if ansible(awx, "ansible-playbook", playbook, "-e", json.dumps({**node["extra_data"], **artifacts})).returncode == 0] == passing
+    assert [
+        node["identifier"]
+        for node in DATA["ovn_awx_gate_nodes"]
+        if ansible(awx, "ansible-playbook", playbook, "-e", json.dumps({**node["extra_data"], **artifacts})).returncode == 0
+    ] == passing
 
 
 def test_the_stand_in_rejects_links_from_an_approval_template_as_awx_does(awx):

@@ -93,8 +93,11 @@ def test_status_is_run_also_after_the_database_was_killed(cloud, start):
 
 
 def test_drift_is_run_after_a_manual_change(cloud, start):
-    cloud.variables.update({f"ovn_{kind}": WHOLE[kind] for kind in ("networks", "network_acls", "network_address_sets")},
-                           ovn_uplinks=[{**each, "parent": "eth1"} for each in WHOLE["uplinks"]], ovn_instances=[])
+    cloud.variables.update(
+        {f"ovn_{kind}": WHOLE[kind] for kind in ("networks", "network_acls", "network_address_sets")},
+        ovn_uplinks=[{**each, "parent": "eth1"} for each in WHOLE["uplinks"]],
+        ovn_instances=[],
+    )
     running = start("drift")
     running.follows(cloud.northbound)
     time.sleep(FIRST_LOOK)
@@ -105,8 +108,13 @@ def test_drift_is_run_after_a_manual_change(cloud, start):
 def test_an_unresponsive_host_is_evacuated(cloud, start):
     """A host whose name is a template is not."""
     southbound = cloud.northd.southbound
-    write(southbound, *({"op": "insert", "table": "Chassis_Private", "row": {"name": name}} for name in ("h0", "h1", "h0{{ '' }}")),
-          op.update("Chassis", [op.by_uuid(HOSTS["host2"])], {"name": "h1"}), op.delete("SB_Global", []), {"op": "insert", "table": "SB_Global", "row": {}})
+    write(
+        southbound,
+        *({"op": "insert", "table": "Chassis_Private", "row": {"name": name}} for name in ("h0", "h1", "h0{{ '' }}")),
+        op.update("Chassis", [op.by_uuid(HOSTS["host2"])], {"name": "h1"}),
+        op.delete("SB_Global", []),
+        {"op": "insert", "table": "SB_Global", "row": {}},
+    )
     running = start("evacuate", OVN_HEARTBEAT="1")
     time.sleep(FIRST_LOOK)
     write(southbound, op.update("SB_Global", [], {"nb_cfg": 1}), op.update("Chassis_Private", [["name", "==", "h0"]], {"nb_cfg": 1}))

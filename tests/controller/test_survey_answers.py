@@ -16,24 +16,42 @@ from ..support.upgrade_states import site
 
 TYPED = {
     "ovn_lxd_import_dir": "lxd-import",
-    "ovn_hosts": "h1\n", "ovn_only": "c0\nc1", "ovn_status_outside": "198.18.1.1\n198.18.1.2", "ovn_serial": "50%",
-    "ovn_from": "c0", "ovn_to": "outside", "ovn_port": 80, "ovn_undo": "last", "ovn_graph": "ovn.svg", "ovn_support": "ovn.tar.gz",
-    "ovn_central_backup_name": "before-the-upgrade", "ovn_restore": "before-the-upgrade",
-    "ovn_status_ignore": "tunnel-mtu\ndisk-low", "ovn_status_backup_max_age": 26, "ovn_central_backup_fetch_dir": "copies",
-    "ovn_acl_log_acls": "web,", "ovn_acl_log_instances": "c0, c1", "ovn_acl_log_since": "2h", "ovn_acl_log_until": "10m",
+    "ovn_hosts": "h1\n",
+    "ovn_only": "c0\nc1",
+    "ovn_status_outside": "198.18.1.1\n198.18.1.2",
+    "ovn_serial": "50%",
+    "ovn_from": "c0",
+    "ovn_to": "outside",
+    "ovn_port": 80,
+    "ovn_undo": "last",
+    "ovn_graph": "ovn.svg",
+    "ovn_support": "ovn.tar.gz",
+    "ovn_central_backup_name": "before-the-upgrade",
+    "ovn_restore": "before-the-upgrade",
+    "ovn_status_ignore": "tunnel-mtu\ndisk-low",
+    "ovn_status_backup_max_age": 26,
+    "ovn_central_backup_fetch_dir": "copies",
+    "ovn_acl_log_acls": "web,",
+    "ovn_acl_log_instances": "c0, c1",
+    "ovn_acl_log_since": "2h",
+    "ovn_acl_log_until": "10m",
     "ovn_upgrade_batch_size": 2,
     "ovn_extra": "ovn_instances:\n  - {name: c9, host: h0, nics: [{network: net0, netns: c9}]}\n",
 }
 # The findings for one central host without TLS and without backups.
 REFUSED = {
     "import_lxd": "no LXD or Incus socket",
-    "central_remove": "h1 is neither a central host", "central_restore": "before-the-upgrade", "central_recover": "there is nothing to recover",
+    "central_remove": "h1 is neither a central host",
+    "central_restore": "before-the-upgrade",
+    "central_recover": "there is nothing to recover",
     "rotate": "there is nothing to rotate",
 }
 HOST_ANSWERS = {
     "overlay.ovn.acl_log_info": {host: {"log_entries": []} for host in ("h0", "h1")},
     "overlay.ovn.lxd_info": {"h1": {"failed": True, "msg": REFUSED["import_lxd"]}},
-    "overlay.ovn.upgrade_info": {host: {"state": state} for host, state in site("25.03.0", "26.03.1", central=["central"], chassis=["h0", "h1"]).items()},
+    "overlay.ovn.upgrade_info": {
+        host: {"state": state} for host, state in site("25.03.0", "26.03.1", central=["central"], chassis=["h0", "h1"]).items()
+    },
 }
 
 
@@ -56,7 +74,9 @@ def answer(cloud: Cloud, question: dict) -> str | int:
 @pytest.mark.parametrize("playbook", [name for name, survey in TEMPLATES.items() if survey])
 def test_a_playbook_accepts_its_survey_answers(cloud, playbook):
     answers = {question["variable"]: answer(cloud, question) for question in TEMPLATES[playbook]}
-    run = cloud.play(f"{playbook}.yml", "--check", "-e", json.dumps({**answers, "ovn_dns_group": "ovn_central", "scale_answers": HOST_ANSWERS}))
+    run = cloud.play(
+        f"{playbook}.yml", "--check", "-e", json.dumps({**answers, "ovn_dns_group": "ovn_central", "scale_answers": HOST_ANSWERS})
+    )
     assert (run.status != 0) == (playbook in REFUSED) and REFUSED.get(playbook, "") in run.text, run.text
 
 

@@ -32,11 +32,14 @@ def test_a_batch_size_in_the_inventory_protects_the_later_hosts(cloud):
     assert (run.status, run.on("chassis")) == (2, ["h1"]) and "Not applied: h1, h2, h3 (chassis)" in run.text, run.text
 
 
-@pytest.mark.parametrize("condition", [
-    "inventory_hostname != 'h3'",
-    # As when a maintenance window closes after the survey.
-    "ansible_play_name is match('Validate|Compare')",
-])
+@pytest.mark.parametrize(
+    "condition",
+    [
+        "inventory_hostname != 'h3'",
+        # As when a maintenance window closes after the survey.
+        "ansible_play_name is match('Validate|Compare')",
+    ],
+)
 def test_skipped_work_fails_the_run(cloud, condition):
     run = cloud.play([{"import_playbook": "overlay.ovn.site", "when": condition}, LATER], "--tags=chassis,untagged")
     assert (run.status, run.on("chassis"), run.on("ping")) == (2, [], []) and "did not run: h3 (chassis)" in run.text, run.text

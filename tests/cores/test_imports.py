@@ -10,8 +10,12 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.playbook_var
 from ..support.cloud import PLACE
 
 # Ansible cannot parse awx.yml without the collection awx.awx.
-SKIPPED = [{"import_playbook": str(file), "when": "deploy_ovn | default(false)"}
-           for pattern in ("*.yml", "lab/*.yml", "workflow/*.yml") for file in sorted((PLACE / "playbooks").glob(pattern)) if file.stem != "awx"]
+SKIPPED = [
+    {"import_playbook": str(file), "when": "deploy_ovn | default(false)"}
+    for pattern in ("*.yml", "lab/*.yml", "workflow/*.yml")
+    for file in sorted((PLACE / "playbooks").glob(pattern))
+    if file.stem != "awx"
+]
 LATER = {"hosts": "all", "gather_facts": False, "tasks": [{"ping": {}}]}
 
 

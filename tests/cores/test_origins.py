@@ -15,14 +15,19 @@ def encrypted(text):
     return VaultLib().encrypt(text, VaultSecret(b"test")).decode()
 
 
-@pytest.mark.parametrize("command", [["validate.yml"], ["site.yml"],
-                                     pytest.param(["site.yml", "-e", '{"ovn_extra": {"ovn_instances": []}}'], marks=pytest.mark.long)])
+@pytest.mark.parametrize(
+    "command",
+    [["validate.yml"], ["site.yml"], pytest.param(["site.yml", "-e", '{"ovn_extra": {"ovn_instances": []}}'], marks=pytest.mark.long)],
+)
 def test_errors_in_a_joined_list(cloud, command):
     folder = cloud.folder / "group_vars/all"
     folder.mkdir(parents=True)
     (cloud.folder / "password").write_text("test")
-    (folder / "secret.yml").write_text(encrypted("hidden:\n- name: b\n  host: h1\n  nics: [{network: net0, netns: b, ipv4_address: 10.98.7.6}]\n"))
-    (folder / "main.yml").write_text("""ovn_instances: "{{ hidden + visible }}"
+    (folder / "secret.yml").write_text(
+        encrypted("hidden:\n- name: b\n  host: h1\n  nics: [{network: net0, netns: b, ipv4_address: 10.98.7.6}]\n")
+    )
+    (folder / "main.yml").write_text(
+        """ovn_instances: "{{ hidden + visible }}"
 visible:
   - name: a
     host: h0
@@ -31,26 +36,36 @@ visible:
         netns: a
         ipv4_address: "{{ address }}"
 address: !vault |
-  """ + encrypted("10.98.5.4").replace("\n", "\n  "))
+  """
+        + encrypted("10.98.5.4").replace("\n", "\n  ")
+    )
     run = cloud.play(*command, f"--vault-password-file={cloud.folder}/password")
     assert run.status == 2 and "10.98." not in run.text and "******** is outside" in run.text, run.text
     # Merging ovn_extra replaces the template, so the joined variables are no longer known.
     assert "-e" in command or set(re.findall(r"group_vars/all/(\S+): (ovn_instances\S+)", run.text)) == {
-        ("secret.yml:4", "ovn_instances[0].nics[0].ipv4_address"), ("main.yml:8", "ovn_instances[1].nics[0].ipv4_address")}, run.text
+        ("secret.yml:4", "ovn_instances[0].nics[0].ipv4_address"),
+        ("main.yml:8", "ovn_instances[1].nics[0].ipv4_address"),
+    }, run.text
 
 
 @pytest.mark.long
 def test_a_vars_file_with_a_templated_name(cloud):
     (cloud.folder / "password").write_text("test")
     (cloud.folder / "prod.yml").write_text(encrypted("ovn_networks: [{name: net0, ipv4_address: 10.98.7.600/24}]"))
-    (cloud.folder / "own.yml").write_text('- {hosts: ovn_chassis, gather_facts: false, vars_files: ["{{ stage }}.yml"], roles: [overlay.ovn.network]}')
+    (cloud.folder / "own.yml").write_text(
+        '- {hosts: ovn_chassis, gather_facts: false, vars_files: ["{{ stage }}.yml"], roles: [overlay.ovn.network]}'
+    )
     run = cloud.play(str(cloud.folder / "own.yml"), "-e", "stage=prod", f"--vault-password-file={cloud.folder}/password")
     assert run.status == 2 and "10.98." not in run.text and "prod.yml:1" in run.text, run.text
 
 
 @pytest.mark.long
 def test_a_late_error_is_located_and_admits_the_earlier_changes(cloud):
-    error = {"failed": True, "msg": "parent: no such interface. Nothing was changed.", "faults": [{"path": "parent", "message": "no such interface."}]}
+    error = {
+        "failed": True,
+        "msg": "parent: no such interface. Nothing was changed.",
+        "faults": [{"path": "parent", "message": "no such interface."}],
+    }
     answers = {"overlay.ovn.chassis": {"h0": {"changed": True}}, "overlay.ovn.uplink": {"h0": error}}
     cloud.variables |= {"scale_converged": ["central", "h1", "h2", "h3"], "scale_answers": answers}
     run = cloud.play("site.yml", "--tags=chassis,uplinks")
@@ -59,6 +74,8 @@ def test_a_late_error_is_located_and_admits_the_earlier_changes(cloud):
 
 @pytest.mark.long
 def test_a_nic_that_cannot_be_attached_is_located(cloud):
-    cloud.variables["scale_answers"] = {"overlay.ovn.nics": {"h3": {"left_out": [{"iface_id": "overlay-net0-instance-c3-eth0", "message": "no netns."}]}}}
+    cloud.variables["scale_answers"] = {
+        "overlay.ovn.nics": {"h3": {"left_out": [{"iface_id": "overlay-net0-instance-c3-eth0", "message": "no netns."}]}}
+    }
     run = cloud.play("site.yml", "--tags=networks,nics")
     assert run.status == 2 and re.search(r"hosts.json:1: .*ovn_instances\[3\]", run.text), run.text

@@ -12,11 +12,24 @@ def member(host, behind):
     databases = []
     for name, port in (("OVN_Northbound", 6641), ("OVN_Southbound", 6642)):
         servers = [{"id": other, "address": f"tcp:{address}:{port + 2}", "self": other == host} for other, address in CENTRAL.items()]
-        databases.append({
-            "name": name, "model": "clustered", "has_rows": True, "running": True, "cluster_id": "c1", "server_id": host, "term": 1,
-            "address": f"tcp:{CENTRAL[host]}:{port + 2}", "status": "cluster member", "role": "leader" if host == "db1" else "follower",
-            "leader": "db1", "servers": servers, "connections": [], "remotes": [f"ptcp:{port}:{CENTRAL[host]}"],
-        })
+        databases.append(
+            {
+                "name": name,
+                "model": "clustered",
+                "has_rows": True,
+                "running": True,
+                "cluster_id": "c1",
+                "server_id": host,
+                "term": 1,
+                "address": f"tcp:{CENTRAL[host]}:{port + 2}",
+                "status": "cluster member",
+                "role": "leader" if host == "db1" else "follower",
+                "leader": "db1",
+                "servers": servers,
+                "connections": [],
+                "remotes": [f"ptcp:{port}:{CENTRAL[host]}"],
+            }
+        )
     return {"databases": databases, "behind": behind}
 
 

@@ -37,8 +37,22 @@ def play(cloud, playbook, answers, *arguments):
 
 
 def add_chassis(cloud, name, address, hostname):
-    subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", "chassis-add", name, "geneve", address,
-                    "--", "set", "Chassis", name, f"hostname={json.dumps(hostname)}"], check=True)
+    subprocess.run(
+        [
+            "ovn-sbctl",
+            f"--db={cloud.northd.southbound.endpoint}",
+            "chassis-add",
+            name,
+            "geneve",
+            address,
+            "--",
+            "set",
+            "Chassis",
+            name,
+            f"hostname={json.dumps(hostname)}",
+        ],
+        check=True,
+    )
 
 
 def test_import_lxd_keeps_descriptions_and_keys(cloud):
@@ -69,7 +83,9 @@ def test_the_summary_of_site_keeps_text_from_hosts(cloud):
 @pytest.mark.parametrize(("playbook", "module"), [("status.yml", "survey"), ("drift.yml", "nics"), ("acl_log.yml", "acl_log_info")])
 def test_reports_keep_text_from_hosts_and_databases(cloud, playbook, module):
     add_chassis(cloud, "h0", "198.18.4.1", TEXT)
-    run = play(cloud, playbook, {module: {"h0": {"failed": True, "msg": TEXT, "down": [], "others": [f"#{TEXT}"]}}}, "-e", "ovn_status_wait=1")
+    run = play(
+        cloud, playbook, {module: {"h0": {"failed": True, "msg": TEXT, "down": [], "others": [f"#{TEXT}"]}}}, "-e", "ovn_status_wait=1"
+    )
     assert TEXT in run.text.rpartition("TASK [")[2], run.text
 
 
@@ -85,7 +101,16 @@ def test_the_inventory_plugin_keeps_what_a_chassis_reports(cloud):
     add_chassis(cloud, "h0", "198.18.4.1", TEXT)
     add_chassis(cloud, TEXT, "198.18.4.2", "h1")
     source = cloud.folder / "site.ovn.yml"
-    source.write_text(json.dumps({"plugin": "overlay.ovn.chassis", "sb_connection": [cloud.northd.southbound.endpoint],
-                                  "compose": {"label": "ovn_hostname ~ '!'"}}))
-    said = ansible(cloud.folder, "ansible", "all", "-i", source, "-c", "local", "-m", "debug", "-a", "msg={{ inventory_hostname }}:{{ label }}")
+    source.write_text(
+        json.dumps(
+            {
+                "plugin": "overlay.ovn.chassis",
+                "sb_connection": [cloud.northd.southbound.endpoint],
+                "compose": {"label": "ovn_hostname ~ '!'"},
+            }
+        )
+    )
+    said = ansible(
+        cloud.folder, "ansible", "all", "-i", source, "-c", "local", "-m", "debug", "-a", "msg={{ inventory_hostname }}:{{ label }}"
+    )
     assert f"h0:{TEXT}!" in said and EVALUATED not in said

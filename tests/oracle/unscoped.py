@@ -33,7 +33,10 @@ def unscoped(tables: dict[str, list[dict]]) -> dict[str, list[dict]]:
     return {
         **tables,
         "Port_Group": list(groups.values()),
-        "ACL": [{**row, "match": _match(row["match"]), "priority": INCUS_PRIORITIES.get(row["priority"], row["priority"])} for row in rules.values()],
+        "ACL": [
+            {**row, "match": _match(row["match"]), "priority": INCUS_PRIORITIES.get(row["priority"], row["priority"])}
+            for row in rules.values()
+        ],
         "Logical_Router_Policy": [row for row in tables["Logical_Router_Policy"] if row["_uuid"] not in policies],
         "Logical_Router": [{**row, "policies": row["policies"] - policies} for row in tables["Logical_Router"]],
     }

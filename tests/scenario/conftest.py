@@ -22,8 +22,15 @@ INSTALLED = "ansible_collections/overlay/ovn"
 @pytest.fixture(scope="session")
 def environment(tmp_path_factory):
     directory = tmp_path_factory.mktemp("installation")
-    found = {"PATH": os.environ["PATH"], "HOME": str(directory), "LC_ALL": "C.UTF-8", "NO_COLOR": "1", "COLUMNS": "200",
-             "ANSIBLE_COLLECTIONS_PATH": str(directory / "collections"), "LAB_MODULE_CACHE": str(tmp_path_factory.mktemp("modules"))}
+    found = {
+        "PATH": os.environ["PATH"],
+        "HOME": str(directory),
+        "LC_ALL": "C.UTF-8",
+        "NO_COLOR": "1",
+        "COLUMNS": "200",
+        "ANSIBLE_COLLECTIONS_PATH": str(directory / "collections"),
+        "LAB_MODULE_CACHE": str(tmp_path_factory.mktemp("modules")),
+    }
     subprocess.run(["ansible-galaxy", "collection", "build", ROOT, "--output-path", directory], env=found, check=True)
     subprocess.run(["ansible-galaxy", "collection", "install", "--offline", *directory.glob("*.tar.gz")], env=found, check=True)
     # The decoy's namespace has no route to a package mirror.
@@ -40,8 +47,15 @@ class Project:
     def run(self, *command, succeeds=True):
         log = self.path / f"{len(list(self.path.glob('*.log')))}.log"
         with log.open("w") as file:
-            done = subprocess.run(["nsenter", "--net", f"--target={self._decoy.pid}", *command], cwd=self.path, env=self.environment,
-                                  stdin=subprocess.DEVNULL, stdout=file, stderr=file, check=False)
+            done = subprocess.run(
+                ["nsenter", "--net", f"--target={self._decoy.pid}", *command],
+                cwd=self.path,
+                env=self.environment,
+                stdin=subprocess.DEVNULL,
+                stdout=file,
+                stderr=file,
+                check=False,
+            )
         assert (done.returncode == 0) == succeeds, log.read_text()[-8000:]
         return log.read_text()
 
@@ -62,7 +76,9 @@ class Project:
 
 @pytest.fixture
 def project(tmp_path, environment):
-    with subprocess.Popen(["unshare", "--net", sys.executable, Path(__file__).with_name("decoy.py")], stdout=subprocess.PIPE, text=True) as decoy:
+    with subprocess.Popen(
+        ["unshare", "--net", sys.executable, Path(__file__).with_name("decoy.py")], stdout=subprocess.PIPE, text=True
+    ) as decoy:
         try:
             assert decoy.stdout.readline() == "ready\n"
             made = Project(tmp_path, environment, decoy)

@@ -11,7 +11,9 @@ from pathlib import Path
 
 
 def test_quick_start(project):
-    (project.path / "inventory.yml").write_text(re.search(r"```yaml\n(.*?)```", (project.collection / "README.md").read_text(), re.DOTALL)[1])
+    (project.path / "inventory.yml").write_text(
+        re.search(r"```yaml\n(.*?)```", (project.collection / "README.md").read_text(), re.DOTALL)[1]
+    )
     output = project.run("molecule", "test")
     assert re.search(r"net1 +host1 +10\.173\.0\.1 +answered", output) and "Not tested: the kernel datapath" in output
     assert re.search(r"container (ovn-\w+)-host1", output)[1] not in project.run("podman", "ps", "--all")

@@ -15,8 +15,18 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables imp
 def central_site(count: int = 3, **variables: Any) -> Site:
     """Return a site with `count` central hosts, as host1 sees it."""
     hostvars = {f"host{number}": {"ansible_host": f"198.18.0.1{number}"} for number in range(1, count + 1)}
-    return Site(Variables({"inventory_hostname": "host1", "groups": {"ovn_central": list(hostvars), "ovn_chassis": ["host1"]}, "hostvars": hostvars,
-                           "ansible_play_hosts": list(hostvars), "ansible_facts": {"os_family": "Debian"}, **variables}))
+    return Site(
+        Variables(
+            {
+                "inventory_hostname": "host1",
+                "groups": {"ovn_central": list(hostvars), "ovn_chassis": ["host1"]},
+                "hostvars": hostvars,
+                "ansible_play_hosts": list(hostvars),
+                "ansible_facts": {"os_family": "Debian"},
+                **variables,
+            }
+        )
+    )
 
 
 def central_settings(**variables: Any) -> Central:

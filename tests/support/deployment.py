@@ -30,14 +30,22 @@ class Deployment:
         self.northbound, self.folder, self.northd = northbound, folder, Northd(northbound, folder, root)
         stack.callback(self.northd.stop)
         self.southbound = self.northd.southbound
-        self.chassis = [DummyChassis(number, folder, root, self.southbound, stack, f"{stream}:{folder}/wire")
-                        for number, stream in enumerate(("pstream=punix", "stream=unix")[:chassis])]
-        links = {folder / f"ovn{short}_db{suffix}": server.file.with_suffix(suffix)
-                 for short, server in (("nb", northbound), ("sb", self.southbound)) for suffix in (".db", ".sock", ".ctl")}
+        self.chassis = [
+            DummyChassis(number, folder, root, self.southbound, stack, f"{stream}:{folder}/wire")
+            for number, stream in enumerate(("pstream=punix", "stream=unix")[:chassis])
+        ]
+        links = {
+            folder / f"ovn{short}_db{suffix}": server.file.with_suffix(suffix)
+            for short, server in (("nb", northbound), ("sb", self.southbound))
+            for suffix in (".db", ".sock", ".ctl")
+        }
         links |= {folder / f"ovn-{name}": folder / name for name in ("northd.ctl", "northd.log")}
         for each in self.chassis:
-            links |= {each.folder / "ovs-vswitchd.ctl": each.folder / "vswitchd.ctl", each.folder / "ovn-controller.log": each.folder / "controller.log",
-                      each.folder / "db.sock": each.server.socket}
+            links |= {
+                each.folder / "ovs-vswitchd.ctl": each.folder / "vswitchd.ctl",
+                each.folder / "ovn-controller.log": each.folder / "controller.log",
+                each.folder / "db.sock": each.server.socket,
+            }
         for link, target in links.items():
             link.symlink_to(target)
 

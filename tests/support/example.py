@@ -22,7 +22,28 @@ def example_variables():
 
 def example_site(variables, groups=(), **host_variables):
     groups = {"all": HOSTS, "ovn_central": HOSTS[:1], "ovn_chassis": HOSTS, "ovn_gateways": HOSTS[:2], **dict(groups)}
-    hostvars = {host: {"inventory_hostname": host, "ansible_host": f"198.18.0.1{host[-1]}", "groups": groups, **variables,
-                       "group_names": [name for name in groups if host in groups[name]], **host_variables.get(host, {})} for host in groups["all"]}
-    return Site(Variables({**hostvars["host1"], "hostvars": hostvars, "ansible_play_hosts": HOSTS, "ansible_play_hosts_all": HOSTS,
-                           "playbook_dir": ".", "ansible_run_tags": ["all"], "ansible_skip_tags": [], "common_offline": True}))
+    hostvars = {
+        host: {
+            "inventory_hostname": host,
+            "ansible_host": f"198.18.0.1{host[-1]}",
+            "groups": groups,
+            **variables,
+            "group_names": [name for name in groups if host in groups[name]],
+            **host_variables.get(host, {}),
+        }
+        for host in groups["all"]
+    }
+    return Site(
+        Variables(
+            {
+                **hostvars["host1"],
+                "hostvars": hostvars,
+                "ansible_play_hosts": HOSTS,
+                "ansible_play_hosts_all": HOSTS,
+                "playbook_dir": ".",
+                "ansible_run_tags": ["all"],
+                "ansible_skip_tags": [],
+                "common_offline": True,
+            }
+        )
+    )

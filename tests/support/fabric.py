@@ -49,8 +49,10 @@ class DummyChassis:
         self._offsets: dict[str, int] = {}
         self.server = Server(self.folder, root, "Open_vSwitch")
         stack.callback(self.server.stop)
-        self.vsctl(f"--no-wait init -- set Open_vSwitch . external_ids:system-id={self.name} external_ids:ovn-remote={southbound.endpoint}",
-                   f"set Open_vSwitch . external_ids:ovn-encap-type=geneve external_ids:ovn-encap-ip={self.address}")
+        self.vsctl(
+            f"--no-wait init -- set Open_vSwitch . external_ids:system-id={self.name} external_ids:ovn-remote={southbound.endpoint}",
+            f"set Open_vSwitch . external_ids:ovn-encap-type=geneve external_ids:ovn-encap-ip={self.address}",
+        )
         stack.callback(Vswitchd(self.folder, root, self.server, ("--enable-dummy", "--disable-system-route")).stop)
         self.vsctl("add-br br-int", "set Bridge br-int datapath_type=dummy fail_mode=secure")
         self._control = stack.enter_context(socket.socket(socket.AF_UNIX))
@@ -58,12 +60,18 @@ class DummyChassis:
         self._control.connect(str(self.folder / "vswitchd.ctl"))
         # The underlay must exist before ovn-controller creates a tunnel, as in OVN's own test suite.
         if wire:
-            self.vsctl("add-br br-phys", f"set Bridge br-phys datapath_type=dummy other_config:hwaddr={self.mac}", "add-port br-phys wire",
-                       f"set Interface wire type=dummy options:{wire}")
+            self.vsctl(
+                "add-br br-phys",
+                f"set Bridge br-phys datapath_type=dummy other_config:hwaddr={self.mac}",
+                "add-port br-phys wire",
+                f"set Interface wire type=dummy options:{wire}",
+            )
             self.appctl("netdev-dummy/ip4addr", "br-phys", f"{self.address}/24")
             self.appctl("ovs/route/add", "198.18.0.0/24", "br-phys")
         # ovn-controller 25.03 crashes if it connects before ovn-northd has populated the southbound database.
-        subprocess.run(["ovn-sbctl", f"--db={southbound.endpoint}", f"--timeout={TIMEOUT}", "wait-until", "SB_Global", ".", "options!={}"], check=True)
+        subprocess.run(
+            ["ovn-sbctl", f"--db={southbound.endpoint}", f"--timeout={TIMEOUT}", "wait-until", "SB_Global", ".", "options!={}"], check=True
+        )
         self.controller = Controller(self.server.endpoint, self.folder)
         stack.callback(self.controller.stop)
 
@@ -87,9 +95,13 @@ class DummyChassis:
         """Create the missing interfaces. `ports` maps each interface name to its logical port."""
         missing = [name for name in ports if name not in self._offsets]
         if missing:
-            self.vsctl(*(f"add-port {bridge} {name} -- set Interface {name} type=dummy external_ids:iface-id={ports[name]} "
-                         f"options:tx_pcap={self.folder}/{name}.pcap"
-                         for name in missing))
+            self.vsctl(
+                *(
+                    f"add-port {bridge} {name} -- set Interface {name} type=dummy external_ids:iface-id={ports[name]} "
+                    f"options:tx_pcap={self.folder}/{name}.pcap"
+                    for name in missing
+                )
+            )
         self._offsets |= dict.fromkeys(missing, PCAP_HEADER)
 
     def wait_installed(self, interfaces: Iterable[str]) -> None:
@@ -101,8 +113,10 @@ class DummyChassis:
         for name, offset in self._offsets.items():
             capture = self.folder / f"{name}.pcap"
             data = capture.read_bytes() if capture.stat().st_size > offset else b""
-            while offset + PCAP_RECORD <= len(data) and (end := offset + PCAP_RECORD + struct.unpack_from("I", data, offset + 8)[0]) <= len(data):
-                if segment := parse(data[offset + PCAP_RECORD:end]):
+            while offset + PCAP_RECORD <= len(data) and (end := offset + PCAP_RECORD + struct.unpack_from("I", data, offset + 8)[0]) <= len(
+                data
+            ):
+                if segment := parse(data[offset + PCAP_RECORD : end]):
                     yield name, segment
                 self._offsets[name] = offset = end
 
@@ -115,10 +129,14 @@ class Fabric:
         northd = Northd(northbound, folder, root)
         stack.callback(northd.stop)
         self.southbound = northd.southbound
-        one, two = (DummyChassis(number, folder, root, northd.southbound, stack, f"{stream}:{folder}/wire")
-                    for number, stream in enumerate(("pstream=punix", "stream=unix")))
+        one, two = (
+            DummyChassis(number, folder, root, northd.southbound, stack, f"{stream}:{folder}/wire")
+            for number, stream in enumerate(("pstream=punix", "stream=unix"))
+        )
         self._cabling = (one, two), (two, one)
-        one.vsctl("add-br br-ext", "set Bridge br-ext datapath_type=dummy", f"set Open_vSwitch . external_ids:ovn-bridge-mappings={UPLINK}:br-ext")
+        one.vsctl(
+            "add-br br-ext", "set Bridge br-ext datapath_type=dummy", f"set Open_vSwitch . external_ids:ovn-bridge-mappings={UPLINK}:br-ext"
+        )
         one.plug({OUTSIDE: OUTSIDE}, "br-ext")
         self._hosts = {OUTSIDE: one}
         self._numbers = count(1024)
@@ -127,7 +145,11 @@ class Fabric:
     def attach(self, nics: list[dict]) -> None:
         """Plug each NIC into its requested chassis, and wait until both chassis have applied the northbound database."""
         for chassis, other in self._cabling:
-            ports = {nic["instance"]: f"overlay-{nic['network']}-instance-{nic['instance']}-eth0" for nic in nics if nic["requested_chassis"] == chassis.name}
+            ports = {
+                nic["instance"]: f"overlay-{nic['network']}-instance-{nic['instance']}-eth0"
+                for nic in nics
+                if nic["requested_chassis"] == chassis.name
+            }
             chassis.plug(ports)
             chassis.wait_installed(ports)
             chassis.vsctl(f"wait-until Interface ovn-{other.name}-0 ofport>0")
@@ -148,11 +170,28 @@ class Fabric:
         """Replace the routers' neighbor caches with these NICs and addresses, because no instance answers ARP or ND. Call it before attach()."""
         wait_for_chassis(self.northbound)
         with self.southbound.session() as session:
-            datapaths = {row["logical_port"]: row["datapath"] for row in session.read([op.select("Port_Binding", [], ["logical_port", "datapath"])])[0]}
-            rows = [{"logical_port": f"overlay-{nic['network']}-lr-lrp-int", "ip": address, "mac": nic["hwaddr"], "timestamp": int(time.time() * 1000)}
-                    for nic, address in neighbors]
-            session.commit([op.delete("MAC_Binding", []),
-                            *(op.insert("MAC_Binding", str(uuid4()), {**row, "datapath": ["uuid", datapaths[row["logical_port"]]]}) for row in rows)])
+            datapaths = {
+                row["logical_port"]: row["datapath"]
+                for row in session.read([op.select("Port_Binding", [], ["logical_port", "datapath"])])[0]
+            }
+            rows = [
+                {
+                    "logical_port": f"overlay-{nic['network']}-lr-lrp-int",
+                    "ip": address,
+                    "mac": nic["hwaddr"],
+                    "timestamp": int(time.time() * 1000),
+                }
+                for nic, address in neighbors
+            ]
+            session.commit(
+                [
+                    op.delete("MAC_Binding", []),
+                    *(
+                        op.insert("MAC_Binding", str(uuid4()), {**row, "datapath": ["uuid", datapaths[row["logical_port"]]]})
+                        for row in rows
+                    ),
+                ]
+            )
 
     def chassis_of(self, interface: str) -> DummyChassis:
         """Return the chassis that an interface is plugged into."""
@@ -179,6 +218,8 @@ class Fabric:
             time.sleep(0.01)
             for chassis, _other in self._cabling:
                 for interface, segment in chassis.transmitted():
-                    self._seen.setdefault(segment.acknowledged - 1 if segment.acknowledged else segment.sequence, []).append((interface, segment))
+                    self._seen.setdefault(segment.acknowledged - 1 if segment.acknowledged else segment.sequence, []).append(
+                        (interface, segment)
+                    )
             if is_done() or time.monotonic() > deadline:
                 return bool(is_done())

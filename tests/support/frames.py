@@ -34,8 +34,18 @@ class Segment(NamedTuple):
 
     def accepted(self) -> Segment:
         """Return the SYN-ACK, datagram or echo reply that answers this request."""
-        return Segment(self.destination_mac, self.source_mac, self.destination, self.source, self.port, self.source_port, 1, self.sequence + 1, SYN | ACK,
-                       self.protocol)
+        return Segment(
+            self.destination_mac,
+            self.source_mac,
+            self.destination,
+            self.source,
+            self.port,
+            self.source_port,
+            1,
+            self.sequence + 1,
+            SYN | ACK,
+            self.protocol,
+        )
 
     def frame(self) -> bytes:
         """Return the frame with valid checksums, which connection tracking requires."""
@@ -73,7 +83,13 @@ def parse(frame: bytes) -> Segment | None:
     if number != TCP and payload[8:12] != MAGIC:
         return None
     protocol, fields = {TCP: ("tcp", payload), UDP: ("udp", payload[:4] + payload[16:])}.get(number, ("icmp", payload[12:]))
-    segment = Segment(frame[6:12].hex(":"), frame[:6].hex(":"), str(ip_address(source)), str(ip_address(destination)), *struct.unpack_from("!HHIIxB", fields))
+    segment = Segment(
+        frame[6:12].hex(":"),
+        frame[:6].hex(":"),
+        str(ip_address(source)),
+        str(ip_address(destination)),
+        *struct.unpack_from("!HHIIxB", fields),
+    )
     return segment._replace(protocol=protocol)
 
 

@@ -35,7 +35,9 @@ class Guest:
 
     def run(self, command: str, check: bool = True) -> str:
         """Run a shell command and return its output."""
-        return subprocess.run([*self._shell, command], check=check, stdout=subprocess.PIPE, stdin=subprocess.DEVNULL, text=True, timeout=60).stdout
+        return subprocess.run(
+            [*self._shell, command], check=check, stdout=subprocess.PIPE, stdin=subprocess.DEVNULL, text=True, timeout=60
+        ).stdout
 
     def start(self, command: str, pipe: int | None = None) -> subprocess.Popen:
         """Start a program that runs until the guest is deleted. `pipe` is for its standard input and output."""

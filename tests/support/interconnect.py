@@ -19,7 +19,14 @@ def state(number: int, **sites: str) -> dict[str, Any]:
     address = f"198.18.0.{number}" if sites else ""
     database = {"model": "standalone" if sites else "absent", "has_rows": bool(sites), "status": None, "server_id": ""}
     return {
-        "item": f"host{number}", "databases": [{"name": name, **database} for name in IC_DATABASES], "address": address, "sites": sites,
-        "members": {address: "ca"} if sites else {}, "ca_cert": "ca", "outdated": False, "unmanaged": [], "gateways": {"west1": "west"},
+        "item": f"host{number}",
+        "databases": [{"name": name, **database} for name in IC_DATABASES],
+        "address": address,
+        "sites": sites,
+        "members": {address: "ca"} if sites else {},
+        "ca_cert": "ca",
+        "outdated": False,
+        "unmanaged": [],
+        "gateways": {"west1": "west"},
         "transit_switches": {REMOTE.switch: {"overlay_site_west": REMOTE.stored()}},
     }

@@ -34,9 +34,14 @@ class Lan:
         self.ports, self.answers, self.replies = {}, {}, {}
         self.cables, self.unplugged, self._lock, self._done = {}, set(), threading.Lock(), threading.Event()
         for each in gateways:
-            each.vsctl("--may-exist add-br br-ext", "set Bridge br-ext datapath_type=dummy", "--if-exists del-port outside", "add-port br-ext lan",
-                       f"set Interface lan type=dummy options:pstream=punix:{each.folder}/lan options:tx_pcap={each.folder}/lan.pcap",
-                       "set Open_vSwitch . external_ids:ovn-bridge-mappings=UPLINK:br-ext")
+            each.vsctl(
+                "--may-exist add-br br-ext",
+                "set Bridge br-ext datapath_type=dummy",
+                "--if-exists del-port outside",
+                "add-port br-ext lan",
+                f"set Interface lan type=dummy options:pstream=punix:{each.folder}/lan options:tx_pcap={each.folder}/lan.pcap",
+                "set Open_vSwitch . external_ids:ovn-bridge-mappings=UPLINK:br-ext",
+            )
             self.cables[each.name] = stack.enter_context(socket.socket(socket.AF_UNIX))
             self.cables[each.name].connect(f"{each.folder}/lan")
         thread = threading.Thread(target=self._run)
@@ -48,7 +53,7 @@ class Lan:
         """Return the answers to ARP and NDP, once all have arrived or `patience` rounds have brought no more."""
         self.answers, idle = {}, 0
         while (missing := [each for each in addresses if each not in self.answers]) and idle < patience:
-            for batch in (missing[start:start + 25] for start in range(0, len(missing), 25)):
+            for batch in (missing[start : start + 25] for start in range(0, len(missing), 25)):
                 for each in batch:
                     self.send(solicitation(CLIENT_MAC, each, CLIENT[ip_address(each).version]))
                 deadline = time.monotonic() + 2

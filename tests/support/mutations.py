@@ -13,10 +13,37 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input i
 
 from .guides import examples
 
-VALUES = ["", "none", "auto", "a b", "x" * 20, 0, 1, 80, 1280, 70000, True, False, [], "10.10.1.2", "10.10.1.0/24", "198.18.1.1", "fd42::1", "host3",
-          "00:16:3e:00:00:01"]
-SETTINGS = [{"ovn_uplink_parents": {"WAN": "eth2"}}, {"ovn_uplink_parents": {"UPLINK": {"vlan": 5000}}}, {"ovn_ipsec_enabled": True}, {"ovn_serial": "few"},
-            {"ovn_max_gateways": 0}, {"ovn_max_gateways": 1}, {"ovn_integration_bridge": "a/b"}, {"ovn_chassis_settings": {"remote_probe_interval": -1}}]
+VALUES = [
+    "",
+    "none",
+    "auto",
+    "a b",
+    "x" * 20,
+    0,
+    1,
+    80,
+    1280,
+    70000,
+    True,
+    False,
+    [],
+    "10.10.1.2",
+    "10.10.1.0/24",
+    "198.18.1.1",
+    "fd42::1",
+    "host3",
+    "00:16:3e:00:00:01",
+]
+SETTINGS = [
+    {"ovn_uplink_parents": {"WAN": "eth2"}},
+    {"ovn_uplink_parents": {"UPLINK": {"vlan": 5000}}},
+    {"ovn_ipsec_enabled": True},
+    {"ovn_serial": "few"},
+    {"ovn_max_gateways": 0},
+    {"ovn_max_gateways": 1},
+    {"ovn_integration_bridge": "a/b"},
+    {"ovn_chassis_settings": {"remote_probe_interval": -1}},
+]
 
 
 def manual_inventory(page):
@@ -37,7 +64,9 @@ def mutated(variables, random):
     places = [place for name in LISTS for place in _places(name, variables.get(name), item_options(name))]
     path, siblings, item, options = random.choice(places)
     key = random.choice(list(item))
-    edit = random.choice(["set", "set", "add", "add", "add", "borrow", "unset", "misspell", "copy", "remove", "absent", "rename", "drop", "setting"])
+    edit = random.choice(
+        ["set", "set", "add", "add", "add", "borrow", "unset", "misspell", "copy", "remove", "absent", "rename", "drop", "setting"]
+    )
     if edit in ("set", "add"):
         key = key if edit == "set" else random.choice(sorted(options))
         spec = options.get(key, {})
@@ -59,7 +88,9 @@ def mutated(variables, random):
         text = re.sub(rf'(?<=["@/]){item["name"]}(?=["/])', "renamed", json.dumps(variables))
         return json.loads(text.replace('"OLD"', json.dumps(item["name"]))), f"rename {item['name']}"
     elif edit == "drop":
-        variables.setdefault("ovn_network_acls", []).append({"name": "last", "ingress": [{"action": "allow", "protocol": "tcp"}, {"action": "drop"}]})
+        variables.setdefault("ovn_network_acls", []).append(
+            {"name": "last", "ingress": [{"action": "allow", "protocol": "tcp"}, {"action": "drop"}]}
+        )
     else:
         variables.update(item := random.choice(SETTINGS))
     return variables, f"{edit} {path}.{key}: {item}"

@@ -54,8 +54,14 @@ class Inventory:
 
     def site(self, host=None):
         """Return the settings as a task sees them on a host, by default on the first."""
-        variables = {**self.hostvars.raw_get(host or self.hosts[0]), "hostvars": self.hostvars, "ansible_play_hosts": self.active,
-                     "ansible_play_hosts_all": self.hosts, "ansible_play_batch": self.active, **self.play}
+        variables = {
+            **self.hostvars.raw_get(host or self.hosts[0]),
+            "hostvars": self.hostvars,
+            "ansible_play_hosts": self.active,
+            "ansible_play_hosts_all": self.hosts,
+            "ansible_play_batch": self.active,
+            **self.play,
+        }
         return Site(Variables(variables, template.Templar(self.loader, variables)))
 
 
@@ -64,9 +70,15 @@ class SurveyedSite(Inventory):
 
     def __init__(self, chassis=4, instances=4, count=1):
         addresses = {f"h{number}": f"198.18.{number // 200 + 4}.{number % 200 + 1}" for number in range(chassis)}
-        super().__init__({host: {"ansible_host": address} for host, address in addresses.items()}, ovn_tls=False, ovn_uplinks=[UPLINK],
-                         ovn_underlay_firewall=False, ovn_network_acls=[ACL], ovn_networks=[network(number) for number in range(count)],
-                         ovn_instances=[instance(number, chassis, count) for number in range(instances)])
+        super().__init__(
+            {host: {"ansible_host": address} for host, address in addresses.items()},
+            ovn_tls=False,
+            ovn_uplinks=[UPLINK],
+            ovn_underlay_firewall=False,
+            ovn_network_acls=[ACL],
+            ovn_networks=[network(number) for number in range(count)],
+            ovn_instances=[instance(number, chassis, count) for number in range(instances)],
+        )
         self.inventory.get_host("h0").vars["ovn_manage_services"] = False
         self.add_group("ovn_gateways", self.hosts[:3])
         self.play["__common_play"] = "survey"
@@ -78,17 +90,29 @@ class SurveyedSite(Inventory):
         """Run the steps of the survey role, and return the plan."""
         run_state.start_playbook()
         once = self.active[:1]
-        for step, where in ((survey.validate, once), (control_plane.read, once), (networks.validate, once),
-                            (survey.select, once), (survey.compare, self.active), (site.create, once)):
+        for step, where in (
+            (survey.validate, once),
+            (control_plane.read, once),
+            (networks.validate, once),
+            (survey.select, once),
+            (survey.compare, self.active),
+            (site.create, once),
+        ):
             for host in where:
-                step(Context(self.site(host), lambda name, arguments, host=host: getattr(self, f"_{name}")(host, arguments), tags=self.task_tags))
+                step(
+                    Context(
+                        self.site(host), lambda name, arguments, host=host: getattr(self, f"_{name}")(host, arguments), tags=self.task_tags
+                    )
+                )
         # Otherwise the test process prints a summary when it exits.
         run_state.discard(journal.UNREPORTED)
         return SitePlan.load()
 
     def _networks_info(self, _host, _arguments):
         chassis = [{"name": host, "registered": True, "evacuated": host in self.evacuated, "remote": False} for host in self.hosts]
-        nics = [{"instance": each["name"], "requested_chassis": each["host"], **each["nics"][0]} for each in self.variables["ovn_instances"]]
+        nics = [
+            {"instance": each["name"], "requested_chassis": each["host"], **each["nics"][0]} for each in self.variables["ovn_instances"]
+        ]
         return {"document": {"network_nics": nics}, "membership": {"chassis": chassis, "gateways": [], "evacuated": self.evacuated}}
 
     def _networks(self, _host, arguments):
@@ -96,5 +120,9 @@ class SurveyedSite(Inventory):
         return {**self.change, "network_nics": [{"lsp": name, "hwaddr": "00:16:3e:00:00:01", "mtu": 1442} for name in ports]}
 
     def _survey(self, host, arguments):
-        return {"firewall": host in self.ufw,
-                "checks": [{**check, "converged": check["type"] != self.differing.get(host), "result": CONVERGED} for check in arguments["checks"]]}
+        return {
+            "firewall": host in self.ufw,
+            "checks": [
+                {**check, "converged": check["type"] != self.differing.get(host), "result": CONVERGED} for check in arguments["checks"]
+            ],
+        }

@@ -10,12 +10,26 @@ from typing import Any
 BRIDGE = {"name": "br0", "type": "bridge", "managed": True, "ipv4_address": "10.9.0.1/24", "ipv4_ovn_ranges": ["10.9.0.100-10.9.0.199"]}
 SITE = {
     "uplinks": [BRIDGE],
-    "networks": [{"name": f"net{n}", "network": "br0", "ipv4_address": f"10.9.{n}.1/24", "ipv4_nat": True, "ipv6_address": "none",
-                  "chassis": ["h1", "h2"]} for n in (1, 2)],
+    "networks": [
+        {
+            "name": f"net{n}",
+            "network": "br0",
+            "ipv4_address": f"10.9.{n}.1/24",
+            "ipv4_nat": True,
+            "ipv6_address": "none",
+            "chassis": ["h1", "h2"],
+        }
+        for n in (1, 2)
+    ],
     "network_nics": [{"network": f"net{n}", "instance": "www1"} for n in (1, 2)],
 }
 
 
 def forward(port: str = "80", target_port: str = "8080", **options: Any) -> dict[str, Any]:
-    return {"network": "net1", "host": "h1", "listen_address": "198.18.0.11",
-            "ports": [{"protocol": "tcp", "listen_port": [port], "target_instance": "www1", "target_port": [target_port]}], **options}
+    return {
+        "network": "net1",
+        "host": "h1",
+        "listen_address": "198.18.0.11",
+        "ports": [{"protocol": "tcp", "listen_port": [port], "target_instance": "www1", "target_port": [target_port]}],
+        **options,
+    }

@@ -52,6 +52,7 @@ class Agent:
 
     def serve_dns(self) -> None:
         """Answer every query with NXDOMAIN, as a public resolver does for the names of instances."""
+
         def deny() -> None:
             while True:
                 query, local, _flags, peer = server.recvmsg(512, 99)
@@ -143,6 +144,7 @@ class Agent:
 
     def flow(self, interval: float) -> None:
         """Send background traffic on every open stream until close()."""
+
         def send(streams: dict[str, socket.socket]) -> None:
             while streams:
                 for client in list(streams.values()):

@@ -19,13 +19,33 @@ DATAPATH, GATEWAY, NIC = (f"00000000-0000-4000-9000-00000000000{number}" for num
 
 def fill(server: Server) -> None:
     encaps = {name: f"00000000-0000-4000-a000-00000000000{number}" for number, name in enumerate(HOSTS)}
-    write(server, *(each for name, uuid in HOSTS.items() for each in (
-        op.insert("Encap", encaps[name], {"type": "geneve", "ip": f"198.18.0.{uuid[-1]}", "chassis_name": name}),
-        op.insert("Chassis", uuid, {"name": name, "encaps": ["uuid", encaps[name]]}),
-    )), op.insert("Datapath_Binding", DATAPATH, {"tunnel_key": 1}), *(
-        op.insert("Port_Binding", uuid, {"logical_port": name, "type": kind, "datapath": ["uuid", DATAPATH], "tunnel_key": key,
-                                         "chassis": ["uuid", HOSTS["host1"]], "up": True})
-        for key, (uuid, name, kind) in enumerate(((GATEWAY, "cr-outer", "chassisredirect"), (NIC, "c1", "")), start=1)))
+    write(
+        server,
+        *(
+            each
+            for name, uuid in HOSTS.items()
+            for each in (
+                op.insert("Encap", encaps[name], {"type": "geneve", "ip": f"198.18.0.{uuid[-1]}", "chassis_name": name}),
+                op.insert("Chassis", uuid, {"name": name, "encaps": ["uuid", encaps[name]]}),
+            )
+        ),
+        op.insert("Datapath_Binding", DATAPATH, {"tunnel_key": 1}),
+        *(
+            op.insert(
+                "Port_Binding",
+                uuid,
+                {
+                    "logical_port": name,
+                    "type": kind,
+                    "datapath": ["uuid", DATAPATH],
+                    "tunnel_key": key,
+                    "chassis": ["uuid", HOSTS["host1"]],
+                    "up": True,
+                },
+            )
+            for key, (uuid, name, kind) in enumerate(((GATEWAY, "cr-outer", "chassisredirect"), (NIC, "c1", "")), start=1)
+        ),
+    )
 
 
 def write(server: Server, *operations: dict) -> None:
@@ -40,7 +60,11 @@ def bind_ports(cloud: Cloud) -> None:
     names = {host: f"00000000-0000-4000-8000-00000000000{number}" for number, host in enumerate(cloud.hosts)}
     for number, (host, uuid) in enumerate(names.items()):
         encap = f"00000000-0000-4000-9000-00000000000{number}"
-        session.commit([op.insert("Encap", encap, {"type": "geneve", "ip": f"198.18.4.{number + 1}", "chassis_name": host}),
-                        op.insert("Chassis", uuid, {"name": host, "hostname": f"{host}.example", "encaps": ["uuid", encap]})])
+        session.commit(
+            [
+                op.insert("Encap", encap, {"type": "geneve", "ip": f"198.18.4.{number + 1}", "chassis_name": host}),
+                op.insert("Chassis", uuid, {"name": host, "hostname": f"{host}.example", "encaps": ["uuid", encap]}),
+            ]
+        )
     session.commit([op.update("Port_Binding", [], {"chassis": ["uuid", names["h0"]], "up": True})])
     session.close()

@@ -20,8 +20,10 @@ class InspectedSite(SurveyedSite):
         self.play["__common_play"] = ""
         self.variables.update(role_defaults("diagnostics"))
         self.addresses = {host: self.inventory.get_host(host).vars["ansible_host"] for host in self.hosts}
-        self.tunnels = [{"chassis": host, "type": "geneve", "error": None, "local_ip": "", "remote_ip": address, "bfd": None}
-                        for host, address in self.addresses.items()]
+        self.tunnels = [
+            {"chassis": host, "type": "geneve", "error": None, "local_ip": "", "remote_ip": address, "bfd": None}
+            for host, address in self.addresses.items()
+        ]
         # The hosts that drop all tunnel packets, and those that drop large packets.
         self.blocked, self.narrow = set(), set()
         # The sender and receiver of each test frame.
@@ -31,20 +33,54 @@ class InspectedSite(SurveyedSite):
         """Return the JSON report."""
         run_state.start_playbook()
         once = self.hosts[:1]
-        for step, where in ((status.read_databases, once), (status.inspect_host, self.hosts), (status.send_frames, self.hosts),
-                            (status.count_frames, self.hosts), (status.report, once)):
+        for step, where in (
+            (status.read_databases, once),
+            (status.inspect_host, self.hosts),
+            (status.send_frames, self.hosts),
+            (status.count_frames, self.hosts),
+            (status.report, once),
+        ):
             for host in where:
                 step(Context(self.site(host), lambda name, arguments, host=host: getattr(self, f"_{name}")(host, arguments)))
         return run_state.load(status.VERDICT)["health"]
 
     def _networks_info(self, _host, _arguments):
-        networks = [{**each, "base_name": f"overlay-{each['name']}", "mtu": 1442, "uplink_ipv4_address": "198.18.1.100", "uplink_ipv6_address": None,
-                     "active_chassis": "h0", "chassis": [{"name": "h0", "priority": 1}]} for each in self.variables["ovn_networks"]]
-        nics = [{"network": nic["network"], "instance": each["name"], "name": "eth0", "lsp": f"overlay-{nic['network']}-instance-{each['name']}-eth0",
-                 "hwaddr": "00:16:3e:00:00:01", "addresses": [nic["ipv4_address"]], "up": True, "chassis": each["host"]}
-                for each in self.variables["ovn_instances"] for nic in each["nics"]]
-        return {"chassis": [{"name": host, "hostname": host, "tunnels": [f"geneve {address}"]} for host, address in self.addresses.items()],
-                "networks": networks, "nics": nics, "evacuated": [], "findings": [], "drift": [], "health": [], "document": {}}
+        networks = [
+            {
+                **each,
+                "base_name": f"overlay-{each['name']}",
+                "mtu": 1442,
+                "uplink_ipv4_address": "198.18.1.100",
+                "uplink_ipv6_address": None,
+                "active_chassis": "h0",
+                "chassis": [{"name": "h0", "priority": 1}],
+            }
+            for each in self.variables["ovn_networks"]
+        ]
+        nics = [
+            {
+                "network": nic["network"],
+                "instance": each["name"],
+                "name": "eth0",
+                "lsp": f"overlay-{nic['network']}-instance-{each['name']}-eth0",
+                "hwaddr": "00:16:3e:00:00:01",
+                "addresses": [nic["ipv4_address"]],
+                "up": True,
+                "chassis": each["host"],
+            }
+            for each in self.variables["ovn_instances"]
+            for nic in each["nics"]
+        ]
+        return {
+            "chassis": [{"name": host, "hostname": host, "tunnels": [f"geneve {address}"]} for host, address in self.addresses.items()],
+            "networks": networks,
+            "nics": nics,
+            "evacuated": [],
+            "findings": [],
+            "drift": [],
+            "health": [],
+            "document": {},
+        }
 
     def _sync_info(self, _host, _arguments):
         return {}
@@ -53,19 +89,54 @@ class InspectedSite(SurveyedSite):
         options = arguments["checks"][0]["args"]
         tunnels = [each for each in reported_tunnels(self.tunnels, options.get("peers")) if each["chassis"] != host]
         probed = with_peers(tunnels, options.get("peers"))
-        return {"checks": [{"item": "health", "result": {
-            "errors": {}, "pings": [{"answered": True, "error": ""} for _ping in options["pings"]],
-            "switch": {"tls": False, "system_id": host, "remote": ["tcp:198.18.4.1:6642"], "addresses": [self.addresses[host]],
-                       "foreign_addresses": [], "tunnels": tunnels},
-            "paths": [{"chassis": each["chassis"], "remote_ip": each["remote_ip"], "overhead": 58, "answers": True,
-                       "failed_mtus": options["mtus"] if each["chassis"] in self.narrow else []} for each in probed],
-            "forwarding": {"has_flows": True, "flow_restore_wait": False, "conntrack": None, "nics_down": {}, "ports": {}, "uplinks": {},
-                           "counters": {each["remote_ip"]: 0 for each in probed}},
-        }}]}
+        return {
+            "checks": [
+                {
+                    "item": "health",
+                    "result": {
+                        "errors": {},
+                        "pings": [{"answered": True, "error": ""} for _ping in options["pings"]],
+                        "switch": {
+                            "tls": False,
+                            "system_id": host,
+                            "remote": ["tcp:198.18.4.1:6642"],
+                            "addresses": [self.addresses[host]],
+                            "foreign_addresses": [],
+                            "tunnels": tunnels,
+                        },
+                        "paths": [
+                            {
+                                "chassis": each["chassis"],
+                                "remote_ip": each["remote_ip"],
+                                "overhead": 58,
+                                "answers": True,
+                                "failed_mtus": options["mtus"] if each["chassis"] in self.narrow else [],
+                            }
+                            for each in probed
+                        ],
+                        "forwarding": {
+                            "has_flows": True,
+                            "flow_restore_wait": False,
+                            "conntrack": None,
+                            "nics_down": {},
+                            "ports": {},
+                            "uplinks": {},
+                            "counters": {each["remote_ip"]: 0 for each in probed},
+                        },
+                    },
+                }
+            ]
+        }
 
     def _tunnel_info(self, host, arguments):
         if "since" not in arguments:
             self.frames.update((host, peer) for peer in arguments["peers"])
         silent = {"receiving": False, "answers_ping": True, "firewall": [], "ports": ["6081/udp"]}
-        return {"running": True, "counters": arguments.get("since", {}), "tunnels": {
-            peer: {"receiving": True} if (peer, host) in self.frames and host not in self.blocked else silent for peer in arguments["peers"]}}
+        return {
+            "running": True,
+            "counters": arguments.get("since", {}),
+            "tunnels": {
+                peer: {"receiving": True} if (peer, host) in self.frames and host not in self.blocked else silent
+                for peer in arguments["peers"]
+            },
+        }

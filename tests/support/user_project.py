@@ -25,8 +25,15 @@ class UserProject:
         (self.path / name).write_text(text)
 
     def play(self, *arguments):
-        done = subprocess.run([sys.executable, "-m", "ansible", "playbook", "--timeout=1", "-i", "hosts", *arguments], cwd=self.path,
-                              env={**os.environ, "ANSIBLE_ROLES_PATH": str(self.path / "roles")}, input="", capture_output=True, text=True, check=False)
+        done = subprocess.run(
+            [sys.executable, "-m", "ansible", "playbook", "--timeout=1", "-i", "hosts", *arguments],
+            cwd=self.path,
+            env={**os.environ, "ANSIBLE_ROLES_PATH": str(self.path / "roles")},
+            input="",
+            capture_output=True,
+            text=True,
+            check=False,
+        )
         return done.returncode, done.stdout + done.stderr
 
     def was_contacted(self):
@@ -37,6 +44,9 @@ class UserProject:
 def user_project(path):
     with socket.create_server(("127.0.0.1", 0)) as decoy:
         project = UserProject(path, decoy)
-        project.write("hosts", f"[ovn_central]\nhost1 ansible_connection=ssh ansible_host=127.0.0.1 ansible_port={decoy.getsockname()[1]}\n"
-                               "[ovn_chassis]\nhost1\n")
+        project.write(
+            "hosts",
+            f"[ovn_central]\nhost1 ansible_connection=ssh ansible_host=127.0.0.1 ansible_port={decoy.getsockname()[1]}\n"
+            "[ovn_chassis]\nhost1\n",
+        )
         yield project

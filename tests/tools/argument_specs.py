@@ -31,8 +31,10 @@ KEYS = ("type", "elements", "required", "choices", "default")
 # More follows from these where a role does its part on the hosts.
 ROLES_SAY_MORE = {"type", "parent", "mtu", "vlan", "chassis_order"}
 # Options that roles derive themselves.
-ROLES_GIVE = {"ovn_networks": {"chassis", "chassis_absent", "chassis_standby", "chassis_witnesses"},
-              "ovn_instances": {"base_name", "instance", "instance_id", "requested_chassis", "migrate_to"}}
+ROLES_GIVE = {
+    "ovn_networks": {"chassis", "chassis_absent", "chassis_standby", "chassis_witnesses"},
+    "ovn_instances": {"base_name", "instance", "instance_id", "requested_chassis", "migrate_to"},
+}
 
 
 def written(role: str) -> str:
@@ -48,7 +50,9 @@ def written(role: str) -> str:
             own = own.get(name, {}).get("options", {})
         if own:
             given = ROLES_GIVE.get(place[0], set())
-            text = _replaced(text, [*place, "options"], _merged({name: each for name, each in source.items() if name not in given}, own), _told)
+            text = _replaced(
+                text, [*place, "options"], _merged({name: each for name, each in source.items() if name not in given}, own), _told
+            )
     return text
 
 
@@ -65,7 +69,9 @@ def _sources() -> dict[tuple[str, ...], dict]:
 
 def _merged(source: dict, own: dict) -> dict:
     """Return the options in the role's order, including its own. New ones come last."""
-    return {name: own[name] if name not in source or (name in own and name in ROLES_SAY_MORE) else source[name] for name in {**own, **source}}
+    return {
+        name: own[name] if name not in source or (name in own and name in ROLES_SAY_MORE) else source[name] for name in {**own, **source}
+    }
 
 
 def _replaced(text: str, keys: list[str], options: dict, render: Callable[[dict, int], Iterator[str]]) -> str:
@@ -73,7 +79,9 @@ def _replaced(text: str, keys: list[str], options: dict, render: Callable[[dict,
     lines = text.splitlines()
     start, indent = 0, -1
     for key in keys:
-        start = next(at for at in range(start, len(lines)) if re.match(rf" *{key}:( &\w+)?$", lines[at]) and _indent(lines[at]) > indent) + 1
+        start = (
+            next(at for at in range(start, len(lines)) if re.match(rf" *{key}:( &\w+)?$", lines[at]) and _indent(lines[at]) > indent) + 1
+        )
         indent = _indent(lines[start - 1])
     end = next((at for at in range(start, len(lines)) if _indent(lines[at]) <= indent), len(lines))
     return "\n".join([*lines[:start], *render(options, indent + 2), *lines[end:], ""])
@@ -89,8 +97,14 @@ def _told(options: dict, indent: int) -> Iterator[str]:
         yield f"{margin}{name}:"
         yield f"{margin}  description:"
         for sentence in option["description"]:
-            yield from textwrap.wrap(_plain(_for_roles(sentence)), WIDTH, initial_indent=f"{margin}    - ",
-                                     subsequent_indent=f"{margin}      ", break_long_words=False, break_on_hyphens=False)
+            yield from textwrap.wrap(
+                _plain(_for_roles(sentence)),
+                WIDTH,
+                initial_indent=f"{margin}    - ",
+                subsequent_indent=f"{margin}      ",
+                break_long_words=False,
+                break_on_hyphens=False,
+            )
         for key in (*KEYS, "version_added"):
             if key in option:
                 yield f"{margin}  {key}: {_plain(option[key])}"

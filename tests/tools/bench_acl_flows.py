@@ -22,9 +22,13 @@ LOCAL = range(0, NETWORKS, 5)
 MAX_FLOWS = 50_000
 EGRESS = {**cloud.WEB, "egress": [{"action": "allow"}]}
 NAMED = {**EGRESS, "ingress": [*cloud.WEB["ingress"], {"action": "allow", "source": ["web"]}]}
-ACLS = {"one ingress rule": cloud.WEB, "plus an egress rule": EGRESS, "plus a rule that names the ACL": NAMED,
-        "all three, flavor incus": {**NAMED, "flavor": "incus"},
-        "ingress rule and egress to @external": {**cloud.WEB, "egress": [{"action": "allow", "destination": ["@external"]}]}}
+ACLS = {
+    "one ingress rule": cloud.WEB,
+    "plus an egress rule": EGRESS,
+    "plus a rule that names the ACL": NAMED,
+    "all three, flavor incus": {**NAMED, "flavor": "incus"},
+    "ingress rule and egress to @external": {**cloud.WEB, "egress": [{"action": "allow", "destination": ["@external"]}]},
+}
 
 
 def run(report: kit.Report) -> None:

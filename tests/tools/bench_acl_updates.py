@@ -30,11 +30,20 @@ RULES = {
 def run(report: kit.Report) -> None:
     """Report the messages and the CPU time of ovn-controller for each rule."""
     report.head(f"One new NIC among {NICS:,}, chassis with {LOCAL} of them (most of {ADDED})", "messages", "CPU seconds")
-    nics = ({"network": "n0", "instance": f"c{number}", "security_acls": ["web" if number % 5 or number >= NICS else "db"]} for number in count())
+    nics = (
+        {"network": "n0", "instance": f"c{number}", "security_acls": ["web" if number % 5 or number >= NICS else "db"]}
+        for number in count()
+    )
     with cloud.server() as northbound, TemporaryDirectory(prefix="b") as folder, ExitStack() as stack:
-        cloud.apply(northbound, {"uplinks": [cloud.UPLINK], "network_acls": [{"name": "web"}, {"name": "db"}],
-                                 "networks": [{**cloud.network(0, ()), "ipv4_address": "10.0.0.1/20"}],
-                                 "network_nics": [next(nics) for _number in range(NICS)]})
+        cloud.apply(
+            northbound,
+            {
+                "uplinks": [cloud.UPLINK],
+                "network_acls": [{"name": "web"}, {"name": "db"}],
+                "networks": [{**cloud.network(0, ()), "ipv4_address": "10.0.0.1/20"}],
+                "network_nics": [next(nics) for _number in range(NICS)],
+            },
+        )
         northd = Northd(northbound, Path(folder), schema_roots()[0])
         stack.callback(northd.stop)
         chassis = DummyChassis(0, Path(folder), schema_roots()[0], northd.southbound, stack)

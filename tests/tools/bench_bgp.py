@@ -30,6 +30,7 @@ def prefixes(count: int) -> list[str]:
 
 def seconds_until_learned(action: Callable[[], object], paths: int) -> float:
     """Run an action, and return the time until the router has the given number of paths in the benchmark's range."""
+
     def learned() -> int:
         table = json.loads(host("outside").check_output("vtysh -c 'show bgp ipv4 unicast 198.19.128.0/17 longer-prefixes json'"))
         return sum(map(len, table.get("routes", {}).values()))
@@ -48,8 +49,15 @@ def refresh() -> None:
 
 def with_role(count: int) -> float:
     """Time the role for the external routes of one NIC. A count of zero deletes the NIC."""
-    ask(INVENTORY, "overlay.ovn.network_nic", network="net1", instance="bench", ipv4_routes_external=prefixes(count),
-        state="present" if count else "absent", nb_connection="unix:/run/ovn/ovnnb_db.sock")
+    ask(
+        INVENTORY,
+        "overlay.ovn.network_nic",
+        network="net1",
+        instance="bench",
+        ipv4_routes_external=prefixes(count),
+        state="present" if count else "absent",
+        nb_connection="unix:/run/ovn/ovnnb_db.sock",
+    )
     return seconds_until_learned(refresh, 2 * count)
 
 

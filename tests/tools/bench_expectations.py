@@ -19,7 +19,11 @@ from . import bench_kit as kit
 
 NETWORKS, MAX_UNCHANGED = 100, 3.5
 GROUP_SIZES, MAX_GROWTH = (20, 200), 15
-ACL = {"name": "web", "ingress": [{**cloud.WEB["ingress"][0], "source": ["web"]}], "egress": [{"action": "allow", "destination": ["@external"]}]}
+ACL = {
+    "name": "web",
+    "ingress": [{**cloud.WEB["ingress"][0], "source": ["web"]}],
+    "egress": [{"action": "allow", "destination": ["@external"]}],
+}
 PR_SET_CHILD_SUBREAPER = 36
 
 
@@ -35,9 +39,11 @@ def unchanged(report: kit.Report) -> None:
     config, expectations = _config(NETWORKS, cloud.EACH), [{"from": ["c0-0"], "to": ["c0-1"], "port": 443}]
     compared = {**config, "_ansible_check_mode": True, "report_rows": 0}
     with _site(config) as cost:
-        seconds = {"comparison": cost("networks", **compared),
-                   "comparison with an expectation": cost("networks", **compared, expectations=expectations, verify_unchanged=False),
-                   "final verification": cost("reachability", expectations=expectations, ignore_down=True)}
+        seconds = {
+            "comparison": cost("networks", **compared),
+            "comparison with an expectation": cost("networks", **compared, expectations=expectations, verify_unchanged=False),
+            "final verification": cost("reachability", expectations=expectations, ignore_down=True),
+        }
     for line in seconds.items():
         report.line(*line)
     report.target("unchanged site with one expectation, against none", sum(seconds.values()) / seconds["comparison"] - 1, MAX_UNCHANGED)
@@ -49,18 +55,29 @@ def groups(report: kit.Report) -> None:
     seconds = []
     for size in GROUP_SIZES:
         with _site({**_config(2, size), "network_peers": [{"network": "n0", "target_network": "n1"}]}) as cost:
-            seconds.append(cost("reachability", expectations=[{"from": ["n0"], "to": ["n1"], "port": 22, "reachable": False}], ignore_down=True))
+            seconds.append(
+                cost("reachability", expectations=[{"from": ["n0"], "to": ["n1"], "port": 22, "reachable": False}], ignore_down=True)
+            )
         report.line(f"{size} NICs each", seconds[-1])
     report.target(f"two networks of {GROUP_SIZES[1]} NICs, against {GROUP_SIZES[0]}", seconds[1] / seconds[0], MAX_GROWTH)
 
 
 def _config(networks: int, size: int) -> dict[str, Any]:
     """Return networks with an ACL, port security and a forward each."""
-    return {"uplinks": [cloud.UPLINK], "network_acls": [ACL],
-            "networks": [{**cloud.network(number), "port_security": True} for number in range(networks)],
-            "network_nics": [cloud.nic(number, place) for number in range(networks) for place in range(size)],
-            "network_forwards": [{"network": f"n{number}", "listen_address": f"198.19.0.{number + 1}",
-                                  "ports": [{"protocol": "tcp", "listen_port": "443", "target_instance": f"c{number}-0"}]} for number in range(networks)]}
+    return {
+        "uplinks": [cloud.UPLINK],
+        "network_acls": [ACL],
+        "networks": [{**cloud.network(number), "port_security": True} for number in range(networks)],
+        "network_nics": [cloud.nic(number, place) for number in range(networks) for place in range(size)],
+        "network_forwards": [
+            {
+                "network": f"n{number}",
+                "listen_address": f"198.19.0.{number + 1}",
+                "ports": [{"protocol": "tcp", "listen_port": "443", "target_instance": f"c{number}-0"}],
+            }
+            for number in range(networks)
+        ],
+    }
 
 
 @contextmanager

@@ -65,8 +65,10 @@ def observe(seconds: int, workers: int) -> None:
         for _second in range(seconds):
             time.sleep(1)
             loads.append(os.getloadavg()[0])
-    print(f"{seconds} s at a load average of {statistics.mean(loads):.1f} ({min(loads):.1f} to {max(loads):.1f}) on {os.cpu_count()} cores: "
-          f"{claims() - before[0]} gateway takeovers, {flaps() - before[1]} BFD state changes. {loss}")
+    print(
+        f"{seconds} s at a load average of {statistics.mean(loads):.1f} ({min(loads):.1f} to {max(loads):.1f}) on {os.cpu_count()} cores: "
+        f"{claims() - before[0]} gateway takeovers, {flaps() - before[1]} BFD state changes. {loss}"
+    )
 
 
 def main() -> int:
@@ -74,7 +76,9 @@ def main() -> int:
     parser.add_argument("--times", type=int, nargs="+", default=[3000, FAST], help="detection times in milliseconds")
     parser.add_argument("--trials", type=int, default=5, help="failovers for each detection time")
     parser.add_argument("--load-seconds", type=int, default=600, help="duration of the load test; 0 skips it")
-    parser.add_argument("--load-workers", type=int, default=os.cpu_count(), help="busy processes on each host; 0 uses only the existing load")
+    parser.add_argument(
+        "--load-workers", type=int, default=os.cpu_count(), help="busy processes on each host; 0 uses only the existing load"
+    )
     options, missed = parser.parse_args(), False
     for milliseconds in options.times:
         play("site.yml", "--tags=networks", "-e", f"ovn_gateway_detection_time={milliseconds}")

@@ -12,4 +12,6 @@ if __name__ == "__main__":
     tasks = [each for each in map(json.loads, Path(sys.argv[1]).read_text(encoding="utf-8").splitlines()) if each["hosts"]]
     for task in tasks:
         print(f"{task['cpu']:7.2f} s  {task['task'].removeprefix('overlay.ovn.')[:100]}")
-    print(f"{os.times().children_user + os.times().children_system:7.2f} s of CPU in total, including the start of Ansible; {len(tasks)} tasks")
+    print(
+        f"{os.times().children_user + os.times().children_system:7.2f} s of CPU in total, including the start of Ansible; {len(tasks)} tasks"
+    )

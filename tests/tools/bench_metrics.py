@@ -24,8 +24,10 @@ NETWORKS = 250
 # The chassis has five NICs in every fifth network.
 LOCAL = [(network, nic) for network in range(0, NETWORKS, 5) for nic in range(5)]
 # A child inherits the peak memory of its parent, so a small process starts the collector.
-MEASURE = ("import os, sys; _, status, used = os.wait4(os.spawnvp(os.P_NOWAIT, sys.argv[1], sys.argv[1:]), 0); "
-           "print(used.ru_utime + used.ru_stime, used.ru_maxrss * 1024 / 1e6); sys.exit(bool(status))")
+MEASURE = (
+    "import os, sys; _, status, used = os.wait4(os.spawnvp(os.P_NOWAIT, sys.argv[1], sys.argv[1:]), 0); "
+    "print(used.ru_utime + used.ru_stime, used.ru_maxrss * 1024 / 1e6); sys.exit(bool(status))"
+)
 
 
 def cpu_seconds(pids: list[int]) -> float:
@@ -57,8 +59,14 @@ def run(report: kit.Report) -> None:
             Pki(folder).served(folder=str(folder / identity))
         controller = next(chassis.folder.glob("ovn-controller.*.ctl"))
         (folder / controller.name).symlink_to(controller)
-        daemons = [northbound.pid, site.southbound.pid, site.northd.process.pid, chassis.server.pid, int(controller.name.split(".")[1]),
-                   int((chassis.folder / "vswitchd.pid").read_text())]
+        daemons = [
+            northbound.pid,
+            site.southbound.pid,
+            site.northd.process.pid,
+            chassis.server.pid,
+            int(controller.name.split(".")[1]),
+            int((chassis.folder / "vswitchd.pid").read_text()),
+        ]
         command = metrics_command(folder, root, central=True, chassis=True, ovs_run_folder=chassis.folder)
         own, others, memory = map(statistics.median, zip(*(measure(command, daemons) for _run in range(kit.RUNS))))
         text = (folder / "ovn.prom").read_text()

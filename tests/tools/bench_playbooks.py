@@ -73,8 +73,11 @@ def transfer(name: str, overrides: dict[str, Any]) -> str:
     for each in hosts:
         each.check_output("mkdir /var/tmp/sent && cd /var/tmp/sent && printf %%s %s > python3 && chmod +x python3", RECORDER)
     play(name, {**overrides, "ansible_python_interpreter": "/var/tmp/sent/python3", "ansible_pipelining": True})
-    sizes = [int(size) for each in hosts
-             for size in each.check_output("for file in /var/tmp/sent/module.*; do gzip < $file | wc -c; done; rm -r /var/tmp/sent").split()]
+    sizes = [
+        int(size)
+        for each in hosts
+        for size in each.check_output("for file in /var/tmp/sent/module.*; do gzip < $file | wc -c; done; rm -r /var/tmp/sent").split()
+    ]
     return f"{sum(sizes) / 1e6:6.1f} MB in {len(sizes)} module runs"
 
 
@@ -100,13 +103,20 @@ def main() -> None:
     line("instances, one new instance", result, 5)
     line("  until its first answered ping, 2 networks", (answered, ""))
     peers = [{"name": "router", "address": "198.18.0.1", "asn": 65001}]
-    features = {**with_acl(80), "ovn_metrics": True, "ovn_central_backup_schedule": "daily", "ovn_bgp_asn": 65000,
-                "ovn_uplinks": [{**each, "bgp_peers": peers} for each in variables()["ovn_uplinks"]]}
+    features = {
+        **with_acl(80),
+        "ovn_metrics": True,
+        "ovn_central_backup_schedule": "daily",
+        "ovn_bgp_asn": 65000,
+        "ovn_uplinks": [{**each, "bgp_peers": peers} for each in variables()["ovn_uplinks"]],
+    }
     play("site", features)
     line("unchanged site with BGP, metrics and backups", median(lambda _number: play("site", features)), 9)
     play("site", with_acl(80))
     large = with_acl(80)
-    large["ovn_networks"] += [{"name": f"extra{n}", "ipv4_address": f"10.20.{n}.1/24", "ipv6_address": "none"} for n in range(2, MANY_NETWORKS)]
+    large["ovn_networks"] += [
+        {"name": f"extra{n}", "ipv4_address": f"10.20.{n}.1/24", "ipv6_address": "none"} for n in range(2, MANY_NETWORKS)
+    ]
     play("site", large, "--tags", "networks")
     line(f"  until its first answered ping, {MANY_NETWORKS} networks", (new_instance("n2", large)[1], ""))
 

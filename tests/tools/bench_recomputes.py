@@ -38,7 +38,9 @@ def run(report: kit.Report) -> None:
         networks = [{**cloud.network(number), **options} for number, (options, _nic, _limit) in enumerate(CASES.values())]
         cloud.apply(northbound, {**cloud.document(len(networks)), "networks": networks, "network_acls": [NAMED]})
         for network, (title, (_options, nic, limit)) in zip(networks, CASES.items()):
-            counts = [_add_nic(northbound, folder, {"network": network["name"], "instance": f"new{number}", **nic}) for number in range(NICS)]
+            counts = [
+                _add_nic(northbound, folder, {"network": network["name"], "instance": f"new{number}", **nic}) for number in range(NICS)
+            ]
             most = [max(each) for each in zip(*counts)]
             report.line(title, *most)
             report.target(f"new NIC with {title} (OVN 26.03)", max(most), limit, "recomputes")

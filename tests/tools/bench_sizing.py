@@ -100,8 +100,11 @@ def _central() -> Iterator[Central]:
 
 def _servers(report: kit.Report, central: Central) -> None:
     report.line("one NIC more, until sb_cfg", central.add_nic("sb_cfg"))
-    for name, pid in (("ovn-northd", central.northd.process.pid), ("northbound database", central.northbound.pid),
-                      ("southbound database", central.northd.southbound.pid)):
+    for name, pid in (
+        ("ovn-northd", central.northd.process.pid),
+        ("northbound database", central.northbound.pid),
+        ("southbound database", central.northd.southbound.pid),
+    ):
         report.line(name, "", _megabytes(pid))
 
 
@@ -111,7 +114,9 @@ def _chassis(report: kit.Report, central: Central, monitor_all: bool, changed: b
         controller = Controller(server.endpoint, folder)
         try:
             seconds = kit.clock(partial(_until, partial(_is_installed, server), "the chassis"))
-            report.line(f"ovn-controller, {LOCAL} NICs{', monitor_all' if monitor_all else ''}", seconds, _megabytes(controller.process.pid))
+            report.line(
+                f"ovn-controller, {LOCAL} NICs{', monitor_all' if monitor_all else ''}", seconds, _megabytes(controller.process.pid)
+            )
             report.line("  its ovs-vswitchd", "", _megabytes(int((folder / "vswitchd.pid").read_text())))
             if changed:
                 _caught_up(central.northbound, "hv_cfg")
@@ -131,13 +136,29 @@ def _host(southbound: Server, monitor_all: bool) -> Iterator[tuple[Server, Path]
         stack.callback(netns.popns)
         server = Server(folder, root, "Open_vSwitch")
         stack.callback(server.stop)
-        settings = {"system-id": "h1", "ovn-remote": southbound.endpoint, "ovn-encap-type": "geneve", "ovn-encap-ip": "198.18.0.2",
-                    "ovn-bridge-datapath-type": "netdev", "ovn-monitor-all": str(monitor_all).lower()}
+        settings = {
+            "system-id": "h1",
+            "ovn-remote": southbound.endpoint,
+            "ovn-encap-type": "geneve",
+            "ovn-encap-ip": "198.18.0.2",
+            "ovn-bridge-datapath-type": "netdev",
+            "ovn-monitor-all": str(monitor_all).lower(),
+        }
         words = ["init", "--", "set", "Open_vSwitch", ".", *(f"external_ids:{key}={json.dumps(value)}" for key, value in settings.items())]
         words += ["--", "add-br", "br-int", "--", "set", "Bridge", "br-int", "datapath_type=netdev", "fail_mode=secure"]
         for number in range(LOCAL):
-            words += ["--", "add-port", "br-int", f"p{number}", "--", "set", "Interface", f"p{number}", "type=internal",
-                      f"external_ids:iface-id=overlay-n{number}-instance-c{number}-0-eth0"]
+            words += [
+                "--",
+                "add-port",
+                "br-int",
+                f"p{number}",
+                "--",
+                "set",
+                "Interface",
+                f"p{number}",
+                "type=internal",
+                f"external_ids:iface-id=overlay-n{number}-instance-c{number}-0-eth0",
+            ]
         subprocess.run(["ovs-vsctl", f"--db={server.endpoint}", "--no-wait", *words], check=True)
         stack.callback(Vswitchd(folder, root, server).stop)
         yield server, folder
@@ -146,12 +167,16 @@ def _host(southbound: Server, monitor_all: bool) -> Iterator[tuple[Server, Path]
 def _is_installed(server: Server) -> bool:
     """Return whether ovn-controller has installed the flows of every port (ovn-controller(8), ovn-installed)."""
     with server.session(PATIENCE) as session:
-        return len(session.read([op.select("Interface", [["external_ids", "includes", ["map", [["ovn-installed", "true"]]]]], ["_uuid"])])[0]) == LOCAL
+        return (
+            len(session.read([op.select("Interface", [["external_ids", "includes", ["map", [["ovn-installed", "true"]]]]], ["_uuid"])])[0])
+            == LOCAL
+        )
 
 
 def _caught_up(northbound: Server, column: str) -> float:
     """Return the seconds until a column of NB_Global confirms all earlier changes."""
     with northbound.session(PATIENCE) as session:
+
         def is_done() -> bool:
             (row,) = session.read([op.select("NB_Global", [], ["nb_cfg", column])])[0]
             return row[column] >= row["nb_cfg"]

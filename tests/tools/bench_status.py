@@ -21,7 +21,9 @@ def main() -> None:
         assert site.status()["status"] == "ok"
         seconds.append(time.process_time() - started)
         memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
-        print(f"status of {hosts} hosts and {10 * hosts} instances: {len(site.frames) // 2} pairs, {seconds[-1]:.1f} s of CPU, {memory:.0f} MB")
+        print(
+            f"status of {hosts} hosts and {10 * hosts} instances: {len(site.frames) // 2} pairs, {seconds[-1]:.1f} s of CPU, {memory:.0f} MB"
+        )
     print(f"ratio {seconds[1] / seconds[0]:.1f}; the targets are a ratio of 12 and 300 MB")
 
 

@@ -31,15 +31,21 @@ def cpu_seconds(inventory: Path, playbook: Path | str, runs: int) -> float:
 def inventory_of(instances: int) -> str:
     """Return an inventory whose hosts and networks grow with its instances."""
     count = instances // PER_HOST
-    return yaml.safe_dump({
-        "ovn_central": {"hosts": {"h0": None}},
-        "ovn_chassis": {"hosts": {f"h{n}": {"ansible_host": f"198.18.0.{n + 1}"} for n in range(count)}},
-        "all": {"vars": {
-            "ovn_networks": [{"name": f"n{n}", "ipv4_address": f"10.1.{n}.1/24"} for n in range(count)],
-            "ovn_instances": [{"name": f"c{n}", "host": f"h{n % count}", "nics": [{"network": f"n{n // PER_HOST}", "netns": f"c{n}"}]}
-                              for n in range(instances)],
-        }},
-    })
+    return yaml.safe_dump(
+        {
+            "ovn_central": {"hosts": {"h0": None}},
+            "ovn_chassis": {"hosts": {f"h{n}": {"ansible_host": f"198.18.0.{n + 1}"} for n in range(count)}},
+            "all": {
+                "vars": {
+                    "ovn_networks": [{"name": f"n{n}", "ipv4_address": f"10.1.{n}.1/24"} for n in range(count)],
+                    "ovn_instances": [
+                        {"name": f"c{n}", "host": f"h{n % count}", "nics": [{"network": f"n{n // PER_HOST}", "netns": f"c{n}"}]}
+                        for n in range(instances)
+                    ],
+                }
+            },
+        }
+    )
 
 
 def main() -> None:

@@ -62,7 +62,10 @@ def _variables() -> dict[str, Spec]:
     for name, options in items.items():
         found[name] = {**found[name], "type": "list", "elements": "dict", "options": options}
     for name in PLAYBOOK_VARIABLES:
-        found[name] = {"type": "bool" if name in PLAYBOOK_BOOLEANS else "raw", "description": "A playbook option. See the manual of overlay.ovn."}
+        found[name] = {
+            "type": "bool" if name in PLAYBOOK_BOOLEANS else "raw",
+            "description": "A playbook option. See the manual of overlay.ovn.",
+        }
     return dict(sorted(found.items()))
 
 
@@ -79,7 +82,9 @@ def _described(options: Spec, documentation: Spec) -> Spec:
 
 def _variables_schema(variables: Spec) -> Schema:
     return {
-        "title": "overlay.ovn variables", "type": ["object", "null"], "properties": _properties(variables),
+        "title": "overlay.ovn variables",
+        "type": ["object", "null"],
+        "properties": _properties(variables),
         "definitions": {
             "str": {"type": SCALAR},
             "bool": _typed(["boolean", "number"], "true or false", _spellings(["true", "false", "yes", "no", "on", "off", *"tfyn10"])),
@@ -93,19 +98,34 @@ def _inventory_schema(names: Iterable[str]) -> Schema:
     group, variables = {"$ref": "#/definitions/group"}, {"$ref": "variables.json"}
     groups = {"properties": dict.fromkeys(["all", *names], group), "additionalProperties": group}
     return {
-        "title": "overlay.ovn inventory", "type": ["object", "null"], **groups,
-        "definitions": {"group": {"type": ["object", "null"], "additionalProperties": False, "properties": {
-            "hosts": {"description": "The hosts of the group, with their variables.", "type": ["object", "string", "null"], "additionalProperties": variables},
-            "children": {"description": "The child groups.", "type": ["object", "string", "null"], **groups},
-            "vars": variables,
-        }}},
+        "title": "overlay.ovn inventory",
+        "type": ["object", "null"],
+        **groups,
+        "definitions": {
+            "group": {
+                "type": ["object", "null"],
+                "additionalProperties": False,
+                "properties": {
+                    "hosts": {
+                        "description": "The hosts of the group, with their variables.",
+                        "type": ["object", "string", "null"],
+                        "additionalProperties": variables,
+                    },
+                    "children": {"description": "The child groups.", "type": ["object", "string", "null"], **groups},
+                    "vars": variables,
+                },
+            }
+        },
     }
 
 
 def _properties(options: Spec) -> Schema:
     """Return the schema of each option and alias. A description is free-form, so its value is not checked."""
-    return {key: {"description": _help(option), **({} if name in DESCRIPTIONS else _value(option))}
-            for name, option in options.items() for key in (name, *option.get("aliases", ()))}
+    return {
+        key: {"description": _help(option), **({} if name in DESCRIPTIONS else _value(option))}
+        for name, option in options.items()
+        for key in (name, *option.get("aliases", ()))
+    }
 
 
 def _value(option: Spec) -> Schema:
@@ -120,15 +140,25 @@ def _value(option: Spec) -> Schema:
     if choices := option.get("choices"):
         words = [str(each) for each in choices if each != ""]
         # Editors complete the examples. An enum would reject templates.
-        return {**_typed(["string", "number"], f"one of {', '.join(words)}", _spellings(words), bool({"on", "off", "yes", "no", "true", "false"} & set(words))),
-                "examples": list(choices)}
+        return {
+            **_typed(
+                ["string", "number"],
+                f"one of {', '.join(words)}",
+                _spellings(words),
+                bool({"on", "off", "yes", "no", "true", "false"} & set(words)),
+            ),
+            "examples": list(choices),
+        }
     return {} if kind == "raw" else {"$ref": f"#/definitions/{'str' if kind == 'path' else kind}"}
 
 
 def _typed(types: list[str], expected: str, pattern: str = "", booleans: bool = False) -> Schema:
     """Return a schema for values of some types, and for the strings that can stand for them."""
-    return {"type": list(dict.fromkeys([*types, "string", *(["boolean"] if booleans else []), "null"])),
-            "pattern": "|".join(filter(None, (pattern, ANY_TYPE))), "patternErrorMessage": f"Expected {expected}."}
+    return {
+        "type": list(dict.fromkeys([*types, "string", *(["boolean"] if booleans else []), "null"])),
+        "pattern": "|".join(filter(None, (pattern, ANY_TYPE))),
+        "patternErrorMessage": f"Expected {expected}.",
+    }
 
 
 def _keys(options: Spec) -> Schema:
@@ -147,8 +177,11 @@ def _keys(options: Spec) -> Schema:
 
 def _spellings(words: Iterable[str]) -> str:
     """Return a pattern for the words in any letter case. The patterns of JSON Schema have no flags."""
+
     def character(each: str) -> str:
-        return f"[{each.lower()}{each.upper()}]" if each.isalpha() else "[._-]" if each in "._-" else each if each.isdigit() else f"[{each}]"
+        return (
+            f"[{each.lower()}{each.upper()}]" if each.isalpha() else "[._-]" if each in "._-" else each if each.isdigit() else f"[{each}]"
+        )
 
     return rf"^\s*({'|'.join(''.join(map(character, word)) for word in words)})\s*$"
 

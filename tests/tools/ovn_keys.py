@@ -40,6 +40,7 @@ def match_fields() -> set[str]:
 
 def main(clone: str) -> None:
     """Write, for each key, the releases whose source contains it while that of the preceding release does not."""
+
     def git(*arguments: str) -> str:
         return subprocess.check_output(["git", "-C", clone, *arguments], text=True)
 

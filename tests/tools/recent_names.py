@@ -30,14 +30,20 @@ def git(clone: str, *arguments: str) -> str:
 
 def commands(clone: str, revision: str) -> set[str]:
     """Return the control commands of the daemons, and the commands and long options of the programs, ovs-ctl and ovn-ctl."""
+
     def text(*paths: str) -> str:
         return git(clone, "grep", "-hI", "", revision, "--", *paths, ":!tests")
 
     source, scripts = text("*.[ch]", "ipsec"), text("utilities/ov?-ctl", "utilities/ov?-ctl.in", "lib/dpctl.c")
     # The scripts accept an option for each variable that has a default.
     variables = [name.lower().replace("_", "-") for name in re.findall(r"(?m)^    ([A-Z_]+)=", scripts)]
-    return {*CONTROL_COMMAND.findall(source), *SUBCOMMAND.findall(source), *(f"dpctl/{name}" for name in SUBCOMMAND.findall(scripts)),
-            *re.findall(r"(?m)^    (\w+[_-][\w-]+)\)", scripts), *(f"--{name}" for name in (*OPTION.findall(source), *variables))}
+    return {
+        *CONTROL_COMMAND.findall(source),
+        *SUBCOMMAND.findall(source),
+        *(f"dpctl/{name}" for name in SUBCOMMAND.findall(scripts)),
+        *re.findall(r"(?m)^    (\w+[_-][\w-]+)\)", scripts),
+        *(f"--{name}" for name in (*OPTION.findall(source), *variables)),
+    }
 
 
 def columns(clone: str, revision: str, schema: str) -> set[str]:

@@ -108,16 +108,23 @@ class Recorder:
             self.format_4["host_tasks"] += self.facts["format_6"]["host_tasks"]
 
     def _add_format_5(self, added: dict) -> None:
-        nics = [{**added["pool_nic"], "instance": f"apps-10-10-0-{number}", "ipv4_address": f"10.10.0.{number}"} for number in range(65, 115)]
+        nics = [
+            {**added["pool_nic"], "instance": f"apps-10-10-0-{number}", "ipv4_address": f"10.10.0.{number}"} for number in range(65, 115)
+        ]
         for kind, resources in {**added["document"], "network_nics": nics}.items():
             self.facts["document"][kind] += resources
         dict(self.format_4["host_tasks"])["uplink"].update(added["uplink_options"])
         self.format_4["host_tasks"] += added["host_tasks"]
 
     def run(self, module: str, root: Path | None = None, /, **arguments: object) -> dict:
-        done = subprocess.run([sys.executable, "-c", RUNNER, module, root or self.output], capture_output=True, text=True, check=False,
-                              input=json.dumps({"ANSIBLE_MODULE_ARGS": {**arguments, "_ansible_diff": True}}, default=str),
-                              env={**os.environ, "PYTHONPATH": str(self.work)})
+        done = subprocess.run(
+            [sys.executable, "-c", RUNNER, module, root or self.output],
+            capture_output=True,
+            text=True,
+            check=False,
+            input=json.dumps({"ANSIBLE_MODULE_ARGS": {**arguments, "_ansible_diff": True}}, default=str),
+            env={**os.environ, "PYTHONPATH": str(self.work)},
+        )
         if done.returncode:
             sys.exit(f"{module} failed: {done.stdout[:2000]}{done.stderr}")
         return {key: value for key, value in json.loads(done.stdout).items() if key != "invocation"}
@@ -152,11 +159,17 @@ class Recorder:
                 (self.work / f"ovn{short}_db{suffix}").symlink_to(each.file.with_suffix(suffix))
         self.run("database_backup", database_folder=self.work, run_folder=self.work, folder=self.output, name="backup")
         for module, change in self.facts["changes"]:
-            self.run(module, **change, backup=True, backup_dir=self.output / "undo", owner="topology" if module == "topology" else "ansible")
+            self.run(
+                module, **change, backup=True, backup_dir=self.output / "undo", owner="topology" if module == "topology" else "ansible"
+            )
         self.save(server, "changed.db")
         if self.has_format_6:
             (services := self.output / "services").mkdir()
-            subprocess.run([sys.executable, ROOT / "tests/tools/record_services.py", services], env={**os.environ, "PYTHONPATH": str(self.work)}, check=True)
+            subprocess.run(
+                [sys.executable, ROOT / "tests/tools/record_services.py", services],
+                env={**os.environ, "PYTHONPATH": str(self.work)},
+                check=True,
+            )
             make_relocatable(services, "@ROOT@")
             self.save(server, "demoted.db")
 
@@ -230,8 +243,12 @@ class Recorder:
         """Record both CAs and a certificate of each."""
         for name in ("central", "chassis") if (self.source / "roles/pki").exists() else ():
             authority = {"name": name, "folder": self.output / "pki/authorities", "valid_days": CENTURY, "certificate_days": CENTURY}
-            host = {"folder": self.output / "pki" / name, "common_name": "host1", "names": ["198.18.0.11"],
-                    "authority": self.run("pki_authority", **authority)["certificate"]}
+            host = {
+                "folder": self.output / "pki" / name,
+                "common_name": "host1",
+                "names": ["198.18.0.11"],
+                "authority": self.run("pki_authority", **authority)["certificate"],
+            }
             signed = self.run("pki_authority", **authority, requests=[self.run("pki_certificate", **host)["request"]])["signed"]
             self.run("pki_certificate", **host, certificate=signed["host1"])
 

@@ -20,7 +20,11 @@ from ansible_collections.overlay.ovn.plugins.module_utils.firewall import firewa
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import holds
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.dns_zone.settings import DnsZone
 
-ZONE = {"name": "lab.example", "dns_nameservers": ["ns.example"], "records": [{"name": "www", "entries": [{"type": "A", "value": "198.18.0.80"}]}]}
+ZONE = {
+    "name": "lab.example",
+    "dns_nameservers": ["ns.example"],
+    "records": [{"name": "www", "entries": [{"type": "A", "value": "198.18.0.80"}]}],
+}
 
 
 def main(output: Path) -> None:

@@ -22,26 +22,32 @@ def skeleton(schema: dict, name: str) -> str:
     columns, indexes = tables[name]["columns"], tables[name].get("indexes")
     key = indexes[0] if indexes else ["name"] if "name" in columns else []
     parents = list(_parents(tables, name))
-    return "\n".join([
-        f"{name.upper()} = Table(",
-        f'    "{name}",',
-        "    DATABASE,",
-        f"    key={_tuple(key)},{'' if key else '  # what tells two rows of one parent apart, then: key_within_parent=True'}",
-        *(["    key_within_parent=True,"] if key and parents and not indexes else []),
-        *(["    ambiguous=True,"] if key and not indexes else []),
-        *parents,
-        "    options=(",
-        *(f"        {_option(column, spec, column in key)}" for column, spec in columns.items() if not spec.get("ephemeral")),
-        "    ),",
-        ")",
-    ])
+    return "\n".join(
+        [
+            f"{name.upper()} = Table(",
+            f'    "{name}",',
+            "    DATABASE,",
+            f"    key={_tuple(key)},{'' if key else '  # what tells two rows of one parent apart, then: key_within_parent=True'}",
+            *(["    key_within_parent=True,"] if key and parents and not indexes else []),
+            *(["    ambiguous=True,"] if key and not indexes else []),
+            *parents,
+            "    options=(",
+            *(f"        {_option(column, spec, column in key)}" for column, spec in columns.items() if not spec.get("ephemeral")),
+            "    ),",
+            ")",
+        ]
+    )
 
 
 def _parents(tables: dict, name: str) -> Iterator[str]:
     if tables[name].get("isRoot"):
         return
-    found = [f'Parent("{table}", "{column}", "{table.removeprefix("Logical_").lower()}")' for table, each in tables.items()
-             for column, spec in each["columns"].items() if (name, "strong") in _references(spec)]
+    found = [
+        f'Parent("{table}", "{column}", "{table.removeprefix("Logical_").lower()}")'
+        for table, each in tables.items()
+        for column, spec in each["columns"].items()
+        if (name, "strong") in _references(spec)
+    ]
     if found:
         yield f"    parents=({', '.join(found)},),"
 

@@ -40,8 +40,13 @@ def show(subject: str) -> dict[str, Any]:
 
 def learned(peer: str) -> dict[str, str]:
     """Return the next hop of each prefix that the router has from one peer."""
-    return {prefix: path["nexthops"][0]["ip"] for family in ("ipv4", "ipv6")
-            for prefix, paths in show(f"{family} unicast").get("routes", {}).items() for path in paths if path["peerId"] == peer}
+    return {
+        prefix: path["nexthops"][0]["ip"]
+        for family in ("ipv4", "ipv6")
+        for prefix, paths in show(f"{family} unicast").get("routes", {}).items()
+        for path in paths
+        if path["peerId"] == peer
+    }
 
 
 def expected(external_route: str = "198.19.1.0/28") -> dict[str, str]:
@@ -50,8 +55,13 @@ def expected(external_route: str = "198.19.1.0/28") -> dict[str, str]:
         "net2": [form.format(number) for form in ("198.19.0.{}/32", "fd42:19::{}/128") for number in (1, 2, 3)],
     }
     ports = {row["name"]: row["networks"].split() for row in rows("ovn-nbctl", "logical_router_port", "name", "networks")}
-    return {prefix: address.partition("/")[0] for network, own in prefixes.items() for prefix in own
-            for address in ports[f"overlay-{network}-lr-lrp-ext"] if (":" in address) == (":" in prefix)}
+    return {
+        prefix: address.partition("/")[0]
+        for network, own in prefixes.items()
+        for prefix in own
+        for address in ports[f"overlay-{network}-lr-lrp-ext"]
+        if (":" in address) == (":" in prefix)
+    }
 
 
 def assert_announced(routes: dict[str, str], *gateways: str) -> None:
@@ -114,8 +124,10 @@ def test_router_reaches_subnets_and_external_routes() -> None:
 def test_router_reaches_nat_addresses_forwards_and_load_balancers() -> None:
     D1.output("ip address replace fd42:10:2::10/64 dev eth0 nodad")
     assert comes_true(lambda: D1.pings("198.18.1.1") and D1.pings("fd42:18:1::1"))
-    host("host1").run("systemd-run --collect --unit=web-d1 ip netns exec d1 python3 -c %s",
-                      "import socket, time; s = socket.create_server(('', 80), family=socket.AF_INET6, dualstack_ipv6=True); time.sleep(120)")
+    host("host1").run(
+        "systemd-run --collect --unit=web-d1 ip netns exec d1 python3 -c %s",
+        "import socket, time; s = socket.create_server(('', 80), family=socket.AF_INET6, dualstack_ipv6=True); time.sleep(120)",
+    )
     for address in ("198.19.0.2", "fd42:19::2", "198.19.0.3", "fd42:19::3"):
         assert comes_true(lambda address=address: ROUTER.run(f"timeout 2 bash -c ': </dev/tcp/{address}/80'").rc == 0), address
 
@@ -146,8 +158,9 @@ def test_invalid_peer_is_rejected_before_any_change() -> None:
     assert "ovn_uplinks[0].bgp_peers[0].password" in run.text and not any(run.changed.values())
 
 
-@pytest.mark.parametrize("command", [("instances.yml", "-e", "ovn_only=c1"), ("site.yml", "--limit", "host3", "--tags", "nics")],
-                         ids=["instances", "limit"])
+@pytest.mark.parametrize(
+    "command", [("instances.yml", "-e", "ovn_only=c1"), ("site.yml", "--limit", "host3", "--tags", "nics")], ids=["instances", "limit"]
+)
 def test_partial_runs_and_undo_update_all_gateways_without_a_reset(command: tuple[str, ...]) -> None:
     with sessions_stay_up():
         play(*command, external_route="198.19.2.0/28")
@@ -167,7 +180,9 @@ def test_status_reports_a_manual_change_and_site_repairs_it() -> None:
 
 def test_adding_and_removing_an_ipv6_peer_keeps_the_other_session() -> None:
     for name, suffix in (("outside", 1), ("host1", 11), ("host2", 12)):
-        host(name).check_output(f"ip address replace fd42:18::{suffix}/64 dev $(ip -o address show to {underlay(name)} | cut -d' ' -f2) nodad")
+        host(name).check_output(
+            f"ip address replace fd42:18::{suffix}/64 dev $(ip -o address show to {underlay(name)} | cut -d' ' -f2) nodad"
+        )
     with sessions_stay_up():
         play("site.yml", "--tags", "ovn_bgp", more_peers=[{"address": "fd42:18::1", "asn": 65001}])
         assert comes_true(lambda: learned("fd42:18::11") == expected())
@@ -188,7 +203,9 @@ def test_password_is_only_in_the_private_frr_files(tmp_path: Path) -> None:
     gateway = host("host1")
     assert SECRET not in gateway.check_output("journalctl --all --no-pager")
     files = gateway.run("grep -rlsF -D skip %s /etc /root /run /tmp /var/log /var/lib/ovn /var/lib/overlay-ovn", SECRET).stdout.split()
-    assert {path: gateway.file(path).mode for path in files} == {f"/etc/frr/overlay-ovn/{name}": 0o640 for name in ("bgpd.conf", "speaker.json")}
+    assert {path: gateway.file(path).mode for path in files} == {
+        f"/etc/frr/overlay-ovn/{name}": 0o640 for name in ("bgpd.conf", "speaker.json")
+    }
 
 
 def test_evacuation_withdraws_the_prefixes_of_one_gateway() -> None:
@@ -218,7 +235,9 @@ def test_gateway_failure_and_reboot() -> None:
 def test_removing_the_peers_decommissioning_and_teardown_withdraw_the_prefixes() -> None:
     def assert_removed(name: str) -> None:
         assert_announced({}, name)
-        assert host(name).check_output("find /etc/frr /run/frr /var/lib/frr /etc/systemd -name overlay-ovn -o -name 'overlay-ovn-bgp*'") == ""
+        assert (
+            host(name).check_output("find /etc/frr /run/frr /var/lib/frr /etc/systemd -name overlay-ovn -o -name 'overlay-ovn-bgp*'") == ""
+        )
 
     play("site.yml", "--tags", "ovn_bgp", bgp_peers=[])
     assert_removed("host1")

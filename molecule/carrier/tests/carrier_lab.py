@@ -34,4 +34,6 @@ def serves(name, seconds=60):
 
 def claims():
     """Return how often any chassis has taken over the gateway."""
-    return sum(int(host(name).run("grep -c 'cr-overlay-net1-lr-lrp-ext: Claiming' /var/log/ovn/ovn-controller.log").stdout) for name in CHASSIS)
+    return sum(
+        int(host(name).run("grep -c 'cr-overlay-net1-lr-lrp-ext: Claiming' /var/log/ovn/ovn-controller.log").stdout) for name in CHASSIS
+    )

@@ -51,7 +51,9 @@ def _healthy():
 
 
 def test_a_pulled_cable_fails_over_and_back():
-    assert "ovn-controller" in {row["role"] for row in rows("ovn-sbctl", "connection", "role", "target") if row["target"].startswith("pssl:")}
+    assert "ovn-controller" in {
+        row["role"] for row in rows("ovn-sbctl", "connection", "role", "target") if row["target"].startswith("pssl:")
+    }
     assert "pem" not in host("host2").file("/usr/local/lib/overlay-ovn/uplink-monitor.json").content_string
     with pinging("the active gateway loses its carrier") as failover, unplugged("host2"):
         assert serves("host1")
@@ -175,7 +177,10 @@ def test_failover_works_after_a_rotation_of_the_cas():
 
 def test_removal_restores_the_priorities():
     def files():
-        return "".join(host(name).run("find /etc/systemd /usr/local/lib -name '*uplink-monitor*' -o -name '*uplink-failover*'").stdout for name in CHASSIS)
+        return "".join(
+            host(name).run("find /etc/systemd /usr/local/lib -name '*uplink-monitor*' -o -name '*uplink-failover*'").stdout
+            for name in CHASSIS
+        )
 
     with unplugged("host2"):
         assert serves("host1")

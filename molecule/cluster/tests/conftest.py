@@ -76,8 +76,11 @@ class Site:
             return host(self.centrals[0]).run(f"ovsdb-tool db-is-standalone /var/lib/ovn/ovn{database}_db.db").rc == 0
         wanted = sorted(f"{'ssl' if self.tls else 'tcp'}:{underlay(name)}" for name in self.centrals)
         said = [status(name, database) for name in self.centrals]
-        return (all("Status: cluster member" in text and sorted(re.findall(r" at (\S+):\d+\)", text)) == wanted for text in said)
-                and len(set(re.findall(r"Cluster ID: .*", "".join(said)))) == 1 and bool(self.leader(database)))
+        return (
+            all("Status: cluster member" in text and sorted(re.findall(r" at (\S+):\d+\)", text)) == wanted for text in said)
+            and len(set(re.findall(r"Cluster ID: .*", "".join(said)))) == 1
+            and bool(self.leader(database))
+        )
 
     def reaches_chassis(self) -> bool:
         """Return whether a northbound change reaches every ovn-controller."""

@@ -65,13 +65,18 @@ def resolve_with_musl(container: str, name: str, on: str) -> str:
 
 def compose(project: str, services: dict[str, Any], networks: dict[str, Any], on: str = "host1") -> None:
     """Start a project, whose file is PROJECT/compose.yml."""
-    services = {name: {"image": "app", "restart": "always", **each, "volumes": [CGROUPS, *each.get("volumes", ())]} for name, each in services.items()}
+    services = {
+        name: {"image": "app", "restart": "always", **each, "volumes": [CGROUPS, *each.get("volumes", ())]}
+        for name, each in services.items()
+    }
     put(f"/root/{project}/compose.yml", json.dumps({"services": services, "networks": networks}), on)
     sh(f"cd {project} && docker compose up --detach --force-recreate", on)
 
 
 def play(name: str, *options: str, fails: bool = False, **variables: Any) -> Run:
-    done = run_playbook_command(["ansible-playbook", "-i", str(SCENARIO / "inventory"), *options, "-e", json.dumps(variables), f"overlay.ovn.{name}"])
+    done = run_playbook_command(
+        ["ansible-playbook", "-i", str(SCENARIO / "inventory"), *options, "-e", json.dumps(variables), f"overlay.ovn.{name}"]
+    )
     (STATE / f"{name}.log").write_text(done.text, encoding="utf-8")
     assert bool(done.rc) == fails, done.text[-4000:]
     return done

@@ -68,7 +68,9 @@ def test_container_settings(runtime: str) -> None:
 
 
 def test_container_with_own_resolver() -> None:
-    assert "nameserver 10.173.2.53" in sh(f"docker {RUN} --rm --network net2 --network-alias docker2 --dns 10.173.2.53 app cat /etc/resolv.conf")
+    assert "nameserver 10.173.2.53" in sh(
+        f"docker {RUN} --rm --network net2 --network-alias docker2 --dns 10.173.2.53 app cat /etc/resolv.conf"
+    )
 
 
 @EACH_RUNTIME
@@ -95,8 +97,10 @@ def test_container_with_explicit_nic() -> None:
 
 def test_containers_of_compose() -> None:
     service = {"image": "app", "volumes": [CGROUPS], "restart": "always"}
-    services = {name: {**service, "networks": networks} for name, networks in
-                {"docker1": ["net2"], "docker2": ["net2", "default"], "cache": ["default"]}.items()}
+    services = {
+        name: {**service, "networks": networks}
+        for name, networks in {"docker1": ["net2"], "docker2": ["net2", "default"], "cache": ["default"]}.items()
+    }
     put("/root/compose.yml", json.dumps({"services": services, "networks": {"net2": {"external": True}}}))
     sh("docker rm --force docker1")
     for _attempt in range(2):
@@ -136,7 +140,9 @@ def test_status_and_repair() -> None:
 
 
 def test_last_nic_takes_the_driver_along() -> None:
-    instances = [{**each, "state": "absent"} if each["name"] in ("db", "docker1", "docker2") else each for each in EXTENDED["ovn_instances"]]
+    instances = [
+        {**each, "state": "absent"} if each["name"] in ("db", "docker1", "docker2") else each for each in EXTENDED["ovn_instances"]
+    ]
     play("site", **{**EXTENDED, "ovn_instances": instances})
     assert sh("docker network ls --filter driver=ovn --format {{.Name}}") == "net1"
     assert not host("host2").file("/usr/local/libexec/netavark/ovn").exists
@@ -147,7 +153,10 @@ def test_teardown() -> None:
     play("teardown", **EXTENDED)
     for name in ("host1", "host2"):
         assert "ovn" not in sh("docker network ls && podman network ls && ip netns && ls /run/docker/plugins", name)
-        assert not sh("find /etc /usr/local /var/lib -maxdepth 4 -path '*overlay-ovn*docker*' -o -path '*-ovn/containers' -o -path '*netavark/ovn'", name)
+        assert not sh(
+            "find /etc /usr/local /var/lib -maxdepth 4 -path '*overlay-ovn*docker*' -o -path '*-ovn/containers' -o -path '*netavark/ovn'",
+            name,
+        )
     assert "web" in sh("docker ps")
     sh("docker compose down && docker rm --force web && podman rm --all --force")
     sh("podman rm --all --force", "host2")

@@ -32,19 +32,50 @@ def variables(size: int = 2) -> dict[str, Any]:
     """Return the example with its mirror image, a dual-stack pool of this size on each host, and a Podman pool."""
     apps, data = BASE["ovn_container_pools"]
     return {
-        "ovn_networks": [*BASE["ovn_networks"], {"name": "net2", "network": "none", "ipv4_address": "10.173.2.1/24", "ipv6_address": "fd42:173:2::1/64"}],
-        "ovn_container_pools": [
-            apps, data,
-            {**apps, "host": "host2", "ipv4_range": "10.173.1.32/28", "size": 6, "runtime_network": "proxy", "allow_published_ports": True,
-             "fixed_addresses": [{"name": "proxy2", "ipv4_address": "10.173.1.202"}]},
-            {**data, "host": "host1", "ipv4_range": "10.173.1.48/29",
-             "fixed_addresses": [{"name": "db2", "ipv4_address": "10.173.1.203", "security_acls": ["db"]}]},
-            {**apps, "name": "pods", "type": "podman", "ipv4_range": "10.173.1.56/29", "size": size,
-             "fixed_addresses": [{"name": "pod", "ipv4_address": "10.173.1.204"}]},
-            *({"name": "small", "host": on, "network": "net2", "ipv4_range": f"10.173.2.{16 * number}/28", "size": size} for number, on in enumerate(HOSTS, 1)),
+        "ovn_networks": [
+            *BASE["ovn_networks"],
+            {"name": "net2", "network": "none", "ipv4_address": "10.173.2.1/24", "ipv6_address": "fd42:173:2::1/64"},
         ],
-        "ovn_network_forwards": [{**BASE["ovn_network_forwards"][0], "ports": [
-            {"protocol": "tcp", "listen_port": port, "target_port": "80", "target_instance": name} for port, name in (("80", "proxy"), ("81", "proxy2"))]}],
+        "ovn_container_pools": [
+            apps,
+            data,
+            {
+                **apps,
+                "host": "host2",
+                "ipv4_range": "10.173.1.32/28",
+                "size": 6,
+                "runtime_network": "proxy",
+                "allow_published_ports": True,
+                "fixed_addresses": [{"name": "proxy2", "ipv4_address": "10.173.1.202"}],
+            },
+            {
+                **data,
+                "host": "host1",
+                "ipv4_range": "10.173.1.48/29",
+                "fixed_addresses": [{"name": "db2", "ipv4_address": "10.173.1.203", "security_acls": ["db"]}],
+            },
+            {
+                **apps,
+                "name": "pods",
+                "type": "podman",
+                "ipv4_range": "10.173.1.56/29",
+                "size": size,
+                "fixed_addresses": [{"name": "pod", "ipv4_address": "10.173.1.204"}],
+            },
+            *(
+                {"name": "small", "host": on, "network": "net2", "ipv4_range": f"10.173.2.{16 * number}/28", "size": size}
+                for number, on in enumerate(HOSTS, 1)
+            ),
+        ],
+        "ovn_network_forwards": [
+            {
+                **BASE["ovn_network_forwards"][0],
+                "ports": [
+                    {"protocol": "tcp", "listen_port": port, "target_port": "80", "target_instance": name}
+                    for port, name in (("80", "proxy"), ("81", "proxy2"))
+                ],
+            }
+        ],
     }
 
 
@@ -90,17 +121,41 @@ def test_more_pools() -> None:
 def test_stacks(on: str) -> None:
     networks = {"apps": {**COMPOSE["networks"]["apps"], "name": NETWORKS[on]}}
     for project in PROJECTS:
-        services = {name: {**each, "command": ["sh", "-c", f"echo {project} > /www/project; exec serve"]} for name, each in COMPOSE["services"].items()}
-        services["app"]["labels"] = {"traefik.enable": "true", f"traefik.http.routers.{project}.rule": f"Host(`{project}.test`)",
-                                     f"traefik.http.services.{project}.loadbalancer.server.port": "80"}
+        services = {
+            name: {**each, "command": ["sh", "-c", f"echo {project} > /www/project; exec serve"]}
+            for name, each in COMPOSE["services"].items()
+        }
+        services["app"]["labels"] = {
+            "traefik.enable": "true",
+            f"traefik.http.routers.{project}.rule": f"Host(`{project}.test`)",
+            f"traefik.http.services.{project}.loadbalancer.server.port": "80",
+        }
         compose(project, services, networks, on)
     if TRAEFIK:
         shutil.copy(TRAEFIK, f"/proc/{first_process(on)}/root/srv/traefik")
-        compose("edge", {"traefik": {
-            "command": ["/traefik", f"--providers.docker.network={NETWORKS[on]}", "--providers.docker.exposedByDefault=false",
-                        "--global.checkNewVersion=false"],
-            "volumes": ["/srv/traefik:/traefik:ro", "/run/docker.sock:/var/run/docker.sock", "/usr/lib:/lib:ro", "/usr/lib64:/lib64:ro"],
-            "networks": {"apps": {"ipv4_address": PROXIES[on][0]}}, "dns": DNS}}, networks, on)
+        compose(
+            "edge",
+            {
+                "traefik": {
+                    "command": [
+                        "/traefik",
+                        f"--providers.docker.network={NETWORKS[on]}",
+                        "--providers.docker.exposedByDefault=false",
+                        "--global.checkNewVersion=false",
+                    ],
+                    "volumes": [
+                        "/srv/traefik:/traefik:ro",
+                        "/run/docker.sock:/var/run/docker.sock",
+                        "/usr/lib:/lib:ro",
+                        "/usr/lib64:/lib64:ro",
+                    ],
+                    "networks": {"apps": {"ipv4_address": PROXIES[on][0]}},
+                    "dns": DNS,
+                }
+            },
+            networks,
+            on,
+        )
     assert_stacks_work(on)
     if not TRAEFIK:
         pytest.skip("the stacks work, but no traefik program is installed to test their discovery")
@@ -122,8 +177,10 @@ def test_everyday_commands(on: str) -> None:
     assert "02:00:00:00:00:01" in error(f"docker {RUN} --rm --network 0-data --mac-address 02:00:00:00:00:01 app true", on)
 
 
-@pytest.mark.parametrize(("on", "networks"), [("host1", "0-data"), ("host1", "0-data --network blog_default"), ("host2", "proxy"),
-                                              ("host2", "0-data --network shop_default")])
+@pytest.mark.parametrize(
+    ("on", "networks"),
+    [("host1", "0-data"), ("host1", "0-data --network blog_default"), ("host2", "proxy"), ("host2", "0-data --network shop_default")],
+)
 def test_ports(on: str, networks: str) -> None:
     sh(f"docker {RUN} --detach --name ports --network {networks} --dns {DNS} -p 8080:80 app", on)
     try:
@@ -149,11 +206,21 @@ def test_prune(on: str) -> None:
 
 def recreate(name: str, network: str, on: str) -> None:
     """Replace a container with a copy of its inspected settings, as update tools do. Another container takes its address in between."""
-    (old,) = json.loads(sh(f"docker {RUN} --detach --restart always --name {name} --network {network} --dns {DNS} app >&2 && docker inspect {name}", on))
-    put("/root/copy.json", json.dumps({**old["Config"], "HostConfig": old["HostConfig"],
-                                       "NetworkingConfig": {"EndpointsConfig": old["NetworkSettings"]["Networks"]}}), on)
+    (old,) = json.loads(
+        sh(f"docker {RUN} --detach --restart always --name {name} --network {network} --dns {DNS} app >&2 && docker inspect {name}", on)
+    )
+    put(
+        "/root/copy.json",
+        json.dumps(
+            {**old["Config"], "HostConfig": old["HostConfig"], "NetworkingConfig": {"EndpointsConfig": old["NetworkSettings"]["Networks"]}}
+        ),
+        on,
+    )
     sh(f"docker rm --force {name} && docker {RUN} --detach --name successor --network {network} app", on)
-    sh(f"curl -sSf --unix-socket /run/docker.sock --json @/root/copy.json localhost/containers/create?name={name} && docker start {name}", on)
+    sh(
+        f"curl -sSf --unix-socket /run/docker.sock --json @/root/copy.json localhost/containers/create?name={name} && docker start {name}",
+        on,
+    )
     copied = old["NetworkSettings"]["Networks"][network]["MacAddress"]
     assert copied in sh(f"docker inspect {name}", on) and copied in sh("docker exec successor ip link", on)
 

@@ -14,17 +14,39 @@ NIC = {"network": "net1", "type": "docker"}
 PORTS = {(on, project): 8000 + 10 * row + column for row, on in enumerate(HOSTS) for column, project in enumerate(PROJECTS)}
 VARIABLES = {
     "ovn_container_pools": [],
-    "ovn_networks": [*load("inventory/example.yml")["all"]["vars"]["ovn_networks"],
-                     {"name": "back", "network": "none", "ipv4_address": "10.173.3.1/24", "ipv6_address": "none"}],
+    "ovn_networks": [
+        *load("inventory/example.yml")["all"]["vars"]["ovn_networks"],
+        {"name": "back", "network": "none", "ipv4_address": "10.173.3.1/24", "ipv6_address": "none"},
+    ],
     "ovn_instances": [
-        {"name": "cache", "host": "host1", "nics": [{"network": "net1", "netns": "cache", "configure_netns": True, "ipv4_address": "10.173.1.20"}]},
+        {
+            "name": "cache",
+            "host": "host1",
+            "nics": [{"network": "net1", "netns": "cache", "configure_netns": True, "ipv4_address": "10.173.1.20"}],
+        },
         {"name": "store", "host": "host1", "nics": [{"network": "back", "netns": "store", "configure_netns": True}]},
         *({"name": f"{project}-{on}", "host": on, "nics": [{**NIC, "compose_project": project}]} for on, project in PORTS),
-        *({"name": f"{runtime}-{on}", "host": on, "nics": [{**NIC, "type": runtime}, {"name": "eth1", "network": "back", "type": runtime}]}
-          for on in HOSTS for runtime in ("docker", "podman")),
+        *(
+            {
+                "name": f"{runtime}-{on}",
+                "host": on,
+                "nics": [{**NIC, "type": runtime}, {"name": "eth1", "network": "back", "type": runtime}],
+            }
+            for on in HOSTS
+            for runtime in ("docker", "podman")
+        ),
     ],
-    "ovn_network_forwards": [{"network": "net1", "host": "host1", "listen_address": "198.18.0.11", "ports": [
-        {"protocol": "tcp", "listen_port": str(port), "target_port": "80", "target_instance": f"{project}-{on}"} for (on, project), port in PORTS.items()]}],
+    "ovn_network_forwards": [
+        {
+            "network": "net1",
+            "host": "host1",
+            "listen_address": "198.18.0.11",
+            "ports": [
+                {"protocol": "tcp", "listen_port": str(port), "target_port": "80", "target_instance": f"{project}-{on}"}
+                for (on, project), port in PORTS.items()
+            ],
+        }
+    ],
 }
 
 
@@ -46,8 +68,12 @@ def test_deploy() -> None:
 @EACH_HOST
 def test_project_name_does_not_matter(on: str) -> None:
     for project in PROJECTS:
-        compose(project, {on: {"networks": ["default", "net1"], **({"dns": "10.173.0.1"} if on == "host2" else {})}, "cache": {}},
-                {"net1": {"external": True}}, on)
+        compose(
+            project,
+            {on: {"networks": ["default", "net1"], **({"dns": "10.173.0.1"} if on == "host2" else {})}, "cache": {}},
+            {"net1": {"external": True}},
+            on,
+        )
     assert_projects_work(on)
 
 
@@ -59,8 +85,11 @@ def test_short_names_with_musl(on: str) -> None:
 @EACH_HOST
 @pytest.mark.parametrize("runtime", ["docker", "podman"])
 def test_isolated_network(runtime: str, on: str) -> None:
-    routes = sh(f"{runtime} {RUN} --rm --name {runtime}-{on} --network back --network net1 app sh -ec "
-                "'timeout 4 wget -qO- www.example.com; timeout 4 ping -c 1 store; timeout 4 ping -c 1 cache; ip route'", on)
+    routes = sh(
+        f"{runtime} {RUN} --rm --name {runtime}-{on} --network back --network net1 app sh -ec "
+        "'timeout 4 wget -qO- www.example.com; timeout 4 ping -c 1 store; timeout 4 ping -c 1 cache; ip route'",
+        on,
+    )
     assert "default via 10.173.1.1" in routes and "default via 10.173.3.1" not in routes
 
 
@@ -81,7 +110,10 @@ def test_restart_of_a_daemon_with_its_own_mounts(on: str) -> None:
         sh("systemctl mask --runtime containerd && systemctl start docker", on)
         assert_projects_work(on)
     finally:
-        sh(f"systemctl stop docker && rm {drop_in} && systemctl unmask --runtime containerd && systemctl start docker && docker rm docker-{on}", on)
+        sh(
+            f"systemctl stop docker && rm {drop_in} && systemctl unmask --runtime containerd && systemctl start docker && docker rm docker-{on}",
+            on,
+        )
     assert_projects_work(on)
 
 

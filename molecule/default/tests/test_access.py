@@ -20,7 +20,10 @@ def test_modules_ran_over_ssh_with_sudo(name: str) -> None:
 
 def test_the_controller_has_no_sudo_and_hosts_have_a_strict_umask() -> None:
     assert not host("outside").exists("sudo")
-    assert host("outside").check_output("runuser -u ansible -- ssh deploy@198.18.0.11 'umask; sudo sh -c umask'").split() == ["0027", "0027"]
+    assert host("outside").check_output("runuser -u ansible -- ssh deploy@198.18.0.11 'umask; sudo sh -c umask'").split() == [
+        "0027",
+        "0027",
+    ]
 
 
 def test_certificates_are_readable_by_a_service_user() -> None:

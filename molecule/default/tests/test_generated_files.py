@@ -47,9 +47,16 @@ def _checkers() -> None:
     run("apt-get", "-qy", "install", "--no-install-recommends", "nftables", "nsd")
 
 
-@pytest.mark.parametrize(("interface", "text"), [
-    ("t$(>M)", "p\nX-Mark=1"), ("t'q", "ab\\"), ('t"\\', "%n ${HOME} $HOME `true`"), ("up", ";"), ("t;*", "ü\r\t\u2028'\""),
-])
+@pytest.mark.parametrize(
+    ("interface", "text"),
+    [
+        ("t$(>M)", "p\nX-Mark=1"),
+        ("t'q", "ab\\"),
+        ('t"\\', "%n ${HOME} $HOME `true`"),
+        ("up", ";"),
+        ("t;*", "ü\r\t\u2028'\""),
+    ],
+)
 def test_boot_units(interface: str, text: str) -> None:
     actions = ((AddTap("inner0"), SetLink("inner0", alias=text)), SetLink(interface, alias=text))
     path = write(f"{UNITS}/escaping.service", unit_text(Unit("escaping", text, actions, needs=interface)))
@@ -64,14 +71,23 @@ def test_boot_units(interface: str, text: str) -> None:
             assert json.loads(run("ip", "-json", "link", "show", "dev", name))[0]["ifalias"] == text
         assert not host("host3").file("/M").exists
     finally:
-        host("host3").run("systemctl stop escaping; rm %s; systemctl daemon-reload; ip link del inner0; ip link del dev %s", path, interface)
+        host("host3").run(
+            "systemctl stop escaping; rm %s; systemctl daemon-reload; ip link del inner0; ip link del dev %s", path, interface
+        )
 
 
 def test_central_unit_and_options_file() -> None:
     options = ["--ovn-northd-log=-vfile:info", "--db-nb-file=/a;b&(c)#*%n"]
     assert not central_faults(options, "198.18.0.11")
-    central = Central(site(ovn_service_user="ovn.user-1", ovn_central_options_file="/etc/ovn's $options", ovn_central_options_variable="OPTS_1",
-                           ovn_central_options=options, ovn_central_units=True))
+    central = Central(
+        site(
+            ovn_service_user="ovn.user-1",
+            ovn_central_options_file="/etc/ovn's $options",
+            ovn_central_options_variable="OPTS_1",
+            ovn_central_options=options,
+            ovn_central_units=True,
+        )
+    )
     assert run("systemd-analyze", "verify", "--recursive-errors=no", write("/tmp/database.service", central.unit_files[1]["content"])) == ""
     path = write("/tmp/ovn-central", central.options)
     assert run("sh", "-c", '. "$0" && echo "$OPTS_1"', path).split()[-2:] == options
@@ -99,9 +115,14 @@ def test_nsd_configuration() -> None:
 def test_zone_file() -> None:
     texts = ["a" * 199 + '"; (', "a" * 199 + "\\", "ü" * 200, "$TTL 1", '"a;b" "c" ; comment']
     entries = [*({"type": "TXT", "value": text} for text in texts), {"type": "CAA", "value": '0 issue "ca.example; account=1"'}]
-    reading = Reading({
-        "name": "lab.example", "dns_nameservers": ["ns.example"], "dns_contact": 'a b;("\n@lab.example', "records": [{"name": "a", "entries": entries}],
-    })
+    reading = Reading(
+        {
+            "name": "lab.example",
+            "dns_nameservers": ["ns.example"],
+            "dns_contact": 'a b;("\n@lab.example',
+            "records": [{"name": "a", "entries": entries}],
+        }
+    )
     zone = read_zone(reading)
     assert not reading.faults
     parsed = run("nsd-checkzone", "-p", "lab.example", write("/tmp/lab.zone", zone_file(zone, list(zone.extra), "", "20260101")))

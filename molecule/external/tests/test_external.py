@@ -47,10 +47,17 @@ def test_a_nic_gets_its_own_mtu_and_gateway() -> None:
 def test_the_acl_log_names_rules_and_instances(tmp_path: Path) -> None:
     assert comes_true(lambda: C1.pings(WWW))
     assert host("outside").run(f"ping -c 1 -W 2 {WWW}").rc
-    play("acl_log.yml", ovn_acl_log_instances="www", ovn_acl_log_since="1h", ovn_acl_log_format="json", ovn_acl_log_file=str(tmp_path / "log"))
+    play(
+        "acl_log.yml",
+        ovn_acl_log_instances="www",
+        ovn_acl_log_since="1h",
+        ovn_acl_log_format="json",
+        ovn_acl_log_file=str(tmp_path / "log"),
+    )
     entries = json.loads((tmp_path / "log").read_text())["entries"]
-    assert [(each["acl"], each["verdict"], each["source_instance"], each["destination_instance"]) for each in (entries[0], entries[-1])] == [
-        ("web", "allow", "c1", "www"), (None, "reject", None, "www")]
+    assert [
+        (each["acl"], each["verdict"], each["source_instance"], each["destination_instance"]) for each in (entries[0], entries[-1])
+    ] == [("web", "allow", "c1", "www"), (None, "reject", None, "www")]
 
 
 def test_an_invalid_interface_fails_before_any_change() -> None:

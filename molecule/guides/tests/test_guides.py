@@ -22,22 +22,46 @@ STEPS = re.split(r"^\d\. .*\n-+$", (GUIDES / "guide_tutorial.rst").read_text(), 
 LAST_INSTANCE = "- {name: c2, host: host2, nics: [{network: net1, netns: c2, configure_netns: true}]}"
 # The expected messages of commands that do not apply to the tutorial's site.
 REFUSED = {
-    "import_lxd": "ovn_lxd", "upgrade -e ovn_upgrade_tasks=os-upgrade.yml": "os-upgrade.yml does not exist",
+    "import_lxd": "ovn_lxd",
+    "upgrade -e ovn_upgrade_tasks=os-upgrade.yml": "os-upgrade.yml does not exist",
     **dict.fromkeys(("upgrade -e ovn_upgrade_rollback=true --check", "upgrade -e ovn_upgrade_rollback=true"), "roll back"),
-    "central_recover": "there is nothing to recover", "central_remove -e ovn_hosts=host3": "host3 is neither",
-    "central_restore -e ovn_restore_backup=last": "-e ovn_central_confirm=true", "dns": "ovn_dns", "undo": "no change is selected",
-    "explain -e ovn_from=c1 -e ovn_to=www -e ovn_port=443": "'www' is not a known", "instances -e ovn_only=web": "ovn_instances: web",
+    "central_recover": "there is nothing to recover",
+    "central_remove -e ovn_hosts=host3": "host3 is neither",
+    "central_restore -e ovn_restore_backup=last": "-e ovn_central_confirm=true",
+    "dns": "ovn_dns",
+    "undo": "no change is selected",
+    "explain -e ovn_from=c1 -e ovn_to=www -e ovn_port=443": "'www' is not a known",
+    "instances -e ovn_only=web": "ovn_instances: web",
 }
 # These run before the commands in the guides' code blocks, while the site is as the tutorial left it.
-FIRST = ("status -e ovn_status_outside=198.18.1.1", "status -e ovn_status_json=health.json", "explain -e ovn_from=c1 -e ovn_to=c2 -e ovn_port=443",
-         "dns", "teardown --check", "import_lxd", "backup", "central_restore -e ovn_restore_backup=last", "central_recover", "upgrade")
+FIRST = (
+    "status -e ovn_status_outside=198.18.1.1",
+    "status -e ovn_status_json=health.json",
+    "explain -e ovn_from=c1 -e ovn_to=c2 -e ovn_port=443",
+    "dns",
+    "teardown --check",
+    "import_lxd",
+    "backup",
+    "central_restore -e ovn_restore_backup=last",
+    "central_recover",
+    "upgrade",
+)
 # The errors of check mode on hosts without OVN. The other playbooks succeed.
 ON_BARE_HOSTS = {
-    **dict.fromkeys(("decommission", "drift", "explain", "graph", "instances", "restore", "return_to_service", "status"),
-                    "cannot reach the OVN_"),
-    "backup": "OVN_Northbound server is not running", "central_recover": "nothing to recover", "central_remove": "host2 is neither",
-    "central_restore": "ovn_restore_backup:", "dns": "ovn_dns", "evacuate": "Install python3-ovsdbapp", "rotate": "Run the site playbook first",
-    "undo": "the undo history in", "import_lxd": "ovn_lxd", "acl_log": "ovn_acl_log_path", "upgrade": "ovn-nbctl is not installed",
+    **dict.fromkeys(
+        ("decommission", "drift", "explain", "graph", "instances", "restore", "return_to_service", "status"), "cannot reach the OVN_"
+    ),
+    "backup": "OVN_Northbound server is not running",
+    "central_recover": "nothing to recover",
+    "central_remove": "host2 is neither",
+    "central_restore": "ovn_restore_backup:",
+    "dns": "ovn_dns",
+    "evacuate": "Install python3-ovsdbapp",
+    "rotate": "Run the site playbook first",
+    "undo": "the undo history in",
+    "import_lxd": "ovn_lxd",
+    "acl_log": "ovn_acl_log_path",
+    "upgrade": "ovn-nbctl is not installed",
 }
 LONG = pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="some twenty runs: make test-long")
 PLAY = "$ ansible-playbook -i inventory.yml overlay.ovn."
@@ -57,8 +81,13 @@ class Reader:
     def __init__(self, folder: Path):
         self.folder = folder
         kept = {name: value for name, value in os.environ.items() if name.startswith(("LAB_", "PIP_")) or name.lower().endswith("_proxy")}
-        self.environment = {**kept, "PATH": f"{folder}/venv/bin:/usr/bin:/usr/sbin", "HOME": str(folder), "LC_ALL": "C.UTF-8",
-                            "ANSIBLE_CONNECTION_PLUGINS": str(PROJECT / "molecule" / "lab" / "connection")}
+        self.environment = {
+            **kept,
+            "PATH": f"{folder}/venv/bin:/usr/bin:/usr/sbin",
+            "HOME": str(folder),
+            "LC_ALL": "C.UTF-8",
+            "ANSIBLE_CONNECTION_PLUGINS": str(PROJECT / "molecule" / "lab" / "connection"),
+        }
 
     def runs(self, command: str) -> tuple[int, str]:
         prompt, _space, line = command.partition(" ")
@@ -87,7 +116,9 @@ def _reader(tmp_path_factory: pytest.TempPathFactory) -> Reader:
     subprocess.run([sys.executable, "-m", "venv", venv], check=True)
     subprocess.run([venv / "bin" / "pip", "install", "--quiet", "ansible-core"], check=True)
     reader.types(f"$ mkdir {source} && cd {PROJECT} && git ls-files -z | tar --null --files-from=- -cf - | tar -C {source} -xf -")
-    reader.types(f"$ ansible-galaxy collection build {source} && rm -r {source} && ansible-galaxy collection install --offline overlay-ovn-*.tar.gz")
+    reader.types(
+        f"$ ansible-galaxy collection build {source} && rm -r {source} && ansible-galaxy collection install --offline overlay-ovn-*.tar.gz"
+    )
     (reader.folder / "group_vars").mkdir()
     shutil.copy(INVENTORY / "group_vars" / "lab.yml", reader.folder / "group_vars" / "all.yml")
     (reader.folder / "inventory.yml").write_text(*blocks(STEPS[2], "yaml"))

@@ -17,8 +17,23 @@ from lab import PROJECT, STATE, Instance, Run, comes_true, host, rows, run_playb
 from loss import Loss, pinging
 
 SCENARIO = Path(__file__).parents[1]
-TABLES = ("Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port", "NAT", "ACL", "Port_Group", "Address_Set", "DNS",
-          "DHCP_Options", "Load_Balancer", "HA_Chassis_Group", "HA_Chassis", "Logical_Router_Policy", "Logical_Router_Static_Route")
+TABLES = (
+    "Logical_Switch",
+    "Logical_Switch_Port",
+    "Logical_Router",
+    "Logical_Router_Port",
+    "NAT",
+    "ACL",
+    "Port_Group",
+    "Address_Set",
+    "DNS",
+    "DHCP_Options",
+    "Load_Balancer",
+    "HA_Chassis_Group",
+    "HA_Chassis",
+    "Logical_Router_Policy",
+    "Logical_Router_Static_Route",
+)
 
 
 @dataclass(frozen=True)
@@ -63,7 +78,8 @@ class Daemon:
         assert client.run(f"{curl} {address}:81").rc != 0
         dig = f"dig +short +noedns @198.18.{self.number}.1 {web.name}.{self.product}"
         assert comes_true(lambda: client.run(dig).stdout.strip() == address), host("host1").check_output(
-            "ovn-nbctl list DNS; ovn-nbctl --columns=name,dns_records list Logical_Switch")
+            "ovn-nbctl list DNS; ovn-nbctl --columns=name,dns_records list Logical_Switch"
+        )
         for last in (210, 211) if self.product == "incus" else (210,):
             assert host(self.upstream).check_output(f"{curl} 198.18.{self.number}.{last}:8080") == web.name
 
@@ -73,7 +89,11 @@ class Daemon:
 
     @contextmanager
     def pings(self, what: str) -> Iterator[Loss]:
-        targets = {"instance": f"10.{self.number}.1.10", "uplink": f"198.18.{self.number}.1", "peer": self.instance("client", "blue").address("inet")}
+        targets = {
+            "instance": f"10.{self.number}.1.10",
+            "uplink": f"198.18.{self.number}.1",
+            "peer": self.instance("client", "blue").address("inet"),
+        }
         with pinging(self.instance("client"), targets, f"{self.product}, {what}") as loss:
             yield loss
         print(loss)
@@ -84,8 +104,18 @@ each_daemon = pytest.mark.parametrize("daemon", DAEMONS, ids=lambda daemon: daem
 
 
 def play(name: str, *options: str, fails: bool = False, **variables: object) -> Run:
-    run = run_playbook_command(["ansible-playbook", "-v", "--inventory", str(SCENARIO / "inventory"), *options,
-                                "--extra-vars", json.dumps(variables), str(PROJECT / "playbooks" / f"{name}.yml")])
+    run = run_playbook_command(
+        [
+            "ansible-playbook",
+            "-v",
+            "--inventory",
+            str(SCENARIO / "inventory"),
+            *options,
+            "--extra-vars",
+            json.dumps(variables),
+            str(PROJECT / "playbooks" / f"{name}.yml"),
+        ]
+    )
     (STATE / f"{name}.log").write_text(run.text)
     assert bool(run.rc) == fails, run.text[-5000:]
     return run

@@ -22,8 +22,18 @@ ONLY_LXD = ("--tags", "ovn_lxd")
 
 
 def play(name: str, *options: str, group: str = "ovn_chassis", fails: bool = False) -> Run:
-    run = run_playbook_command(["ansible-playbook", "-v", "--inventory", str(Path(__file__).parents[1] / "inventory"), *options,
-                                "--extra-vars", f"ovn_lxd_group={group}", str(PROJECT / "playbooks" / f"{name}.yml")])
+    run = run_playbook_command(
+        [
+            "ansible-playbook",
+            "-v",
+            "--inventory",
+            str(Path(__file__).parents[1] / "inventory"),
+            *options,
+            "--extra-vars",
+            f"ovn_lxd_group={group}",
+            str(PROJECT / "playbooks" / f"{name}.yml"),
+        ]
+    )
     (STATE / f"{name}.log").write_text(run.text)
     assert bool(run.rc) == fails, run.text[-5000:]
     return run
@@ -63,8 +73,9 @@ def assert_instances_connect() -> None:
 
 @contextmanager
 def northbound_blocked_for_incus(member: str) -> Iterator[None]:
-    host(member).check_output("nft 'add table ip test; add chain ip test out { type filter hook output priority 0; }; "
-                              "add rule ip test out tcp dport 6641 reject'")
+    host(member).check_output(
+        "nft 'add table ip test; add chain ip test out { type filter hook output priority 0; }; add rule ip test out tcp dport 6641 reject'"
+    )
     try:
         yield
     finally:
@@ -73,7 +84,9 @@ def northbound_blocked_for_incus(member: str) -> Iterator[None]:
 
 def test_standalone_daemon_without_a_local_database() -> None:
     # The lab image starts a database on every host, at Incus's default endpoint.
-    host("host2").check_output("systemctl stop ovn-central ovn-northd ovn-ovsdb-server-nb ovn-ovsdb-server-sb && test ! -e /run/ovn/ovnnb_db.sock")
+    host("host2").check_output(
+        "systemctl stop ovn-central ovn-northd ovn-ovsdb-server-nb ovn-ovsdb-server-sb && test ! -e /run/ovn/ovnnb_db.sock"
+    )
     incus("host2", "config set core.proxy_ignore_hosts=example.org core.bgp_routerid=198.18.0.12")
     before = config("host2")
     with northbound_blocked_for_incus("host2"):
@@ -87,12 +100,23 @@ def test_standalone_daemon_without_a_local_database() -> None:
 
 
 def test_form_the_cluster() -> None:
-    incus("host1", "admin init --preseed", json.dumps({
-        "config": {"core.https_address": MEMBERS["host1"]}, "cluster": {"enabled": True, "server_name": "host1"},
-        "storage_pools": [{"name": "default", "driver": "dir"}],
-    }))
+    incus(
+        "host1",
+        "admin init --preseed",
+        json.dumps(
+            {
+                "config": {"core.https_address": MEMBERS["host1"]},
+                "cluster": {"enabled": True, "server_name": "host1"},
+                "storage_pools": [{"name": "default", "driver": "dir"}],
+            }
+        ),
+    )
     token = incus("host1", "cluster add host2").split()[-1]
-    incus("host2", "admin init --preseed", json.dumps({"cluster": {"enabled": True, "server_address": MEMBERS["host2"], "cluster_token": token}}))
+    incus(
+        "host2",
+        "admin init --preseed",
+        json.dumps({"cluster": {"enabled": True, "server_address": MEMBERS["host2"], "cluster_token": token}}),
+    )
     incus("host1", shlex.join(["config", "set", *map("=".join, SHARED.items())]))
     assert_cluster_config({})
 
@@ -122,8 +146,11 @@ def test_one_run_connects_the_cluster() -> None:
     incus("host1", "image import /root/busybox.tar.gz --alias busybox")
     incus("host2", "network create net1 --type=ovn network=none ipv4.address=10.1.1.1/24 ipv6.address=none")
     for number, member in enumerate(MEMBERS, 11):
-        incus(member, f"launch busybox on-{member} --target {member} --storage default",
-              json.dumps({"devices": {"eth0": {"type": "nic", "network": "net1", "ipv4.address": f"10.1.1.{number}"}}}))
+        incus(
+            member,
+            f"launch busybox on-{member} --target {member} --storage default",
+            json.dumps({"devices": {"eth0": {"type": "nic", "network": "net1", "ipv4.address": f"10.1.1.{number}"}}}),
+        )
     assert_instances_connect()
     for options in ((), ("--limit", "host2")):
         assert not any(play("site", *options).changed.values())
@@ -153,8 +180,12 @@ def test_member_that_lost_its_address_is_not_restarted() -> None:
     incus("host1", "admin sql local 'DELETE FROM config'")
     assert "cluster.https_address" in play("site", *ONLY_LXD, fails=True).text
     assert pids() == before
-    incus("host1", "admin sql local -", "INSERT OR IGNORE INTO config (key, value) VALUES "
-          f"('cluster.https_address', '{MEMBERS['host1']}'), ('core.https_address', '{MEMBERS['host1']}')")
+    incus(
+        "host1",
+        "admin sql local -",
+        "INSERT OR IGNORE INTO config (key, value) VALUES "
+        f"('cluster.https_address', '{MEMBERS['host1']}'), ('core.https_address', '{MEMBERS['host1']}')",
+    )
     play("site", *ONLY_LXD)
     assert all(old != new for old, new in zip(before, pids()))
     assert_cluster_config(CONNECTION)

@@ -39,9 +39,12 @@ def is_connected() -> bool:
 
 def west_gateway_is(name: str) -> bool:
     """Return whether site east starts to send to this chassis."""
+
     def is_bound() -> bool:
         return rows("ovn-sbctl", "port_binding", "chassis", where="type=remote") == [
-            {"chassis": each["_uuid"]} for each in rows("ovn-sbctl", "chassis", "_uuid", where=f"name={name}")]
+            {"chassis": each["_uuid"]} for each in rows("ovn-sbctl", "chassis", "_uuid", where=f"name={name}")
+        ]
+
     return bool(comes_true(is_bound, 60))
 
 
@@ -64,6 +67,7 @@ def protected_hosts(name: str) -> set[str]:
 
 def daemons_are_connected() -> bool:
     """Return whether every ovn-ic has a connection to both interconnection databases. One to a RAFT follower lasts only a moment."""
+
     def connections() -> set[str]:
         command = "ss -Htnp state established dport = 6645 or dport = 6646 | awk '/\"ovn-ic\"/ { print $3, $4 }'"
         return {line for name in CENTRAL for line in host(name).check_output(command).splitlines()}
@@ -163,7 +167,8 @@ def test_a_backup_can_be_fetched_and_restored(tmp_path: Path) -> None:
     assert {each.name for each in (tmp_path / "before").iterdir()} == {"ovnnb_db.db", "ovnsb_db.db", "ovn_ic_nb_db.db", "ovn_ic_sb_db.db"}
     host("outside").check_output("ovn-ic-nbctl --no-leader-only ts-add later")
     host("outside").check_output(
-        "ovsdb-client --no-leader-only restore unix:/var/run/ovn/ovn_ic_nb_db.sock < /var/backups/ovn-interconnect/before/ovn_ic_nb_db.db")
+        "ovsdb-client --no-leader-only restore unix:/var/run/ovn/ovn_ic_nb_db.sock < /var/backups/ovn-interconnect/before/ovn_ic_nb_db.db"
+    )
     assert "later" not in host("outside").check_output("ovn-ic-nbctl --no-leader-only ts-list") and is_connected()
 
 

@@ -16,7 +16,11 @@ CONNECTION = {"ansible_connection": "lab", "ansible_python_interpreter": "/usr/b
 
 
 def instance(name, host, number):
-    return {"name": name, "host": host, "nics": [{"network": "net1", "netns": name, "configure_netns": True, "ipv4_address": f"10.10.1.{number}"}]}
+    return {
+        "name": name,
+        "host": host,
+        "nics": [{"network": "net1", "netns": name, "configure_netns": True, "ipv4_address": f"10.10.1.{number}"}],
+    }
 
 
 def acl(port):
@@ -24,15 +28,26 @@ def acl(port):
 
 
 SITE = {
-    "ovn_bridge_datapath_type": "netdev", "ovn_metrics": True, "ovn_metrics_interval": 3600, "ovn_central_backup_schedule": "yearly",
-    "ovn_uplinks": variables()["ovn_uplinks"], "ovn_network_acls": [acl(80)],
-    "ovn_networks": [variables()["ovn_networks"][0], {**variables()["ovn_networks"][1], "tunnels": [
-        {"name": "far", "protocol": "vxlan", "id": 7, "group": "239.0.0.1", "interface": "br-underlay"}]}],
+    "ovn_bridge_datapath_type": "netdev",
+    "ovn_metrics": True,
+    "ovn_metrics_interval": 3600,
+    "ovn_central_backup_schedule": "yearly",
+    "ovn_uplinks": variables()["ovn_uplinks"],
+    "ovn_network_acls": [acl(80)],
+    "ovn_networks": [
+        variables()["ovn_networks"][0],
+        {
+            **variables()["ovn_networks"][1],
+            "tunnels": [{"name": "far", "protocol": "vxlan", "id": 7, "group": "239.0.0.1", "interface": "br-underlay"}],
+        },
+    ],
     "ovn_instances": [instance("a1", "n1", 11), instance("a2", "n2", 12)],
     "ovn_dns_zones": [{"name": "lab.example", "dns_nameservers": ["ns.lab.example"]}],
 }
 FROM_FACTS = {
-    "ovn_system_id": "{{ ansible_facts.hostname }}", "ovn_encap_ip": "{{ underlay }}", "ovn_central_address": "{{ underlay }}",
+    "ovn_system_id": "{{ ansible_facts.hostname }}",
+    "ovn_encap_ip": "{{ underlay }}",
+    "ovn_central_address": "{{ underlay }}",
     "underlay": "{{ ansible_facts.all_ipv4_addresses | select('match', '198.18.0.') | first }}",
     # Without facts, these two have a wrong value instead of none.
     "ovn_metrics": "{{ ansible_facts.os_family | default('') == 'Debian' }}",
@@ -48,8 +63,12 @@ def command(form, directory, playbook, changes=None):
         settings.update(FROM_FACTS)
     elif form == "imported":
         groups = {name.replace("ovn", "east"): members for name, members in GROUPS.items()}
-        imported = {**settings, **{f"{name}_group": name.replace("ovn", "east") for name in GROUPS},
-                    "ovn_system_id": "{{ prefix }}{{ inventory_hostname[1:] }}", "prefix": "host"}
+        imported = {
+            **settings,
+            **{f"{name}_group": name.replace("ovn", "east") for name in GROUPS},
+            "ovn_system_id": "{{ prefix }}{{ inventory_hostname[1:] }}",
+            "prefix": "host",
+        }
         (directory / "play.yml").write_text(json.dumps([{"import_playbook": target, "vars": imported}]))
         # The import takes precedence over the inventory.
         settings, target, hosts["n2"]["ovn_metrics"] = {}, str(directory / "play.yml"), False
@@ -79,9 +98,12 @@ def _ini(directory, hosts, groups, settings):
 
 def _exported(directory, hosts, groups, settings):
     """AWX passes a script with its own order of hosts and keys. Here the first host does not belong to the site."""
-    data = {"all": {"hosts": ["aaa", *reversed(hosts)]}, "ovn": {"children": list(groups), "vars": settings},
-            **{name: {"hosts": members[::-1]} for name, members in groups.items()},
-            "_meta": {"hostvars": {**hosts, "aaa": {**CONNECTION, "lab_pidfile": str(directory / "missing")}}}}
+    data = {
+        "all": {"hosts": ["aaa", *reversed(hosts)]},
+        "ovn": {"children": list(groups), "vars": settings},
+        **{name: {"hosts": members[::-1]} for name, members in groups.items()},
+        "_meta": {"hostvars": {**hosts, "aaa": {**CONNECTION, "lab_pidfile": str(directory / "missing")}}},
+    }
     (directory / "hosts").write_text(f"#!/usr/bin/env python3\nprint({json.dumps(data, sort_keys=True)!r})\n")
     (directory / "hosts").chmod(0o755)
     return directory / "hosts"

@@ -17,10 +17,20 @@ from lab import STATE, Instance, comes_true, host, rows, run_playbook_command, u
 
 PENDING = {"ovn_network_acls": [acl(443)], "ovn_instances": [*SITE["ovn_instances"], instance("a3", "n3", 13)]}
 DRY_RUNS = {
-    "site": [], "instances": ["ovn_only=a2,a3"], "teardown": [], "evacuate": ["ovn_hosts=n2", "ovn_evacuate_nics=stop"],
-    "return_to_service": ["ovn_hosts=n2"], "decommission": ["ovn_hosts=n2"], "central_remove": ["ovn_hosts=n2"], "central_recover": [],
-    "central_restore": ["ovn_restore_backup=first", "ovn_central_confirm=true"], "backup": ["ovn_central_backup_name=second"], "rotate": [],
-    "undo": ["ovn_undo=last"], "dns": [], "upgrade": [],
+    "site": [],
+    "instances": ["ovn_only=a2,a3"],
+    "teardown": [],
+    "evacuate": ["ovn_hosts=n2", "ovn_evacuate_nics=stop"],
+    "return_to_service": ["ovn_hosts=n2"],
+    "decommission": ["ovn_hosts=n2"],
+    "central_remove": ["ovn_hosts=n2"],
+    "central_recover": [],
+    "central_restore": ["ovn_restore_backup=first", "ovn_central_confirm=true"],
+    "backup": ["ovn_central_backup_name=second"],
+    "rotate": [],
+    "undo": ["ovn_undo=last"],
+    "dns": [],
+    "upgrade": [],
 }
 
 
@@ -91,7 +101,9 @@ def test_no_form_changes_the_deployed_site(play, form):
 def test_all_forms_have_the_same_plan(play, playbook):
     options = [f"--extra-vars={each}" for each in DRY_RUNS[playbook]]
     # A cluster that has its quorum is not recovered.
-    runs = {form: play(form, playbook, "--check", *options, changes=PENDING, status=2 if playbook == "central_recover" else 0) for form in FORMS}
+    runs = {
+        form: play(form, playbook, "--check", *options, changes=PENDING, status=2 if playbook == "central_recover" else 0) for form in FORMS
+    }
     assert summary(runs["literal"]), runs["literal"].text
     assert {form: plan(run) for form, run in runs.items()} == dict.fromkeys(FORMS, plan(runs["literal"]))
     assert re.findall(r"Plan ID: \S+", runs["exported"].text) == re.findall(r"Plan ID: \S+", runs["literal"].text)
@@ -119,14 +131,25 @@ def test_an_unreachable_host_keeps_its_chassis_name(play):
 
 def test_a_run_that_ends_early_lists_the_remaining_work(play, tmp_path):
     changes = {"ovn_chassis_settings": {"monitor_all": True}, "ovn_network_acls": [acl(443)]}
-    with ExitStack() as stack, paused([*command("literal", tmp_path, "site", changes), "-e", "ovn_serial=1"], "PLAY [Configure Open vSwitch") as outcome:
+    with (
+        ExitStack() as stack,
+        paused([*command("literal", tmp_path, "site", changes), "-e", "ovn_serial=1"], "PLAY [Configure Open vSwitch") as outcome,
+    ):
         stack.enter_context(unreachable("host2"))
     line = re.search("Not applied: .*", outcome[1])[0]
-    assert outcome[0] == 4 and re.search(r"n2(, n3)? \(chassis", line) and "n3 (chassis" in line and "change ACL web" in line and "n1 (chassis" not in line
+    assert (
+        outcome[0] == 4
+        and re.search(r"n2(, n3)? \(chassis", line)
+        and "n3 (chassis" in line
+        and "change ACL web" in line
+        and "n1 (chassis" not in line
+    )
 
 
 def test_pruning_spares_the_instance_of_a_concurrent_run(play, tmp_path):
-    first, second = ({"ovn_prune": True, "ovn_instances": [*SITE["ovn_instances"], instance(f"f{number}", "n1", 20 + number)]} for number in (1, 2))
+    first, second = (
+        {"ovn_prune": True, "ovn_instances": [*SITE["ovn_instances"], instance(f"f{number}", "n1", 20 + number)]} for number in (1, 2)
+    )
     with paused(command("literal", tmp_path, "site", first), "Determine which roles must run") as outcome:
         play("literal", "site", changes=second)
     assert outcome[0] == 0 and "NIC net1 f2 eth0" in outcome[1], outcome[1]

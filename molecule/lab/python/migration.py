@@ -17,7 +17,7 @@ ADDRESS = "10.14.0.21"
 PACKAGES = ("libvirt-clients", "libvirt-daemon-system", "qemu-system-x86")
 # The lab hosts have neither control groups nor labels for libvirt. They share a DMI UUID, and only each other can reach the TCP socket.
 SETUP = f"""set -e
-DEBIAN_FRONTEND=noninteractive apt-get -qy -o DPkg::Options::=--force-unsafe-io install --no-install-recommends {' '.join(PACKAGES)}
+DEBIAN_FRONTEND=noninteractive apt-get -qy -o DPkg::Options::=--force-unsafe-io install --no-install-recommends {" ".join(PACKAGES)}
 printf '%s\\n' 'user = "root"' 'security_driver = "none"' 'cgroup_controllers = []' 'namespaces = []' 'remember_owner = 0' \\
     'seccomp_sandbox = 0' 'max_core = 0' > /etc/libvirt/qemu.conf
 printf 'auth_tcp = "none"\\nhost_uuid = "%s"\\n' $(cat /proc/sys/kernel/random/uuid) > /etc/libvirt/libvirtd.conf
@@ -53,12 +53,17 @@ class Guest:
     def start(self, host: str = "host1") -> None:
         domain = DOMAIN.replace(" managed='no'", "") if self.managed else DOMAIN
         self.sh(host, f"echo {shlex.quote(domain)} > /srv/vm1.xml && virsh create /srv/vm1.xml")
-        assert comes_true(lambda: self.sh(self.client, f"ip netns exec client timeout 3 bash -c ': > /dev/tcp/{ADDRESS}/7' && echo up || true"), 480)
+        assert comes_true(
+            lambda: self.sh(self.client, f"ip netns exec client timeout 3 bash -c ': > /dev/tcp/{ADDRESS}/7' && echo up || true"), 480
+        )
 
     def outage(self, action: Callable[[], object]) -> float:
         """Return the seconds of lost pings during an action. Assert that a TCP connection survives, and that migrate_to duplicates no reply."""
         for unit, command in (("ping", f"ping -n -D -i 0.02 {ADDRESS}"), ("echo", f"python3 -c {shlex.quote(ECHO)}")):
-            self.sh(self.client, f": > /run/{unit}; systemd-run -qG -u {unit} -p StandardOutput=append:/run/{unit} ip netns exec client {command}")
+            self.sh(
+                self.client,
+                f": > /run/{unit}; systemd-run -qG -u {unit} -p StandardOutput=append:/run/{unit} ip netns exec client {command}",
+            )
         try:
             self._await_answers()
             action()
@@ -66,7 +71,10 @@ class Guest:
         finally:
             log = self.sh(self.client, "systemctl stop ping echo; cat /run/ping")
         assert self.managed or "DUP!" not in log
-        sent = {int(number): float(at) - float(delay) / 1000 for at, number, delay in re.findall(r"\[([\d.]+)\].*icmp_seq=(\d+) .*time=([\d.]+)", log)}
+        sent = {
+            int(number): float(at) - float(delay) / 1000
+            for at, number, delay in re.findall(r"\[([\d.]+)\].*icmp_seq=(\d+) .*time=([\d.]+)", log)
+        }
         answered = sorted(sent)
         print(f"{answered[-1] - answered[0] + 1 - len(answered)} pings lost, {len(answered)} answered, {log.count('DUP!')} duplicated")
         return sum(sent[after] - sent[before] for before, after in zip(answered, answered[1:]) if after > before + 1)

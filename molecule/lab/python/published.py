@@ -7,8 +7,12 @@ from __future__ import annotations
 
 import shlex
 
-FORWARD = {"network": "net1", "host": "host1", "listen_address": "198.18.0.11",
-           "ports": [{"protocol": each, "listen_port": "80", "target_instance": "c1", "target_port": "8080"} for each in ("tcp", "udp")]}
+FORWARD = {
+    "network": "net1",
+    "host": "host1",
+    "listen_address": "198.18.0.11",
+    "ports": [{"protocol": each, "listen_port": "80", "target_instance": "c1", "target_port": "8080"} for each in ("tcp", "udp")],
+}
 SERVER = """import socketserver, threading
 def answer(request, client, server):
     request.recv(9); request.send(client[0].encode())

@@ -45,7 +45,9 @@ class Site:
 
     def upgrade(self, *options: str, status: int = 0, **variables: object) -> Run:
         """Run the upgrade playbook. The keyword NAME sets the variable ovn_upgrade_NAME."""
-        return self.play("upgrade.yml", *options, *(f"--extra-vars=ovn_upgrade_{name}={value}" for name, value in variables.items()), status=status)
+        return self.play(
+            "upgrade.yml", *options, *(f"--extra-vars=ovn_upgrade_{name}={value}" for name, value in variables.items()), status=status
+        )
 
     @contextmanager
     def pings(self, what: str) -> Iterator[Loss]:
@@ -87,7 +89,9 @@ SITES = (
 
 def gateway_members() -> set[str]:
     """Return the chassis in the HA chassis group of the network."""
-    members = " ".join(row["ha_chassis"] for row in rows("ovn-nbctl", "HA_Chassis_Group", "name", "ha_chassis") if ":witness" not in row["name"])
+    members = " ".join(
+        row["ha_chassis"] for row in rows("ovn-nbctl", "HA_Chassis_Group", "name", "ha_chassis") if ":witness" not in row["name"]
+    )
     return {row["chassis_name"] for row in rows("ovn-nbctl", "HA_Chassis", "_uuid", "chassis_name") if row["_uuid"] in members}
 
 
@@ -109,6 +113,7 @@ def background(name: str, unit: str, script: str) -> Iterator[None]:
 @contextmanager
 def nothing_lost() -> Iterator[None]:
     """Check that one TCP connection, the chassis records and all rows that are committed meanwhile survive."""
+
     def received() -> int:
         # The file appears only when the receiver has started.
         return int(host("host3").run("stat -c %s /run/receiver").stdout or 0)
@@ -116,7 +121,11 @@ def nothing_lost() -> Iterator[None]:
     records = chassis_records()
     writer = f"for i in `seq 3000`; do {NBCTL} create Address_Set name=w{uuid4().hex}_$i 2> /dev/null; sleep 1; done"
     sender = f"sleep 2; while echo data; do sleep 0.5; done | ip netns exec c1 nc {C3.address('inet')} 7000"
-    with background("host3", "receiver", "ip netns exec c3 nc -d -l 7000"), background("host1", "sender", sender), background("host1", "writer", writer):
+    with (
+        background("host3", "receiver", "ip netns exec c3 nc -d -l 7000"),
+        background("host1", "sender", sender),
+        background("host1", "writer", writer),
+    ):
         assert comes_true(received)
         yield
         before = received()

@@ -43,7 +43,8 @@ def save(model: Model) -> None:
     SSH_CONFIG.write_text(
         f"IdentityFile {STATE}/key\nUserKnownHostsFile {STATE}/known_hosts\nStrictHostKeyChecking accept-new\n"
         f"ControlMaster auto\nControlPersist 120\nControlPath {STATE}/ssh-%h\n"
-        + "".join(f"Host {underlay(name)}\n  ProxyCommand podman exec --interactive {LAB}-{name} nc -N 127.0.0.1 22\n" for name in CHASSIS))
+        + "".join(f"Host {underlay(name)}\n  ProxyCommand podman exec --interactive {LAB}-{name} nc -N 127.0.0.1 22\n" for name in CHASSIS)
+    )
 
 
 def load() -> Model | None:
@@ -60,13 +61,25 @@ def _collections_path(checkout: str) -> str:
 
 def _start(playbook: str, *options: str, checkout: str = "") -> subprocess.Popen[str]:
     environment = {
-        **os.environ, "ANSIBLE_CONFIG": str(PROJECT / "molecule/lab/ansible.cfg"), "ANSIBLE_SSH_ARGS": f"-F {SSH_CONFIG}",
-        "ANSIBLE_SHOW_CUSTOM_STATS": "1", "ANSIBLE_CALLBACK_RESULT_FORMAT": "json", "ANSIBLE_FORCE_COLOR": "0", "ANSIBLE_TIMEOUT": "30",
+        **os.environ,
+        "ANSIBLE_CONFIG": str(PROJECT / "molecule/lab/ansible.cfg"),
+        "ANSIBLE_SSH_ARGS": f"-F {SSH_CONFIG}",
+        "ANSIBLE_SHOW_CUSTOM_STATS": "1",
+        "ANSIBLE_CALLBACK_RESULT_FORMAT": "json",
+        "ANSIBLE_FORCE_COLOR": "0",
+        "ANSIBLE_TIMEOUT": "30",
         **({"ANSIBLE_COLLECTIONS_PATH": _collections_path(checkout)} if checkout else {}),
     }
     environment.pop("PYTHONPATH", None)
-    return subprocess.Popen(["ansible-playbook", "--inventory", str(INVENTORY), f"overlay.ovn.{playbook}", *options], env=environment, text=True,
-                            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, start_new_session=True)
+    return subprocess.Popen(
+        ["ansible-playbook", "--inventory", str(INVENTORY), f"overlay.ovn.{playbook}", *options],
+        env=environment,
+        text=True,
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        start_new_session=True,
+    )
 
 
 def run(playbook: str, *options: str, may_fail: bool = False, checkout: str = "") -> Output:

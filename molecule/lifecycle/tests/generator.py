@@ -15,8 +15,13 @@ from lab import CHASSIS
 from site_model import Model
 
 CHOICES: dict[str, tuple[Any, ...]] = {
-    "port_8080_open": (False, True), "second_forward": (False, True), "third_network": (False, True), "guest_host": ("", "host1", "host2"),
-    "metrics_interval": (300, 600), "standby_gateway": (True, False), "host3": ("chassis", "gateway", "central"),
+    "port_8080_open": (False, True),
+    "second_forward": (False, True),
+    "third_network": (False, True),
+    "guest_host": ("", "host1", "host2"),
+    "metrics_interval": (300, 600),
+    "standby_gateway": (True, False),
+    "host3": ("chassis", "gateway", "central"),
 }
 SHORT = ["edit:second_forward=True", "fault:flows-flushed", "fault:bgp-stopped", "reboot:host2"]
 STEPS = 100
@@ -46,7 +51,9 @@ def generate(seed: int, count: int, model: Model) -> list[str]:
         elif kind == "reboot":
             steps.append(f"reboot:{rng.choice(CHASSIS)}")
         else:
-            assignment = rng.choice([f"{name}={value}" for name, values in CHOICES.items() for value in values if value != getattr(model, name)])
+            assignment = rng.choice(
+                [f"{name}={value}" for name, values in CHOICES.items() for value in values if value != getattr(model, name)]
+            )
             model = edited(model, assignment)
             steps.append(f"{kind}:{assignment}" + (f":{rng.randrange(1, 12)}" if kind == "interrupt" else ""))
     return steps

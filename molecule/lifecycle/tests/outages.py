@@ -35,9 +35,11 @@ SERVE = "systemctl is-active app || systemd-run --collect --unit=app ip netns ex
 LEASE = ("host3", "ip netns exec a3 busybox udhcpc -fnq -t2 -T1 -s /bin/true -i eth0")
 BRIDGE_DNS, INBOUND = _lookup("app", "10.173.0.1"), ("host2", f"nc -z -w2 {BALANCER} 80")
 DNSMASQ, PROVIDER = "'overlay-ovn-dnsmasq-*'", "$(ovs-vsctl port-to-br eth1)"
-DUPLICATE = ("ip netns add other; ip link add other up master ovnbr0 type veth peer eth0 address 02:00:00:00:00:77 netns other; "
-             f"ip -n other link set eth0 up; ip -n other address add {BALANCER}/16 dev eth0; "
-             f"ip neighbor replace {BALANCER} lladdr 02:00:00:00:00:77 dev ovnbr0")
+DUPLICATE = (
+    "ip netns add other; ip link add other up master ovnbr0 type veth peer eth0 address 02:00:00:00:00:77 netns other; "
+    f"ip -n other link set eth0 up; ip -n other address add {BALANCER}/16 dev eth0; "
+    f"ip neighbor replace {BALANCER} lladdr 02:00:00:00:00:77 dev ovnbr0"
+)
 # A flush also deletes the rules that protect the host.
 SIDE_EFFECTS = {"flush": ["firewall-missing"]}
 # Each group lists its outages in the order of the report.
@@ -45,18 +47,41 @@ OUTAGES = {
     "flush": [
         Outage("host2", "nft flush ruleset", "bridge-drift", _ping("app")),
         Outage("host1", f"{NBCTL} lsp-set-dhcpv4-options overlay-net1-instance-a3-eth0", "configuration-drift", LEASE),
-        Outage("outside", "ip rule add from 198.18.1.1 ipproto udp blackhole", "resolver-down", _lookup("a3", ROUTER), "ip rule delete ipproto udp"),
+        Outage(
+            "outside",
+            "ip rule add from 198.18.1.1 ipproto udp blackhole",
+            "resolver-down",
+            _lookup("a3", ROUTER),
+            "ip rule delete ipproto udp",
+        ),
         Outage("host3", "systemctl stop app", "backend-offline", INBOUND, SERVE),
     ],
     "forwarding": [
         Outage("host2", "sysctl net.ipv4.ip_forward=0", "bridge-drift", _ping("app")),
         Outage("host2", f"systemctl stop {DNSMASQ}", "bridge-drift", BRIDGE_DNS),
-        Outage("host2", f"ovs-ofctl add-flow {PROVIDER} priority=77,ip,actions=drop", "router-path", _ping("a3"), f"ovs-ofctl del-flows {PROVIDER} ip"),
+        Outage(
+            "host2",
+            f"ovs-ofctl add-flow {PROVIDER} priority=77,ip,actions=drop",
+            "router-path",
+            _ping("a3"),
+            f"ovs-ofctl del-flows {PROVIDER} ip",
+        ),
     ],
     "firewall": [
-        Outage("host2", "nft 'table inet fault { chain forward { type filter hook forward priority 0; policy drop; }; }'", "bridge-firewall",
-               _ping("app"), "nft delete table inet fault"),
-        Outage("host2", DUPLICATE, "address-conflict", INBOUND, f"ip link delete other; ip netns delete other; ip neighbor delete {BALANCER} dev ovnbr0"),
+        Outage(
+            "host2",
+            "nft 'table inet fault { chain forward { type filter hook forward priority 0; policy drop; }; }'",
+            "bridge-firewall",
+            _ping("app"),
+            "nft delete table inet fault",
+        ),
+        Outage(
+            "host2",
+            DUPLICATE,
+            "address-conflict",
+            INBOUND,
+            f"ip link delete other; ip netns delete other; ip neighbor delete {BALANCER} dev ovnbr0",
+        ),
         Outage("host2", f"systemctl kill --signal=STOP {DNSMASQ}", "resolver-down", BRIDGE_DNS, f"systemctl kill --signal=CONT {DNSMASQ}"),
         Outage("outside", "ip link set eth1 mtu 1300", "packet-size", _ping("a3", MTU), "ip link set eth1 mtu 1500"),
     ],

@@ -17,17 +17,49 @@ LOST_INSTANCE = {"name": "a3", "host": "host3", "state": "absent", "nics": [{"ne
 BALANCER = "10.173.2.1"
 # A managed bridge with two networks. The first has a load balancer, and the second denies all traffic.
 BRIDGE_RESOURCES = {
-    "ovn_uplinks": [{"name": "ovnbr0", "type": "bridge", "managed": True, "ipv4_address": "10.173.0.1/24", "ipv4_nat": True,
-                     "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"], "ipv4_routes": ["10.173.2.0/24"]}],
+    "ovn_uplinks": [
+        {
+            "name": "ovnbr0",
+            "type": "bridge",
+            "managed": True,
+            "ipv4_address": "10.173.0.1/24",
+            "ipv4_nat": True,
+            "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"],
+            "ipv4_routes": ["10.173.2.0/24"],
+        }
+    ],
     "ovn_network_acls": [{"name": "closed"}],
-    "ovn_networks": [{"name": f"net{number}", "network": "ovnbr0", "ipv4_address": f"10.10.{number}.1/24", "ipv4_nat": True, "ipv6_address": "none",
-                      "chassis_order": ["host2", "host1"], "security_acls": acls} for number, acls in ((4, []), (5, ["closed"]))],
-    "ovn_instances": [{"name": name, "host": "host3",
-                       "nics": [{"network": f"net{number}", "netns": name, "configure_netns": True, "ipv4_address": f"10.10.{number}.10"}]}
-                      for number, name in ((4, "app"), (5, "locked"))],
-    "ovn_network_load_balancers": [{"network": "net4", "listen_address": BALANCER, "healthcheck": True, "healthcheck_interval": 1, "healthcheck_timeout": 2,
-                                    "backends": [{"name": "app", "target_address": "10.10.4.10"}],
-                                    "ports": [{"protocol": "tcp", "listen_port": "80", "target_backend": ["app"]}]}],
+    "ovn_networks": [
+        {
+            "name": f"net{number}",
+            "network": "ovnbr0",
+            "ipv4_address": f"10.10.{number}.1/24",
+            "ipv4_nat": True,
+            "ipv6_address": "none",
+            "chassis_order": ["host2", "host1"],
+            "security_acls": acls,
+        }
+        for number, acls in ((4, []), (5, ["closed"]))
+    ],
+    "ovn_instances": [
+        {
+            "name": name,
+            "host": "host3",
+            "nics": [{"network": f"net{number}", "netns": name, "configure_netns": True, "ipv4_address": f"10.10.{number}.10"}],
+        }
+        for number, name in ((4, "app"), (5, "locked"))
+    ],
+    "ovn_network_load_balancers": [
+        {
+            "network": "net4",
+            "listen_address": BALANCER,
+            "healthcheck": True,
+            "healthcheck_interval": 1,
+            "healthcheck_timeout": 2,
+            "backends": [{"name": "app", "target_address": "10.10.4.10"}],
+            "ports": [{"protocol": "tcp", "listen_port": "80", "target_backend": ["app"]}],
+        }
+    ],
 }
 
 
@@ -79,37 +111,87 @@ class Model:
     def flows(self) -> dict[Flow, bool]:
         """Return the test traffic, and whether each flow must arrive."""
         flows = {Flow(guest.host, name, ROUTER): True for name, guest in self.guests.items()}
-        flows.update({Flow(guest.host, name, other.address): True for name, guest in self.guests.items() for other in self.guests.values()
-                      if guest.network == other.network and guest.address < other.address})
-        return {**flows, Flow("outside", "", FORWARD, 80): True, Flow("outside", "", FORWARD, 8080): self.port_8080_open,
-                Flow("outside", "", SECOND_FORWARD, 80): self.second_forward}
+        flows.update(
+            {
+                Flow(guest.host, name, other.address): True
+                for name, guest in self.guests.items()
+                for other in self.guests.values()
+                if guest.network == other.network and guest.address < other.address
+            }
+        )
+        return {
+            **flows,
+            Flow("outside", "", FORWARD, 80): True,
+            Flow("outside", "", FORWARD, 8080): self.port_8080_open,
+            Flow("outside", "", SECOND_FORWARD, 80): self.second_forward,
+        }
 
     def inventory(self) -> dict[str, Any]:
         groups = {"ovn_central": CHASSIS, "ovn_chassis": self.chassis, "ovn_gateways": self.gateways}
-        return {"all": {
-            "hosts": {name: {"ansible_host": underlay(name), "ovn_encap_ip": underlay(name)} for name in CHASSIS},
-            "children": {group: {"hosts": dict.fromkeys(names)} for group, names in groups.items()},
-            "vars": {
-                "ansible_user": "deploy", "ansible_become": True, "ansible_pipelining": True, "ansible_python_interpreter": "/usr/bin/python3",
-                "ovn_bridge_datapath_type": "netdev", "ovn_prune": True, "ovn_bgp_asn": 65000, "ovn_central_backup_schedule": "daily",
-                "ovn_metrics": True, "ovn_metrics_interval": self.metrics_interval,
-                **{name: own + (BRIDGE_RESOURCES.get(name, []) if self.managed_bridge else []) for name, own in self._resources().items()},
-            },
-        }}
+        return {
+            "all": {
+                "hosts": {name: {"ansible_host": underlay(name), "ovn_encap_ip": underlay(name)} for name in CHASSIS},
+                "children": {group: {"hosts": dict.fromkeys(names)} for group, names in groups.items()},
+                "vars": {
+                    "ansible_user": "deploy",
+                    "ansible_become": True,
+                    "ansible_pipelining": True,
+                    "ansible_python_interpreter": "/usr/bin/python3",
+                    "ovn_bridge_datapath_type": "netdev",
+                    "ovn_prune": True,
+                    "ovn_bgp_asn": 65000,
+                    "ovn_central_backup_schedule": "daily",
+                    "ovn_metrics": True,
+                    "ovn_metrics_interval": self.metrics_interval,
+                    **{
+                        name: own + (BRIDGE_RESOURCES.get(name, []) if self.managed_bridge else [])
+                        for name, own in self._resources().items()
+                    },
+                },
+            }
+        }
 
     def _resources(self) -> dict[str, Any]:
         return {
-            "ovn_uplinks": [{"name": "UPLINK", "parent": "eth1", "ovn_ingress_mode": "routed", "ipv4_gateway": f"{ROUTER}/24",
-                             "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.199"], "ipv4_routes": ["198.19.0.0/24"], "dns_nameservers": [ROUTER],
-                             "bgp_peers": [{"address": underlay("outside"), "asn": 65001, "holdtime": 15}]}],
-            "ovn_network_acls": [{"name": "www", "egress": [{"action": "allow"}], "ingress": [
-                {"action": "allow", "protocol": "tcp", "destination_port": "80,8080" if self.port_8080_open else "80"}]}],
-            "ovn_networks": [{"name": f"net{number}", "network": "UPLINK", "ipv4_address": f"10.10.{number}.1/24", "ipv4_nat": True,
-                              "ipv6_address": "none", "chassis_order": self.gateways, "security_acls": ["www"] if number == 2 else []}
-                             for number in range(1, 3 + self.third_network)],
+            "ovn_uplinks": [
+                {
+                    "name": "UPLINK",
+                    "parent": "eth1",
+                    "ovn_ingress_mode": "routed",
+                    "ipv4_gateway": f"{ROUTER}/24",
+                    "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.199"],
+                    "ipv4_routes": ["198.19.0.0/24"],
+                    "dns_nameservers": [ROUTER],
+                    "bgp_peers": [{"address": underlay("outside"), "asn": 65001, "holdtime": 15}],
+                }
+            ],
+            "ovn_network_acls": [
+                {
+                    "name": "www",
+                    "egress": [{"action": "allow"}],
+                    "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": "80,8080" if self.port_8080_open else "80"}],
+                }
+            ],
+            "ovn_networks": [
+                {
+                    "name": f"net{number}",
+                    "network": "UPLINK",
+                    "ipv4_address": f"10.10.{number}.1/24",
+                    "ipv4_nat": True,
+                    "ipv6_address": "none",
+                    "chassis_order": self.gateways,
+                    "security_acls": ["www"] if number == 2 else [],
+                }
+                for number in range(1, 3 + self.third_network)
+            ],
             "ovn_network_load_balancers": [],
-            "ovn_network_forwards": [{"network": "net2", "listen_address": address, "target_address": self.guests["web"].address}
-                                     for address in (FORWARD, SECOND_FORWARD)[:1 + self.second_forward]],
-            "ovn_instances": [{"name": name, "host": guest.host, "nics": [{"network": guest.network, "netns": name, "ipv4_address": guest.address}]}
-                              for name, guest in self.guests.items()] + ([LOST_INSTANCE] if self.host3 == "central" else []),
+            "ovn_network_forwards": [
+                {"network": "net2", "listen_address": address, "target_address": self.guests["web"].address}
+                for address in (FORWARD, SECOND_FORWARD)[: 1 + self.second_forward]
+            ],
+            "ovn_instances": [
+                {"name": name, "host": guest.host, "nics": [{"network": guest.network, "netns": name, "ipv4_address": guest.address}]}
+                for name, guest in self.guests.items()
+            ]
+            + ([LOST_INSTANCE] if self.host3 == "central" else []),
         }

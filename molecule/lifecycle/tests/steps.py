@@ -105,10 +105,14 @@ class Lifecycle:
             time.sleep(fault.delay)
             lost = traffic.wrong_flows(self.model, fault.hosts if fault.damage == POWER_OFF else ())
             output, findings = controller.status()
-            self.counts.update({"injected": 1, "lost traffic": bool(lost), "detected": output.rc != 0, "named first": _names(fault, findings)})
+            self.counts.update(
+                {"injected": 1, "lost traffic": bool(lost), "detected": output.rc != 0, "named first": _names(fault, findings)}
+            )
             if BASELINE:
                 its_findings = [each for each in controller.status(BASELINE)[1] if each not in noise]
-                self.counts.update({"detected by the baseline": bool(its_findings), "named first by the baseline": _names(fault, its_findings)})
+                self.counts.update(
+                    {"detected by the baseline": bool(its_findings), "named first by the baseline": _names(fault, its_findings)}
+                )
         finally:
             _execute(fault.hosts, fault.manual)
             _execute((other,), its_repair)
@@ -151,6 +155,7 @@ class Lifecycle:
 
 def _diagnose_together(outages: list[Outage], side_effects: list[str]) -> None:
     """Each outage must be reported as a cause of its own."""
+
     def require_clients(work: bool) -> None:
         for name, command in (each.client for each in outages):
             assert comes_true(lambda name=name, command=command: (host(name).run(command).rc == 0) == work, 60), (command, work)
@@ -190,8 +195,10 @@ def _plan_and_apply() -> tuple[dict[str, Any], dict[str, Any]]:
 
 def _changes(plan: dict[str, Any]) -> dict[str, Any]:
     """Return the counts, and the lines that name the changes of networks, gateways and hosts."""
-    return {**{key: plan[key] for key in ("changed", "add", "change", "destroy")},
-            "lines": [line for line in plan["lines"] if re.match(r"Networks|Gateways|host\d", line)]}
+    return {
+        **{key: plan[key] for key in ("changed", "add", "change", "destroy")},
+        "lines": [line for line in plan["lines"] if re.match(r"Networks|Gateways|host\d", line)],
+    }
 
 
 def _outline(plan: dict[str, Any]) -> dict[str, Any]:
@@ -199,8 +206,11 @@ def _outline(plan: dict[str, Any]) -> dict[str, Any]:
     lines = _changes(plan)["lines"]
     rows = [line for line in lines if re.match(r"host3: (\d+ to add|configure TLS|attach NIC)", line)]
     subjects = ("ovn-remote", "add SSL|configure TLS", "link eth0 in a3|attach NIC")
-    return {"lines": [line for line in lines if line not in rows], "destroy": plan["destroy"],
-            "subjects": [each for each in subjects if re.search(each, " ".join(rows))]}
+    return {
+        "lines": [line for line in lines if line not in rows],
+        "destroy": plan["destroy"],
+        "subjects": [each for each in subjects if re.search(each, " ".join(rows))],
+    }
 
 
 def _require_converged() -> None:

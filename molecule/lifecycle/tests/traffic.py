@@ -37,7 +37,9 @@ def wrong_flows(model: Model, powered_off: tuple[str, ...] = ()) -> list[Flow]:
 
 def require_working(model: Model) -> None:
     for port in (80, 8080):
-        host(model.guests["web"].host).run(f"systemd-run --collect --unit=web-{port} ip netns exec web busybox httpd -f -p {port} -h /var/www/lab")
+        host(model.guests["web"].host).run(
+            f"systemd-run --collect --unit=web-{port} ip netns exec web busybox httpd -f -p {port} -h /var/www/lab"
+        )
     assert comes_true(lambda: not wrong_flows(model), 150), wrong_flows(model)
 
 
@@ -47,8 +49,11 @@ def undisturbed(before: Model, after: Model) -> Iterator[None]:
     moved = {guest.address for name, guest in before.guests.items() if after.guests.get(name) != guest}
     flows = [flow for flow in before.flows() if flow in after.flows() and not flow.port and flow.address not in moved]
     with ExitStack() as stack:
-        losses = [stack.enter_context(pinging(Instance(flow.netns, flow.host, "", flow.netns), {name: flow.address}, name, PACE))
-                  for flow in flows for name in [f"{flow.netns}-{flow.address}"]]
+        losses = [
+            stack.enter_context(pinging(Instance(flow.netns, flow.host, "", flow.netns), {name: flow.address}, name, PACE))
+            for flow in flows
+            for name in [f"{flow.netns}-{flow.address}"]
+        ]
         yield
     starts_bfd = len(before.gateways) == 1 < len(after.gateways)
     for flow, loss in zip(flows, losses):

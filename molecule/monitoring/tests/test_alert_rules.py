@@ -16,13 +16,39 @@ RULES = yaml.safe_load((PROJECT / "roles/metrics/files/ovn.rules.yml").read_text
 # Thirty minutes of a healthy host. Its configuration changes every minute, so the counters are always slightly behind.
 # Labels follow the name of a metric after a comma.
 HEALTHY = {
-    **dict.fromkeys(("metrics_collector_success", "db_up", "db_storage_ok", "db_cluster_has_leader", "northd_status", "northd_nb_connection_status",
-                     "northd_sb_connection_status", "controller_southbound_database_connected", "vswitchd_up", "controller_tunnel_bfd_up"), "1x30"),
-    "metrics_timestamp_seconds": "0+60x30", "metrics_interval_seconds": "60x30", "db_cluster_disconnected_servers": "0x30", "db_cluster_term": "3x20 4x10",
-    "db_nb_cfg": "3+1x30", "db_sb_cfg": "2+1x30", "db_chassis_nb_cfg": "1+1x30", "controller_txn_error": "7x30", "northd_txn_error": "0x30",
-    "certificate_expiry_timestamp_seconds": "2700000x30", "backup_deadline_timestamp_seconds": "3600x30", "disk_free_bytes": "11x30",
-    "disk_size_bytes": "100x30", "controller_integration_bridge_default_flows": "9x30", "vswitchd_flow_restore_wait": "0x30",
-    "network_gateway_active": "1x30", "gateway_registered": "1x30", "gateway_demoted": "0x30",
+    **dict.fromkeys(
+        (
+            "metrics_collector_success",
+            "db_up",
+            "db_storage_ok",
+            "db_cluster_has_leader",
+            "northd_status",
+            "northd_nb_connection_status",
+            "northd_sb_connection_status",
+            "controller_southbound_database_connected",
+            "vswitchd_up",
+            "controller_tunnel_bfd_up",
+        ),
+        "1x30",
+    ),
+    "metrics_timestamp_seconds": "0+60x30",
+    "metrics_interval_seconds": "60x30",
+    "db_cluster_disconnected_servers": "0x30",
+    "db_cluster_term": "3x20 4x10",
+    "db_nb_cfg": "3+1x30",
+    "db_sb_cfg": "2+1x30",
+    "db_chassis_nb_cfg": "1+1x30",
+    "controller_txn_error": "7x30",
+    "northd_txn_error": "0x30",
+    "certificate_expiry_timestamp_seconds": "2700000x30",
+    "backup_deadline_timestamp_seconds": "3600x30",
+    "disk_free_bytes": "11x30",
+    "disk_size_bytes": "100x30",
+    "controller_integration_bridge_default_flows": "9x30",
+    "vswitchd_flow_restore_wait": "0x30",
+    "network_gateway_active": "1x30",
+    "gateway_registered": "1x30",
+    "gateway_demoted": "0x30",
     'load_balancer_backend_up,vip="a",backend="1"': "1x30",
 }
 # The only alert that must be firing at the end, if any, and the series that differs from the healthy host.
@@ -77,9 +103,18 @@ def test_the_hosts_export_every_metric_that_the_rules_use() -> None:
 
 @pytest.mark.parametrize("alert, metric, values", CASES)
 def test_rule(alert: str, metric: str, values: str) -> None:
-    series = [{"series": f'ovn_{name}{{job="ovn",instance="host1"{comma}{labels}}}', "values": each}
-              for key, each in {**HEALTHY, metric: values}.items() for name, comma, labels in [key.partition(",")]]
-    firing = {"expr": 'count by (alertname) (ALERTS{alertstate="firing"})', "eval_time": "30m",
-              "exp_samples": [{"labels": f'{{alertname="{alert}"}}', "value": 1}] if alert else []}
-    test = {"rule_files": ["/etc/prometheus/ovn.rules.yml"], "tests": [{"interval": "1m", "input_series": series, "promql_expr_test": [firing]}]}
+    series = [
+        {"series": f'ovn_{name}{{job="ovn",instance="host1"{comma}{labels}}}', "values": each}
+        for key, each in {**HEALTHY, metric: values}.items()
+        for name, comma, labels in [key.partition(",")]
+    ]
+    firing = {
+        "expr": 'count by (alertname) (ALERTS{alertstate="firing"})',
+        "eval_time": "30m",
+        "exp_samples": [{"labels": f'{{alertname="{alert}"}}', "value": 1}] if alert else [],
+    }
+    test = {
+        "rule_files": ["/etc/prometheus/ovn.rules.yml"],
+        "tests": [{"interval": "1m", "input_series": series, "promql_expr_test": [firing]}],
+    }
     host("outside").check_output("printf %%s %s > rules.json && promtool test rules rules.json", json.dumps(test))

@@ -35,7 +35,10 @@ def status(folder: Path, rc: int, **variables: Any) -> list[tuple[str, str]]:
 
 def query(expression: str) -> list[dict[str, str]]:
     """Return the labels of the series that Prometheus finds."""
-    return [each["metric"] for each in json.loads(host("outside").check_output("promtool query instant -o json http://127.0.0.1:9090 %s", expression))]
+    return [
+        each["metric"]
+        for each in json.loads(host("outside").check_output("promtool query instant -o json http://127.0.0.1:9090 %s", expression))
+    ]
 
 
 def firing() -> set[tuple[str, str]]:
@@ -105,8 +108,10 @@ def test_a_stopped_member_and_a_stale_file_raise_alerts(tmp_path: Path) -> None:
 def test_a_narrow_underlay_and_a_renamed_host(tmp_path: Path) -> None:
     """RBAC does not let a chassis change its recorded host name."""
     rename = "ovs-vsctl set Open_vSwitch . external_ids:hostname="
-    drop = ("nft 'add table ip narrow; add chain ip narrow in { type filter hook input priority 0; }; "
-            "add rule ip narrow in icmp type echo-request ip length > 1400 drop'")
+    drop = (
+        "nft 'add table ip narrow; add chain ip narrow in { type filter hook input priority 0; }; "
+        "add rule ip narrow in icmp type echo-request ip length > 1400 drop'"
+    )
     name = rows("ovn-sbctl", "chassis", "hostname", where="name=host3")[0]["hostname"]
     with broken("host2", drop, "nft delete table ip narrow"), broken("host3", f"{rename}renamed", rename + name):
         assert status(tmp_path, 2) == [("rbac-rejected", "host3"), ("tunnel-mtu", "host2")]

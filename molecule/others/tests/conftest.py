@@ -19,4 +19,9 @@ def play(name: str, *options: str) -> Run:
 def daemons(name: str) -> set[str]:
     """Each of OVN's, with its user."""
     listed = host(name).check_output("ps -e -o user:20=,args=").splitlines()
-    return {f"{line.split()[0]} {daemon}" for line in listed for daemon in ("ovnnb_db.db", "ovnsb_db.db", "ovn-northd", "ovn-controller") if daemon in line}
+    return {
+        f"{line.split()[0]} {daemon}"
+        for line in listed
+        for daemon in ("ovnnb_db.db", "ovnsb_db.db", "ovn-northd", "ovn-controller")
+        if daemon in line
+    }

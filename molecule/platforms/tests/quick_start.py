@@ -19,10 +19,15 @@ README = (PROJECT / "README.md").read_text(encoding="utf-8").partition("```yaml\
 def login(name: str) -> dict[str, Any]:
     """Return the connection variables of a host. SSH comes from the upstream router, so it passes the host's firewall."""
     return {
-        "ansible_host": underlay(name), "ansible_user": "deploy", "ansible_become_password": "lab-password", "ansible_pipelining": True,
-        "ansible_private_key_file": f"{STATE}/{name}.key", "ansible_control_path_dir": str(STATE), "ansible_ssh_timeout": 30,
+        "ansible_host": underlay(name),
+        "ansible_user": "deploy",
+        "ansible_become_password": "lab-password",
+        "ansible_pipelining": True,
+        "ansible_private_key_file": f"{STATE}/{name}.key",
+        "ansible_control_path_dir": str(STATE),
+        "ansible_ssh_timeout": 30,
         "ansible_ssh_common_args": f"-F none -o UserKnownHostsFile={STATE}/known_hosts -o StrictHostKeyChecking=accept-new "
-                                   f"-o ProxyCommand='podman exec --interactive {LAB}-outside nc -N %h 22'",
+        f"-o ProxyCommand='podman exec --interactive {LAB}-outside nc -N %h 22'",
     }
 
 

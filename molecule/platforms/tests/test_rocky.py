@@ -65,7 +65,11 @@ def test_the_ports_are_opened_only_for_a_second_host() -> None:
         return host(name).run("nc -z -w 3 198.18.0.11 6642").rc == 0
 
     site = QuickStart("host1", ovn_pypi_libraries=True)
-    site.inventory["all"]["children"]["ovn_chassis"]["hosts"]["host2"] = {**login("host2"), "ansible_become_exe": "sudo.ws", "ovn_pypi_libraries": None}
+    site.inventory["all"]["children"]["ovn_chassis"]["hosts"]["host2"] = {
+        **login("host2"),
+        "ansible_become_exe": "sudo.ws",
+        "ovn_pypi_libraries": None,
+    }
     (command,) = (each for each in printed_commands(site.play("site", "--check", "--tags=chassis")) if "firewall-cmd" in each)
     assert "port=6081" in command and not connects("host2")
     site.sh(command)
@@ -74,7 +78,9 @@ def test_the_ports_are_opened_only_for_a_second_host() -> None:
 
 def test_packaged_libraries_replace_the_private_ones_although_ansible_finds_another_python() -> None:
     site = QuickStart("host1", ovn_pypi_libraries=False)
-    site.variables["ovn_instances"].append({"name": "c2", "host": "host1", "nics": [{"network": "net1", "netns": "c2", "configure_netns": True}]})
+    site.variables["ovn_instances"].append(
+        {"name": "c2", "host": "host1", "nics": [{"network": "net1", "netns": "c2", "configure_netns": True}]}
+    )
     site.sh(RDO)
     assert "/usr/local/bin/python3.13" in site.play("site").text and site.host.run("python3.13 -c 'import pyroute2'").rc
     assert not site.host.file(PRIVATE).exists and ovn_packages() == NFV_PACKAGES

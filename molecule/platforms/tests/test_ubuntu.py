@@ -13,8 +13,18 @@ from quick_start import QuickStart
 SITE = QuickStart("host2", ansible_become_exe="sudo.ws")
 # Without a private cgroup namespace, runc fails in a lab host that has cgroup v1.
 COMPOSE = {
-    "services": {"web": {"image": "busybox", "pull_policy": "never", "container_name": "web", "command": "busybox sleep infinity",
-                         "cgroup": "private", "stop_signal": "SIGKILL", "restart": "always", "networks": ["net1"]}},
+    "services": {
+        "web": {
+            "image": "busybox",
+            "pull_policy": "never",
+            "container_name": "web",
+            "command": "busybox sleep infinity",
+            "cgroup": "private",
+            "stop_signal": "SIGKILL",
+            "restart": "always",
+            "networks": ["net1"],
+        }
+    },
     "networks": {"net1": {"external": True}},
 }
 
@@ -30,7 +40,11 @@ def container_reaches_the_outside() -> bool:
 
 
 def test_the_last_error_names_the_sudo_prompt_and_its_remedy() -> None:
-    assert "sudo-rs" in SITE.sh("sudo --version 2>&1") and "uutils" in SITE.sh("ls --version") and "netplan" in SITE.sh("networkctl status eth0")
+    assert (
+        "sudo-rs" in SITE.sh("sudo --version 2>&1")
+        and "uutils" in SITE.sh("ls --version")
+        and "netplan" in SITE.sh("networkctl status eth0")
+    )
     output = QuickStart("host2").rejected()
     last = output.rpartition("fatal: ")[2]
     assert "privilege escalation prompt" in last and "ansible_become_exe: sudo.ws" in last and "ovn_tls: false" not in output

@@ -22,13 +22,27 @@ INVENTORY = Path(__file__).parents[1] / "inventory"
 QUICK_START = yaml.safe_load((INVENTORY / "quick_start.yml").read_text(encoding="utf-8"))["all"]["vars"]
 (UPLINK,), (NETWORK,), (INSTANCE,) = (QUICK_START[name] for name in ("ovn_uplinks", "ovn_networks", "ovn_instances"))
 SECOND = {
-    "name": "SECOND", "parent": "ovnbr1", "type": "bridge", "managed": True, "bridge.driver": "openvswitch", "bridge.mtu": 1450,
-    "ipv4.address": "10.174.0.1/24", "ipv4.nat": True, "ipv4.ovn.ranges": "10.174.0.100-10.174.0.199", "ipv4.routes": "10.174.1.0/24",
-    "ipv6.address": "fd42:174::1/64", "ipv6.nat": True,
+    "name": "SECOND",
+    "parent": "ovnbr1",
+    "type": "bridge",
+    "managed": True,
+    "bridge.driver": "openvswitch",
+    "bridge.mtu": 1450,
+    "ipv4.address": "10.174.0.1/24",
+    "ipv4.nat": True,
+    "ipv4.ovn.ranges": "10.174.0.100-10.174.0.199",
+    "ipv4.routes": "10.174.1.0/24",
+    "ipv6.address": "fd42:174::1/64",
+    "ipv6.nat": True,
 }
 DHCP = {
-    "ipv4_dhcp_ranges": ["10.173.0.10-10.173.0.10"], "dns_mode": "dynamic", "dns_domain": "lan", "dns_search": ["lan", "example.com"],
-    "ipv6_address": "fd42:173::1/64", "ipv6_dhcp_stateful": True, "ipv6_dhcp_ranges": ["fd42:173::10-fd42:173::10"],
+    "ipv4_dhcp_ranges": ["10.173.0.10-10.173.0.10"],
+    "dns_mode": "dynamic",
+    "dns_domain": "lan",
+    "dns_search": ["lan", "example.com"],
+    "ipv6_address": "fd42:173::1/64",
+    "ipv6_dhcp_stateful": True,
+    "ipv6_dhcp_ranges": ["fd42:173::10-fd42:173::10"],
     "raw_dnsmasq": "host-record=raw.lan,10.1.2.3",
 }
 TWO_BRIDGES = {
@@ -57,8 +71,10 @@ def run(name: str, *options: str, fails: bool = False, **variables: Any) -> Run:
 
 
 def settings() -> str:
-    return sh("cd /proc/sys/net && grep . ipv[46]/conf/all/forwarding ipv[46]/conf/eth0/forwarding ipv4/conf/all/accept_redirects "
-              "ipv6/conf/eth0/accept_ra /etc/resolv.conf && ip -4 route && ip netns")
+    return sh(
+        "cd /proc/sys/net && grep . ipv[46]/conf/all/forwarding ipv[46]/conf/eth0/forwarding ipv4/conf/all/accept_redirects "
+        "ipv6/conf/eth0/accept_ra /etc/resolv.conf && ip -4 route && ip netns"
+    )
 
 
 def source_address(instance: Instance, url: str = "-4 http://www.example.com") -> str | None:
@@ -92,7 +108,9 @@ def assert_both_bridges_work() -> None:
 
 def test_overlapping_subnet_is_rejected_before_any_change() -> None:
     ORIGINAL.write_text(settings(), encoding="utf-8")
-    done = run("site", fails=True, ovn_uplinks=[{**UPLINK, "ipv4_address": "198.18.0.129/25", "ipv4_ovn_ranges": ["198.18.0.200-198.18.0.209"]}])
+    done = run(
+        "site", fails=True, ovn_uplinks=[{**UPLINK, "ipv4_address": "198.18.0.129/25", "ipv4_ovn_ranges": ["198.18.0.200-198.18.0.209"]}]
+    )
     assert "ipv4_address (ovnbr0)" in done.text and "198.18.0.0/24" in done.text
     assert done.changed["host1"] == 0
 
@@ -158,7 +176,9 @@ def test_unlisted_published_port_is_repaired_until_it_is_pruned() -> None:
 
 def test_dns_is_not_served_to_the_physical_network() -> None:
     sh("ip route replace 10.173.0.1 via 198.18.0.11", "outside")
-    answered = [server for server in ("198.18.0.11", "10.173.0.1") if not host("outside").run(f"dig +tries=1 +time=2 @{server} www.example.com").rc]
+    answered = [
+        server for server in ("198.18.0.11", "10.173.0.1") if not host("outside").run(f"dig +tries=1 +time=2 @{server} www.example.com").rc
+    ]
     sh("ip route delete 10.173.0.1", "outside")
     assert not answered
 
@@ -206,8 +226,10 @@ def test_reboot_with_two_bridges() -> None:
 
 @LONG
 def test_manual_changes_are_reported_and_repaired() -> None:
-    sh("ip link delete ovnbr0 && ip address flush ovnbr1 scope global && nft flush ruleset && sysctl -w net.ipv4.ip_forward=0 && "
-       "systemctl stop 'overlay-ovn-dnsmasq-*' && ip -n c1 address flush eth0 && rm /etc/netns/c2/resolv.conf")
+    sh(
+        "ip link delete ovnbr0 && ip address flush ovnbr1 scope global && nft flush ruleset && sysctl -w net.ipv4.ip_forward=0 && "
+        "systemctl stop 'overlay-ovn-dnsmasq-*' && ip -n c1 address flush eth0 && rm /etc/netns/c2/resolv.conf"
+    )
     report = run("drift", fails=True, **TWO_BRIDGES).text
     assert all(name in report for name in ("uplink ovnbr0", "uplink SECOND", "eth0 in c1"))
     run("site", **TWO_BRIDGES)
@@ -227,18 +249,29 @@ def firewall_remedies() -> list[str]:
     """Return the commands that the warnings recommend, including those for inbound connections to a routed prefix."""
     bridge = {**UPLINK, "ipv4_routes": ["10.173.2.0/24"]}
     arguments = {"name": "ovnbr0", "parent": "ovnbr0", "datapath_type": "netdev", "managed_bridge": bridge}
-    done = run_playbook_command(["ansible", "host1", "-i", str(INVENTORY), "--check", "-m", "overlay.ovn.uplink", "-a", json.dumps(arguments)])
+    done = run_playbook_command(
+        ["ansible", "host1", "-i", str(INVENTORY), "--check", "-m", "overlay.ovn.uplink", "-a", json.dumps(arguments)]
+    )
     assert done.rc == 0, done.text
     return re.findall(r"^\[WARNING\].* run: (.*)$", done.text, re.MULTILINE)
 
 
-@pytest.mark.parametrize("enable", [
-    pytest.param("iptables -N DOCKER-USER && iptables -A FORWARD -j DOCKER-USER && iptables -A FORWARD -i docker0 -j ACCEPT && "
-                 "iptables -P FORWARD DROP", id="rules-like-docker"),
-    pytest.param("sed -i /^IPT_SYSCTL/d /etc/default/ufw && ufw logging off && ufw --force enable", id="ufw"),
-    pytest.param("nft 'table inet host { chain in { type filter hook input priority 0; policy drop; iif lo accept; "
-                 "ct state vmap { established : accept }; }; chain through { type filter hook forward priority 0; reject; }; }'", id="nftables"),
-])
+@pytest.mark.parametrize(
+    "enable",
+    [
+        pytest.param(
+            "iptables -N DOCKER-USER && iptables -A FORWARD -j DOCKER-USER && iptables -A FORWARD -i docker0 -j ACCEPT && "
+            "iptables -P FORWARD DROP",
+            id="rules-like-docker",
+        ),
+        pytest.param("sed -i /^IPT_SYSCTL/d /etc/default/ufw && ufw logging off && ufw --force enable", id="ufw"),
+        pytest.param(
+            "nft 'table inet host { chain in { type filter hook input priority 0; policy drop; iif lo accept; "
+            "ct state vmap { established : accept }; }; chain through { type filter hook forward priority 0; reject; }; }'",
+            id="nftables",
+        ),
+    ],
+)
 @LONG
 def test_firewall_remedy_restores_outbound_access(enable: str) -> None:
     sh(f"command -v ufw || apt-get -qy install --no-install-recommends ufw; {enable}")
@@ -312,7 +345,9 @@ def test_first_gateway_needs_no_tunnel_test() -> None:
 def test_second_host_names_the_ports_that_ufw_blocks() -> None:
     sh("ufw --force enable && ufw route allow in on ovnbr0 && ufw allow in on ovnbr0")
     failure, _title, summary = run("site", *TWO_HOSTS, fails=True).text.partition("Show the summary of changes")
-    database, tunnel = (f"ufw allow proto {protocol} from 198.18.0.12 to any port {port}" for protocol, port in (("tcp", 6642), ("udp", 6081)))
+    database, tunnel = (
+        f"ufw allow proto {protocol} from 198.18.0.12 to any port {port}" for protocol, port in (("tcp", 6642), ("udp", 6081))
+    )
     assert re.search(rf"fatal: \[host2\].*{database}", failure)
     assert f"{database} && {tunnel}" in summary.partition("PLAY RECAP")[0]
     assert_host1_is_active("host1")
@@ -362,7 +397,13 @@ def test_cold_standby_takes_over_during_an_evacuation() -> None:
 @LONG
 def test_cold_standby_takes_over_during_an_upgrade() -> None:
     sh("library=$(ls /usr/lib/*/libssl.so.3) && cp $library $library.new && mv $library.new $library")
-    run("upgrade", *TWO_HOSTS, ovn_max_gateways=1, ovn_manage_packages=False, ovn_upgrade_tasks=str(INVENTORY.parent / "files" / "fetch_page.yml"))
+    run(
+        "upgrade",
+        *TWO_HOSTS,
+        ovn_max_gateways=1,
+        ovn_manage_packages=False,
+        ovn_upgrade_tasks=str(INVENTORY.parent / "files" / "fetch_page.yml"),
+    )
     assert "198.18.0.12" in sh("grep /evacuated /var/log/lab-web.log", "outside")
     assert_host1_is_active("host1")
 

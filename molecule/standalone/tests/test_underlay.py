@@ -24,8 +24,11 @@ def forged_packets_arrive():
 
 
 def leftovers(name):
-    return sh("(nft list tables; find /etc/systemd /etc/overlay-ovn; cat /etc/overlay-ovn/optional-roles) | "
-              "grep -E 'ovn_underlay|underlay.firewall'; true", name)
+    return sh(
+        "(nft list tables; find /etc/systemd /etc/overlay-ovn; cat /etc/overlay-ovn/optional-roles) | "
+        "grep -E 'ovn_underlay|underlay.firewall'; true",
+        name,
+    )
 
 
 def test_an_instance_cannot_send_into_another_network():

@@ -40,7 +40,14 @@ CHANGES = [
     ("ovn_central_backup_keep", 3, "backup"),
 ]
 # On one host, these affect only the run itself.
-NO_CHANGES = {"ovn_wait": "hv", "ovn_wait_timeout": 90, "ovn_undo_keep": 40, "ovn_prune_max_deletes": 5, "ovn_simulate": "never", "ovn_manage_packages": False}
+NO_CHANGES = {
+    "ovn_wait": "hv",
+    "ovn_wait_timeout": 90,
+    "ovn_undo_keep": 40,
+    "ovn_prune_max_deletes": 5,
+    "ovn_simulate": "never",
+    "ovn_manage_packages": False,
+}
 
 
 @pytest.fixture(autouse=True)
@@ -50,12 +57,16 @@ def show_artifacts(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def host_state() -> str:
     """Return the configuration files, backups, daemon processes and database settings, read without the collection."""
-    return host("host1").run(
-        "find /etc /usr/local/lib /var/lib/overlay-ovn -type f ! -name '*.db' ! -path '*/lab/bytecode/*' -printf '%p %T@\\n' | sort;"
-        "pgrep '^(ovs|ovn-|dnsmasq)'; ls /sys/class/net;"
-        "ls /var/backups/ovn; ovs-vsctl get Open_vSwitch . external_ids manager_options; ovs-vsctl --columns=name list Port;"
-        "for db in nb sb; do ovn-${db}ctl get-connection; ovn-${db}ctl --columns=inactivity_probe list Connection; done"
-    ).stdout
+    return (
+        host("host1")
+        .run(
+            "find /etc /usr/local/lib /var/lib/overlay-ovn -type f ! -name '*.db' ! -path '*/lab/bytecode/*' -printf '%p %T@\\n' | sort;"
+            "pgrep '^(ovs|ovn-|dnsmasq)'; ls /sys/class/net;"
+            "ls /var/backups/ovn; ovs-vsctl get Open_vSwitch . external_ids manager_options; ovs-vsctl --columns=name list Port;"
+            "for db in nb sb; do ovn-${db}ctl get-connection; ovn-${db}ctl --columns=inactivity_probe list Connection; done"
+        )
+        .stdout
+    )
 
 
 def applied() -> dict[str, Any]:
@@ -65,8 +76,17 @@ def applied() -> dict[str, Any]:
 def run(name: str, *options: str, preview: bool = False, **variables: Any) -> dict[str, Any]:
     """Run a playbook, compare its summary with the recap and the host, and return ovn_plan."""
     before = host_state()
-    done = run_playbook_command(["ansible-playbook", "-i", str(INVENTORY), *options, "-e", json.dumps({**applied(), **variables}),
-                                 str(PROJECT / "playbooks" / f"{name}.yml")])
+    done = run_playbook_command(
+        [
+            "ansible-playbook",
+            "-i",
+            str(INVENTORY),
+            *options,
+            "-e",
+            json.dumps({**applied(), **variables}),
+            str(PROJECT / "playbooks" / f"{name}.yml"),
+        ]
+    )
     (STATE / f"{name}.log").write_text(done.text, encoding="utf-8")
     assert done.rc == 0, done.text[-4000:]
     plan = json.JSONDecoder().raw_decode(done.text.partition("\tRUN: ")[2])[0]["ovn_plan"]
@@ -101,7 +121,12 @@ def test_objects_on_a_bridge_that_the_same_run_creates() -> None:
         "ovn_ovs_bridges": {"name": "br-ex", "datapath_type": "netdev"},
         "ovn_ovs_bonds": {"name": "bond0", "bridge": "br-ex", "interfaces": ["eth2", "eth3"], "bond_mode": "active-backup"},
         "ovn_ovs_patches": {"name": "a-ex", "bridge": "br-a", "peer": "ex-a", "peer_bridge": "br-ex"},
-        "ovn_uplinks": {"name": "BONDED", "parent": "br-ex", "ipv4_gateway": "198.18.6.1/24", "ipv4_ovn_ranges": ["198.18.6.100-198.18.6.199"]},
+        "ovn_uplinks": {
+            "name": "BONDED",
+            "parent": "br-ex",
+            "ipv4_gateway": "198.18.6.1/24",
+            "ipv4_ovn_ranges": ["198.18.6.100-198.18.6.199"],
+        },
         "ovn_networks": {"name": "net2", "network": "BONDED", "ipv4_address": "10.173.3.1/24", "ipv4_nat": True, "ipv6_address": "none"},
     }.items():
         variables[name] = [*variables.get(name, QUICK_START.get(name, ())), item]
@@ -135,11 +160,14 @@ def test_a_stopped_service() -> None:
     preview_and_apply("start ovn-northd")
 
 
-@pytest.mark.parametrize(("name", "variables", "expected"), [
-    ("backup", {}, "/var/backups/ovn"),
-    ("undo", {"ovn_undo": "last", "ovn_undo_confirm": True}, "NIC net1 c1 eth0"),
-    ("teardown", {"ovn_teardown_central": True, "ovn_instances": QUICK_START["ovn_instances"]}, "network net1"),
-])
+@pytest.mark.parametrize(
+    ("name", "variables", "expected"),
+    [
+        ("backup", {}, "/var/backups/ovn"),
+        ("undo", {"ovn_undo": "last", "ovn_undo_confirm": True}, "NIC net1 c1 eth0"),
+        ("teardown", {"ovn_teardown_central": True, "ovn_instances": QUICK_START["ovn_instances"]}, "network net1"),
+    ],
+)
 def test_other_playbooks(name: str, variables: dict[str, Any], expected: str) -> None:
     plan = run(name, **variables)
     assert plan["changed"] and expected in " ".join(plan["lines"])

@@ -50,12 +50,22 @@ def run_database_backup(params: dict, check_mode: bool) -> dict:
     """Run the database_backup module and return its result."""
     name = params["name"] or time.strftime(STAMP, time.gmtime())
     if not NAME.fullmatch(name):
-        raise InvalidInput([Fault("name", (
-            f"{name!r} is not a valid backup name. Use letters, digits, underscores, dots and hyphens, but do not begin with a dot or a hyphen."
-        ))])
+        raise InvalidInput(
+            [
+                Fault(
+                    "name",
+                    (
+                        f"{name!r} is not a valid backup name. Use letters, digits, underscores, dots and hyphens, but do not begin with a dot or a hyphen."
+                    ),
+                )
+            ]
+        )
     if params["keep"] < 1:
         raise InvalidInput([Fault("keep", f"keeping {params['keep']} backups would delete every backup. Use 1 or more.")])
-    backup, both = Path(params["folder"], name), [places(params, each) for each in (IC_DATABASES if params.get("interconnect") else DATABASES)]
+    backup, both = (
+        Path(params["folder"], name),
+        [places(params, each) for each in (IC_DATABASES if params.get("interconnect") else DATABASES)],
+    )
     with locked(both[0].file.parent, NONE_MADE):
         if backup.exists():
             return {"changed": False, "diff": [], "path": str(backup), "removed": []}
@@ -94,14 +104,17 @@ def _require_current(place: Places) -> None:
         unit = f"ovn-ovsdb-server-{IC_DATABASES[place.database]}" if place.database in IC_DATABASES else "ovn-central"
         raise Refused(f"The {place.database} server is not running on this host. Start {unit}.", NONE_MADE)
     if status and not status.settled:
-        raise Refused((
-            f"The {place.database} server has no RAFT leader, so its data may be stale. Run the overlay.ovn.status playbook to find the cause."
-        ), NONE_MADE)
+        raise Refused(
+            (
+                f"The {place.database} server has no RAFT leader, so its data may be stale. Run the overlay.ovn.status playbook to find the cause."
+            ),
+            NONE_MADE,
+        )
 
 
 def _outdated(backup: Path, keep: int) -> list[Path]:
     others = sorted((each for each in backup.parent.glob("*") if STAMPED.fullmatch(each.name)), reverse=True)
-    return others[keep - 1:] if STAMPED.fullmatch(backup.name) else []
+    return others[keep - 1 :] if STAMPED.fullmatch(backup.name) else []
 
 
 def _back_up(both: list[Places], backup: Path) -> None:
@@ -134,7 +147,9 @@ def _verified(path: Path, database: str, left: str = UNTOUCHED) -> dict:
 def _read_backup(path: Path, database: str, left: str = UNTOUCHED) -> list[dict]:
     """Return the records of a complete backup, or raise Refused. The OVSDB tools would treat a truncated file as an empty database."""
     if read_file(path).model == CLUSTERED:
-        raise Refused(f"{path} is a clustered database file, not a backup. Convert it with: ovsdb-tool cluster-to-standalone NEW {path}.", left)
+        raise Refused(
+            f"{path} is a clustered database file, not a backup. Convert it with: ovsdb-tool cluster-to-standalone NEW {path}.", left
+        )
     try:
         found = [record for _model, record in records(path, whole=True)]
     except ValueError as exc:
@@ -185,8 +200,11 @@ def _preview(place: Places, source: Path) -> dict:
         lines = ["cannot be compared with the backup, because its server on this host is down or has no quorum"]
     compared = "chassis" if place.database == "OVN_Southbound" else "configuration"
     targets = [(row or {}).get("target", "") for each in transactions for row in each.get("Connection", {}).values()]
-    return {**result(), "preview": [f"{place.database} {line}" for line in lines or [f"has the same {compared} as the backup"]],
-            "tls": any(target.startswith("pssl:") for target in targets)}
+    return {
+        **result(),
+        "preview": [f"{place.database} {line}" for line in lines or [f"has the same {compared} as the backup"]],
+        "tls": any(target.startswith("pssl:") for target in targets),
+    }
 
 
 def _require_schema(place: Places, source: Path, convert: bool) -> None:

@@ -23,7 +23,9 @@ def rules_are_loaded(file: Path) -> bool | None:
     loaded, wanted = _content(command_output("nft", "--stateless", f"list {TABLE}")), _content(file.read_text(encoding="utf-8"))
     if not loaded or SOURCES.sub("", loaded) != SOURCES.sub("", wanted):
         return False
-    return all(source_networks(text) in (None, source_networks(listed)) for text, listed in zip(SOURCES.findall(wanted), SOURCES.findall(loaded)))
+    return all(
+        source_networks(text) in (None, source_networks(listed)) for text, listed in zip(SOURCES.findall(wanted), SOURCES.findall(loaded))
+    )
 
 
 def _content(ruleset: str) -> str:

@@ -23,8 +23,10 @@ def rbac_findings(northbound: Places, southbound: Places) -> Iterator[str]:
     if permissions and "Learned_Route" not in permissions:
         routers = _rows(northbound, "Logical_Router", [["options", "includes", ["map", [["dynamic-routing", "true"]]]]], ["name"])
         if routers and "Learned_Route" in (southbound.call("get_schema") or {}).get("tables", ()):
-            yield (f"RBAC prevents ovn-controller from learning routes for {first_few(sorted(row['name'] for row in routers))}: upgrade OVN to "
-                   f"25.03.2, 25.09.1 or later, or {REMEDY}")
+            yield (
+                f"RBAC prevents ovn-controller from learning routes for {first_few(sorted(row['name'] for row in routers))}: upgrade OVN to "
+                f"25.03.2, 25.09.1 or later, or {REMEDY}"
+            )
 
 
 def _blocked_bfd_sessions(southbound: Places) -> list[str]:

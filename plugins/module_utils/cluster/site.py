@@ -109,7 +109,11 @@ def looks_of(results: list[dict]) -> dict[str, dict | None]:
 
 
 def sites(
-    looks: dict[str, dict | None], addresses: dict[str, str], running: list[str], tls: bool = False, ports: dict[str, int] | None = None,
+    looks: dict[str, dict | None],
+    addresses: dict[str, str],
+    running: list[str],
+    tls: bool = False,
+    ports: dict[str, int] | None = None,
 ) -> list[Site]:
     found = []
     certified = frozenset(host for host, look in looks.items() if look and look.get("has_certificate"))

@@ -46,7 +46,13 @@ def run_dns_zones(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
         # After an error in a later zone, the next run would find these files unchanged.
         if outdated and service.active and not check_mode:
             systemd.reload(SERVICE)
-    return {"changed": bool(outdated), "diff": diff, "zones": [zone["name"] for zone in zones], "outdated": outdated, "running": service.active}
+    return {
+        "changed": bool(outdated),
+        "diff": diff,
+        "zones": [zone["name"] for zone in zones],
+        "outdated": outdated,
+        "running": service.active,
+    }
 
 
 def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:

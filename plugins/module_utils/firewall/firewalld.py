@@ -73,9 +73,14 @@ def parse_zones(output: str) -> list[Zone]:
 def deciding_zones(zones: list[Zone], local: Mapping[str, str]) -> dict[str, Zone]:
     """Return the zone that filters the packets of each source. `local` has the destination address of each source."""
     ask, interfaces = cache(query), _interfaces()
-    return {source: ([zone for zone in zones if any(_contains(each, source) for each in zone.values("sources"))]
-                     or [zone for zone in zones if interfaces.get(address) in zone.values("interfaces")]
-                     or [zone for zone in zones if zone.name == ask("--get-default-zone").strip()])[0] for source, address in local.items()}
+    return {
+        source: (
+            [zone for zone in zones if any(_contains(each, source) for each in zone.values("sources"))]
+            or [zone for zone in zones if interfaces.get(address) in zone.values("interfaces")]
+            or [zone for zone in zones if zone.name == ask("--get-default-zone").strip()]
+        )[0]
+        for source, address in local.items()
+    }
 
 
 def unchecked_warning(traffic: str, error: CommandError) -> str:

@@ -51,8 +51,11 @@ def update(ports: Mapping[str, Collection[str]], bridges: Collection[str], keeps
     assigned = {each.value for each in foreign if each.kind == "interface"}
     wanted = {each for each in wanted - foreign if each.value not in assigned}
     obsolete = {each for each in own - wanted if not keeps(f"{each.kind} {each.value}")}
-    commands = [command for program, entries in current.items()
-                for command in (*_commands(program, "add", wanted - entries if zones else ()), *_commands(program, "remove", obsolete & entries))]
+    commands = [
+        command
+        for program, entries in current.items()
+        for command in (*_commands(program, "add", wanted - entries if zones else ()), *_commands(program, "remove", obsolete & entries))
+    ]
     if (commands or obsolete) and not check_mode:
         _record(own | wanted)
         for command in commands:
@@ -70,7 +73,10 @@ def _rich_rules(source: str, ports: Collection[str]) -> Iterator[str]:
 
 def _wanted(zones: list[Zone], sources: Mapping[str, str], bridges: Collection[str]) -> set[Entry]:
     deciding = deciding_zones(zones, {source: source_address(source) or "" for source in sources.values()})
-    return {*(Entry(deciding[source].name, "rich-rule", rule) for rule, source in sources.items()), *(Entry("trusted", "interface", name) for name in bridges)}
+    return {
+        *(Entry(deciding[source].name, "rich-rule", rule) for rule, source in sources.items()),
+        *(Entry("trusted", "interface", name) for name in bridges),
+    }
 
 
 def _read(program: tuple[str, ...]) -> set[Entry]:
@@ -78,8 +84,15 @@ def _read(program: tuple[str, ...]) -> set[Entry]:
 
 
 def _entries(zones: list[Zone]) -> set[Entry]:
-    return {*(Entry(zone.name, "interface", name) for zone in zones for name in zone.values("interfaces")),
-            *(Entry(zone.name, "rich-rule", line) for zone in zones for line in map(str.strip, zone.text.splitlines()) if line.startswith("rule "))}
+    return {
+        *(Entry(zone.name, "interface", name) for zone in zones for name in zone.values("interfaces")),
+        *(
+            Entry(zone.name, "rich-rule", line)
+            for zone in zones
+            for line in map(str.strip, zone.text.splitlines())
+            if line.startswith("rule ")
+        ),
+    }
 
 
 def _commands(program: tuple[str, ...], verb: str, entries: Collection[Entry]) -> Iterator[list[str]]:

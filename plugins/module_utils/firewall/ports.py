@@ -19,7 +19,10 @@ IKE_PORTS = ("500/udp", "4500/udp")
 
 def source_address(peer: str) -> str | None:
     """Return the source address of the route to an IP address, or None without a route. No packet is sent."""
-    with suppress(OSError, ValueError), socket.socket(socket.AF_INET6 if ip_address(peer).version == 6 else socket.AF_INET, socket.SOCK_DGRAM) as sender:
+    with (
+        suppress(OSError, ValueError),
+        socket.socket(socket.AF_INET6 if ip_address(peer).version == 6 else socket.AF_INET, socket.SOCK_DGRAM) as sender,
+    ):
         sender.connect((peer, 500))
         return str(sender.getsockname()[0])
     return None
@@ -30,8 +33,10 @@ def ufw_command(source: str, ports: Collection[str]) -> str:
     numbers: dict[str, list[str]] = {}
     for number, _slash, protocol in (port.rpartition("/") for port in ports):
         numbers.setdefault(protocol, []).append(number)
-    return " && ".join(f"ufw allow proto {protocol} from {source} to any" + (f" port {','.join(each)}" if any(each) else "")
-                       for protocol, each in numbers.items())
+    return " && ".join(
+        f"ufw allow proto {protocol} from {source} to any" + (f" port {','.join(each)}" if any(each) else "")
+        for protocol, each in numbers.items()
+    )
 
 
 def firewalld_command(ports: Mapping[str, Collection[str]], zone: str = "") -> str:
@@ -53,5 +58,7 @@ def blocked_warning(firewall: str, blocked: Mapping[str, Collection[str]], comma
     """Return the warning for blocked ports, which are listed by source address. `command` returns the command that opens such ports."""
     names = ", ".join(dict.fromkeys(port for closed in blocked.values() for port in closed))
     scope = f" of the first {MAX_SOURCES} hosts" if len(blocked) > MAX_SOURCES else ""
-    return (f"On {socket.gethostname()}, {firewall} blocks {names} from {first_few(list(blocked))}. "
-            f"To allow the OVN traffic{scope}, run: {command(dict(list(blocked.items())[:MAX_SOURCES]))}")
+    return (
+        f"On {socket.gethostname()}, {firewall} blocks {names} from {first_few(list(blocked))}. "
+        f"To allow the OVN traffic{scope}, run: {command(dict(list(blocked.items())[:MAX_SOURCES]))}"
+    )

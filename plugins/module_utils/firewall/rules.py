@@ -16,8 +16,18 @@ from ..system.commands import command_output
 
 IPTABLES = {4: "iptables", 6: "ip6tables"}
 # The nftables names of iptables options. Options without a name do not restrict a rule.
-IPTABLES_KEYS = {"-i": "iifname", "-o": "oifname", "-s": "saddr", "-d": "daddr", "-p": "l4proto", "--dport": "dport", "--dports": "dport",
-                 "--ctstate": "state", "--state": "state", "-m": ""}
+IPTABLES_KEYS = {
+    "-i": "iifname",
+    "-o": "oifname",
+    "-s": "saddr",
+    "-d": "daddr",
+    "-p": "l4proto",
+    "--dport": "dport",
+    "--dports": "dport",
+    "--ctstate": "state",
+    "--state": "state",
+    "-m": "",
+}
 Packet = Mapping[str, str]
 
 
@@ -30,9 +40,13 @@ class Rule:
 
     def matches(self, packet: Packet) -> bool:
         """Return whether the rule applies. A condition on a field that `packet` lacks is assumed to fail, and a named set to cause no drop."""
-        if self.target != "accept" and any(negated and value.startswith("@") for _key, values, negated in self.conditions for value in values):
+        if self.target != "accept" and any(
+            negated and value.startswith("@") for _key, values, negated in self.conditions for value in values
+        ):
             return False
-        return all(key in packet and any(_covers(value, packet[key]) for value in values) != negated for key, values, negated in self.conditions)
+        return all(
+            key in packet and any(_covers(value, packet[key]) for value in values) != negated for key, values, negated in self.conditions
+        )
 
     def may_match(self, packet: Packet) -> bool:
         """Return whether the rule could apply. A condition on a missing field, or with a set whose elements were not read, is assumed to hold."""
@@ -60,7 +74,10 @@ class Table:
     def may_accept(self, chain: str, packet: Packet) -> bool:
         """Return whether a rule could accept the packet for some values of the fields that it lacks."""
         possible = (rule for rule in self.rules.get(chain, ()) if rule.may_match(packet))
-        return any(self.may_accept(rule.target, packet) if rule.target in self.rules else rule.target.lower() in ("accept", "nfqueue") for rule in possible)
+        return any(
+            self.may_accept(rule.target, packet) if rule.target in self.rules else rule.target.lower() in ("accept", "nfqueue")
+            for rule in possible
+        )
 
     def always_drops(self, chain: str, packet: Packet) -> bool:
         """Return whether the packet is dropped for any order of the rules, and any values of the fields that it lacks."""
@@ -91,7 +108,8 @@ def read_iptables(version: int) -> Table:
     for chain, options, target in re.findall(r"^-A (\S+)(.*?) -[jg] (\S+)", text, re.MULTILINE):
         conditions = [
             (key, values.split(","), bool(negated))
-            for negated, option, values in re.findall(r"( !)? (-\S+)(?: ([^-!\s]\S*))?", options) if (key := IPTABLES_KEYS.get(option, option))
+            for negated, option, values in re.findall(r"( !)? (-\S+)(?: ([^-!\s]\S*))?", options)
+            if (key := IPTABLES_KEYS.get(option, option))
         ]
         table.rules.setdefault(chain, []).append(Rule(target, conditions))
     return table

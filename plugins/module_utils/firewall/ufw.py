@@ -31,4 +31,6 @@ def _blocked(table: Table, source: str, ports: Collection[str]) -> list[str]:
         return []
     route = (json.loads(command_output("ip", "-json", "route", "get", source) or "[]") or [{}])[0]
     packet = {"state": "new", "saddr": source, "iifname": route.get("dev", ""), "daddr": route.get("prefsrc", "")}
-    return [port for port in ports if table.drops("INPUT", {**packet, "dport": port.rpartition("/")[0], "l4proto": port.rpartition("/")[2]})]
+    return [
+        port for port in ports if table.drops("INPUT", {**packet, "dport": port.rpartition("/")[0], "l4proto": port.rpartition("/")[2]})
+    ]

@@ -31,8 +31,11 @@ def update(rules: Iterable[str], keeps: Callable[[str], bool], check_mode: bool)
     wanted = {_match(rule): rule for rule in rules if ":" not in rule or _supports_ipv6()}
     existing = {_match(rule) for rule, _comment in listed}
     commands = [f"ufw {rule} comment {COMMENT}" for match, rule in wanted.items() if match not in existing]
-    commands += [re.sub(r"^(route )?", r"ufw \1delete ", rule) for rule, comment in listed
-                 if comment == COMMENT and _match(rule) not in wanted and not keeps(rule)]
+    commands += [
+        re.sub(r"^(route )?", r"ufw \1delete ", rule)
+        for rule, comment in listed
+        if comment == COMMENT and _match(rule) not in wanted and not keeps(rule)
+    ]
     for command in () if check_mode else commands:
         run(*command.split(), timeout=TIMEOUT)
     return commands
@@ -40,8 +43,11 @@ def update(rules: Iterable[str], keeps: Callable[[str], bool], check_mode: bool)
 
 def _match(rule: str) -> tuple[str, ...]:
     """Return what a rule matches. Adding a rule would replace one that differs only in its action, logging or comment."""
-    return tuple(word.removesuffix("/128" if ":" in word else "/32") for word in rule.split()
-                 if word not in ("allow", "deny", "reject", "limit", "log", "log-all"))
+    return tuple(
+        word.removesuffix("/128" if ":" in word else "/32")
+        for word in rule.split()
+        if word not in ("allow", "deny", "reject", "limit", "log", "log-all")
+    )
 
 
 def _supports_ipv6() -> bool:

@@ -38,11 +38,28 @@ EXTENSION, WHOLE_PACKET, SAME_PORT, TOP_PRIORITY = 0xFFFF, 0xFFFF, 0xFFF8, 0xFFF
 COOKIE, CONTROLLER_ID = int.from_bytes(b"overlay\0", "big"), 0x6F76
 # The OXM header of each field, which ends with its size. A field follows its prerequisites.
 FIELDS = {
-    "in_port": 0x80000004, "metadata": 0x80000408, "tun_id": 0x80004C08, "reg14": 0x00011C04, "reg15": 0x00011E04,
-    "eth_dst": 0x80000606, "eth_src": 0x80000806, "eth_type": 0x80000A02, "ip_proto": 0x80001401,
-    "ip_src": 0x80001604, "ip_dst": 0x80001804, "ipv6_src": 0x80003410, "ipv6_dst": 0x80003610,
-    "tcp_src": 0x80001A02, "tcp_dst": 0x80001C02, "icmp_type": 0x80002601, "icmpv6_type": 0x80003A01, "arp_spa": 0x80002C04, "arp_tpa": 0x80002E04,
-    "udp_src": 0x80001E02, "udp_dst": 0x80002002, "nw_ttl": 0x00013A01,
+    "in_port": 0x80000004,
+    "metadata": 0x80000408,
+    "tun_id": 0x80004C08,
+    "reg14": 0x00011C04,
+    "reg15": 0x00011E04,
+    "eth_dst": 0x80000606,
+    "eth_src": 0x80000806,
+    "eth_type": 0x80000A02,
+    "ip_proto": 0x80001401,
+    "ip_src": 0x80001604,
+    "ip_dst": 0x80001804,
+    "ipv6_src": 0x80003410,
+    "ipv6_dst": 0x80003610,
+    "tcp_src": 0x80001A02,
+    "tcp_dst": 0x80001C02,
+    "icmp_type": 0x80002601,
+    "icmpv6_type": 0x80003A01,
+    "arp_spa": 0x80002C04,
+    "arp_tpa": 0x80002E04,
+    "udp_src": 0x80001E02,
+    "udp_dst": 0x80002002,
+    "nw_ttl": 0x00013A01,
 }
 HAS_MASK = 0x100
 
@@ -83,7 +100,7 @@ class Capture:
         while self.bridge.packet_ins:
             message = self.bridge.packet_ins.popleft()
             label, length = struct.unpack_from("!15xB2xH", message)
-            yield label, message[18 + length + -length % 8:]
+            yield label, message[18 + length + -length % 8 :]
 
     def clear(self) -> None:
         self._modify(DELETE, 0, ALL_TABLES, 0, _match({}))
@@ -99,8 +116,11 @@ class Capture:
 
     def _modify(self, command: int, label: int, table: int, priority: int, rest: bytes) -> None:
         mask = ~0xFF if command == DELETE else 0
-        self.bridge.send(FLOW_MOD, struct.pack("!QqBB2xHHIII4x", COOKIE | label, mask, table, command, self._lifetime, priority,
-                                               NO_BUFFER, ANY_PORT, ANY_GROUP) + rest)
+        self.bridge.send(
+            FLOW_MOD,
+            struct.pack("!QqBB2xHHIII4x", COOKIE | label, mask, table, command, self._lifetime, priority, NO_BUFFER, ANY_PORT, ANY_GROUP)
+            + rest,
+        )
 
 
 @contextmanager
@@ -139,7 +159,9 @@ def _field(name: str, value: int) -> bytes:
 def _bit(name: str, position: int, value: int) -> bytes:
     """Return a masked field. `position` counts from the top, where a tunnel key has no bits."""
     size = FIELDS[name] & 0xFF
-    return struct.pack("!I", FIELDS[name] + HAS_MASK + size) + b"".join((each << 8 * size - 1 - position).to_bytes(size, "big") for each in (value, 1))
+    return struct.pack("!I", FIELDS[name] + HAS_MASK + size) + b"".join(
+        (each << 8 * size - 1 - position).to_bytes(size, "big") for each in (value, 1)
+    )
 
 
 def _match(fields: Match, extra: bytes = b"") -> bytes:

@@ -31,7 +31,9 @@ from ..system.addresses import service_address
 from ..system.commands import command_output
 
 ARGUMENTS = {
-    **TLS, **OPEN_VSWITCH_CONNECTION, **PLACES,
+    **TLS,
+    **OPEN_VSWITCH_CONNECTION,
+    **PLACES,
     "sb_connection": {"type": "list", "elements": "str", "default": []},
     "backup": {"type": "path"},
     # The arguments of service_address(), for a chassis whose tunnel address is not in the inventory.
@@ -49,8 +51,11 @@ TLS_FILES = ["ca_cert", "certificate", "private_key"]
 SWITCH = {"Open_vSwitch": ["external_ids"], "SSL": TLS_FILES, "Interface": ["external_ids"], "Port": ["external_ids"]}
 IDENTITY = {"SB_Global": ["_uuid"]}
 MEMBERS = {**IDENTITY, "Chassis": ["name", "other_config"], "Encap": ["chassis_name", "ip"], "Datapath_Binding": ["_uuid"]}
-RESOURCES = {**{table: ["external_ids"] for table in ("Logical_Switch", "Port_Group", "Load_Balancer")},
-             "HA_Chassis_Group": ["external_ids", "ha_chassis"], "HA_Chassis": ["_uuid", "chassis_name"]}
+RESOURCES = {
+    **{table: ["external_ids"] for table in ("Logical_Switch", "Port_Group", "Load_Balancer")},
+    "HA_Chassis_Group": ["external_ids", "ha_chassis"],
+    "HA_Chassis": ["_uuid", "chassis_name"],
+}
 CONNECT_SECONDS = 3
 
 
@@ -59,13 +64,21 @@ def run_deployment(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     client, target = _Client(params["timeout"]), _endpoints(params["sb_connection"])
     switch = client.read(_endpoints(params["ovs_connection"]), "Open_vSwitch", SWITCH) or _read_switch_file(params["ovs_file"])
     # Like ovn-controller, these connections do not compare the server's name with its certificate.
-    client.credentials = [Tls(each["ca_cert"], each["certificate"], each["private_key"], False) for each in (*switch.get("SSL", ()), params)]
+    client.credentials = [
+        Tls(each["ca_cert"], each["certificate"], each["private_key"], False) for each in (*switch.get("SSL", ()), params)
+    ]
     chassis, database = _chassis(switch, client, target), _local_database(params, client)
     needs_target = not chassis["uses_target"] if chassis else database and database["in_use"]
     connection = params.get("connection_address")
     return {
-        "changed": False, "chassis": chassis, "database": database,
-        **({"tunnel_address": service_address(connection, chassis["addresses"] if chassis else [], params["fall_back"])} if connection else {}),
+        "changed": False,
+        "chassis": chassis,
+        "database": database,
+        **(
+            {"tunnel_address": service_address(connection, chassis["addresses"] if chassis else [], params["fall_back"])}
+            if connection
+            else {}
+        ),
         "target": _describe(client.read(target, "OVN_Southbound", MEMBERS)) if needs_target else None,
         "backup": _describe(_read_southbound_file(Path(params["backup"]))) if params["backup"] else None,
         "contents": _contents(params, client, database) if params["contents"] else None,
@@ -118,7 +131,9 @@ def _read_switch_file(path: str | None) -> Tables:
 
 
 def _chassis(switch: Tables, client: _Client, target: list[Endpoint]) -> dict[str, Any] | None:
-    root, ports, interfaces = ([dict(row["external_ids"][1]) for row in switch.get(table, ())] for table in ("Open_vSwitch", "Port", "Interface"))
+    root, ports, interfaces = (
+        [dict(row["external_ids"][1]) for row in switch.get(table, ())] for table in ("Open_vSwitch", "Port", "Interface")
+    )
     settings = root[0] if root else {}
     name = settings.get("system-id", "")
     remote, addresses = (settings.get(f"{key}-{name}") or settings.get(key, "") for key in ("ovn-remote", "ovn-encap-ip"))
@@ -127,9 +142,13 @@ def _chassis(switch: Tables, client: _Client, target: list[Endpoint]) -> dict[st
     endpoints = _endpoints([remote])
     database, servers = _describe(client.read(endpoints, "OVN_Southbound", IDENTITY)), {each.host for each in endpoints}
     return {
-        "name": name, "addresses": addresses.split(","), "remote": remote, "id": database["id"] if database else "",
+        "name": name,
+        "addresses": addresses.split(","),
+        "remote": remote,
+        "id": database["id"] if database else "",
         "uses_target": bool({(each.host, each.port) for each in endpoints} & {(each.host, each.port) for each in target}),
-        "servers": sorted(servers), "rejecting": sorted(servers & client.rejecting),
+        "servers": sorted(servers),
+        "rejecting": sorted(servers & client.rejecting),
         # Each has the form NAME@ADDRESS.
         "peers": sorted({each["ovn-chassis-id"].partition("%")[0] for each in ports if "@" in each.get("ovn-chassis-id", "")}),
         "has_nics": any("ovn-installed" in each for each in interfaces),
@@ -161,8 +180,11 @@ def _contents(params: dict[str, Any], client: _Client, southbound: dict[str, Any
         if (network := dict(group["external_ids"][1]).get(NETWORK_MARK)) in networks:
             members = group["ha_chassis"][1] if group["ha_chassis"][0] == "set" else [group["ha_chassis"]]
             origins[networks[network]].update(names[uuid] for _type, uuid in members)
-    return {"chassis": southbound["chassis"] if southbound else [], "newer_format": newer_format(rows),
-            "origins": {origin: sorted(gateways) for origin, gateways in origins.items()}}
+    return {
+        "chassis": southbound["chassis"] if southbound else [],
+        "newer_format": newer_format(rows),
+        "origins": {origin: sorted(gateways) for origin, gateways in origins.items()},
+    }
 
 
 def _describe(tables: Tables) -> dict[str, Any] | None:
@@ -171,8 +193,11 @@ def _describe(tables: Tables) -> dict[str, Any] | None:
         return None
     local = {row.get("name") for row in tables.get("Chassis", ()) if ["is-remote", "true"] not in row.get("other_config", ["map", []])[1]}
     return {
-        "id": tables["SB_Global"][0]["_uuid"][1], "in_use": bool(local or tables.get("Datapath_Binding")),
-        "chassis": sorted({f"{row['chassis_name']}@{row.get('ip')}" for row in tables.get("Encap", ()) if row.get("chassis_name", "") in local}),
+        "id": tables["SB_Global"][0]["_uuid"][1],
+        "in_use": bool(local or tables.get("Datapath_Binding")),
+        "chassis": sorted(
+            {f"{row['chassis_name']}@{row.get('ip')}" for row in tables.get("Encap", ()) if row.get("chassis_name", "") in local}
+        ),
     }
 
 

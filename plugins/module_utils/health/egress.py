@@ -21,8 +21,15 @@ from .packets import ECHO, ICMP4, ICMP6, PAYLOAD
 from .probes import ALL_PROTOCOLS, attach_filter, is_local
 
 # A classic BPF program that compares the last four bytes of a frame, so that VLAN tags and other headers do not matter.
-PROBE_FILTER = [(0x80, 0, 0, 0), (0x14, 0, 0, 4), (0x07, 0, 0, 0), (0x40, 0, 0, 0), (0x15, 0, 1, int.from_bytes(PAYLOAD[-4:], "big")),
-                (0x06, 0, 0, 512), (0x06, 0, 0, 0)]
+PROBE_FILTER = [
+    (0x80, 0, 0, 0),
+    (0x14, 0, 0, 4),
+    (0x07, 0, 0, 0),
+    (0x40, 0, 0, 0),
+    (0x15, 0, 1, int.from_bytes(PAYLOAD[-4:], "big")),
+    (0x06, 0, 0, 512),
+    (0x06, 0, 0, 0),
+]
 # The kinds of interface that pass their packets to another one.
 STACKED = ("bridge", "bond", "team", "vlan", "macvlan", "ipvlan", "vrf")
 ECHO_LENGTH = 8 + len(PAYLOAD)
@@ -53,7 +60,7 @@ class Egress:
                 headers, echo = frame[:-ECHO_LENGTH], frame[-ECHO_LENGTH:]
                 length = {ECHO[ICMP4][0]: 4, ECHO[ICMP6][0]: 16}.get(echo[0]) if echo[8:] == PAYLOAD else None
                 if length and len(headers) > 2 * length:
-                    sighting = Sighting(interface, kind == socket.PACKET_OUTGOING, str(ip_address(headers[-2 * length:-length])))
+                    sighting = Sighting(interface, kind == socket.PACKET_OUTGOING, str(ip_address(headers[-2 * length : -length])))
                     self._seen.setdefault(int.from_bytes(echo[6:8], "big"), []).append(sighting)
 
     def outcome(self, index: int, uplink: str, target: str) -> dict[str, Any]:
@@ -66,20 +73,29 @@ class Egress:
 
     @cached_property
     def _stacked(self) -> list[str]:
-        return [each["ifname"] for each in _ip("-details", "link") if each.get("linkinfo", {}).get("info_kind") in STACKED and "link_netnsid" not in each]
+        return [
+            each["ifname"]
+            for each in _ip("-details", "link")
+            if each.get("linkinfo", {}).get("info_kind") in STACKED and "link_netnsid" not in each
+        ]
 
     @cached_property
     def _has_forward_rules(self) -> bool:
         """Whether another program's firewall can treat the probe differently from other forwarded packets."""
         iptables = {version: read_iptables(version) for version in (4, 6)}
-        return (any(table.rules.get("FORWARD") for table in iptables.values()) or " firewalld" in command_output("nft", "list", "tables")
-                or any(table.rules.get(chain["name"]) for chain, table in nft_chains(iptables, ("forward",))))
+        return (
+            any(table.rules.get("FORWARD") for table in iptables.values())
+            or " firewalld" in command_output("nft", "list", "tables")
+            or any(table.rules.get(chain["name"]) for chain, table in nft_chains(iptables, ("forward",)))
+        )
 
 
 def next_hop(version: int) -> str:
     """Return the gateway of the host's preferred default route, or an empty string if instances cannot send to it."""
     routes = sorted(_ip(f"-{version}", "route", "show", "default"), key=lambda route: route.get("metric", 0))
-    hops = (hop for route in routes for hop in route.get("nexthops", [route]) if not {"linkdown", "dead"}.intersection(hop.get("flags", ())))
+    hops = (
+        hop for route in routes for hop in route.get("nexthops", [route]) if not {"linkdown", "dead"}.intersection(hop.get("flags", ()))
+    )
     gateway: str = next((hop.get("gateway", "") for hop in hops), "")
     return "" if not gateway or ip_address(gateway).is_link_local else gateway
 

@@ -92,6 +92,7 @@ class SizeTest:
 
 def exchange(capture: Capture, tests: Sequence[Query | SizeTest], wait: float) -> None:
     """Run all tests together, and return as soon as each has its result."""
+
     def collect() -> None:
         time.sleep(PAUSE)
         if replies := {reply.number: reply for _label, frame in capture.collect() if (reply := parse_reply(frame))}:

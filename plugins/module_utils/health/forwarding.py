@@ -36,8 +36,12 @@ def read_forwarding(database: Database, params: dict[str, Any], wait: float) -> 
         switch = Switch(database, params)
         state = switch.integration_bridge()
         if state["has_flows"] and not state["flow_restore_wait"] or time.monotonic() >= deadline:
-            return {**state, "nics_down": dict(switch.nics_down()), "ports": switch.logical_ports(),
-                    "uplinks": {each["name"]: switch.uplink(each) for each in params["uplinks"]}}
+            return {
+                **state,
+                "nics_down": dict(switch.nics_down()),
+                "ports": switch.logical_ports(),
+                "uplinks": {each["name"]: switch.uplink(each) for each in params["uplinks"]},
+            }
         time.sleep(0.5)
 
 
@@ -45,20 +49,36 @@ class Switch:
     """A snapshot of the Open vSwitch database."""
 
     def __init__(self, database: Database, params: dict[str, Any]) -> None:
-        roots, bridges, ports, interfaces = database.read([
-            op.select("Open_vSwitch", [], ["external_ids", "other_config"]), op.select("Bridge", [], ["name", "ports", "datapath_type"]),
-            op.select("Port", [], ["_uuid", "interfaces", "tag", "external_ids"]),
-            op.select("Interface", [], ["_uuid", "name", "type", "admin_state", "link_state", "mtu", "ofport", "mac_in_use", "external_ids"]),
-        ])
+        roots, bridges, ports, interfaces = database.read(
+            [
+                op.select("Open_vSwitch", [], ["external_ids", "other_config"]),
+                op.select("Bridge", [], ["name", "ports", "datapath_type"]),
+                op.select("Port", [], ["_uuid", "interfaces", "tag", "external_ids"]),
+                op.select(
+                    "Interface", [], ["_uuid", "name", "type", "admin_state", "link_state", "mtu", "ofport", "mac_in_use", "external_ids"]
+                ),
+            ]
+        )
         rows = {row["_uuid"]: row for row in (*ports, *interfaces)}
         self._root, self._folder, self._timeout = roots[0], Path(params["ovs_run_folder"]), params["timeout"]
         self.name = self._root["external_ids"].get("ovn-bridge", "br-int")
         # The interfaces of each bridge, without the patch ports of ovn-controller.
-        self._interfaces = {bridge["name"]: [rows[each] for port in bridge["ports"] if "ovn-localnet-port" not in rows[port]["external_ids"]
-                                             for each in rows[port]["interfaces"]] for bridge in bridges}
+        self._interfaces = {
+            bridge["name"]: [
+                rows[each]
+                for port in bridge["ports"]
+                if "ovn-localnet-port" not in rows[port]["external_ids"]
+                for each in rows[port]["interfaces"]
+            ]
+            for bridge in bridges
+        }
         self._port_of = {each: port for port in ports for each in port["interfaces"]}
         self._datapath = next((bridge["datapath_type"] for bridge in bridges if bridge["name"] == self.name), "")
-        self._tunnels = {row["ofport"]: (chassis, row["options"]["remote_ip"]) for chassis, row in tunnel_interfaces(database) if (row["ofport"] or 0) > 0}
+        self._tunnels = {
+            row["ofport"]: (chassis, row["options"]["remote_ip"])
+            for chassis, row in tunnel_interfaces(database)
+            if (row["ofport"] or 0) > 0
+        }
         self._peers = params.get("peers")
 
     def integration_bridge(self) -> Row:
@@ -66,10 +86,17 @@ class Switch:
             has_flows = bridge.default_flows() > 0 and self._tunnels.keys() <= {flow.in_port for flow in bridge.flows(table=0)}
             packets = bridge.received_packets()
         vswitchd = find_daemon(str(self._folder), "ovs-vswitchd", self._timeout)
-        return {"bridge": self.name, "has_flows": has_flows, "conntrack": _conntrack(vswitchd, self._datapath),
-                "flow_restore_wait": awaits_flow_restore(vswitchd, self._root["other_config"], self._root["external_ids"]),
-                "counters": {address: packets.get(port, 0) for port, (chassis, address) in self._tunnels.items()
-                             if self._peers is None or chassis in self._peers}}
+        return {
+            "bridge": self.name,
+            "has_flows": has_flows,
+            "conntrack": _conntrack(vswitchd, self._datapath),
+            "flow_restore_wait": awaits_flow_restore(vswitchd, self._root["other_config"], self._root["external_ids"]),
+            "counters": {
+                address: packets.get(port, 0)
+                for port, (chassis, address) in self._tunnels.items()
+                if self._peers is None or chassis in self._peers
+            },
+        }
 
     def nics_down(self) -> Iterator[tuple[str, Row]]:
         """Yield the logical ports that have no working interface. OVN keeps them up for as long as an interface has a port number."""
@@ -82,8 +109,13 @@ class Switch:
         found: dict[str, list[Row]] = {}
         for row in sorted(self._interfaces.get(self.name, ()), key=lambda row: row["name"]):
             if port := row["external_ids"].get("iface-id"):
-                found.setdefault(port, []).append({"name": row["name"], "exists": (row["ofport"] or 0) > 0,
-                                                   "managed": NIC_MARK in self._port_of[row["_uuid"]]["external_ids"]})
+                found.setdefault(port, []).append(
+                    {
+                        "name": row["name"],
+                        "exists": (row["ofport"] or 0) > 0,
+                        "managed": NIC_MARK in self._port_of[row["_uuid"]]["external_ids"],
+                    }
+                )
         return found
 
     def port_numbers(self) -> dict[str, list[int]]:
@@ -96,7 +128,9 @@ class Switch:
 
     def sends_through_kernel(self, bridge: str) -> bool:
         """Return whether a packet socket sees all that a bridge sends to the external network, unlike with DPDK, tunnel or patch ports."""
-        types = {row["type"] or "system" for row in self._interfaces[bridge] if row["name"] != bridge and not self._port_of[row["_uuid"]]["tag"]}
+        types = {
+            row["type"] or "system" for row in self._interfaces[bridge] if row["name"] != bridge and not self._port_of[row["_uuid"]]["tag"]
+        }
         return types == {"system"}
 
     def mapped_bridge(self, uplink: str) -> str | None:
@@ -106,8 +140,13 @@ class Switch:
 
     def external_ports(self, bridge: str) -> dict[int, int]:
         """Return the OpenFlow ports through which a bridge can send the routers' untagged frames, each with a MAC address for probes."""
-        return {LOCAL_PORT.get(row["ofport"], row["ofport"]): int.from_bytes(probe_mac(bytes.fromhex((row["mac_in_use"] or "").replace(":", ""))), "big")
-                for row in self._interfaces[bridge] if (row["ofport"] or 0) > 0 and not self._port_of[row["_uuid"]]["tag"]}
+        return {
+            LOCAL_PORT.get(row["ofport"], row["ofport"]): int.from_bytes(
+                probe_mac(bytes.fromhex((row["mac_in_use"] or "").replace(":", ""))), "big"
+            )
+            for row in self._interfaces[bridge]
+            if (row["ofport"] or 0) > 0 and not self._port_of[row["_uuid"]]["tag"]
+        }
 
     def uplink(self, uplink: Row) -> Row | None:
         """Return the state of the bridge that an uplink is mapped to, or None if there is no such bridge."""
@@ -120,8 +159,13 @@ class Switch:
         devices = [row["name"] for row in rows if row["type"] in ("", "system") and _link(row)["state"] == "up"]
         gateway = next((each for each in uplink["gateways"] if ":" not in each), "")
         testable = devices and gateway and not is_router and all(row["type"] in ("", "system", "internal") for row in rows)
-        return {"bridge": name, "has_flows": has_flows, "interfaces": [_link(row) for row in rows], **_linux_bridge(uplink, devices, is_router),
-                "gateway_answers": answers_arp(devices, gateway, uplink["vlan"]) if testable else None}
+        return {
+            "bridge": name,
+            "has_flows": has_flows,
+            "interfaces": [_link(row) for row in rows],
+            **_linux_bridge(uplink, devices, is_router),
+            "gateway_answers": answers_arp(devices, gateway, uplink["vlan"]) if testable else None,
+        }
 
 
 def _linux_bridge(uplink: Row, devices: list[str], is_router: bool) -> Row:

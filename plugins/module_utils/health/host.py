@@ -33,10 +33,22 @@ ARGUMENTS = {
     "gather": {"type": "list", "elements": "str", "choices": SUBSETS, "required": True},
     "mtus": {"type": "list", "elements": "int", "default": []},
     "peers": {"type": "list", "elements": "str"},
-    "pings": {"type": "list", "elements": "dict", "default": [], "options": {
-        "netns": {"type": "str", "required": True}, "address": {"type": "str", "required": True}, "size": {"type": "int"}}},
-    "uplinks": {"type": "list", "elements": "dict", "default": [], "options": {
-        "name": {"type": "str", "required": True}, "gateways": {"type": "list", "elements": "str", "default": []}, "vlan": {"type": "int"}}},
+    "pings": {
+        "type": "list",
+        "elements": "dict",
+        "default": [],
+        "options": {"netns": {"type": "str", "required": True}, "address": {"type": "str", "required": True}, "size": {"type": "int"}},
+    },
+    "uplinks": {
+        "type": "list",
+        "elements": "dict",
+        "default": [],
+        "options": {
+            "name": {"type": "str", "required": True},
+            "gateways": {"type": "list", "elements": "str", "default": []},
+            "vlan": {"type": "int"},
+        },
+    },
     "routers": {"type": "dict"},
     "services": {"type": "list", "elements": "dict", "default": []},
     "addresses": {"type": "list", "elements": "str", "default": []},
@@ -49,12 +61,19 @@ ARGUMENTS = {
     "backup_folder": {"type": "path", "default": "/var/backups/ovn"},
 }
 # The commands that report whether a daemon is connected to each of its databases.
-CONNECTIONS = {NORTHD: {"northbound": "nb-connection-status", "southbound": "sb-connection-status"}, CONTROLLER: {"southbound": "connection-status"}}
+CONNECTIONS = {
+    NORTHD: {"northbound": "nb-connection-status", "southbound": "sb-connection-status"},
+    CONTROLLER: {"southbound": "connection-status"},
+}
 
 
 def run_health_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     """Return each requested subset, or the reason why it cannot be read in C(errors)."""
-    result: dict[str, Any] = {"changed": False, "errors": {}, "missing_addresses": [each for each in params["addresses"] if not is_local(each)]}
+    result: dict[str, Any] = {
+        "changed": False,
+        "errors": {},
+        "missing_addresses": [each for each in params["addresses"] if not is_local(each)],
+    }
     readers: dict[str, Callable[[], Any]] = {
         "northd": lambda: _daemon(NORTHD, params),
         "controller": lambda: _daemon(CONTROLLER, params),
@@ -71,7 +90,11 @@ def run_health_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]
     }
     for name, read in readers.items():
         has_flows = result.get("forwarding", {}).get("has_flows")
-        implied = {"paths": "switch" in result, "pings": params["pings"], **{probe: params[probe] and has_flows for probe in ("routers", "services")}}
+        implied = {
+            "paths": "switch" in result,
+            "pings": params["pings"],
+            **{probe: params[probe] and has_flows for probe in ("routers", "services")},
+        }
         if name in params["gather"] or implied.get(name):
             if name in ("switch", "forwarding") and not (_works(result, "vswitchd") and _works(result, "ovsdb")):
                 # The database keeps the last BFD and link states of a dead ovs-vswitchd.
@@ -97,7 +120,12 @@ def _daemon(name: str, params: dict[str, Any]) -> dict[str, Any]:
                 break
             time.sleep(0.5)
         state = read_northd(daemon.ask("status")) if name == NORTHD else daemon.ask("debug/status")
-        return {"state": state, "version": daemon.version, "disconnected": disconnected, **read_rejections(daemon, Path(params["log_folder"], f"{name}.log"))}
+        return {
+            "state": state,
+            "version": daemon.version,
+            "disconnected": disconnected,
+            **read_rejections(daemon, Path(params["log_folder"], f"{name}.log")),
+        }
     except TIMEOUTS:
         return {"state": "unresponsive"}
 
@@ -137,15 +165,28 @@ def _unfinished(file: Path) -> str:
 
 def _switch(params: dict[str, Any]) -> dict[str, Any]:
     with Connection.of(params).open_vswitch() as session:
-        settings = {key: value for row in session.read([op.select("Open_vSwitch", [], ["external_ids"])])[0] for key, value in row["external_ids"].items()}
-        files = [path for row in session.read([op.select("SSL", [], ["private_key", "certificate", "ca_cert"])])[0] for path in row.values()]
+        settings = {
+            key: value
+            for row in session.read([op.select("Open_vSwitch", [], ["external_ids"])])[0]
+            for key, value in row["external_ids"].items()
+        }
+        files = [
+            path for row in session.read([op.select("SSL", [], ["private_key", "certificate", "ca_cert"])])[0] for path in row.values()
+        ]
         system_id = settings.get("system-id", "")
         # A key that ends with the name of the chassis takes precedence.
-        addresses, remote = (settings.get(f"{key}-{system_id}", settings.get(key, "")).replace(",", " ").split() for key in ("ovn-encap-ip", "ovn-remote"))
-        return {"tls": "ssl:" in settings.get("ovn-remote", ""), "match_northd_version": settings.get("ovn-match-northd-version") == "true",
-                "system_id": system_id, "remote": remote, "addresses": addresses,
-                "unbridged": unbridged_addresses(session, settings.get("ovn-bridge", "br-int"), addresses),
-                "missing_files": sorted(path for path in files if not Path(path).exists()),
-                "foreign_addresses": [each for each in addresses if not is_local(each)],
-                "unfinished": _unfinished(Path(params["upgrade_progress_file"])),
-                "tunnels": reported_tunnels(read_tunnels(session, params["wait_timeout"]), params["peers"])}
+        addresses, remote = (
+            settings.get(f"{key}-{system_id}", settings.get(key, "")).replace(",", " ").split() for key in ("ovn-encap-ip", "ovn-remote")
+        )
+        return {
+            "tls": "ssl:" in settings.get("ovn-remote", ""),
+            "match_northd_version": settings.get("ovn-match-northd-version") == "true",
+            "system_id": system_id,
+            "remote": remote,
+            "addresses": addresses,
+            "unbridged": unbridged_addresses(session, settings.get("ovn-bridge", "br-int"), addresses),
+            "missing_files": sorted(path for path in files if not Path(path).exists()),
+            "foreign_addresses": [each for each in addresses if not is_local(each)],
+            "unfinished": _unfinished(Path(params["upgrade_progress_file"])),
+            "tunnels": reported_tunnels(read_tunnels(session, params["wait_timeout"]), params["peers"]),
+        }

@@ -77,7 +77,7 @@ class ProviderBridge:
         missing, idle, deadline = set(sources), 0, time.monotonic() + wait
         for port, mac in cycle(sorted(self.ports.items())):
             asked = sorted(missing)
-            for batch in (asked[start:start + BATCH] for start in range(0, len(asked), BATCH)):
+            for batch in (asked[start : start + BATCH] for start in range(0, len(asked), BATCH)):
                 for address in batch:
                     self.capture.inject(0, {}, solicitation(mac, address, sources[address]), port)
                 for _poll in range(20):

@@ -69,7 +69,7 @@ class Bridge:
             reply, offset = self.reply(), 8
             while offset < len(reply):
                 length = struct.unpack_from("!H", reply, offset)[0]
-                yield reply[offset:offset + length]
+                yield reply[offset : offset + length]
                 offset += length
             if not struct.unpack_from("!2xH", reply)[0] & MORE_PARTS:
                 return

@@ -52,7 +52,13 @@ class Request(NamedTuple):
         ether_type, ip, icmp = (IPV6, "ipv6", "icmpv6") if ":" in self.target else (IPV4, "ip", "icmp")
         service = {f"tcp_{far}": DISCARD_PORT} if self.port else {f"{icmp}_type": ECHO[self.protocol][reply]}
         sender = {f"{ip}_{near}": int(ip_address(self.source)), **({f"tcp_{near}": self.port} if self.port else {})}
-        return {"eth_type": ether_type, "ip_proto": self.protocol, f"{ip}_{far}": int(ip_address(self.target)), **service, **({} if translated else sender)}
+        return {
+            "eth_type": ether_type,
+            "ip_proto": self.protocol,
+            f"{ip}_{far}": int(ip_address(self.target)),
+            **service,
+            **({} if translated else sender),
+        }
 
 
 class Endpoints(NamedTuple):
@@ -72,7 +78,10 @@ class Endpoints(NamedTuple):
     def query(self, number: int, name: str, recursive: bool = True) -> bytes:
         """Return a DNS query from port `number` for an address of the sender's family. It has no EDNS record, which OVN 23.03 would not answer."""
         labels = b"".join(bytes([len(label)]) + label for label in f"{name}.".encode().split(b"."))
-        return self._udp((number, DNS_PORT), struct.pack("!HBxH6x", number, recursive, 1) + labels + struct.pack("!HH", 28 if ":" in self.source else 1, 1))
+        return self._udp(
+            (number, DNS_PORT),
+            struct.pack("!HBxH6x", number, recursive, 1) + labels + struct.pack("!HH", 28 if ":" in self.source else 1, 1),
+        )
 
     def dhcp(self, number: int) -> bytes:
         """Return a DHCPDISCOVER or an Information-request, which change no lease. The first is no broadcast frame, so no other server gets it."""
@@ -121,7 +130,7 @@ def parse_reply(frame: bytes) -> Reply | None:
 def _transport(packet: bytes) -> tuple[int, bytes]:
     """Return the protocol and payload of an IP packet or its first fragment."""
     if packet[0] >> 4 == 4:
-        return packet[9], packet[4 * (packet[0] & 0xF):]
+        return packet[9], packet[4 * (packet[0] & 0xF) :]
     return (packet[40], packet[48:]) if packet[6] == FRAGMENT else (packet[6], packet[40:])
 
 
@@ -148,8 +157,14 @@ def solicitation(mac: int, target: str, source: str = "") -> bytes:
     if ":" not in target:
         return (b"\xff" * 6 + sender + ARP_REQUEST + sender + ip_address(source or 0).packed + bytes(6) + wanted).ljust(60, b"\0")
     group = ip_address("ff02::1:ff00:0") + int.from_bytes(wanted[-3:], "big")
-    return b"\x33\x33" + group.packed[-4:] + sender + _ip_packet(
-        source or str(ip_address("fe80::") + mac), str(group), ICMP6, bytes([SOLICITATION, 0]), bytes(4) + wanted + b"\x01\x01" + sender)
+    return (
+        b"\x33\x33"
+        + group.packed[-4:]
+        + sender
+        + _ip_packet(
+            source or str(ip_address("fe80::") + mac), str(group), ICMP6, bytes([SOLICITATION, 0]), bytes(4) + wanted + b"\x01\x01" + sender
+        )
+    )
 
 
 def advertised(frame: bytes) -> tuple[str, str] | None:

@@ -83,6 +83,6 @@ def _receive(sockets: list[socket.socket], pending: dict[bytes, Probe], seconds:
         for raw in select.select(sockets, [], [], left)[0]:
             with suppress(OSError):
                 packet = raw.recv(128)
-                family, message = (IPV4, packet[(packet[0] & 0xF) * 4:]) if raw.family == socket.AF_INET else (IPV6, packet)
+                family, message = (IPV4, packet[(packet[0] & 0xF) * 4 :]) if raw.family == socket.AF_INET else (IPV6, packet)
                 if message[:1] == bytes([family.reply]):
                     pending.pop(message[8:16], None)

@@ -113,17 +113,23 @@ def probe_routers(switch: Switch, params: Row) -> list[Row]:
     plan, folder = params["routers"], Path(params["ovs_run_folder"])
     paths = [Progress(RouterPath(**each)) for each in plan["paths"]]
     default_gateway = cache(next_hop)
-    onward = {index: Progress(replace(each.path, gateway=target, answers=(), arp_source=""), details={"gateway": target}, is_onward=True)
-              for index, each in enumerate(paths)
-              if each.path.beyond is not None and (target := each.path.beyond or default_gateway(ip_address(each.path.gateway).version))}
+    onward = {
+        index: Progress(replace(each.path, gateway=target, answers=(), arp_source=""), details={"gateway": target}, is_onward=True)
+        for index, each in enumerate(paths)
+        if each.path.beyond is not None and (target := each.path.beyond or default_gateway(ip_address(each.path.gateway).version))
+    }
     with exclusive(folder, 2 * MAX_SECONDS), ExitStack() as stack:
+
         def connect(bridge: str) -> Capture:
             return stack.enter_context(open_capture(folder / f"{bridge}.mgmt", params["timeout"], 2 * MAX_SECONDS))
 
         integration = connect(switch.name)
         if tables := _find_tables(integration, plan["pipeline"], paths):
             names = {each.path.uplink: name for each in paths if (name := switch.mapped_bridge(each.path.uplink))}
-            bridges = {name: ProviderBridge(connect(name), switch.external_ports(name), switch.sends_through_kernel(name)) for name in set(names.values())}
+            bridges = {
+                name: ProviderBridge(connect(name), switch.external_ports(name), switch.sends_through_kernel(name))
+                for name in set(names.values())
+            }
             probe = Probe(integration, {uplink: bridges[name] for uplink, name in names.items()}, tables, [*paths, *onward.values()])
             probe.ask_for_listen_addresses()
             probe.run(params["wait_timeout"])
@@ -151,13 +157,20 @@ def _find_tables(bridge: Capture, pipeline: Row, paths: Sequence[Progress]) -> d
 class Probe:
     """The packets and flows of one run."""
 
-    def __init__(self, integration: Capture, uplinks: Mapping[str, ProviderBridge], tables: Mapping[str, int], paths: Sequence[Progress]) -> None:
+    def __init__(
+        self, integration: Capture, uplinks: Mapping[str, ProviderBridge], tables: Mapping[str, int], paths: Sequence[Progress]
+    ) -> None:
         self._integration, self._uplinks, self._tables, self._paths = integration, uplinks, tables, paths
         # With a new ICMP ID and TCP port, the packets need new conntrack entries, as an instance's would.
         self._identifier = random.randrange(1024, 11000)
         self._egress: Egress | None = None
         self._started = time.monotonic()
-        listening = [(each, address) for each in paths for address in each.path.answers if address != each.path.address and each.path.uplink in uplinks]
+        listening = [
+            (each, address)
+            for each in paths
+            for address in each.path.answers
+            if address != each.path.address and each.path.uplink in uplinks
+        ]
         self._searches = random.sample(listening, min(len(listening), MAX_SEARCHES))
 
     @property
@@ -178,7 +191,12 @@ class Probe:
             time.sleep(0.2)  # for the datapath to revalidate its cached flows
             self._repeat(wait)
             for index, each in enumerate(self._paths):
-                if self._egress and each.stage == Stage.SENT and each.ping_sent and (each.is_onward or self._uplinks[each.path.uplink].is_observable):
+                if (
+                    self._egress
+                    and each.stage == Stage.SENT
+                    and each.ping_sent
+                    and (each.is_onward or self._uplinks[each.path.uplink].is_observable)
+                ):
                     each.details.update(self._egress.outcome(index, each.path.uplink, each.path.gateway))
             self._egress = None
 
@@ -189,17 +207,32 @@ class Probe:
         for path in (each.path for each in answered):
             # Any router on the way can send "packet too big".
             reply = path.match(Request(path.ping_source, path.gateway, 0), reply=True)
-            self._integration.consume(LABEL, self._tables["ip_routing"], {key: value for key, value in reply.items() if not re.match("icmp|.*_src", key)})
-            tests.append(SizeTest(partial(self._integration.inject, self._tables["output"], path.entry_fields),
-                                  Endpoints(SENDER_MAC, path.mac_number, path.ping_source, path.gateway), path.size, next(numbers), next(numbers)))
+            self._integration.consume(
+                LABEL, self._tables["ip_routing"], {key: value for key, value in reply.items() if not re.match("icmp|.*_src", key)}
+            )
+            tests.append(
+                SizeTest(
+                    partial(self._integration.inject, self._tables["output"], path.entry_fields),
+                    Endpoints(SENDER_MAC, path.mac_number, path.ping_source, path.gateway),
+                    path.size,
+                    next(numbers),
+                    next(numbers),
+                )
+            )
         exchange(self._integration, tests, wait)
         for each, test in zip(answered, tests):
             each.details.update(size=test.size, size_passes=test.passes)
 
     def ask_for_listen_addresses(self) -> None:
         for uplink in {each.path.uplink for each, _address in self._searches}:
-            self._uplinks[uplink].ask({asked for each, address in self._searches if each.path.uplink == uplink
-                                       for asked in (address, each.path.address, each.path.gateway)})
+            self._uplinks[uplink].ask(
+                {
+                    asked
+                    for each, address in self._searches
+                    if each.path.uplink == uplink
+                    for asked in (address, each.path.address, each.path.gateway)
+                }
+            )
 
     def record_duplicates(self) -> None:
         """Record the devices that claimed each listen address. One that also answers for the router or the gateway may be an ARP proxy."""
@@ -224,7 +257,11 @@ class Probe:
     def ask_neighbors(self) -> None:
         """Find out who has the addresses of the gateway and of each router whose packets got no reply."""
         for uplink, bridge in self._uplinks.items():
-            lost = [each for each in self._paths if each.path.uplink == uplink and each.stage in (Stage.ALLOWED, Stage.SENT) and not each.is_onward]
+            lost = [
+                each
+                for each in self._paths
+                if each.path.uplink == uplink and each.stage in (Stage.ALLOWED, Stage.SENT) and not each.is_onward
+            ]
             gateways = {each.path.gateway: each.path for each in lost}
             answers = bridge.probe({*gateways, *(each.path.address for each in lost[:MAX_SEARCHES])}) if lost else set()
             for gateway in gateways.keys() - dict(answers):
@@ -239,9 +276,15 @@ class Probe:
             attached = [each for each in self._paths if each.path.uplink == uplink and each.stage >= Stage.SENT and bridge.ports]
             for path in (each.path for each in attached if each.path.arp_source):
                 # Otherwise the router would store a MAC binding for the sender.
-                self._integration.skip(self._tables["learn_neighbor"], {
-                    "metadata": path.external["datapath"], "eth_type": ARP,
-                    "arp_spa": int(ip_address(path.arp_source)), "arp_tpa": int(ip_address(path.address))})
+                self._integration.skip(
+                    self._tables["learn_neighbor"],
+                    {
+                        "metadata": path.external["datapath"],
+                        "eth_type": ARP,
+                        "arp_spa": int(ip_address(path.arp_source)),
+                        "arp_tpa": int(ip_address(path.address)),
+                    },
+                )
             self._collect()
             sources = {address: each.path.arp_source for each in attached for address in each.path.answers}
             missing = bridge.unanswered(sources, {each.path.mac for each in attached}, wait)
@@ -254,7 +297,9 @@ class Probe:
         for each in self.pending:
             reply = each.stage > Stage.SENT
             fields = {**each.path.match(each.requests[0], reply), "reg15": (each.path.internal if reply else each.path.external)["key"]}
-            flow = ",".join(f"{name}={ip_address(value) if re.fullmatch('ip(v6)?_(src|dst)', name) else value}" for name, value in fields.items())
+            flow = ",".join(
+                f"{name}={ip_address(value) if re.fullmatch('ip(v6)?_(src|dst)', name) else value}" for name, value in fields.items()
+            )
             trace = vswitchd.ask("ofproto/trace-packet-out", bridge, flow, f"resubmit(,{table})")
             if found := re.search(rf"^ *{table}\. .*cookie 0x([0-9a-f]{{1,8}})$", trace, re.MULTILINE):
                 each.details["policy"] = found[1].zfill(8)
@@ -284,8 +329,12 @@ class Probe:
         for each in self.pending:
             if bridge := self._uplinks.get(each.path.uplink):
                 for request in each.requests:
-                    bridge.capture.copy(Stage.SENT, 0, {**request.match(reply=False, translated=True), "eth_src": each.path.mac_number}, MARKER)
-                    bridge.capture.copy(Stage.RETURNED, 0, {**request.match(reply=True, translated=True), "eth_dst": each.path.mac_number}, MARKER)
+                    bridge.capture.copy(
+                        Stage.SENT, 0, {**request.match(reply=False, translated=True), "eth_src": each.path.mac_number}, MARKER
+                    )
+                    bridge.capture.copy(
+                        Stage.RETURNED, 0, {**request.match(reply=True, translated=True), "eth_dst": each.path.mac_number}, MARKER
+                    )
         self._collect()
 
     def _round(self) -> None:

@@ -72,7 +72,10 @@ class NicProbe:
             if isinstance(test, SizeTest):
                 yield {"works": test.passes, "size": test.size}
             elif planned["service"] == "resolver":
-                yield {"works": bool(test.reply or self.controls[planned["target"]].reply), "rcode": test.reply.rcode if test.reply else None}
+                yield {
+                    "works": bool(test.reply or self.controls[planned["target"]].reply),
+                    "rcode": test.reply.rcode if test.reply else None,
+                }
             elif test.reply and (planned["service"] == "dhcp" or test.reply.records):
                 yield {"works": True}
             else:
@@ -93,8 +96,11 @@ class NicProbe:
 
         def query(name: str, recursive: bool, essential: bool) -> Query:
             port = next(self._numbers)
-            self._capture.consume(LABEL, self._table, {
-                **match, "ipv6_src" if is_ipv6 else "ip_src": int(ip_address(test["target"])), "udp_src": DNS_PORT, "udp_dst": port})
+            self._capture.consume(
+                LABEL,
+                self._table,
+                {**match, "ipv6_src" if is_ipv6 else "ip_src": int(ip_address(test["target"])), "udp_src": DNS_PORT, "udp_dst": port},
+            )
             return Query(self._send, port, endpoints.query(port, name, recursive), essential)
 
         if test["service"] == "name":

@@ -31,8 +31,10 @@ def read_disks(folders: Iterable[str]) -> list[dict[str, Any]]:
 
 def newest_backup(folder: str) -> tuple[float, str] | None:
     """Return the time and name of the newest backup that has both files. A timestamp in the name counts, because it survives copying."""
-    return max(((_created(file), file.parent.name) for file in Path(folder).glob("[!.]*/ovnnb_db.db") if file.with_name("ovnsb_db.db").exists()),
-               default=None)
+    return max(
+        ((_created(file), file.parent.name) for file in Path(folder).glob("[!.]*/ovnnb_db.db") if file.with_name("ovnsb_db.db").exists()),
+        default=None,
+    )
 
 
 def backup_deadline(folder: str, schedule: str) -> float:

@@ -34,21 +34,35 @@ def run_sync_info(params: dict[str, Any], connection: Connection) -> dict[str, A
         target = north["nb_cfg"]
         while True:
             root = _global_row(southbound, "SB_Global")
-            lagging = [each for each in _chassis(southbound)
-                       if each["nb_cfg"] < min(target, root["nb_cfg"]) and (params["chassis"] is None or each["name"] in params["chassis"])]
+            lagging = [
+                each
+                for each in _chassis(southbound)
+                if each["nb_cfg"] < min(target, root["nb_cfg"]) and (params["chassis"] is None or each["name"] in params["chassis"])
+            ]
             if (root["nb_cfg"] >= target and not lagging) or time.monotonic() >= deadline:
-                return {"changed": False, "nb_cfg": target, "sb_cfg": root["nb_cfg"], "lagging": lagging,
-                        **({"ipsec": True} if north.get("external_ids", {}).get("ovn_ipsec") == "enabled" else {}),
-                        **({"diagnostics": _diagnostics(northbound, southbound)} if params["diagnostics"] else {}),
-                        "northd_version": root["options"].get("northd_internal_version", "").partition("-")[0]}
+                return {
+                    "changed": False,
+                    "nb_cfg": target,
+                    "sb_cfg": root["nb_cfg"],
+                    "lagging": lagging,
+                    **({"ipsec": True} if north.get("external_ids", {}).get("ovn_ipsec") == "enabled" else {}),
+                    **({"diagnostics": _diagnostics(northbound, southbound)} if params["diagnostics"] else {}),
+                    "northd_version": root["options"].get("northd_internal_version", "").partition("-")[0],
+                }
             time.sleep(0.2)
 
 
 def _diagnostics(northbound: Database, southbound: Database) -> dict[str, Any]:
     encaps, rules = read_encaps(southbound), read_extra_rules(northbound)
-    return {"rules": rules, "acl_flows": read_acl_flows(southbound, rules), **read_routing(southbound),
-            "listen_addresses": read_listen_addresses(northbound), "checked_vips": read_checked_vips(northbound),
-            "contested": contested_chassis(southbound, encaps), "tunnel_addresses": {address: name for name, address, _uuid in encaps}}
+    return {
+        "rules": rules,
+        "acl_flows": read_acl_flows(southbound, rules),
+        **read_routing(southbound),
+        "listen_addresses": read_listen_addresses(northbound),
+        "checked_vips": read_checked_vips(northbound),
+        "contested": contested_chassis(southbound, encaps),
+        "tunnel_addresses": {address: name for name, address, _uuid in encaps},
+    }
 
 
 def _global_row(database: Database, table: str) -> dict[str, Any]:
@@ -58,7 +72,11 @@ def _global_row(database: Database, table: str) -> dict[str, Any]:
 
 def _chassis(southbound: Database) -> list[dict[str, Any]]:
     """Return the counter of each registered chassis, except those of other availability zones."""
-    chassis, private = southbound.read([op.select("Chassis", [], ["name", "other_config"]), op.select("Chassis_Private", [], ["name", "nb_cfg"])])
+    chassis, private = southbound.read(
+        [op.select("Chassis", [], ["name", "other_config"]), op.select("Chassis_Private", [], ["name", "nb_cfg"])]
+    )
     counters = {row["name"]: row["nb_cfg"] for row in private}
-    return [{"name": name, "nb_cfg": counters.get(name, 0)}
-            for name in sorted(row["name"] for row in chassis if row["other_config"].get("is-remote") != "true")]
+    return [
+        {"name": name, "nb_cfg": counters.get(name, 0)}
+        for name in sorted(row["name"] for row in chassis if row["other_config"].get("is-remote") != "true")
+    ]

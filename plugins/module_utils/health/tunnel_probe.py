@@ -58,15 +58,23 @@ def run_tunnel_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]
     if len(sockets) == len(connection.ovs) and all(map(_is_missing, sockets)):
         return stopped
     with connection.open_vswitch() as session:
-        settings: dict[str, str] = next((row["external_ids"] for row in session.read([op.select("Open_vSwitch", [], ["external_ids"])])[0]), {})
+        settings: dict[str, str] = next(
+            (row["external_ids"] for row in session.read([op.select("Open_vSwitch", [], ["external_ids"])])[0]), {}
+        )
         path = Path(sockets[0].parent if sockets else "/var/run/openvswitch", f"{settings.get('ovn-bridge', 'br-int')}.mgmt")
         try:
             with open_bridge(path, params["timeout"]) as bridge:
-                return {"changed": False, "running": True, **_probe(session, bridge, {*params["peers"]} - {settings.get("system-id")}, params)}
+                return {
+                    "changed": False,
+                    "running": True,
+                    **_probe(session, bridge, {*params["peers"]} - {settings.get("system-id")}, params),
+                }
         except (FileNotFoundError, ConnectionRefusedError):
             return stopped
         except OSError as exc:
-            raise Refused(f"Cannot test the tunnels through {path}: {exc}. Check that ovs-vswitchd works and that the task runs as root.") from exc
+            raise Refused(
+                f"Cannot test the tunnels through {path}: {exc}. Check that ovs-vswitchd works and that the task runs as root."
+            ) from exc
 
 
 def _is_missing(path: Path) -> bool:
@@ -100,7 +108,9 @@ def _tunnels(database: Database, peers: Collection[str]) -> Iterator[Tunnel]:
     for chassis, row in tunnel_interfaces(database):
         if chassis in peers and (row["ofport"] or 0) > 0:
             options, (number, protocol) = row["options"], TUNNEL_PORTS[row["type"]].split("/")
-            yield Tunnel(chassis, row["ofport"], options["remote_ip"], f"{options.get('dst_port', number)}/{protocol}", "remote_name" in options)
+            yield Tunnel(
+                chassis, row["ofport"], options["remote_ip"], f"{options.get('dst_port', number)}/{protocol}", "remote_name" in options
+            )
 
 
 def _set_up(tunnels: list[Tunnel]) -> set[str]:
@@ -117,7 +127,10 @@ def _diagnose(silent: list[Tunnel]) -> dict[str, dict[str, Any]]:
         ports = [each.port, *(IKE_PORTS if each.ipsec else ())]
         needed = [*ports, *(["esp"] if each.ipsec else [])]
         reports[each.chassis] = {
-            "receiving": False, "remote_ip": each.remote_ip, "ports": needed, "answers_ping": each.remote_ip in replies,
+            "receiving": False,
+            "remote_ip": each.remote_ip,
+            "ports": needed,
+            "answers_ping": each.remote_ip in replies,
             "firewall": ufw_warnings({each.remote_ip: needed}) + firewalld_warnings({each.remote_ip: ports}),
         }
     return reports

@@ -24,8 +24,9 @@ UNSUPPORTED = {
     "maas_subnet_ipv[46]": "the collection has no MAAS integration",
 }
 UNSUPPORTED_ON_UPLINKS = {
-    "security_acls.*|dns_zone_.+|tunnel_.+|ipv4_dhcp_routes|ipv6_ra|bridge_(external_interfaces|multicast_snooping)":
-        "the collection has this option only for OVN networks",
+    "security_acls.*|dns_zone_.+|tunnel_.+|ipv4_dhcp_routes|ipv6_ra|bridge_(external_interfaces|multicast_snooping)": (
+        "the collection has this option only for OVN networks"
+    ),
 }
 
 
@@ -45,8 +46,14 @@ def is_read_only(spec: Mapping[str, Any], resource: Mapping[str, Any], key: str)
 def unsupported_error(spec: Mapping[str, Any], name: str) -> str:
     """Return the error message for a key that only LXD and Incus support, or an empty string."""
     reasons = UNSUPPORTED | (UNSUPPORTED_ON_UPLINKS if "ovn_ingress_mode" in spec else {})
-    return next((f"this key of LXD and Incus is not supported, because {reason}. Remove it."
-                 for pattern, reason in reasons.items() if re.fullmatch(pattern, name)), "")
+    return next(
+        (
+            f"this key of LXD and Incus is not supported, because {reason}. Remove it."
+            for pattern, reason in reasons.items()
+            if re.fullmatch(pattern, name)
+        ),
+        "",
+    )
 
 
 def convert_values(spec: Mapping[str, Any], resource: dict[str, Any]) -> None:

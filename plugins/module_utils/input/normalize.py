@@ -37,13 +37,17 @@ MAX_ERRORS = 1000
 MAX_LISTED = 200
 DOCUMENTED_BY = {"ipv4_nat": "network", "security_promiscuous": "network_nic"}
 
-NAMES = frozenset({"name", "base_name", "instance", "instance_id", "id", "owner", "system_id", "requested_chassis", "migrate_to", "chassis"})
+NAMES = frozenset(
+    {"name", "base_name", "instance", "instance_id", "id", "owner", "system_id", "requested_chassis", "migrate_to", "chassis"}
+)
 DESCRIPTIONS = frozenset({"description", "backup_comment", "user"})
 MAC_SUFFIXES = ("hwaddr", "mac")
 # Options in which whitespace and empty values are always significant.
 VERBATIM = frozenset({"owner", "system_id_file"})
 # Options outside LXD-style resources whose values cannot begin or end with whitespace.
-TRIMMED = re.compile(r"\w+_(connection|ip)|dns_(nameservers|contact)|address|remotes?|parent|guest_name|integration_bridge|from|to|target_(site|network)")
+TRIMMED = re.compile(
+    r"\w+_(connection|ip)|dns_(nameservers|contact)|address|remotes?|parent|guest_name|integration_bridge|from|to|target_(site|network)"
+)
 # Options that take the keywords none or auto in place of an address.
 ADDRESS_OR_KEYWORD = frozenset({"ipv4_address", "ipv6_address", "ipv4_dhcp_gateway", "ipv4_gateway", "ipv6_gateway"})
 CONVERTERS: dict[str, tuple[Callable[[Any], Any], str]] = {
@@ -129,7 +133,9 @@ class Normalizer:
                 return value
         if kind == "dict" and name == "uplinks" and _has_bgp_peers(value):
             # Rejected here, before Ansible logs the module's arguments and the passwords in them.
-            self._error(path_to(path, "bgp_peers"), "modules do not accept BGP peers. Set them in ovn_uplinks for the role overlay.ovn.bgp.")
+            self._error(
+                path_to(path, "bgp_peers"), "modules do not accept BGP peers. Set them in ovn_uplinks for the role overlay.ovn.bgp."
+            )
             return value
         if kind == "dict" and "options" in option:
             return self.options(option["options"], value, path, resource)
@@ -162,9 +168,10 @@ class Normalizer:
         if user:
             others = result.get("user") or {}
             if not isinstance(others, dict) or any(others.get(key, value) != value for key, value in user.items()):
-                self._error(path_to(path, "user"), (
-                    "the user dictionary conflicts with the separate user.* keys. Use either the user dictionary or user.* keys."
-                ))
+                self._error(
+                    path_to(path, "user"),
+                    ("the user dictionary conflicts with the separate user.* keys. Use either the user dictionary or user.* keys."),
+                )
             else:
                 result["user"] = {**others, **user}
         return result

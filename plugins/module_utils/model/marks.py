@@ -35,7 +35,9 @@ INTERCONNECT_MARK = "overlay_interconnect"
 # Also set on the Open vSwitch bridges and ports created for the uplink.
 UPLINK_MARK = "overlay_uplink"
 # Every generated row has one of these keys.
-ENTRY_MARKS = frozenset((NETWORK_MARK, NIC_MARK, ACL_MARK, ADDRESS_SET_MARK, FORWARD_MARK, LOAD_BALANCER_MARK, PEER_MARK, INTERCONNECT_MARK, UPLINK_MARK))
+ENTRY_MARKS = frozenset(
+    (NETWORK_MARK, NIC_MARK, ACL_MARK, ADDRESS_SET_MARK, FORWARD_MARK, LOAD_BALANCER_MARK, PEER_MARK, INTERCONNECT_MARK, UPLINK_MARK)
+)
 # On the port of a NIC without static addresses: the addresses that were allocated to it.
 ADDRESSES_MARK = "overlay_addresses"
 # On a DHCP_Options row: the additional options that its network declares, separated by spaces.

@@ -56,8 +56,10 @@ def remedy(endpoint: Endpoint, tls: Tls, exc: Exception, *, connected: bool) -> 
     if isinstance(exc, NotLeader):
         return "list all cluster members, and check that a majority of them is running"
     if endpoint.scheme == "tcp" and connected and isinstance(exc, (ConnectionError, NotSent, TlsRecord)):
-        return ("the server probably requires TLS; use an ssl: endpoint with ca_cert, certificate and private_key, "
-                "or set ovn_tls: true for the roles")
+        return (
+            "the server probably requires TLS; use an ssl: endpoint with ca_cert, certificate and private_key, "
+            "or set ovn_tls: true for the roles"
+        )
     if endpoint.scheme == "ssl" and isinstance(exc, (ssl.SSLError, ConnectionResetError, BrokenPipeError, NotSent)):
         return _tls_remedy(endpoint, tls, exc, connected)
     return ""
@@ -70,8 +72,10 @@ def firewall_advice(failures: list[Failure]) -> str:
         if filtered and not each.connected and each.endpoint and each.endpoint.scheme != "unix":
             port, source = f"{each.endpoint.port}/tcp", source_address(each.endpoint.host) or "CLIENT_ADDRESS"
             if source != each.endpoint.host:
-                return (f" If the address is correct and the server is running, a firewall probably blocks {port}. "
-                        f"Open the port on each database host, with {opening_commands(source, [port])}.")
+                return (
+                    f" If the address is correct and the server is running, a firewall probably blocks {port}. "
+                    f"Open the port on each database host, with {opening_commands(source, [port])}."
+                )
     return ""
 
 
@@ -86,8 +90,10 @@ def _file_remedy(cause: BaseException | None) -> str:
 def _tls_remedy(endpoint: Endpoint, tls: Tls, exc: Exception, connected: bool) -> str:
     if isinstance(exc, ssl.SSLCertVerificationError):
         if exc.verify_code in HOST_MISMATCH:
-            return (f"the server's certificate does not name {endpoint.host}; connect to a name in the certificate, reissue it with that "
-                    "subjectAltName, or set verify_host: false (OVN_VERIFY_HOST) to verify only the CA, as OVN's tools do")
+            return (
+                f"the server's certificate does not name {endpoint.host}; connect to a name in the certificate, reissue it with that "
+                "subjectAltName, or set verify_host: false (OVN_VERIFY_HOST) to verify only the CA, as OVN's tools do"
+            )
         return "check that ca_cert is the CA that signed the server's certificate, and that both are within their validity period"
     # With TLS 1.3, the server rejects a client certificate after the client has finished its handshake.
     if not connected and "ALERT" not in str(getattr(exc, "reason", "")):

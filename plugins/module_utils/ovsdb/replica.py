@@ -60,8 +60,7 @@ def replica(session: Session, columns: dict[str, list[str]]) -> Replica:
     if session.endpoint and session.endpoint.scheme == "ssl":
         if not (tls.certificate and tls.private_key):
             raise NotReached(
-                "Cannot wait for the change to take effect: an ssl: endpoint needs certificate and private_key. "
-                "The change was committed."
+                "Cannot wait for the change to take effect: an ssl: endpoint needs certificate and private_key. The change was committed."
             )
         Stream.register_method("ssl", _stream(session, session.endpoint.host))
     return Replica(_peer(session), helper, leader_only=False)
@@ -78,8 +77,10 @@ def _stream(session: Session, host: str) -> type:
             try:
                 opened = open_socket(endpoint, session.tls, time.monotonic() + session.timeout, host)
             except ssl.SSLCertVerificationError as exc:
-                raise NotReached(f"{session.database}: {endpoint} presented an untrusted certificate while the task was waiting "
-                                 f"({exc.verify_message}). Committed changes remain in place.") from exc
+                raise NotReached(
+                    f"{session.database}: {endpoint} presented an untrusted certificate while the task was waiting "
+                    f"({exc.verify_message}). Committed changes remain in place."
+                ) from exc
             except OSError as exc:
                 return exc.errno or errno.EPROTO, None
             opened.setblocking(False)
@@ -93,6 +94,5 @@ def _peer(session: Session) -> str:
         return session.peer
     except (OvnError, OSError) as exc:
         raise NotReached(
-            f"The connection to {session.database} was lost while waiting for the change to take effect. "
-            "Committed changes remain in place."
+            f"The connection to {session.database} was lost while waiting for the change to take effect. Committed changes remain in place."
         ) from exc

@@ -104,7 +104,7 @@ def page(title: str, views: list[View], expectations: list[dict]) -> str:
         '<input type="search" placeholder="Search names and addresses" aria-label="Search">'
         '<button id="closer" aria-label="Zoom in">+</button><button id="further" aria-label="Zoom out">−</button>'
         f'<select aria-label="Expectations"{"" if expectations else " hidden"}><option>Show the path of an expectation</option>'
-        f'{"".join(map(_ways, expectations))}</select><output></output></header>'
+        f"{''.join(map(_ways, expectations))}</select><output></output></header>"
         f'<main>{sections}</main><dialog></dialog><script type="application/json" id="boxes">{_contents(views)}</script>'
         f"<script>{SCRIPT}</script></body></html>\n"
     )
@@ -128,7 +128,13 @@ def _id(view: View) -> str:
 
 def _contents(views: Iterable[View]) -> str:
     """Return the full contents of all boxes as JSON that is safe inside a script element."""
-    known = {box.key: {"title": box.label, "details": box.details,
-                       "entries": [(each.label, f"{each.detail} {each.note}".strip(), each.state) for each in box.entries]}
-             for view in views for box in view.boxes}
+    known = {
+        box.key: {
+            "title": box.label,
+            "details": box.details,
+            "entries": [(each.label, f"{each.detail} {each.note}".strip(), each.state) for each in box.entries],
+        }
+        for view in views
+        for box in view.boxes
+    }
     return json.dumps(known, separators=(",", ":")).replace("<", "\\u003c")

@@ -49,8 +49,10 @@ def svg(view: View, style: str = STYLE) -> str:
     links = [_link(drawing.tops[one], drawing.tops[other]) for one, other in view.links if drawing.tops[one][1] == drawing.tops[other][1]]
     height = drawing.bottom + MARGIN
     width = max([WIDTH, *(_width(group) + 2 * MARGIN for section in view.sections for group in section.groups)])
-    return (f'<svg xmlns="http://www.w3.org/2000/svg" class="page" viewBox="0 0 {width:g} {height:g}" role="img" aria-label="{escape(view.title)}">'
-            f"<style>{style}</style>{''.join(links)}{''.join(drawing.parts)}</svg>\n")
+    return (
+        f'<svg xmlns="http://www.w3.org/2000/svg" class="page" viewBox="0 0 {width:g} {height:g}" role="img" aria-label="{escape(view.title)}">'
+        f"<style>{style}</style>{''.join(links)}{''.join(drawing.parts)}</svg>\n"
+    )
 
 
 def _section(section: Section, drawing: Drawing) -> None:
@@ -59,9 +61,11 @@ def _section(section: Section, drawing: Drawing) -> None:
         top = drawing.bottom
         if section.title:
             again = "" if number == 0 else " (continued)"
-            drawing.parts.append(f'<g class="bar" data-key="uplink {escape(section.title)}">'
-                                 f'<rect x="{MARGIN}" y="{top:g}" width="{WIDTH - 2 * MARGIN}" height="{HEAD}" rx="6"/>'
-                                 f'<text x="{MARGIN + 12}" y="{top + 19:g}">uplink {escape(section.title + again)}</text></g>')
+            drawing.parts.append(
+                f'<g class="bar" data-key="uplink {escape(section.title)}">'
+                f'<rect x="{MARGIN}" y="{top:g}" width="{WIDTH - 2 * MARGIN}" height="{HEAD}" rx="6"/>'
+                f'<text x="{MARGIN + 12}" y="{top + 19:g}">uplink {escape(section.title + again)}</text></g>'
+            )
             drawing.bottom += HEAD + GAP
         left, start = float(MARGIN), drawing.bottom
         for group in row:
@@ -108,9 +112,11 @@ def _box(box: Box, left: float, top: float, width: float, drawing: Drawing) -> f
     lines = len(box.details) + len(shown) + sum(bool(entry.note) for entry in shown) + (more > 0)
     height = HEAD + lines * LINE + (6 if lines else 0)
     drawing.tops[box.key] = left + width / 2, top
-    parts = [f'<g class="box {box.action}" data-key="{escape(box.key)}"><title>{escape(box.title)}</title>'
-             f'<rect x="{left:g}" y="{top:g}" width="{width:g}" height="{height:g}" rx="8"/>'
-             f'<text class="title {box.action}" x="{left + 12:g}" y="{top + 19:g}">{_cut(box.label, (width - 24) / LETTER)}</text>']
+    parts = [
+        f'<g class="box {box.action}" data-key="{escape(box.key)}"><title>{escape(box.title)}</title>'
+        f'<rect x="{left:g}" y="{top:g}" width="{width:g}" height="{height:g}" rx="8"/>'
+        f'<text class="title {box.action}" x="{left + 12:g}" y="{top + 19:g}">{_cut(box.label, (width - 24) / LETTER)}</text>'
+    ]
     at = top + HEAD + 13
     for detail in box.details:
         parts.append(f'<text class="soft" x="{left + 12:g}" y="{at:g}">{_cut(detail, (width - 24) / SMALL)}</text>')
@@ -131,13 +137,15 @@ def _entry(entry: Entry, left: float, at: float, width: float) -> str:
     dot = f'<circle class="{entry.state}" cx="{left + 16:g}" cy="{at - 4:g}" r="3.5"/>' if entry.state else ""
     room = width - 46
     text = _cut(entry.label, room / LETTER)
-    return (f'{dot}<text class="{entry.action}" x="{left + 26:g}" y="{at:g}">{text}</text>'
-            f'<text class="soft" text-anchor="end" x="{left + width - 12:g}" y="{at:g}">'
-            f"{escape(_fitting(entry.detail, (room - len(entry.label) * LETTER) / SMALL))}</text>")
+    return (
+        f'{dot}<text class="{entry.action}" x="{left + 26:g}" y="{at:g}">{text}</text>'
+        f'<text class="soft" text-anchor="end" x="{left + width - 12:g}" y="{at:g}">'
+        f"{escape(_fitting(entry.detail, (room - len(entry.label) * LETTER) / SMALL))}</text>"
+    )
 
 
 def _cut(text: str, letters: float) -> str:
-    return escape(text if len(text) <= letters else f"{text[:max(int(letters) - 1, 0)]}…")
+    return escape(text if len(text) <= letters else f"{text[: max(int(letters) - 1, 0)]}…")
 
 
 def _fitting(text: str, letters: float) -> str:

@@ -125,8 +125,12 @@ def _is_joint(ports: list[Port]) -> bool:
 
 def _router(router: Router, doors: list[Door], joined: list[str], survey: Survey) -> Box:
     """Return a router's box, with its forwards, load balancers and DNAT rules."""
-    addresses = [str(interface.ip) for door in doors for interface in door.beside.interfaces
-                 if interface.network.num_addresses > 1 or interface.ip not in survey.topology.listen_addresses]
+    addresses = [
+        str(interface.ip)
+        for door in doors
+        for interface in door.beside.interfaces
+        if interface.network.num_addresses > 1 or interface.ip not in survey.topology.listen_addresses
+    ]
     details = [f"uplink address {addresses[0]}", *addresses[1:]] if addresses else []
     details += [f"active gateway {host.name}" for door in doors if (host := survey.placement.host(door))]
     details += [f"peered with {name}" for name in joined]
@@ -150,7 +154,9 @@ def _network(switch: str, topology: Topology) -> Box:
     name = topology.switches[switch]
     subnets = tuple(str(interface) for port in topology.gateways.get(switch, []) for interface in port.interfaces)
     groups = by_pool((port for port in topology.members[switch] if port.kind == NORMAL), str, lambda port: port.requested_chassis)
-    nics = [_nic(pool, ports, address_count(len(ports)) if pool else " ".join(map(str, ports[0].addresses)), topology) for pool, ports in groups]
+    nics = [
+        _nic(pool, ports, address_count(len(ports)) if pool else " ".join(map(str, ports[0].addresses)), topology) for pool, ports in groups
+    ]
     return Box(f"network {name}", name, subnets or ("no router",), tuple(nics), topology.intents.get(f"network {name}", ""))
 
 

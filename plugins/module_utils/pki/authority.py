@@ -69,8 +69,11 @@ authorityKeyIdentifier = keyid
 
 def run_pki_authority(params: dict, check_mode: bool) -> dict:
     """Run the pki_authority module and return its result."""
-    faults = [fault for number, each in enumerate(params["requests"])
-              for fault in name_faults(f"requests[{number}].", each["common_name"], each["names"])]
+    faults = [
+        fault
+        for number, each in enumerate(params["requests"])
+        for fault in name_faults(f"requests[{number}].", each["common_name"], each["names"])
+    ]
     faults += name_faults("", params["name"], [])
     if faults:
         raise InvalidInput(faults)
@@ -87,24 +90,37 @@ def _run(authority: Path, params: dict, check_mode: bool) -> dict:
     files = in_use(authority)
     new = not (files / CERTIFICATE).exists() or params["renew"] and files != authority
     if not new and params["requests"] and not (files / KEY).exists():
-        raise Refused((
-            f"The CA directory {files} has no {KEY}, so no certificate can be issued for "
-            f"{', '.join(each['common_name'] for each in params['requests'])}. "
-            "Add the CA key, or provide your own certificates for these hosts in ovn_pki_files."
-        ), "The existing certificates were not changed.")
+        raise Refused(
+            (
+                f"The CA directory {files} has no {KEY}, so no certificate can be issued for "
+                f"{', '.join(each['common_name'] for each in params['requests'])}. "
+                "Add the CA key, or provide your own certificates for these hosts in ovn_pki_files."
+            ),
+            "The existing certificates were not changed.",
+        )
     if new and not check_mode:
         _make(authority, params["name"], params["valid_days"])
     signed = {} if check_mode else {each["common_name"]: _sign(files, each, params["certificate_days"]) for each in params["requests"]}
     certificate = "" if new and check_mode else (files / CERTIFICATE).read_text()
     result = {"changed": new or bool(params["requests"]), "certificate": certificate, "signed": signed}
-    if not new and files != authority and params["valid_days"] != DEFAULT_DAYS and (days := _valid_days(certificate)) != params["valid_days"]:
-        return {**result, "warnings": [f"valid_days: the existing CA keeps its validity period of {days} days. To replace the CA, set renew: true."]}
+    if (
+        not new
+        and files != authority
+        and params["valid_days"] != DEFAULT_DAYS
+        and (days := _valid_days(certificate)) != params["valid_days"]
+    ):
+        return {
+            **result,
+            "warnings": [f"valid_days: the existing CA keeps its validity period of {days} days. To replace the CA, set renew: true."],
+        }
     return result
 
 
 def _valid_days(certificate: str) -> int:
     """Return the validity period with which a certificate was issued."""
-    start, end = (ssl.cert_time_to_seconds(line.partition("=")[2]) for line in openssl("x509", "-noout", "-dates", given=certificate).splitlines())
+    start, end = (
+        ssl.cert_time_to_seconds(line.partition("=")[2]) for line in openssl("x509", "-noout", "-dates", given=certificate).splitlines()
+    )
     return round((end - start - BACKDATE) / 86400)
 
 
@@ -114,8 +130,9 @@ def _make(authority: Path, name: str, days: int) -> None:
     with tempfile.TemporaryDirectory(dir=authority) as folder:
         settings, key = Path(folder, "settings"), Path(folder, KEY).absolute()
         settings.write_text(REQUEST_SETTINGS)
-        request = openssl("req", "-new", "-config", str(settings), "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-384", "-nodes",
-                          "-keyout", str(key))
+        request = openssl(
+            "req", "-new", "-config", str(settings), "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-384", "-nodes", "-keyout", str(key)
+        )
         subject = f"/OU={time.strftime('%Y-%m-%d')} {secrets.token_hex(4)}/CN={name}"
         certificate = _issue(request, subject, OF_AUTHORITY, days, ["-selfsign", "-keyfile", str(key)])
         put(authority, {KEY: key.read_text(), CERTIFICATE: certificate})
@@ -136,5 +153,22 @@ def _issue(request: str, subject: str, extensions: str, days: int, signer: list[
     with tempfile.TemporaryDirectory() as folder:
         for name, text in {"settings": SIGNING_SETTINGS + extensions, "index": "", "request": request}.items():
             Path(folder, name).write_text(text, encoding="utf-8")
-        return openssl("ca", "-batch", "-notext", "-config", "settings", "-in", "request", *signer, "-passin", "pass:", "-subj", subject,
-                       "-startdate", start, "-days", str(days), cwd=folder)
+        return openssl(
+            "ca",
+            "-batch",
+            "-notext",
+            "-config",
+            "settings",
+            "-in",
+            "request",
+            *signer,
+            "-passin",
+            "pass:",
+            "-subj",
+            subject,
+            "-startdate",
+            start,
+            "-days",
+            str(days),
+            cwd=folder,
+        )

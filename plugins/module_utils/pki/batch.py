@@ -25,4 +25,8 @@ def run_certificates(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
 def _describe(name: str, arguments: dict[str, Any], reason: str) -> str:
     if reason:
         return f"install the {name} certificate" if "certificate" in arguments else f"request the {name} certificate ({reason})"
-    return f"update the {name} certificate or its trusted CAs" if "certificate_file" in arguments else f"update the trusted CAs of the {name} certificate"
+    return (
+        f"update the {name} certificate or its trusted CAs"
+        if "certificate_file" in arguments
+        else f"update the trusted CAs of the {name} certificate"
+    )

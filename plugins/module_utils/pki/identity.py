@@ -50,14 +50,24 @@ def run_pki_certificate(params: dict, check_mode: bool) -> dict:
 def _run(folder: Path, params: dict, check_mode: bool) -> dict:
     """Update the files. Trusted CAs are written first, so all hosts trust a new CA before any presents a certificate from it."""
     has = read_files(folder / CURRENT)
-    files = {**has, AUTHORITY: "".join(certificates(params["authority"])), TRUSTED: "".join(certificates(*params["ca_certs"] or [params["authority"]]))}
+    files = {
+        **has,
+        AUTHORITY: "".join(certificates(params["authority"])),
+        TRUSTED: "".join(certificates(*params["ca_certs"] or [params["authority"]])),
+    }
     shown = read_certificate(has[CERTIFICATE]) if has[KEY] and has[CERTIFICATE] else None
     unusable, reason = _lack(shown, files, params)
     if params["certificate_file"]:
         files, reason = {**files, **_given(files, params)}, ""
     differs = bool(reason) or files != has
-    result = {"changed": differs, "differs": differs, "usable": not unusable, "reason": reason, "request": None,
-              "common_name": shown.common_name if shown else ""}
+    result = {
+        "changed": differs,
+        "differs": differs,
+        "usable": not unusable,
+        "reason": reason,
+        "request": None,
+        "common_name": shown.common_name if shown else "",
+    }
     if check_mode:
         return result
     if reason and params["certificate"]:
@@ -117,17 +127,24 @@ def _request(folder: Path, name: str, key_type: str) -> str:
 
 
 def _is_pair(files: dict[str, str]) -> bool:
-    return openssl("x509", "-noout", "-pubkey", given=files[CERTIFICATE]) == openssl("pkey", "-pubout", "-passin", "pass:", given=files[KEY])
+    return openssl("x509", "-noout", "-pubkey", given=files[CERTIFICATE]) == openssl(
+        "pkey", "-pubout", "-passin", "pass:", given=files[KEY]
+    )
 
 
 def _require_signed(files: dict[str, str]) -> None:
     if not _is_pair(files):
-        raise Refused((
-            "certificate: the certificate does not match the private key that this host generated last. "
-            "Run the task without the certificate option, and sign the request that it returns."
-        ), STAYS)
+        raise Refused(
+            (
+                "certificate: the certificate does not match the private key that this host generated last. "
+                "Run the task without the certificate option, and sign the request that it returns."
+            ),
+            STAYS,
+        )
     if against := objection(files[CERTIFICATE], files[AUTHORITY]):
-        raise Refused(f"certificate: verification failed. The authority option must contain the whole chain up to the root CA: {against}", STAYS)
+        raise Refused(
+            f"certificate: verification failed. The authority option must contain the whole chain up to the root CA: {against}", STAYS
+        )
 
 
 def retired(folder: Path) -> list[str]:

@@ -41,7 +41,11 @@ def run_pki_info(params: dict, _check_mode: bool) -> dict:
     for endpoint in params["endpoints"]:
         _await_shown(endpoint, Path(params["folder"], "central", CURRENT), params["wait_timeout"])
     return {
-        "changed": False, "authorities": kept, "trusted": trusted, "retired": retired(Path(params["folder"], "central")), "ends": ends,
+        "changed": False,
+        "authorities": kept,
+        "trusted": trusted,
+        "retired": retired(Path(params["folder"], "central")),
+        "ends": ends,
         "warnings": [_told(each) for each in ends if each["days"] < WARNING],
         "findings": [_told(each) for each in ends if each["days"] < FINDING],
     }
@@ -56,13 +60,20 @@ def _ends(kind: str, found: dict[str, list[str]]) -> Iterator[dict]:
     for name, pems in found.items():
         for pem in filter(None, pems):
             ends = read_certificate(pem).ends
-            yield {"kind": kind, "name": name, "date": time.strftime("%Y-%m-%d", time.gmtime(ends)), "days": int((ends - time.time()) // DAY)}
+            yield {
+                "kind": kind,
+                "name": name,
+                "date": time.strftime("%Y-%m-%d", time.gmtime(ends)),
+                "days": int((ends - time.time()) // DAY),
+            }
 
 
 def _told(end: dict) -> str:
     kind = "certificate" if end["kind"] == "certificate" else "CA certificate"
     remedy = "site (on a DNS server: dns)" if end["kind"] == "certificate" else "rotate with -e ovn_rotate=authorities"
-    return f"the {end['name']} {kind} {'expired' if end['days'] < 0 else 'expires'} on {end['date']}: to renew it, run the playbook {remedy}"
+    return (
+        f"the {end['name']} {kind} {'expired' if end['days'] < 0 else 'expires'} on {end['date']}: to renew it, run the playbook {remedy}"
+    )
 
 
 def _await_shown(endpoint: str, folder: Path, seconds: int) -> None:

@@ -108,9 +108,14 @@ def name_faults(path: str, common_name: str, names: list[str]) -> list[Fault]:
     """Return validation errors for names that a certificate cannot contain."""
     faults = []
     if not COMMON_NAME.fullmatch(common_name):
-        faults.append(Fault(f"{path}common_name", (
-            f"{common_name!r} is not a valid common name. Use 1 to 64 letters, digits, dots, colons, _ and -."
-        )))
-    faults += [Fault(f"{path}names", f"{name!r} is not a valid IP address or host name.")
-               for name in names if not HOST_NAME.fullmatch(name) and ("%" in name or alternative(name).startswith("DNS:"))]
+        faults.append(
+            Fault(
+                f"{path}common_name", (f"{common_name!r} is not a valid common name. Use 1 to 64 letters, digits, dots, colons, _ and -.")
+            )
+        )
+    faults += [
+        Fault(f"{path}names", f"{name!r} is not a valid IP address or host name.")
+        for name in names
+        if not HOST_NAME.fullmatch(name) and ("%" in name or alternative(name).startswith("DNS:"))
+    ]
     return faults

@@ -21,5 +21,10 @@ def missing_prerequisites(plan: Plan, northbound: Database, connection: Connecti
     warnings = unsupported_settings(plan, northbound, compiled)
     if compiled:  # the network compiler has validated the rest
         return warnings
-    return [*warnings, *undefined_variables(plan, northbound), *blocked_by_rbac(plan, northbound, connection), *overlapping_routes(plan, northbound),
-            *reverted_options(plan, northbound)]
+    return [
+        *warnings,
+        *undefined_variables(plan, northbound),
+        *blocked_by_rbac(plan, northbound, connection),
+        *overlapping_routes(plan, northbound),
+        *reverted_options(plan, northbound),
+    ]

@@ -17,7 +17,9 @@ from ..reconcile.state.change import Plan
 
 def reverted_options(plan: Plan, northbound: Database) -> Iterator[Fault]:
     """Yield a warning for each such row."""
-    changes = {each.uuid: each for each in plan.changes if (each.table, each.action) == (DHCP_OPTIONS.name, "update") and "options" in each.columns}
+    changes = {
+        each.uuid: each for each in plan.changes if (each.table, each.action) == (DHCP_OPTIONS.name, "update") and "options" in each.columns
+    }
     if not changes:
         return
     queries = [op.select(DHCP_OPTIONS.name, [op.by_uuid(uuid)], ["_uuid", "cidr", "external_ids"]) for uuid in changes]
@@ -26,5 +28,8 @@ def reverted_options(plan: Plan, northbound: Database) -> Iterator[Fault]:
         options, network = change.columns["options"], marks.get(NETWORK_MARK) or marks.get(NIC_NETWORK_MARK)
         managed = (*DERIVED[6 if ":" in row["cidr"] else 4], *marks.get(DHCP_KEYS_MARK, "").split())
         if network and (keys := [key for key in managed if options.old.get(key) != options.new.get(key)]):
-            yield change.wanted.fault("options", f"the network {network} manages {', '.join(keys)}, and its next run reverts this change. "
-                                                 "Change the network's options instead.")
+            yield change.wanted.fault(
+                "options",
+                f"the network {network} manages {', '.join(keys)}, and its next run reverts this change. "
+                "Change the network's options instead.",
+            )

@@ -78,14 +78,45 @@ PORT = "Logical_Switch_Port"
 IGNORED, NO_DHCP = "ignores it", "would answer no DHCP request with these options"
 L2PROXY = ("l2proxy", "set l2proxy: dnat_and_snat on the network")
 NEW_VALUES = (
-    NewValue(PORT, "options", "requested-chassis", ".*,.*", "22.06", "would read the list as one chassis name and disconnect the port",
-             "name one chassis", resource_option=("migrate_to", "remove this option and change requested_chassis after the migration")),
-    NewValue(PORT, "options", "activation-strategy", r"^(?!rarp$).+", "25.09", "would activate the port without waiting for a packet", "use rarp"),
-    NewValue(PORT, "options", "arp_proxy", r"^\w\w(?::\w\w){5}(?= )", "23.06", "would answer for none of the addresses", "remove the MAC address"),
-    NewValue(PORT, "options", "arp_proxy", r"(?<!\S)[\d.]+/(?!32)\d+", "23.06", "would answer only for the first address of the subnet",
-             "list single addresses", resource_option=L2PROXY, optional_for_resources=True),
-    NewValue(PORT, "options", "arp_proxy", r"\S*:\S*", "23.06", "does not answer for IPv6 addresses", misread=False, resource_option=L2PROXY),
-    NewValue(PORT, "port_security", "", "VRRPv3.*", "24.03.8 25.03.3 25.09.3", "would discard the whole entry", "list the virtual MAC address instead"),
+    NewValue(
+        PORT,
+        "options",
+        "requested-chassis",
+        ".*,.*",
+        "22.06",
+        "would read the list as one chassis name and disconnect the port",
+        "name one chassis",
+        resource_option=("migrate_to", "remove this option and change requested_chassis after the migration"),
+    ),
+    NewValue(
+        PORT, "options", "activation-strategy", r"^(?!rarp$).+", "25.09", "would activate the port without waiting for a packet", "use rarp"
+    ),
+    NewValue(
+        PORT, "options", "arp_proxy", r"^\w\w(?::\w\w){5}(?= )", "23.06", "would answer for none of the addresses", "remove the MAC address"
+    ),
+    NewValue(
+        PORT,
+        "options",
+        "arp_proxy",
+        r"(?<!\S)[\d.]+/(?!32)\d+",
+        "23.06",
+        "would answer only for the first address of the subnet",
+        "list single addresses",
+        resource_option=L2PROXY,
+        optional_for_resources=True,
+    ),
+    NewValue(
+        PORT, "options", "arp_proxy", r"\S*:\S*", "23.06", "does not answer for IPv6 addresses", misread=False, resource_option=L2PROXY
+    ),
+    NewValue(
+        PORT,
+        "port_security",
+        "",
+        "VRRPv3.*",
+        "24.03.8 25.03.3 25.09.3",
+        "would discard the whole entry",
+        "list the virtual MAC address instead",
+    ),
     NewValue(PORT, "type", "", "^switch$", "25.03", "would not connect the switches", "connect them through a router"),
     NewValue("Logical_Switch", "other_config", "dynamic-routing-redistribute", ".*,.*", "26.03", "would advertise nothing", "use fdb"),
     NewValue("Logical_Switch", "other_config", "dynamic-routing-redistribute", "^ip$", "26.03", IGNORED, misread=False),
@@ -94,16 +125,36 @@ NEW_VALUES = (
     NewValue("Logical_Router", "options", "disable_garp_rarp", "true", "24.03.8 25.03.3 25.09.1", IGNORED, misread=False),
     NewValue("Logical_Router_Port", "options", "requested-chassis", ".+", "25.03", IGNORED, misread=False),
     NewValue("Load_Balancer", "options", "neighbor_responder", "none", "22.12", "would answer ARP requests for the VIPs"),
-    NewValue("Load_Balancer", "options", "neighbor_responder", "all", "22.06", "does not answer ARP requests for a VIP outside the router's subnets",
-             misread=False, resource_option=("listen_address", "route the address to the network's router")),
-    NewValue("Load_Balancer", "options", "template", "true", "22.12", "would discard the VIPs that have variables", "use literal addresses"),
+    NewValue(
+        "Load_Balancer",
+        "options",
+        "neighbor_responder",
+        "all",
+        "22.06",
+        "does not answer ARP requests for a VIP outside the router's subnets",
+        misread=False,
+        resource_option=("listen_address", "route the address to the network's router"),
+    ),
+    NewValue(
+        "Load_Balancer", "options", "template", "true", "22.12", "would discard the VIPs that have variables", "use literal addresses"
+    ),
     NewValue("DHCP_Options", "options", "next_server", ".+", "22.03.2", NO_DHCP),
     NewValue("DHCP_Options", "options", "bootfile_name", ".+", "23.06", NO_DHCP, ipv6_only=True),
     NewValue("DHCP_Options", "options", "bootfile_name_alt", ".+", "23.06", NO_DHCP, ipv6_only=True),
     NewValue("DHCP_Options", "options", "fqdn", ".+", "23.09", NO_DHCP),
     NewValue("Copp", "meters", "dhcpv4-relay", ".+", "25.09", IGNORED, misread=False),
     # The first alternative skips the names of ports.
-    *(NewValue(table, "match", "", rf'"[^"]*"|(?<![\w.$@^])({"|".join(fields.replace(".", "[.]").split())})(?![\w.])', since,
-               "would discard the whole rule", "remove the field")
-      for table in ("ACL", "Logical_Router_Policy", "NAT", "QoS") for since, fields in NEW_FIELDS.items()),
+    *(
+        NewValue(
+            table,
+            "match",
+            "",
+            rf'"[^"]*"|(?<![\w.$@^])({"|".join(fields.replace(".", "[.]").split())})(?![\w.])',
+            since,
+            "would discard the whole rule",
+            "remove the field",
+        )
+        for table in ("ACL", "Logical_Router_Policy", "NAT", "QoS")
+        for since, fields in NEW_FIELDS.items()
+    ),
 )

@@ -40,10 +40,14 @@ def pinning_warnings(northbound: Session, connection: Connection, timeout: float
         if probe and not late:
             northbound.commit([INCREMENT])
             late = _late_chassis(southbound, pinned, rows[0]["nb_cfg"] + 1, timeout)
-    return [
-        f"An OVN upgrade is unfinished, and these chassis ignore all changes, including ACLs: {first_few(late, 20)}. Run the "
-        "overlay.ovn.upgrade playbook to complete it, or add -e ovn_upgrade_rollback=true to roll it back."
-    ] if late else []
+    return (
+        [
+            f"An OVN upgrade is unfinished, and these chassis ignore all changes, including ACLs: {first_few(late, 20)}. Run the "
+            "overlay.ovn.upgrade playbook to complete it, or add -e ovn_upgrade_rollback=true to roll it back."
+        ]
+        if late
+        else []
+    )
 
 
 def require_working_chassis(northbound: Session, connection: Connection, timeout: float, probe: bool) -> None:

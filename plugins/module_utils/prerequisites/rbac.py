@@ -68,7 +68,9 @@ def blocked_by_rbac(plan: Plan, northbound: Database, connection: Connection) ->
         port = _session_port(session, sessions, northbound)
         return port not in denied.assigned_ports and _is_distributed_gateway(port, plan, northbound)
 
-    inactive = [each.wanted.fault(SESSION_COLUMNS[each.table], BFD_BLOCKED) for each in routes if any(map(is_blocked, _added_sessions(each)))]
+    inactive = [
+        each.wanted.fault(SESSION_COLUMNS[each.table], BFD_BLOCKED) for each in routes if any(map(is_blocked, _added_sessions(each)))
+    ]
     if inactive and denied.managed:
         raise InvalidInput(inactive)
     return warnings + inactive + [change.wanted.fault("logical_port", BFD_BLOCKED) for change in sessions if is_blocked(change.uuid)]
@@ -95,11 +97,13 @@ def _southbound_endpoints(northbound: Database, connection: Connection) -> tuple
 
 
 def _restrictions(southbound: Database) -> Restrictions:
-    restricted, managed, rows = southbound.read([
-        op.select("Connection", [RESTRICTED], ["_uuid"]),
-        op.select("Connection", [RESTRICTED, MANAGED], ["_uuid"]),
-        op.select("RBAC_Permission", [], ["table", "authorization"]),
-    ])
+    restricted, managed, rows = southbound.read(
+        [
+            op.select("Connection", [RESTRICTED], ["_uuid"]),
+            op.select("Connection", [RESTRICTED, MANAGED], ["_uuid"]),
+            op.select("RBAC_Permission", [], ["table", "authorization"]),
+        ]
+    )
     permissions = {row["table"]: row["authorization"] for row in rows if restricted}
     bfd = "chassis_name" in permissions.get("BFD", ())
     assigned = southbound.read([op.select("BFD", [["chassis_name", "!=", ""]], ["logical_port"])])[0] if bfd else []

@@ -18,8 +18,18 @@ from ..reconcile.state.change import Plan, RowChange
 from .introduced import FORMER_NAMES, NEW_KEYS, NEW_VALUES, NewValue
 
 SCHEMA_VERSIONS = {
-    "22.03": (6, 1, 0), "22.06": (6, 3, 0), "22.09": (6, 3, 0), "22.12": (7, 0, 0), "23.03": (7, 0, 0), "23.06": (7, 0, 4),
-    "23.09": (7, 1, 0), "24.03": (7, 3, 0), "24.09": (7, 6, 0), "25.03": (7, 11, 0), "25.09": (7, 12, 0), "26.03": (7, 18, 0),
+    "22.03": (6, 1, 0),
+    "22.06": (6, 3, 0),
+    "22.09": (6, 3, 0),
+    "22.12": (7, 0, 0),
+    "23.03": (7, 0, 0),
+    "23.06": (7, 0, 4),
+    "23.09": (7, 1, 0),
+    "24.03": (7, 3, 0),
+    "24.09": (7, 6, 0),
+    "25.03": (7, 11, 0),
+    "25.09": (7, 12, 0),
+    "26.03": (7, 18, 0),
 }
 Version = tuple[int, ...]
 LAST_PATCH = 999
@@ -44,7 +54,10 @@ class Release:
 
     def __init__(self, northbound: Database) -> None:
         self._northbound = northbound
-        schema = max((version for name, version in SCHEMA_VERSIONS.items() if not is_older(northbound.schema, name)), default=SCHEMA_VERSIONS["22.03"])
+        schema = max(
+            (version for name, version in SCHEMA_VERSIONS.items() if not is_older(northbound.schema, name)),
+            default=SCHEMA_VERSIONS["22.03"],
+        )
         self._branches = [_version(name) for name, version in SCHEMA_VERSIONS.items() if version == schema]
 
     @cached_property
@@ -102,7 +115,11 @@ def _added_values(rule: NewValue, change: RowChange, northbound: Database) -> se
         return set()
     if rule.ipv6_only:
         cidr = change.columns.get("cidr")
-        if ":" not in str(cidr.new if cidr else [row["cidr"] for row in northbound.read([op.select(change.table, [op.by_uuid(change.uuid)], ["cidr"])])[0]]):
+        if ":" not in str(
+            cidr.new
+            if cidr
+            else [row["cidr"] for row in northbound.read([op.select(change.table, [op.by_uuid(change.uuid)], ["cidr"])])[0]]
+        ):
             return set()
     return values - _matches(rule, column.old)
 

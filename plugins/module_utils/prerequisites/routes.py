@@ -31,14 +31,23 @@ def overlapping_routes(plan: Plan, northbound: Database) -> Iterator[Fault]:
         return
     queries = [op.select(nb.LOGICAL_ROUTER.name, [op.by_uuid(uuid)], ["_uuid", "static_routes", "external_ids"]) for uuid in added]
     for router in (row for rows in northbound.read_in_pieces(queries) for row in rows if NETWORK_MARK in row["external_ids"]):
-        routes = northbound.read_in_pieces([op.select(nb.STATIC_ROUTE.name, [op.by_uuid(uuid)], ["ip_prefix", "external_ids"])
-                                            for uuid in sorted(router["static_routes"])])
-        managed = [(row["ip_prefix"], f"{user} {row['external_ids'][key]}")
-                   for rows in routes for row in rows for key, user in USERS.items() if key in row["external_ids"]]
+        routes = northbound.read_in_pieces(
+            [op.select(nb.STATIC_ROUTE.name, [op.by_uuid(uuid)], ["ip_prefix", "external_ids"]) for uuid in sorted(router["static_routes"])]
+        )
+        managed = [
+            (row["ip_prefix"], f"{user} {row['external_ids'][key]}")
+            for rows in routes
+            for row in rows
+            for key, user in USERS.items()
+            if key in row["external_ids"]
+        ]
         for change in added[router["_uuid"]]:
             new = change.columns["ip_prefix"].new
-            yield from (change.wanted.fault("ip_prefix", f"{new} overlaps {prefix}, which is routed to {user}. The longer prefix gets the traffic.")
-                        for prefix, user in managed if _overlaps(new, prefix))
+            yield from (
+                change.wanted.fault("ip_prefix", f"{new} overlaps {prefix}, which is routed to {user}. The longer prefix gets the traffic.")
+                for prefix, user in managed
+                if _overlaps(new, prefix)
+            )
 
 
 def _overlaps(new: str, existing: str) -> bool:

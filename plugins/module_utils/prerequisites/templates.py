@@ -20,7 +20,8 @@ def undefined_variables(plan: Plan, northbound: Database) -> Iterator[Fault]:
     """Yield a warning for each undefined variable that the plan adds to the VIPs of a load balancer."""
     used = [
         (change, name)
-        for change in plan.changes if change.table == "Load_Balancer" and change.action != "delete" and "vips" in change.columns
+        for change in plan.changes
+        if change.table == "Load_Balancer" and change.action != "delete" and "vips" in change.columns
         for name in sorted(variable_names(change.columns["vips"].new) - variable_names(change.columns["vips"].old))
     ]
     if not used or TABLE not in northbound.schema.tables:

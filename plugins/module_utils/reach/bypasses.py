@@ -34,8 +34,12 @@ def bypasses(source: Spot, target: Spot, service: Service, indirect: list[Path],
     acls = {acl for end in (source, target) if end.port for acl in end.port.acls}
     ports = {port for acl in acls for port in _source_ports(topology.intents[f"ACL {acl}"], service.protocol)}
     for port, path in product(sorted(ports), (*usual, *unusual)):
-        yield replace(path, label=" and ".join(filter(None, [path.label, f"source port {port}"])), service=replace(path.service, client_port=port),
-                      source=path.source or source.address)
+        yield replace(
+            path,
+            label=" and ".join(filter(None, [path.label, f"source port {port}"])),
+            service=replace(path.service, client_port=port),
+            source=path.source or source.address,
+        )
 
 
 @lru_cache
@@ -64,8 +68,11 @@ def _by_address(source: Spot, target: Spot, usual: list[Path], topology: Topolog
         sources.append(sender.link_local)
     unusual = list(_on_link(source, receiver, usual, topology)) if receiver and receiver.switch == sender.switch else []
     if not receiver:
-        unusual += [replace(usual[0], label=f"MAC address {port.mac}", hop=port.mac)
-                    for port in topology.routed_ports(target.address) if port.switch == sender.switch]
+        unusual += [
+            replace(usual[0], label=f"MAC address {port.mac}", hop=port.mac)
+            for port in topology.routed_ports(target.address)
+            if port.switch == sender.switch
+        ]
     for address, path in (*product(sources, unusual), *product(sources[1:], usual)):
         if address.version == path.address.version:
             label = path.label if address == source.address else " with ".join(filter(None, [path.label, f"source address {address}"]))
@@ -79,12 +86,21 @@ def spoofed(source: Spot, target: Spot, service: Service, topology: Topology) ->
         return []
     neighbors = {port.acls: port for port in topology.members[sender.switch] if port.instance and port not in (sender, target.port)}
     candidates = [
-        *(each.network[-2] for router in topology.gateways.get(sender.switch, ()) for each in router.interfaces if each.network.num_addresses > 2),
+        *(
+            each.network[-2]
+            for router in topology.gateways.get(sender.switch, ())
+            for each in router.interfaces
+            if each.network.num_addresses > 2
+        ),
         ANYWHERE[source.address.version] + 1,
         *(address for port in neighbors.values() for address in port.addresses),
         *mentioned_addresses([sender, target.port], topology),
     ]
-    addresses = [each for each in dict.fromkeys(candidates) if each.version == source.address.version and each not in (source.address, target.address)]
+    addresses = [
+        each
+        for each in dict.fromkeys(candidates)
+        if each.version == source.address.version and each not in (source.address, target.address)
+    ]
     routers = topology.gateways.get(sender.switch, []) if target.port and target.port.switch == sender.switch else []
     paths = [Path(f"source address {address}", target.address, service, source=address) for address in addresses[:MAX_SPOOFED]]
     return [*paths, *(replace(path, label=f"the router with {path.label}", hop=router.mac) for path in paths for router in routers)]

@@ -58,12 +58,20 @@ class DatabaseCopies:
                     continue
                 copied = [programs["ovsdb-client"], "--no-leader-only", *credentials(source, self._tls), "backup", remote(source), database]
                 run(*copied, stdout=self._directory / database, timeout=PATIENCE, left=UNTOUCHED)
-            self._start(programs["ovsdb-server"], f"--remote=p{self.endpoint}", f"--unixctl={self._directory}/db.ctl",
-                        *(str(self._directory / database) for database in self._sources))
+            self._start(
+                programs["ovsdb-server"],
+                f"--remote=p{self.endpoint}",
+                f"--unixctl={self._directory}/db.ctl",
+                *(str(self._directory / database) for database in self._sources),
+            )
             self._await_server()
             if DATABASES[0] in self._sources:
-                self._start(program("ovn-northd"), f"--ovnnb-db={self.endpoint}", f"--ovnsb-db={self.endpoint}",
-                            f"--unixctl={self._directory}/northd.ctl")
+                self._start(
+                    program("ovn-northd"),
+                    f"--ovnnb-db={self.endpoint}",
+                    f"--ovnsb-db={self.endpoint}",
+                    f"--unixctl={self._directory}/northd.ctl",
+                )
         except BaseException:
             self.__exit__()
             raise
@@ -90,7 +98,5 @@ class DatabaseCopies:
                 return
             except OSError:
                 if self._processes[0].poll() is not None or time.monotonic() > deadline:
-                    raise Refused(
-                        "ovsdb-server did not start with the temporary copies of the OVN databases."
-                    ) from None
+                    raise Refused("ovsdb-server did not start with the temporary copies of the OVN databases.") from None
             time.sleep(LOOK)

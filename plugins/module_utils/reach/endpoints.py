@@ -45,8 +45,9 @@ class EndpointResolver:
             self._note("port", port.name, port)
             for acl in port.acls:
                 self._note("acl", acl, port)
-        self._named["group"] = {name: [topology.ports[each] for each in ports if topology.ports[each].kind == NORMAL]
-                                for name, ports in topology.groups.items()}
+        self._named["group"] = {
+            name: [topology.ports[each] for each in ports if topology.ports[each].kind == NORMAL] for name, ports in topology.groups.items()
+        }
         # Networks and ACLs are valid names even if they have no NICs.
         for kind, names in (("network", topology.switches.values()), ("acl", topology.acls.values())):
             for name in names:

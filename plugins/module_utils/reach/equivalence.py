@@ -68,8 +68,12 @@ class Equivalence:
         """Return a number for each instance port in the datapaths. Ports with the same number are equivalent for traces within them."""
         bindings = [row for row in self._bindings.values() if row["datapath"] in scope]
         ports = [port for row in bindings if (port := self.topology.ports.get(row["logical_port"])) and port.kind == NORMAL]
-        signatures = Signatures({port.name: [str(each) for each in (port.mac, *port.addresses, port.link_local, *self.topology.slaac(port)) if each]
-                                 for port in ports})
+        signatures = Signatures(
+            {
+                port.name: [str(each) for each in (port.mac, *port.addresses, port.link_local, *self.topology.slaac(port)) if each]
+                for port in ports
+            }
+        )
         signatures.distinguish(port.name for port in ports if port.shared)
         self._add_flows(signatures, scope)
         for group, names in self._groups(bindings, scope):
@@ -106,12 +110,18 @@ class Equivalence:
     def _contested_priorities(self) -> set[int]:
         """The priorities of unmanaged ACLs at which some ACLs allow and others block."""
         unmanaged = {row["priority"] for row in self.acls if row["external_ids"].keys().isdisjoint((ACL_MARK, NETWORK_MARK, NIC_MARK))}
-        return unmanaged.intersection(*({row["priority"] for row in self.acls if (row["action"] in REFUSED) == blocks} for blocks in (False, True)))
+        return unmanaged.intersection(
+            *({row["priority"] for row in self.acls if (row["action"] in REFUSED) == blocks} for blocks in (False, True))
+        )
 
     def _groups(self, bindings: list[dict], scope: set[str]) -> Iterator[tuple[str, Iterable[str]]]:
         names = {row["_uuid"]: row["logical_port"] for row in bindings}
         yield from ((f"@{row['name']}", row["ports"]) for row in self.tables["Port_Group"])
-        yield from ((row["_uuid"], [names.get(port, "") for port in row["ports"]]) for row in self.tables["Multicast_Group"] if row["datapath"] in scope)
+        yield from (
+            (row["_uuid"], [names.get(port, "") for port in row["ports"]])
+            for row in self.tables["Multicast_Group"]
+            if row["datapath"] in scope
+        )
 
     def _southbound_records(self, bindings: list[dict], scope: set[str]) -> Iterator[tuple[Hashable, str]]:
         """Yield port security and learned addresses."""
@@ -119,7 +129,11 @@ class Equivalence:
         names = {(keys[row["datapath"]], row["tunnel_key"]): json.dumps(row["logical_port"]) for row in bindings}
         for row in bindings:
             yield (row["datapath"], row["type"]), ", ".join([json.dumps(row["logical_port"]), *sorted(row.get("port_security", ()))])
-        yield from ((("neighbor", row["logical_port"]), f"{row['ip']} {row['mac']}") for row in self.tables["MAC_Binding"] if row["datapath"] in scope)
+        yield from (
+            (("neighbor", row["logical_port"]), f"{row['ip']} {row['mac']}")
+            for row in self.tables["MAC_Binding"]
+            if row["datapath"] in scope
+        )
         yield from (("FDB", f"{name} {row['mac']}") for row in self.tables["FDB"] if (name := names.get((row["dp_key"], row["port_key"]))))
 
     def _northbound_records(self, ports: list[Port]) -> Iterator[tuple[Hashable, str]]:
@@ -128,7 +142,10 @@ class Equivalence:
         for index, router in enumerate(topology.routers):
             yield from (((index, "route"), _words(prefix, hop, *prefix_samples(prefix, [], topology))) for prefix, hop in router.routes)
             yield from (((index, "SNAT"), _words(*each)) for each in router.snats)
-            yield from (((index, "address"), str(each)) for each in (*router.answers, *(each.network for port in router.ports for each in port.interfaces)))
+            yield from (
+                ((index, "address"), str(each))
+                for each in (*router.answers, *(each.network for port in router.ports for each in port.interfaces))
+            )
             yield from (((index, "hidden"), str(each)) for each in router.hidden)
         for index, listener in enumerate((*topology.listeners, *topology.published.values())):
             yield (index, "listener"), _words(listener.address, *(address for address, _port in listener.backends))

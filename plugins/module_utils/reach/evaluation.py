@@ -83,15 +83,30 @@ class Evaluation:
 
     def misclassified(self) -> set[str]:
         """Return the ports of examples that disagree with their representative, as they can if the database changes meanwhile."""
-        return {end.port.name for pair, block in self._reported.items() for end in (pair.source, pair.target)
-                if end.port and _outcome(self._reported_verdicts[pair]) != _outcome(self._block_verdicts[block])}
+        return {
+            end.port.name
+            for pair, block in self._reported.items()
+            for end in (pair.source, pair.target)
+            if end.port and _outcome(self._reported_verdicts[pair]) != _outcome(self._block_verdicts[block])
+        }
 
     def finding(self) -> Finding:
         """Return the result."""
         broken, kept, changed = (tuple(self._reported_verdicts[pair] for pair, _block in some) for some in self._examples)
-        checked_count, broken_count, changed_count = (sum(map(len, some)) for some in (self._blocks, self._select(False), self._changed(self._blocks)))
-        return Finding(self.expectation, broken, kept, changed, checked_count, broken_count, changed_count, self._outcomes(),
-                       "" if broken else " ".join(self._warnings()))
+        checked_count, broken_count, changed_count = (
+            sum(map(len, some)) for some in (self._blocks, self._select(False), self._changed(self._blocks))
+        )
+        return Finding(
+            self.expectation,
+            broken,
+            kept,
+            changed,
+            checked_count,
+            broken_count,
+            changed_count,
+            self._outcomes(),
+            "" if broken else " ".join(self._warnings()),
+        )
 
     @cached_property
     def _blocks(self) -> list[Block]:
@@ -113,7 +128,9 @@ class Evaluation:
         """The connections to forwarded ports, which an expectation without a protocol does not cover."""
         if self.expectation.options.get("protocol") or self.expectation.wanted.service.port:
             return ()
-        return _indirect(_published([block.first for block in self._blocks if self._forbids_all_paths(block)], self.topology), self.topology)
+        return _indirect(
+            _published([block.first for block in self._blocks if self._forbids_all_paths(block)], self.topology), self.topology
+        )
 
     @cached_property
     def _spoofed(self) -> tuple[Pair, ...]:
@@ -124,7 +141,10 @@ class Evaluation:
     def _combined(self, chosen: Mapping[Pair, Block]) -> dict[Pair, Verdict]:
         """Return the verdict of each connection, over all paths that the expectation covers."""
         exposed = _exposed(self._other_paths(chosen), self.verdicts)
-        return {pair: replace(exposed.get(pair, self.verdicts[pair]), is_forbidden=block.connections.is_forbidden) for pair, block in chosen.items()}
+        return {
+            pair: replace(exposed.get(pair, self.verdicts[pair]), is_forbidden=block.connections.is_forbidden)
+            for pair, block in chosen.items()
+        }
 
     @cached_property
     def _block_verdicts(self) -> dict[Block, Verdict]:
@@ -163,16 +183,27 @@ class Evaluation:
 
     def _warnings(self) -> Iterator[str]:
         """Describe open paths that the expectation does not forbid."""
+
         def example(pairs: Iterable[Pair]) -> str:
-            return next((in_words(replace(self.verdicts[pair], via=(pair.via.label,), is_forbidden=True), with_service=True)
-                         for pair in pairs if pair.via and not self.verdicts[pair].is_as(False)), "")
+            return next(
+                (
+                    in_words(replace(self.verdicts[pair], via=(pair.via.label,), is_forbidden=True), with_service=True)
+                    for pair in pairs
+                    if pair.via and not self.verdicts[pair].is_as(False)
+                ),
+                "",
+            )
 
         if found := example(self._published):
-            yield (f"The expectation '{self.expectation.text}' checks only ping, but {found}. "
-                   "Set the port option to check that connection, or set protocol: icmp to silence this warning.")
+            yield (
+                f"The expectation '{self.expectation.text}' checks only ping, but {found}. "
+                "Set the port option to check that connection, or set protocol: icmp to silence this warning."
+            )
         if found := example(self._spoofed):
-            yield (f"The expectation '{self.expectation.text}' holds only while the sender uses its own addresses: {found}. "
-                   "Enable port_security on the sender's NIC or network.")
+            yield (
+                f"The expectation '{self.expectation.text}' holds only while the sender uses its own addresses: {found}. "
+                "Enable port_security on the sender's NIC or network."
+            )
 
 
 def _indirect(pairs: list[Pair], topology: Topology, *, with_bypasses: bool = False) -> tuple[Pair, ...]:
@@ -188,6 +219,7 @@ def _indirect(pairs: list[Pair], topology: Topology, *, with_bypasses: bool = Fa
 
 def _spoofed(pairs: list[Pair], topology: Topology) -> tuple[Pair, ...]:
     """Return copies with spoofed source addresses, for one connection of each combination of networks and ACLs."""
+
     def profile(end: Spot) -> tuple[object, ...]:
         return (end.port.switch, end.port.acls, bool(end.port.security), end.address.version) if end.port else (end.address,)
 
@@ -212,7 +244,9 @@ def _exposed(indirect: Iterable[Pair], verdicts: Mapping[Pair, Verdict]) -> dict
         named = [each for each in (verdicts[direct], *some) if not (each.is_as(False) or each.pair.is_bypass)] or some
         named = [each for each in named if each.is_reached] or named
         if any(each.pair.via for each in named):
-            found[direct] = replace(named[0], via=tuple(sorted({each.pair.via.label if each.pair.via else "a direct connection" for each in named})))
+            found[direct] = replace(
+                named[0], via=tuple(sorted({each.pair.via.label if each.pair.via else "a direct connection" for each in named}))
+            )
     return found
 
 

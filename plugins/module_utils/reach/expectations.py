@@ -50,12 +50,14 @@ def _read(entry: dict, path: str, resolver: EndpointResolver, faults: list[Fault
     if not is_negative:  # the outside only has to be reachable in the address families of the uplink
         wanted = replace(wanted, accepts=lambda *ends: resolver.may_speak(*ends) and resolver.has_uplink(*ends)) or wanted
     if sources and targets and not wanted:
-        unknown.append(Fault(path, (
-            "the source and the target are the same, or have no address family in common. Change the 'from' or 'to' option."
-        )))
+        unknown.append(
+            Fault(path, ("the source and the target are the same, or have no address family in common. Change the 'from' or 'to' option."))
+        )
     named = {end.port for end in (*sources, *targets)}
     everybody = [Spot(address, port) for port in resolver.ports if port.instance for address in port.addresses] if entry.get("only") else []
-    others = Connections([end for end in dict.fromkeys(everybody) if end.port not in named], targets, service, resolver.may_speak, is_forbidden=True, rank=1)
+    others = Connections(
+        [end for end in dict.fromkeys(everybody) if end.port not in named], targets, service, resolver.may_speak, is_forbidden=True, rank=1
+    )
     empty = ", ".join(entry["to" if sources else "from"])
     lack = f"there is no NIC in {empty}" if not is_negative and not (sources and targets) else ""
     return Expectation(_text(entry, service), entry, wanted, others, lack)
@@ -101,11 +103,13 @@ def in_words(verdict: Verdict, *, with_service: bool = False) -> str:
         does, caveat = "is not blocked from reaching", f", because {verdict.caveat}"
     else:
         does = "does not reach"
-    return "".join((
-        f"{pair.source} {does} {pair.target}",
-        f" on {pair.service}" if with_service else "",
-        f" through {', '.join(verdict.via[:MAX_NAMED_PATHS])}" if verdict.via else "",
-        f" and {len(verdict.via) - MAX_NAMED_PATHS} more paths" if verdict.via[MAX_NAMED_PATHS:] else "",
-        " for only some backends or ECMP next hops" if verdict.is_partial else caveat,
-        f": {verdict.reason}" if verdict.reason else "",
-    ))
+    return "".join(
+        (
+            f"{pair.source} {does} {pair.target}",
+            f" on {pair.service}" if with_service else "",
+            f" through {', '.join(verdict.via[:MAX_NAMED_PATHS])}" if verdict.via else "",
+            f" and {len(verdict.via) - MAX_NAMED_PATHS} more paths" if verdict.via[MAX_NAMED_PATHS:] else "",
+            " for only some backends or ECMP next hops" if verdict.is_partial else caveat,
+            f": {verdict.reason}" if verdict.reason else "",
+        )
+    )

@@ -74,16 +74,22 @@ class Packet:
         )
 
 
-def packet(sender: Spot, receiver: Spot, service: Service, topology: Topology, *, is_answer: bool = False, hop: Door | str | None = None) -> Packet:
+def packet(
+    sender: Spot, receiver: Spot, service: Service, topology: Topology, *, is_answer: bool = False, hop: Door | str | None = None
+) -> Packet:
     """Return a first packet or reply. C(hop) selects the gateway for an outside sender, or the destination MAC address for a NIC. Raises Unsendable."""
     door, mac = (hop, None) if isinstance(hop, Door) else (None, hop)
     if not (sender.port or door) and (transit := topology.transit_between(sender.address, receiver.address)):
         return Packet(transit.port.name, transit.port.mac, transit.beside.mac, sender.address, receiver.address, service, is_answer)
-    inport, source_mac, target_mac = _from_port(sender.port, sender, receiver, topology, mac) if sender.port else _from_outside(receiver, topology, door)
+    inport, source_mac, target_mac = (
+        _from_port(sender.port, sender, receiver, topology, mac) if sender.port else _from_outside(receiver, topology, door)
+    )
     return Packet(inport, source_mac, target_mac, sender.address, receiver.address, service, is_answer)
 
 
-def resolved_packets(solicitation: Solicitation, sender: Spot, receiver: Spot, service: Service, topology: Topology, *, is_answer: bool) -> list[Packet]:
+def resolved_packets(
+    solicitation: Solicitation, sender: Spot, receiver: Spot, service: Service, topology: Topology, *, is_answer: bool
+) -> list[Packet]:
     """Return the packet that leaves the router after ARP or ND resolution, for each NIC that may reply."""
     if solicitation.port not in topology.entrances:
         return []
@@ -92,7 +98,11 @@ def resolved_packets(solicitation: Solicitation, sender: Spot, receiver: Spot, s
     hop = receiver.address if hop.is_unspecified else hop
     owner = receiver.port
     nics = [owner] if owner and hop in topology.unlisted(owner) else [*topology.holders.get(hop, ()), *topology.sharers.get(hop, ())]
-    return [Packet(entrance.name, router.mac, nic.mac, sender.address, receiver.address, service, is_answer) for nic in nics if nic.switch == entrance.switch]
+    return [
+        Packet(entrance.name, router.mac, nic.mac, sender.address, receiver.address, service, is_answer)
+        for nic in nics
+        if nic.switch == entrance.switch
+    ]
 
 
 def _from_port(port: Port, sender: Spot, receiver: Spot, topology: Topology, mac: str | None) -> tuple[str, str | None, str]:

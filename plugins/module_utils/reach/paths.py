@@ -47,22 +47,34 @@ def indirect_paths(target: Spot, service: Service, topology: Topology) -> list[P
         paths += _translated_paths([*own, *_routed_prefixes(target, topology)], service, topology)
     other_gateways = [
         replace(path, label=f"{path.label} on router {door.router.name}", hop=door)
-        for path in (Path(str(target.address), target.address, service), *paths) for door in topology.doors_to(path.address)[1:]
+        for path in (Path(str(target.address), target.address, service), *paths)
+        for door in topology.doors_to(path.address)[1:]
     ]
     return [*paths, *other_gateways]
 
 
 def published_services(target: Spot, topology: Topology) -> list[Service]:
     """Return the target's ports that are backends of a forward or load balancer."""
-    return list(dict.fromkeys(Service(each.protocol, port or each.port) for each in topology.listeners if each.port
-                              for address, port in each.backends if address == target.address))
+    return list(
+        dict.fromkeys(
+            Service(each.protocol, port or each.port)
+            for each in topology.listeners
+            if each.port
+            for address, port in each.backends
+            if address == target.address
+        )
+    )
 
 
 def other_addresses(end: Spot, ports: list[Port | None], topology: Topology) -> dict[Address, str]:
     """Return a label for each shared or SLAAC address of a NIC and for samples of its routed prefixes, chosen with the ACLs of C(ports)."""
     if not end.port:
         return {}
-    labels = {address: f"routed prefix {prefix}" for prefix in _routed_prefixes(end, topology) for address in prefix_samples(prefix, ports, topology)}
+    labels = {
+        address: f"routed prefix {prefix}"
+        for prefix in _routed_prefixes(end, topology)
+        for address in prefix_samples(prefix, ports, topology)
+    }
     labels.update({address: f"shared address {address}" for address in end.port.shared})
     labels.update({address: f"SLAAC address {address}" for address in topology.slaac(end.port)})
     return {address: label for address, label in labels.items() if address.version == end.address.version and address != end.address}
@@ -113,5 +125,6 @@ def _listen_service(listener: Listener, prefix: Prefix, service: Service) -> Ser
     """Return the service that the listener maps to C(service) on an address in C(prefix), if there is one."""
     outer = Service(listener.protocol, listener.port) if listener.port else service
     matches = outer.protocol == service.protocol and any(
-        (port or outer.port) == service.port and address in prefix for address, port in listener.backends)
+        (port or outer.port) == service.port and address in prefix for address, port in listener.backends
+    )
     return outer if matches else None

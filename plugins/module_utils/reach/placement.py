@@ -56,8 +56,10 @@ class Placement:
         hosts = list(filter(None, map(self.host, stops)))
         for one, other in zip(hosts, hosts[1:]):
             if one.zones != other.zones and not one.zones & other.zones:
-                yield Obstacle(f"there is no tunnel between {one.name} and {other.name}: they have no transport zone in common",
-                               "Add the same zone to the transport_zones setting of both chassis.")
+                yield Obstacle(
+                    f"there is no tunnel between {one.name} and {other.name}: they have no transport zone in common",
+                    "Add the same zone to the transport_zones setting of both chassis.",
+                )
 
     def _of_port(self, port: Port) -> Iterator[Obstacle]:
         """Yield an obstacle if the port is down. ovn-controller marks a port up once its flows are installed."""
@@ -67,25 +69,35 @@ class Placement:
     def _of_gateway(self, door: Door) -> Iterator[Obstacle]:
         host, uplink = self.host(door), door.port.network
         if host is None and door.name in self.bindings:
-            yield Obstacle(f"no chassis is the gateway of router {door.router.name}",
-                           "Run the site playbook to assign gateway chassis and start ovn-controller on them. "
-                           "With several gateways, also check that firewalls allow the tunnels (UDP port 6081).")
+            yield Obstacle(
+                f"no chassis is the gateway of router {door.router.name}",
+                "Run the site playbook to assign gateway chassis and start ovn-controller on them. "
+                "With several gateways, also check that firewalls allow the tunnels (UDP port 6081).",
+            )
         elif host and uplink not in host.uplinks:
-            yield Obstacle(f"the gateway {host.name} has no bridge mapping for uplink {uplink}", "Run the site playbook for the gateway host.")
+            yield Obstacle(
+                f"the gateway {host.name} has no bridge mapping for uplink {uplink}", "Run the site playbook for the gateway host."
+            )
 
 
 def placement(tables: Mapping[str, list[dict]]) -> Placement:
     """Build a Placement from the rows of the tables in COLUMNS."""
     encaps = {row["_uuid"]: (row["type"], row["ip"]) for row in tables["Encap"]}
     chassis = {
-        row["_uuid"]: Chassis(row["name"], tuple(sorted(encaps[each] for each in row["encaps"])), _mapped(row), frozenset(row["transport_zones"]))
+        row["_uuid"]: Chassis(
+            row["name"], tuple(sorted(encaps[each] for each in row["encaps"])), _mapped(row), frozenset(row["transport_zones"])
+        )
         for row in sorted(tables["Chassis"], key=lambda row: row["name"])
     }
     named = {each.name: each for each in chassis.values()}
-    return Placement(tuple(chassis.values()), {
-        row["logical_port"]: named.get(activated_chassis(row["options"])) or next(map(chassis.get, attached_chassis(row)), None)
-        for row in tables["Port_Binding"]
-    }, frozenset(row["logical_port"] for row in tables["Port_Binding"] if active_additional_chassis(row)))
+    return Placement(
+        tuple(chassis.values()),
+        {
+            row["logical_port"]: named.get(activated_chassis(row["options"])) or next(map(chassis.get, attached_chassis(row)), None)
+            for row in tables["Port_Binding"]
+        },
+        frozenset(row["logical_port"] for row in tables["Port_Binding"] if active_additional_chassis(row)),
+    )
 
 
 def activated_chassis(options: Mapping[str, str]) -> str:

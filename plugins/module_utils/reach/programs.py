@@ -13,8 +13,14 @@ from ..ovsdb.endpoint import Endpoint, Tls
 from ..system.commands import find_program, spawn
 
 # The Debian package that provides each program.
-PACKAGES = {"ovn-trace": "ovn-common", "ovn-northd": "ovn-central", "ovsdb-server": "openvswitch-common", "ovsdb-client": "openvswitch-common",
-            "ovsdb-tool": "openvswitch-common", "ovn-nbctl": "ovn-common"}
+PACKAGES = {
+    "ovn-trace": "ovn-common",
+    "ovn-northd": "ovn-central",
+    "ovsdb-server": "openvswitch-common",
+    "ovsdb-client": "openvswitch-common",
+    "ovsdb-tool": "openvswitch-common",
+    "ovn-nbctl": "ovn-common",
+}
 PATIENCE = 120
 
 

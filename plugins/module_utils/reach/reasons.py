@@ -26,13 +26,24 @@ REFUSED = {"drop": "drops", "reject": "rejects"}
 NOBODY = ("no port in the network has the destination address", "Check that the destination address is assigned to a NIC.")
 # The drop reason and remedy for each pipeline stage, by stage name suffix (ovn-northd(8), Logical Flow Table Structure).
 STAGES = {
-    ("port_sec",): ("port security does not allow the source or destination address", "Set the address that the instance uses in the NIC's options."),
-    ("ip_routing", "ip_routing_ecmp"): ("the router has no route to the destination", "Add an uplink, a peering or a route to the network."),
+    ("port_sec",): (
+        "port security does not allow the source or destination address",
+        "Set the address that the instance uses in the NIC's options.",
+    ),
+    ("ip_routing", "ip_routing_ecmp"): (
+        "the router has no route to the destination",
+        "Add an uplink, a peering or a route to the network.",
+    ),
     ("policy", "policy_ecmp"): ("a router policy drops the packet", "List the policies with ovn-nbctl lr-policy-list ROUTER."),
-    ("arp_resolve",): ("the router cannot resolve the destination MAC address", "Check that the destination IP address is assigned to a NIC."),
+    ("arp_resolve",): (
+        "the router cannot resolve the destination MAC address",
+        "Check that the destination IP address is assigned to a NIC.",
+    ),
     ("l2_lkup", "l2_unknown"): NOBODY,
-    ("admission", "ip_input"): ("the router does not accept the packet",
-                                "Check that a forward or a load balancer listens on the destination address and port."),
+    ("admission", "ip_input"): (
+        "the router does not accept the packet",
+        "Check that a forward or a load balancer listens on the destination address and port.",
+    ),
 }
 NO_WAY = "Peer the networks, or expose the target with a forward or a load balancer."
 DRIFT_REMEDY = "Run the drift playbook to check for manual changes to the database."
@@ -52,8 +63,11 @@ class Obstacle(NamedTuple):
     flow: Flow | None = None
 
 
-OTHER_SITE = Obstacle("this site allows the connection, but the ACLs and ports of the other site cannot be checked",
-                      "Test the connection from an instance.", caveat=UNDECIDED)
+OTHER_SITE = Obstacle(
+    "this site allows the connection, but the ACLs and ports of the other site cannot be checked",
+    "Test the connection from an instance.",
+    caveat=UNDECIDED,
+)
 
 
 @dataclass(frozen=True)
@@ -77,15 +91,20 @@ class Reasons:
         if trace.outputs:
             return self._astray(trace.outputs, target)
         if trace.last is None:
-            return Obstacle("no logical flow matches the packet", "Check that ovn-northd is running, for example with the status playbook.",
-                            caveat=UNDECIDED)
+            return Obstacle(
+                "no logical flow matches the packet",
+                "Check that ovn-northd is running, for example with the status playbook.",
+                caveat=UNDECIDED,
+            )
         if trace.solicitation:  # the last flows belong to the router's flooded ARP or ND request, not to the traced packet
             return Obstacle(*NOBODY)
         if "_acl" in trace.last.stage and trace.acl:
             return self._refused(trace.acl)._replace(is_policy=True, flow=trace.acl)
         if trace.last.stage == "lr_in_policy" and RETURNS_TO_UPLINK.match(trace.last.match):
             return Obstacle(*STAGES["admission", "ip_input"])
-        said, remedy = next((words for ends, words in STAGES.items() if trace.last.stage.endswith(ends)), ("the packet is dropped", DRIFT_REMEDY))
+        said, remedy = next(
+            (words for ends, words in STAGES.items() if trace.last.stage.endswith(ends)), ("the packet is dropped", DRIFT_REMEDY)
+        )
         is_policy = trace.last.stage == "lr_in_policy"
         return Obstacle(f"{said} (in {trace.last.stage}, {trace.last.match})", remedy, is_policy, flow=trace.last if is_policy else None)
 
@@ -99,7 +118,9 @@ class Reasons:
         left = [port for port, kind in outputs if kind == LOCALNET]
         if left:
             uplink = self.topology.ports.get(left[0])
-            return Obstacle(f"the packet leaves through uplink {uplink.network if uplink else left[0]}: OVN has no internal route to {target}", NO_WAY)
+            return Obstacle(
+                f"the packet leaves through uplink {uplink.network if uplink else left[0]}: OVN has no internal route to {target}", NO_WAY
+            )
         names = [str(self.topology.ports.get(port, port)) for port, _kind in outputs]
         return Obstacle(f"the packet is delivered to {', '.join(names)} instead", "Check for a duplicate address or a conflicting route.")
 
@@ -109,10 +130,20 @@ class Reasons:
             return Obstacle(f"an ACL blocks the packet ({flow.match})", DRIFT_REMEDY)
         does, marks = REFUSED.get(row["action"], "blocks"), row["external_ids"]
         if NIC_MARK in marks:
-            owner, direction = self.topology.ports.get(marks[NIC_MARK]) or marks[NIC_MARK], "egress" if "inport" in row["match"] else "ingress"
-            return Obstacle(f"no ACL rule of {owner} allows the packet, so the default action {does} it",
-                            f"Add an {direction} allow rule to an ACL of {owner}.")
+            owner, direction = (
+                self.topology.ports.get(marks[NIC_MARK]) or marks[NIC_MARK],
+                "egress" if "inport" in row["match"] else "ingress",
+            )
+            return Obstacle(
+                f"no ACL rule of {owner} allows the packet, so the default action {does} it",
+                f"Add an {direction} allow rule to an ACL of {owner}.",
+            )
         if marks.get(ACL_MARK) in self.topology.acls:
-            return Obstacle(f"ACL {self.topology.acls[marks[ACL_MARK]]} {does} the packet: {row['match']}",
-                            "Make the blocking ACL rule more specific, because it takes precedence over the allow rules.")
-        return Obstacle(f"an ACL {does} the packet: {row['name'] or row['match']}", "Change the blocking ACL, or add an allow rule with a higher priority.")
+            return Obstacle(
+                f"ACL {self.topology.acls[marks[ACL_MARK]]} {does} the packet: {row['match']}",
+                "Make the blocking ACL rule more specific, because it takes precedence over the allow rules.",
+            )
+        return Obstacle(
+            f"an ACL {does} the packet: {row['name'] or row['match']}",
+            "Change the blocking ACL, or add an allow rule with a higher priority.",
+        )

@@ -42,15 +42,19 @@ class ReplyCheck:
         if not (doors and self.request.source):
             return None
         outer = address_and_port(self.request.source)[0]
-        listener = next((each for each in doors[0].router.listeners if each.address == outer and each.port in (None, service.client_port)), None)
+        listener = next(
+            (each for each in doors[0].router.listeners if each.address == outer and each.port in (None, service.client_port)), None
+        )
 
         def reply(to: Service) -> Trace:
             return self.tracers.follow(packet(Spot(target.address), Spot(outer), to, self.topology, is_answer=True, hop=doors[0]), FIRST)[0]
 
         if not listener or not reply(service).skips_unsnat or reply(Service(ICMP)).has_common_zone:
             return None
-        return Obstacle(f"{listener.kind} {outer} captures {service.protocol} replies to that NAT address",
-                        "Run the site playbook to update the forward. If the problem remains, use another address as the NAT source.")
+        return Obstacle(
+            f"{listener.kind} {outer} captures {service.protocol} replies to that NAT address",
+            "Run the site playbook to update the forward. If the problem remains, use another address as the NAT source.",
+        )
 
     def _replies(self, source: Spot, target: Spot, service: Service) -> Iterator[Packet]:
         """Yield the reply as the receiving NIC sends it, and as the router passes it to the sending NIC."""
@@ -83,13 +87,19 @@ class ReplyCheck:
             if pipeline.is_tracked:
                 is_established = pipeline.port in committed
                 if not is_established and reply.service.protocol != "udp":
-                    return Obstacle(f"connection tracking at {port} drops it as invalid, because the request was not tracked", USE_ALLOW, is_policy=True)
+                    return Obstacle(
+                        f"connection tracking at {port} drops it as invalid, because the request was not tracked", USE_ALLOW, is_policy=True
+                    )
             elif source.port == port and any(flow.stage == "ls_in_lb" for flow in self.request.flows):
-                return Obstacle(f"it bypasses connection tracking at {port}, so the listen address is not restored", USE_ALLOW, is_policy=True)
+                return Obstacle(
+                    f"it bypasses connection tracking at {port}, so the listen address is not restored", USE_ALLOW, is_policy=True
+                )
             elif source.port == port:
                 is_established = False
             if not is_established and blocked_at == index:
                 return self.reasons.of(unknown, source)._replace(remedy=USE_ALLOW)
             if not is_established and blocked_at == 0:
-                return Obstacle(f"its connection is tracked at one end but not at {port}, which ovn-trace cannot simulate", USE_ALLOW, caveat=UNDECIDED)
+                return Obstacle(
+                    f"its connection is tracked at one end but not at {port}, which ovn-trace cannot simulate", USE_ALLOW, caveat=UNDECIDED
+                )
         return None

@@ -87,13 +87,15 @@ class Signatures:
         sets = [index for index in range(1, len(parts), 2) if self._mentioned(parts[index])]
         is_union = len(sets) == 1 and not NEGATION.search(match)
         for index in sets:
-            self.add_set((context, index, actions, (*parts[:index], *parts[index + 1:]) if is_union else match), parts[index])
+            self.add_set((context, index, actions, (*parts[:index], *parts[index + 1 :]) if is_union else match), parts[index])
 
     def result(self) -> dict[str, Hashable]:
         """Return the signature of each port."""
         bounds = sorted(self._bounds)
-        return {port: (frozenset(facts), tuple(tuple(self._comparisons(number, bounds)) for number in self._numbers[port]))
-                for port, facts in self._facts.items()}
+        return {
+            port: (frozenset(facts), tuple(tuple(self._comparisons(number, bounds)) for number in self._numbers[port]))
+            for port, facts in self._facts.items()
+        }
 
     def _add_template(self, context: Hashable, text: str) -> bool:
         """Add a record with placeholders for the identifiers of its port. Return false instead if it names several ports."""

@@ -61,7 +61,9 @@ class Survey:
         """Resolve the names in expectations. Raises InvalidInput for unknown ones, unless C(partly) is set."""
         return read_expectations(given, EndpointResolver(self.topology), partly=partly) if given else []
 
-    def evaluate(self, given: list[dict], *, ignore_down: bool = False, partly: bool = False, before: Sequence[Finding] = ()) -> list[Finding]:
+    def evaluate(
+        self, given: list[dict], *, ignore_down: bool = False, partly: bool = False, before: Sequence[Finding] = ()
+    ) -> list[Finding]:
         """Resolve and evaluate expectations. C(before) has earlier results to compare with.
 
         Equivalent ports share their traces. If the traces depend on something that the classes ignored, the classes are divided further.
@@ -76,14 +78,18 @@ class Survey:
                 verdicts.update(self.verdicts(missing, ignore_down=ignore_down, log=log))
 
         while True:
-            evaluations = [Evaluation(each, self.topology, classes, verdicts, before[index].outcomes if before else None)
-                           for index, each in enumerate(expectations)]
+            evaluations = [
+                Evaluation(each, self.topology, classes, verdicts, before[index].outcomes if before else None)
+                for index, each in enumerate(expectations)
+            ]
             trace(pair for each in evaluations for pair in each.representatives())
             trace(pair for each in evaluations for pair in each.examples())
             if equivalence and (entered := equivalence.scope(log.inports) - scope):
                 scope |= entered
                 classes = equivalence.classes(scope)
-            elif unreliable := {classes[port] for port in log.located.union(*(each.misclassified() for each in evaluations)) if port in classes}:
+            elif unreliable := {
+                classes[port] for port in log.located.union(*(each.misclassified() for each in evaluations)) if port in classes
+            }:
                 classes = {port: number for port, number in classes.items() if number not in unreliable}
             else:
                 return [each.finding() for each in evaluations]
@@ -94,7 +100,9 @@ class Survey:
         if all(len(group.sources) * len(group.targets) <= MAX_EXHAUSTIVE for group in groups):
             return None, set()
         PROGRESS.begin("finding equivalent ports")
-        found = Equivalence(_read(self.connection.southbound, FLOWS), _read(self.connection.northbound, ACLS)["ACL"], self.topology, self.placement)
+        found = Equivalence(
+            _read(self.connection.southbound, FLOWS), _read(self.connection.northbound, ACLS)["ACL"], self.topology, self.placement
+        )
         return found, found.scope(end.port.name for group in groups for end in (*group.sources, *group.targets) if end.port)
 
     def verdicts(self, pairs: list[Pair], *, ignore_down: bool = False, log: TraceLog | None = None) -> dict[Pair, Verdict]:
@@ -104,7 +112,9 @@ class Survey:
         reasons = Reasons(self.topology, lambda: _read(self.connection.northbound, ACLS)["ACL"])
         log = log or TraceLog()
         evaluator = VerdictEvaluator(self.topology, reasons, self.placement, ignore_down, bool(stateless), log)
-        tracers = partial(Tracers, current_endpoints(self.connection.southbound()), self.connection.tls, self.topology, log, self._lead(pairs))
+        tracers = partial(
+            Tracers, current_endpoints(self.connection.southbound()), self.connection.tls, self.topology, log, self._lead(pairs)
+        )
         parts = min(1 + len(pairs) // SHARE, os.cpu_count() or 1, MOST_TRACERS)
         PROGRESS.begin("tracing connections", len(pairs))
         with ThreadPoolExecutor(parts) as several:
@@ -113,7 +123,9 @@ class Survey:
 
     def _lead(self, pairs: list[Pair]) -> int:
         """Return the leading states of a Tracer. They pay off if loading the flows dominates, and no packet is flooded to all ports."""
-        if len(pairs) * PORTS_PER_CONNECTION > len(self.topology.ports) or any(pair.via and pair.via.address.is_multicast for pair in pairs):
+        if len(pairs) * PORTS_PER_CONNECTION > len(self.topology.ports) or any(
+            pair.via and pair.via.address.is_multicast for pair in pairs
+        ):
             return 0
         return min(LEAD + LEAD_PER_CONNECTION * len(pairs), STATES)
 
@@ -121,7 +133,10 @@ class Survey:
 def _read(opened: Callable[[], Session], wanted: Mapping[str, list[str]]) -> dict[str, list[dict]]:
     """Read columns by table. A table that the schema lacks is returned empty, and a column that it lacks is omitted."""
     with READING, opened() as session:
-        there = {table: [name for name in columns if name == "_uuid" or session.schema.column(table, name)]
-                 for table, columns in wanted.items() if table in session.schema.tables}
+        there = {
+            table: [name for name in columns if name == "_uuid" or session.schema.column(table, name)]
+            for table, columns in wanted.items()
+            if table in session.schema.tables
+        }
         found = dict(zip(there, session.read([op.select(table, [], columns) for table, columns in there.items()])))
     return {table: found.get(table, []) for table in wanted}

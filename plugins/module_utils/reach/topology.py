@@ -21,7 +21,18 @@ from .trace import LOCALNET
 # The northbound columns to read, by table.
 COLUMNS = {
     "Logical_Switch": ["_uuid", "name", "ports", "load_balancer", "load_balancer_group", "external_ids"],
-    "Logical_Switch_Port": ["_uuid", "name", "type", "addresses", "dynamic_addresses", "options", "up", "enabled", "port_security", "external_ids"],
+    "Logical_Switch_Port": [
+        "_uuid",
+        "name",
+        "type",
+        "addresses",
+        "dynamic_addresses",
+        "options",
+        "up",
+        "enabled",
+        "port_security",
+        "external_ids",
+    ],
     "Logical_Router": ["_uuid", "name", "ports", "nat", "static_routes", "load_balancer", "load_balancer_group"],
     "Logical_Router_Static_Route": ["_uuid", "ip_prefix", "nexthop", "policy"],
     "Logical_Router_Port": ["_uuid", "name", "mac", "networks", "peer"],
@@ -75,7 +86,10 @@ class Port:
         entries = [list(_read(ipaddress.ip_interface, entry.replace(",", " ").split())) for entry in self.security]
         return not (entries and all(entries)) or any(
             address in (each.ip, self.link_local) or (each.ip == each.network.network_address and address in each.network)
-            for entry in entries for each in entry if each.version == address.version)
+            for entry in entries
+            for each in entry
+            if each.version == address.version
+        )
 
     def __str__(self) -> str:
         return f"{self.instance} {self.device}" if self.instance else self.name
@@ -150,7 +164,9 @@ class Door:
 
     def is_routable(self, address: Address) -> bool:
         """Return whether the outside can have a route to an internal address: it is not behind SNAT, and the uplink has its address family."""
-        families = {each.version for each in self.beside.interfaces} | {prefix.version for prefix, _hop in self.router.routes if not prefix.prefixlen}
+        families = {each.version for each in self.beside.interfaces} | {
+            prefix.version for prefix, _hop in self.router.routes if not prefix.prefixlen
+        }
         return address.version in families and not self.router.hides(address)
 
     def leads_to(self, address: Address) -> bool:
@@ -222,8 +238,12 @@ class Topology:
     @cached_property
     def doors(self) -> list[Door]:
         routers = {port.name: router for router in self.routers for port in router.ports}
-        return [Door(port, beside, routers[beside.name]) for _name, port in sorted(self.ports.items()) if port.kind == LOCALNET
-                for beside in self.gateways.get(port.switch, ())]
+        return [
+            Door(port, beside, routers[beside.name])
+            for _name, port in sorted(self.ports.items())
+            if port.kind == LOCALNET
+            for beside in self.gateways.get(port.switch, ())
+        ]
 
     @cached_property
     def _doors_between(self) -> dict[frozenset[str], Door]:
@@ -236,7 +256,9 @@ class Topology:
     @cached_property
     def listeners(self) -> list[Listener]:
         """The listeners of all routers and switches."""
-        return list(dict.fromkeys(each for some in (*(router.listeners for router in self.routers), *self.balancing.values()) for each in some))
+        return list(
+            dict.fromkeys(each for some in (*(router.listeners for router in self.routers), *self.balancing.values()) for each in some)
+        )
 
     @cached_property
     def routed(self) -> dict[Address, list[Prefix]]:
@@ -261,8 +283,10 @@ class Topology:
 
     def _routes_inward(self, door: Door, address: Address) -> bool:
         """Return whether a gateway has a static route to the address that the outside can be assumed to use."""
-        return any(prefix.prefixlen and address in prefix and not door.beside.is_on_link(hop) and not self._is_private(address)
-                   for prefix, hop in door.router.routes)
+        return any(
+            prefix.prefixlen and address in prefix and not door.beside.is_on_link(hop) and not self._is_private(address)
+            for prefix, hop in door.router.routes
+        )
 
     def _is_private(self, address: Address) -> bool:
         return any(address in prefix for prefix in self._private_prefixes)
@@ -271,18 +295,33 @@ class Topology:
     def _private_prefixes(self) -> list[Prefix]:
         """The subnets behind SNAT or in a network without an uplink, and the internal routes of the NICs in them. The outside has no route to these."""
         hidden = [prefix for router in self.routers for prefix in router.hidden if prefix.prefixlen]
-        hidden += [each.network for switch, name in self.switches.items() if f"network {name}" in self.intents
-                   and json.loads(self.intents[f"network {name}"]).get("network") in (None, "none")
-                   for router in self.gateways.get(switch, ()) for each in router.interfaces]
-        internal = [text for hop in self.routed if hop in self.holders and any(hop in prefix for prefix in hidden)
-                    for port in self.holders[hop] for text in json.loads(port.intent or "{}").get(f"ipv{hop.version}_routes") or ()]
+        hidden += [
+            each.network
+            for switch, name in self.switches.items()
+            if f"network {name}" in self.intents and json.loads(self.intents[f"network {name}"]).get("network") in (None, "none")
+            for router in self.gateways.get(switch, ())
+            for each in router.interfaces
+        ]
+        internal = [
+            text
+            for hop in self.routed
+            if hop in self.holders and any(hop in prefix for prefix in hidden)
+            for port in self.holders[hop]
+            for text in json.loads(port.intent or "{}").get(f"ipv{hop.version}_routes") or ()
+        ]
         return [*hidden, *_read(_prefix, internal)]
 
     @cached_property
     def _transits(self) -> list[Door]:
         """The ports of other sites, each with a local router on the same transit switch."""
-        return [Door(port, beside, router) for _name, port in sorted(self.ports.items()) if port.kind == REMOTE
-                for beside in self.gateways.get(port.switch, ()) for router in self.routers if beside in router.ports]
+        return [
+            Door(port, beside, router)
+            for _name, port in sorted(self.ports.items())
+            if port.kind == REMOTE
+            for beside in self.gateways.get(port.switch, ())
+            for router in self.routers
+            if beside in router.ports
+        ]
 
     def transit_between(self, source: Address, target: Address) -> Door | None:
         """Return the transit switch port through which an address of another site sends to a local address, if there is one."""
@@ -310,13 +349,17 @@ class Topology:
 
     def routed_ports(self, address: Address) -> list[Port]:
         """Return the instance ports to which a static route sends the address."""
-        return [port for hop in self.routed for port in self.holders.get(hop, ()) if port.kind == NORMAL and self.is_routed_to(address, port)]
+        return [
+            port for hop in self.routed for port in self.holders.get(hop, ()) if port.kind == NORMAL and self.is_routed_to(address, port)
+        ]
 
     def slaac(self, port: Port) -> list[Address]:
         """Return the addresses that a NIC configures by SLAAC in addition to its assigned ones."""
         if not (port.instance and port.mac) or port.network in self._stateful_networks:
             return []
-        subnets = [each.network for router in self.gateways.get(port.switch, ()) for each in router.interfaces if each.network.prefixlen == 64]
+        subnets = [
+            each.network for router in self.gateways.get(port.switch, ()) for each in router.interfaces if each.network.prefixlen == 64
+        ]
         return [address for subnet in subnets if (address := eui64(port.mac, subnet)) not in port.addresses]
 
     @cached_property
@@ -346,7 +389,11 @@ class Topology:
 
     def switch_backends(self, switch: str, address: Address, protocol: str, port: int | None) -> tuple[tuple[Address, int | None], ...]:
         """Return the backends among which a switch balances a connection. A VIP with a port takes precedence over one without."""
-        found = {each.port: each.backends for each in self.balancing.get(switch, ()) if each.address == address and each.protocol in ("", protocol)}
+        found = {
+            each.port: each.backends
+            for each in self.balancing.get(switch, ())
+            if each.address == address and each.protocol in ("", protocol)
+        }
         return found.get(port) or found.get(None, ())
 
     def next_hop(self, port: Port, source: Address, target: Address, owner: Port | None) -> str | None:
@@ -361,11 +408,18 @@ class Topology:
 
 def read_topology(tables: Mapping[str, list[dict]]) -> Topology:
     """Build a Topology from the rows of the tables in COLUMNS."""
-    router_ports = {row["name"]: RouterPort(row["name"], row["mac"], tuple(_read(ipaddress.ip_interface, sorted(row["networks"]))), row["peer"])
-                    for row in tables["Logical_Router_Port"]}
-    switch_ports = {row["_uuid"]: row for row in tables["Logical_Switch_Port"] if not (row["type"] == "external" and row["name"].endswith(WITNESS_PORT))}
-    acls = {row["external_ids"][ACL_MARK]: entry["name"] for row in tables["Port_Group"]
-            if (entry := _entry(row, "network_acls", NAMED)) and ACL_MARK in row["external_ids"]}
+    router_ports = {
+        row["name"]: RouterPort(row["name"], row["mac"], tuple(_read(ipaddress.ip_interface, sorted(row["networks"]))), row["peer"])
+        for row in tables["Logical_Router_Port"]
+    }
+    switch_ports = {
+        row["_uuid"]: row for row in tables["Logical_Switch_Port"] if not (row["type"] == "external" and row["name"].endswith(WITNESS_PORT))
+    }
+    acls = {
+        row["external_ids"][ACL_MARK]: entry["name"]
+        for row in tables["Port_Group"]
+        if (entry := _entry(row, "network_acls", NAMED)) and ACL_MARK in row["external_ids"]
+    }
     members = _members(tables["Port_Group"], acls)
     balancers = _balancers(tables)
     routers = _routers(tables, {row["_uuid"]: router_ports[row["name"]] for row in tables["Logical_Router_Port"]}, balancers)
@@ -375,7 +429,9 @@ def read_topology(tables: Mapping[str, list[dict]]) -> Topology:
         found.groups[row["name"]] = sorted(switch_ports[each]["name"] for each in row["ports"] if each in switch_ports)
     found.intents.update(_intents(tables))
     found.published = {(each.address, each.protocol, each.port): each for each in _published(tables["Load_Balancer"], balancers)}
-    marks = (row["external_ids"].get(LISTENER_MARK, "") for row in tables["Load_Balancer"] if not _entry(row, "network_forwards", PUBLISHED))
+    marks = (
+        row["external_ids"].get(LISTENER_MARK, "") for row in tables["Load_Balancer"] if not _entry(row, "network_forwards", PUBLISHED)
+    )
     found.listen_addresses.update(_read(ipaddress.ip_address, (each.rpartition("/")[2] for each in marks)))
     for switch in tables["Logical_Switch"]:
         network = (_entry(switch, "networks", NAMED) or switch)["name"]
@@ -397,9 +453,16 @@ def _balancers(tables: Mapping[str, list[dict]]) -> dict[str, list[Listener]]:
     """Return the listeners of each load balancer and load balancer group, by UUID."""
     found = {
         row["_uuid"]: [
-            Listener(_kind(row, "load balancer"), address, tuple(_read(address_and_port, map(str.strip, backends.split(",")))),
-                     (row["protocol"] or "tcp") if port else "", port, bool(row["health_check"]))
-            for vip, backends in sorted(row["vips"].items()) for address, port in _read(address_and_port, [vip])
+            Listener(
+                _kind(row, "load balancer"),
+                address,
+                tuple(_read(address_and_port, map(str.strip, backends.split(",")))),
+                (row["protocol"] or "tcp") if port else "",
+                port,
+                bool(row["health_check"]),
+            )
+            for vip, backends in sorted(row["vips"].items())
+            for address, port in _read(address_and_port, [vip])
         ]
         for row in tables["Load_Balancer"]
     }
@@ -408,9 +471,13 @@ def _balancers(tables: Mapping[str, list[dict]]) -> dict[str, list[Listener]]:
 
 def _published(rows: Iterable[dict], balancers: Mapping[str, list[Listener]]) -> list[Listener]:
     """Return the DNAT rules that hosts have for published ports."""
-    return [Listener("published port", address, ((vip.address, vip.port),), vip.protocol, vip.port, host=forward["host"])
-            for row in rows if (forward := _entry(row, "network_forwards", PUBLISHED))
-            for address in _read(ipaddress.ip_address, [forward["listen_address"]]) for vip in balancers[row["_uuid"]]]
+    return [
+        Listener("published port", address, ((vip.address, vip.port),), vip.protocol, vip.port, host=forward["host"])
+        for row in rows
+        if (forward := _entry(row, "network_forwards", PUBLISHED))
+        for address in _read(ipaddress.ip_address, [forward["listen_address"]])
+        for vip in balancers[row["_uuid"]]
+    ]
 
 
 def _attached(row: dict, balancers: Mapping[str, list[Listener]]) -> list[Listener]:
@@ -419,9 +486,14 @@ def _attached(row: dict, balancers: Mapping[str, list[Listener]]) -> list[Listen
 
 def _dnat_listeners(nats: Iterable[dict]) -> list[Listener]:
     """Return a listener for each DNAT rule that changes the address. Proxy ARP uses rules that do not."""
-    return [Listener(_kind(row, "NAT rule"), outer, ((inner.ip, None),)) for row in nats if row["type"] != "snat"
-            for outer in _read(ipaddress.ip_address, [row["external_ip"]]) for inner in _read(ipaddress.ip_interface, [row["logical_ip"]])
-            if outer != inner.ip]
+    return [
+        Listener(_kind(row, "NAT rule"), outer, ((inner.ip, None),))
+        for row in nats
+        if row["type"] != "snat"
+        for outer in _read(ipaddress.ip_address, [row["external_ip"]])
+        for inner in _read(ipaddress.ip_interface, [row["logical_ip"]])
+        if outer != inner.ip
+    ]
 
 
 def _kind(row: dict, default: str) -> str:
@@ -429,8 +501,13 @@ def _kind(row: dict, default: str) -> str:
 
 
 def _routes(rows: Iterable[dict]) -> tuple[tuple[Prefix, Address], ...]:
-    return tuple((prefix, hop) for row in rows if row["policy"] != "src-ip"
-                 for prefix in _read(_prefix, [row["ip_prefix"]]) for hop in _read(ipaddress.ip_address, [row["nexthop"]]))
+    return tuple(
+        (prefix, hop)
+        for row in rows
+        if row["policy"] != "src-ip"
+        for prefix in _read(_prefix, [row["ip_prefix"]])
+        for hop in _read(ipaddress.ip_address, [row["nexthop"]])
+    )
 
 
 def _prefix(text: str) -> Prefix:
@@ -473,9 +550,19 @@ def _port(row: dict, switch: str, network: str, acls: frozenset[str]) -> Port:
     if row["type"] == LOCALNET:
         network = row["options"].get("network_name", network)
     return Port(
-        row["name"], row["type"], switch, network, mac, tuple(addresses), bool(row["up"]) and row["enabled"] is not False,
-        nic["instance"] if nic else None, (nic.get("name") or "eth0") if nic else "", acls,
-        row["external_ids"][CONFIG_MARK] if nic else "", row["options"].get("requested-chassis", ""), tuple(sorted(row["port_security"])),
+        row["name"],
+        row["type"],
+        switch,
+        network,
+        mac,
+        tuple(addresses),
+        bool(row["up"]) and row["enabled"] is not False,
+        nic["instance"] if nic else None,
+        (nic.get("name") or "eth0") if nic else "",
+        acls,
+        row["external_ids"][CONFIG_MARK] if nic else "",
+        row["options"].get("requested-chassis", ""),
+        tuple(sorted(row["port_security"])),
     )
 
 
@@ -500,7 +587,12 @@ def _routers(tables: Mapping[str, list[dict]], ports: Mapping[str, RouterPort], 
         hiding = (nat for nat in translations if nat["type"] == "snat" and NIC_MARK not in nat["external_ids"])
         hidden = tuple(_read(ipaddress.ip_network, (nat["logical_ip"] for nat in hiding)))
         static = _routes(routes[each] for each in sorted(row["static_routes"]) if each in routes)
-        snats = tuple((prefix, outer) for nat in translations if nat["type"] != "dnat"
-                      for prefix in _read(_prefix, [nat["logical_ip"]]) for outer in _read(ipaddress.ip_address, [nat["external_ip"]]))
+        snats = tuple(
+            (prefix, outer)
+            for nat in translations
+            if nat["type"] != "dnat"
+            for prefix in _read(_prefix, [nat["logical_ip"]])
+            for outer in _read(ipaddress.ip_address, [nat["external_ip"]])
+        )
         found.append(Router(row["name"], tuple(own), frozenset(answers), hidden, static, listeners, snats))
     return found

@@ -102,9 +102,16 @@ class Trace:
 
     def then(self, rest: Trace) -> Trace:
         """Return this trace continued by C(rest)."""
-        return replace(rest, path=self.path + rest.path, flows=self.flows + rest.flows, is_changed=self.is_changed or rest.is_changed,
-                       source=self.source or rest.source, targets=rest.targets or self.targets, resolved=rest.resolved or self.resolved,
-                       pipelines=self.pipelines + rest.pipelines)
+        return replace(
+            rest,
+            path=self.path + rest.path,
+            flows=self.flows + rest.flows,
+            is_changed=self.is_changed or rest.is_changed,
+            source=self.source or rest.source,
+            targets=rest.targets or self.targets,
+            resolved=rest.resolved or self.resolved,
+            pipelines=self.pipelines + rest.pipelines,
+        )
 
 
 def odds(text: str) -> int:
@@ -123,10 +130,15 @@ def read_trace(text: str) -> Trace:
     delivered = tuple(_outputs(summary))
     outputs = delivered or tuple((port, kind) for port, kind in _outputs(summary, SOLICITATIONS) if kind == LOCALNET)
     asking = None if outputs else ASKING.search(details)
-    solicitation = Solicitation(asking["port"], _way(details[:asking.start()])) if asking else None
-    learned = [Solicitation(each["port"], _way(details[:each.start()])) for each in LEARNED.finditer(details)]
-    return replace(_way(details), outputs=outputs, solicitation=solicitation, learned=learned[-1] if learned else None,
-                   ends_before_snat=bool(outputs) and not delivered)
+    solicitation = Solicitation(asking["port"], _way(details[: asking.start()])) if asking else None
+    learned = [Solicitation(each["port"], _way(details[: each.start()])) for each in LEARNED.finditer(details)]
+    return replace(
+        _way(details),
+        outputs=outputs,
+        solicitation=solicitation,
+        learned=learned[-1] if learned else None,
+        ends_before_snat=bool(outputs) and not delivered,
+    )
 
 
 def _way(details: str) -> Trace:
@@ -135,13 +147,21 @@ def _way(details: str) -> Trace:
     hidden, translated = HIDDEN.search(details), TRANSLATED.findall(details)
     parts = PIPELINE.split(f"\n{details}")
     return Trace(
-        (), flows[-1] if flows else None, rules[-1] if rules else None, bool(CHANGED.search(details)),
-        source=hidden["address"] if hidden else None, targets=tuple("".join(translated[-1]).split(",")) if translated else (),
-        next_hop=["", *NEXT_HOP.findall(details)][-1], resolved=["", *RESOLVED.findall(details)][-1],
-        skips_unsnat=any((flow.stage, flow.priority) == SKIP_UNSNAT for flow in flows), has_common_zone="_in_czone" in details,
+        (),
+        flows[-1] if flows else None,
+        rules[-1] if rules else None,
+        bool(CHANGED.search(details)),
+        source=hidden["address"] if hidden else None,
+        targets=tuple("".join(translated[-1]).split(",")) if translated else (),
+        next_hop=["", *NEXT_HOP.findall(details)][-1],
+        resolved=["", *RESOLVED.findall(details)][-1],
+        skips_unsnat=any((flow.stage, flow.priority) == SKIP_UNSNAT for flow in flows),
+        has_common_zone="_in_czone" in details,
         path=tuple(name for name, _same in groupby(ON_THE_WAY.findall(details))),
-        pipelines=tuple(Pipeline(port, "ct_next" in text or "ct_lb" in text, "ct_commit" in text or "(backends=" in text)
-                        for port, text in zip(parts[1::2], parts[2::2])),
+        pipelines=tuple(
+            Pipeline(port, "ct_next" in text or "ct_lb" in text, "ct_commit" in text or "(backends=" in text)
+            for port, text in zip(parts[1::2], parts[2::2])
+        ),
         flows=tuple(flow for flow in flows if flow.priority > 1 and flow.match != "1" and DECIDING.fullmatch(flow.stage)),
     )
 

@@ -117,8 +117,17 @@ class Tracer:
             folder = tempfile.mkdtemp(prefix="ovn-trace.")
             try:
                 socket, pid = Path(folder, "ctl"), Path(folder, "pid")
-                run(*self._command, "--detach", "--no-chdir", f"--unixctl={socket}", f"--pidfile={pid}",
-                    *[f"--ct={FIRST}"] * self._max_lead, *[f"--ct={self._state}"] * STATES, timeout=PATIENCE, left=UNTOUCHED)
+                run(
+                    *self._command,
+                    "--detach",
+                    "--no-chdir",
+                    f"--unixctl={socket}",
+                    f"--pidfile={pid}",
+                    *[f"--ct={FIRST}"] * self._max_lead,
+                    *[f"--ct={self._state}"] * STATES,
+                    timeout=PATIENCE,
+                    left=UNTOUCHED,
+                )
                 self._sweeper = Sweeper("/bin/sh", "-c", f"kill {int(pid.read_text(encoding='ascii'))}")
                 self._transport = Transport(Endpoint("unix", str(socket)), Tls(), time.monotonic() + PATIENCE)
             finally:

@@ -59,8 +59,10 @@ class Tracers(ExitStack):
             traces = self._traces(packet, state, secured=True)
             if not any(self._is_wrongly_dropped(packet, trace) for trace in traces):
                 return traces
-        return [trace if packet.is_flooded or self._is_accepted(packet, trace) else replace(trace, outputs=(), last=Flow(OUTPUT_CHECK, "1", 0))
-                for trace in self._traces(packet, state, secured=False)]
+        return [
+            trace if packet.is_flooded or self._is_accepted(packet, trace) else replace(trace, outputs=(), last=Flow(OUTPUT_CHECK, "1", 0))
+            for trace in self._traces(packet, state, secured=False)
+        ]
 
     def _may_hairpin(self, packet: Packet) -> bool:
         port, service = self._wiring.ports.get(packet.inport), packet.service
@@ -79,7 +81,11 @@ class Tracers(ExitStack):
         """Return whether the port security of the last port accepts the destination address."""
         port = self._wiring.ports.get(trace.pipelines[-1].port)
         targets = [address_and_port(each)[0] for each in trace.targets] or [packet.target]
-        return not port or port.kind != NORMAL or any(each.is_multicast or str(each) == "255.255.255.255" or port.permits(each) for each in targets)
+        return (
+            not port
+            or port.kind != NORMAL
+            or any(each.is_multicast or str(each) == "255.255.255.255" or port.permits(each) for each in targets)
+        )
 
     def _traces(self, packet: Packet, state: str, *, secured: bool) -> list[Trace]:
         with suppress(LeadUsedUp):
@@ -98,6 +104,10 @@ class Tracers(ExitStack):
         endpoints = [Endpoint("unix", copies.endpoint.removeprefix("unix:"))]
         with Session("OVN_Southbound", endpoints, option="sb_connection") as session:
             # OVN 22.03 has port security in its logical flows, which ovn-trace evaluates correctly.
-            unsecured = [op.update("Port_Binding", [], {"port_security": ["set", []]})] if session.schema.column("Port_Binding", "port_security") else []
+            unsecured = (
+                [op.update("Port_Binding", [], {"port_security": ["set", []]})]
+                if session.schema.column("Port_Binding", "port_security")
+                else []
+            )
             session.commit([*unsecured, op.update("Load_Balancer", [], {"vips": ["map", []]})])
         return endpoints

@@ -40,7 +40,12 @@ class Pair:
         """The connection with the addresses and the service that the source uses."""
         if not self.via:
             return self
-        return Pair(Spot(self.via.source or self.source.address, self.source.port), Spot(self.via.address, self.target.port), self.via.service, self.via)
+        return Pair(
+            Spot(self.via.source or self.source.address, self.source.port),
+            Spot(self.via.address, self.target.port),
+            self.via.service,
+            self.via,
+        )
 
     @property
     def is_bypass(self) -> bool:
@@ -130,16 +135,27 @@ class VerdictEvaluator:
         verdict = self._traced(Pair(source, pair.target if via else Spot(router), pair.service, via), tracer)
         gateway = self.placement.host(door)
         if gateway and gateway.name != published.host and not (verdict.obstacle or self.ignore_down):
-            verdict = replace(verdict, obstacle=Obstacle(
-                f"the port is published on {published.host}, but the network's active gateway is {gateway.name}",
-                f"Make {published.host} the active gateway, or publish the port on {gateway.name} too.", caveat=OUTAGE))
+            verdict = replace(
+                verdict,
+                obstacle=Obstacle(
+                    f"the port is published on {published.host}, but the network's active gateway is {gateway.name}",
+                    f"Make {published.host} the active gateway, or publish the port on {gateway.name} too.",
+                    caveat=OUTAGE,
+                ),
+            )
         return replace(verdict, path=(*outbound.path, f"host {published.host}", *verdict.path), stops=(*outbound.stops, *verdict.stops))
 
     def _traced(self, pair: Pair, tracer: Tracers) -> Verdict:
         """Combine all branches of the first packet. A direct connection needs every branch; one is enough to open an indirect path."""
         if self._has_unknown_sender(pair):
-            return Verdict(pair, Obstacle(f"{pair.source} is in the target's subnet, but no port has that address",
-                                          "Use the name of the sending instance or port.", caveat=UNDECIDED))
+            return Verdict(
+                pair,
+                Obstacle(
+                    f"{pair.source} is in the target's subnet, but no port has that address",
+                    "Use the name of the sending instance or port.",
+                    caveat=UNDECIDED,
+                ),
+            )
         try:
             traces = list(self._first_packets(pair.as_sent, tracer))
             verdicts = [self._with_untracked_reply(self._verdict(pair, trace), trace, tracer) for trace in traces]
@@ -159,12 +175,17 @@ class VerdictEvaluator:
         nic, service = pair.source.port, pair.service
         if not nic:
             return None
-        mapped, default = ({address for address, _port in self.topology.switch_backends(nic.switch, pair.target.address, service.protocol, port)}
-                           for port in (service.port, None))
+        mapped, default = (
+            {address for address, _port in self.topology.switch_backends(nic.switch, pair.target.address, service.protocol, port)}
+            for port in (service.port, None)
+        )
         if not default or pair.source.address not in mapped - default:
             return None
-        return Obstacle("OVN can drop a connection to the sender's own port of a forward that has another default target",
-                        "Connect to the instance's own address, or give that port another listen address.", caveat=UNDECIDED)
+        return Obstacle(
+            "OVN can drop a connection to the sender's own port of a forward that has another default target",
+            "Connect to the instance's own address, or give that port another listen address.",
+            caveat=UNDECIDED,
+        )
 
     def _has_unknown_sender(self, pair: Pair) -> bool:
         """Return whether the source is a neighbor of the target without a port, so that a trace from the uplink would prove nothing."""
@@ -190,8 +211,15 @@ class VerdictEvaluator:
             obstacle = self._missing_snat(pair.source, trace, doors[0])
         # Connection tracking reverses NAT for the reply, which ovn-trace cannot simulate.
         is_translated = trace.is_changed or (pair.via and pair.via.is_translated)
-        return Verdict(pair, obstacle, path, stops, trace.flows, bool(pair.target.port) and not (obstacle or is_translated or pair.is_bypass),
-                       uplink_source=str(_as_seen(pair.source, trace).address) if doors and pair.source.port else "")
+        return Verdict(
+            pair,
+            obstacle,
+            path,
+            stops,
+            trace.flows,
+            bool(pair.target.port) and not (obstacle or is_translated or pair.is_bypass),
+            uplink_source=str(_as_seen(pair.source, trace).address) if doors and pair.source.port else "",
+        )
 
     def _with_untracked_reply(self, verdict: Verdict, trace: Trace, tracer: Tracers) -> Verdict:
         """Return the verdict after checking the reply at the ports that do not track the connection."""
@@ -213,8 +241,11 @@ class VerdictEvaluator:
             self.log.located.update((sender.name, receiver.name))
         if trace.pipelines[1].port != receiver.name or self.placement.place(sender) == self.placement.place(receiver):
             return None
-        return Obstacle(f"the deciding ACL does not recognize a sender on another chassis ({acl.match})",
-                        "Match the sender by its address, or use the direction from-lport.", caveat=UNDECIDED)
+        return Obstacle(
+            f"the deciding ACL does not recognize a sender on another chassis ({acl.match})",
+            "Match the sender by its address, or use the direction from-lport.",
+            caveat=UNDECIDED,
+        )
 
     def _offline_backend(self, pair: Pair, traces: list[Trace]) -> Obstacle | None:
         """Detect a backend that is missing from the logical flows because it fails its health check."""
@@ -222,28 +253,48 @@ class VerdictEvaluator:
         balanced = [trace for trace in traces if any(flow.stage in ("ls_in_lb", "lr_in_dnat") for flow in trace.flows)]
         online = {address_and_port(each)[0] for trace in balanced for each in trace.targets}
         for each in self.topology.listeners if balanced else ():
-            if each.has_health_check and (each.address, each.protocol, each.port) == (sent.target.address, sent.service.protocol, sent.service.port):
+            if each.has_health_check and (each.address, each.protocol, each.port) == (
+                sent.target.address,
+                sent.service.protocol,
+                sent.service.port,
+            ):
                 for address, _port in each.backends:
                     if address not in online and (not nic or self.topology.serves(nic, address)):
-                        return Obstacle(f"backend {address} of {each.kind} {each.address} fails its health check",
-                                        "Start the service on the backend.", caveat=UNDECIDED)
+                        return Obstacle(
+                            f"backend {address} of {each.kind} {each.address} fails its health check",
+                            "Start the service on the backend.",
+                            caveat=UNDECIDED,
+                        )
         return None
 
     def _missing_snat(self, source: Spot, trace: Trace, door: Door) -> Obstacle | None:
         """Detect a packet that leaves a NAT network with its internal source address, or with a link-local one."""
         version = source.address.version
         if version == 6 and trace.source and ipaddress.ip_address(trace.source).is_link_local:
-            return Obstacle(f"the packet leaves with the link-local source address {trace.source}, which the gateway does not forward",
-                            f"Set ipv6_subnet of uplink {door.port.network} to your own prefix.", caveat=ONE_WAY)
+            return Obstacle(
+                f"the packet leaves with the link-local source address {trace.source}, which the gateway does not forward",
+                f"Set ipv6_subnet of uplink {door.port.network} to your own prefix.",
+                caveat=ONE_WAY,
+            )
         if trace.source or door.router.hides(source.address) or not (source.port and self.topology.expects_snat(source.port, version)):
             return None
         if source.address not in source.port.addresses and self.topology.is_routed_to(source.address, source.port):
-            return None if self.topology.doors_to(source.address) else Obstacle(
-                f"the packet leaves through uplink {door.port.network} with the untranslated source address {source.address}, which is in a route "
-                f"of {source.port}", f"Set ipv{version}_nat_routes: true on network {source.port.network}, and run the site playbook.", caveat=ONE_WAY)
-        return Obstacle(f"the packet leaves through uplink {door.port.network} with the untranslated source address {source.address}: network "
-                        f"{source.port.network} has ipv{version}_nat enabled, but the SNAT rule on router {door.router.name} is missing",
-                        "Run the site playbook to recreate the SNAT rule.", caveat=ONE_WAY)
+            return (
+                None
+                if self.topology.doors_to(source.address)
+                else Obstacle(
+                    f"the packet leaves through uplink {door.port.network} with the untranslated source address {source.address}, which is in a route "
+                    f"of {source.port}",
+                    f"Set ipv{version}_nat_routes: true on network {source.port.network}, and run the site playbook.",
+                    caveat=ONE_WAY,
+                )
+            )
+        return Obstacle(
+            f"the packet leaves through uplink {door.port.network} with the untranslated source address {source.address}: network "
+            f"{source.port.network} has ipv{version}_nat enabled, but the SNAT rule on router {door.router.name} is missing",
+            "Run the site playbook to recreate the SNAT rule.",
+            caveat=ONE_WAY,
+        )
 
     def _past_the_gateway(self, pair: Pair, trace: Trace, stops: tuple[Port | Door, ...]) -> Obstacle | None:
         """Detect DNAT that applies only on the gateway chassis. ovn-trace treats every chassis as the gateway; internal traffic bypasses it."""
@@ -254,9 +305,11 @@ class VerdictEvaluator:
             self.log.located.update(stop.name for stop in stops)
             gateway = self.placement.host(door)
             if gateway is None or any(self.placement.place(stop) != gateway.name for stop in stops):
-                return Obstacle(f"router {door.router.name} translates this address only on its gateway chassis, which the packet does not cross",
-                                "Connect to the target NIC directly, or use a forward or load balancer that listens on an uplink address.",
-                                caveat="" if all(map(self.placement.place, (door, *stops))) else OUTAGE)
+                return Obstacle(
+                    f"router {door.router.name} translates this address only on its gateway chassis, which the packet does not cross",
+                    "Connect to the target NIC directly, or use a forward or load balancer that listens on an uplink address.",
+                    caveat="" if all(map(self.placement.place, (door, *stops))) else OUTAGE,
+                )
         return None
 
     def _with_reply(self, verdict: Verdict, tracer: Tracers) -> Verdict:
@@ -268,8 +321,11 @@ class VerdictEvaluator:
         except Unsendable as exc:
             traces, obstacles = [], [Obstacle(str(exc), NO_WAY)]
         if sent.service.protocol != ICMP and self._assumed_door(sent):
-            obstacles += [Obstacle(f"this OVN release translates its source address to {trace.source}", "Upgrade OVN, or connect through a forward.")
-                          for trace in traces if trace.source]
+            obstacles += [
+                Obstacle(f"this OVN release translates its source address to {trace.source}", "Upgrade OVN, or connect through a forward.")
+                for trace in traces
+                if trace.source
+            ]
         if not obstacles:
             return verdict
         if OTHER_SITE in obstacles:
@@ -280,7 +336,9 @@ class VerdictEvaluator:
         """Trace a packet to its end. One that leaves through an uplink re-enters at the router that exposes its destination."""
         for trace in self._leg(tracer, pair, is_answer):
             has_left = any(kind == LOCALNET for _port, kind in trace.outputs) and not self._is_there(trace, pair.target)
-            if has_left and (self.topology.doors_to(pair.target.address) or self.topology.is_bridged(pair.target.address, pair.target.port)):
+            if has_left and (
+                self.topology.doors_to(pair.target.address) or self.topology.is_bridged(pair.target.address, pair.target.port)
+            ):
                 yield from map(trace.then, self._leg(tracer, replace(pair, source=_as_seen(pair.source, trace)), is_answer))
             else:
                 yield trace
@@ -288,7 +346,14 @@ class VerdictEvaluator:
     def _leg(self, tracer: Tracers, pair: Pair, is_answer: bool) -> Iterator[Trace]:
         """Trace a packet until it leaves OVN. Where a router sends an ARP or ND request, as with l3only, assume that the NIC replies."""
         state = ANSWER if is_answer else FIRST
-        sent = packet(pair.source, pair.target, pair.service, self.topology, is_answer=is_answer, hop=pair.via.hop if pair.via else self._assumed_door(pair))
+        sent = packet(
+            pair.source,
+            pair.target,
+            pair.service,
+            self.topology,
+            is_answer=is_answer,
+            hop=pair.via.hop if pair.via else self._assumed_door(pair),
+        )
         traces = [self._toward_neighbor_router(trace, pair.target) for trace in tracer.follow(sent, state)]
         resolved = {trace.resolved for trace in traces if not trace.solicitation}
         for trace in traces:
@@ -303,9 +368,17 @@ class VerdictEvaluator:
             targets = [each for each in targets if str(each[0]) == so_far.next_hop] or targets
             for address, port in [each for each in targets if str(each[0]) not in resolved] or targets:
                 service = replace(pair.service, port=port or pair.service.port)
-                packets = resolved_packets(solicitation, _as_seen(pair.source, so_far), Spot(address, pair.target.port), service,
-                                           self.topology, is_answer=is_answer)
-                yield from [replace(so_far, resolved=str(address)).then(rest) for each in packets for rest in tracer.follow(each, state)] or [trace]
+                packets = resolved_packets(
+                    solicitation,
+                    _as_seen(pair.source, so_far),
+                    Spot(address, pair.target.port),
+                    service,
+                    self.topology,
+                    is_answer=is_answer,
+                )
+                yield from [
+                    replace(so_far, resolved=str(address)).then(rest) for each in packets for rest in tracer.follow(each, state)
+                ] or [trace]
 
     def _assumed_door(self, pair: Pair) -> Door | None:
         return self.topology.neighbor_door(pair.source.address, pair.target.address, pair.target.port) if pair.assumes_route else None
@@ -341,7 +414,9 @@ class VerdictEvaluator:
             backends = tuple(each for each in backends if any(each in map(address_and_port, trace.targets) for trace in traces))
         own = [(address, port) for address, port in backends if address == pair.source.address]
         for address, port in own:
-            itself = Packet(nic.name, nic.mac, nic.mac, pair.target.address, address, replace(service, port=port or service.port), is_hairpin=True)
+            itself = Packet(
+                nic.name, nic.mac, nic.mac, pair.target.address, address, replace(service, port=port or service.port), is_hairpin=True
+            )
             yield from tracer.follow(itself, FIRST)
         if not own or len(own) < len(backends):
             yield from (trace for trace in traces if all(trace.resolved != str(address) for address, _port in own))
@@ -351,7 +426,9 @@ class VerdictEvaluator:
         if end.port:
             return any(port == end.port.name for port, _kind in trace.outputs)
         wanted, ports = NORMAL if self.topology.is_answered(end.address) else LOCALNET, self.topology.ports
-        return any(kind == wanted or (port in ports and self.topology.is_routed_to(end.address, ports[port])) for port, kind in trace.outputs)
+        return any(
+            kind == wanted or (port in ports and self.topology.is_routed_to(end.address, ports[port])) for port, kind in trace.outputs
+        )
 
 
 def _lost_reply(obstacle: Obstacle) -> Obstacle:

@@ -31,11 +31,17 @@ def _cleared_references(plan: Plan, have: Have, database: Database) -> Iterator[
         return ["_uuid", *sorted(marks), *(column.name for column in weak[table])]
 
     queries = referring(have.schema, going, columns)
-    found = {row["_uuid"]: Existing(query["table"], row["_uuid"], row)
-             for query, rows in zip(queries, database.read_in_pieces(queries, PASSES)) for row in rows}
+    found = {
+        row["_uuid"]: Existing(query["table"], row["_uuid"], row)
+        for query, rows in zip(queries, database.read_in_pieces(queries, PASSES))
+        for row in rows
+    }
     for each in found.values():
-        lost = {column.name: _without(each.columns[column.name], going.keys()) for column in weak[each.table]
-                if not members(each.columns[column.name]).isdisjoint(going)}
+        lost = {
+            column.name: _without(each.columns[column.name], going.keys())
+            for column in weak[each.table]
+            if not members(each.columns[column.name]).isdisjoint(going)
+        }
         if lost and each.uuid not in going and not foreign_sign(each):
             yield RowChange("update", each.table, each.uuid, each.label, lost, implied=True)
 
@@ -46,8 +52,12 @@ def _without(held: object, going: Iterable[str]) -> ColumnChange:
 
 def _inline_deletions(changes: Iterable[RowChange], have: Have, database: Database) -> Iterator[RowChange]:
     """Yield a deletion for each inline row that loses a reference. Only the server knows whether it was the last one."""
-    inline_tables = {each.old: option.refers for change in changes for option in have.tables[change.table].options
-                     if option.inline and (each := change.columns.get(option.target)) and each.old}
+    inline_tables = {
+        each.old: option.refers
+        for change in changes
+        for option in have.tables[change.table].options
+        if option.inline and (each := change.columns.get(option.target)) and each.old
+    }
     queries = [op.select(table, [op.by_uuid(uuid)], [*have.schema[table].columns]) for uuid, table in inline_tables.items()]
     for (uuid, table), rows in zip(inline_tables.items(), database.read_in_pieces(queries)):
         for row in rows:

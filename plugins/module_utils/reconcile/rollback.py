@@ -102,8 +102,11 @@ class _Rollback:
     def _values(self, change: RowChange) -> dict:
         """Return the options that restore a row's previous values."""
         table = self._table(change)
-        values = {option.name: self._value(table, option, each) for option in table.options
-                  if (each := change.columns.get(option.target)) and _is_meant(change, option)}
+        values = {
+            option.name: self._value(table, option, each)
+            for option in table.options
+            if (each := change.columns.get(option.target)) and _is_meant(change, option)
+        }
         for column, source in table.copied_from.items():
             if source in change.columns:
                 self._follow(values, change, column, was_filled=change.columns[source].old is not None)
@@ -133,4 +136,6 @@ class _Rollback:
 
 def _is_meant(change: RowChange, option: Option) -> bool:
     """Return false for the cleanup of a dangling reference, which is not rolled back."""
-    return change.action != "update" or change.implied or not option.refers or change.row is not None and option.target in change.row.columns
+    return (
+        change.action != "update" or change.implied or not option.refers or change.row is not None and option.target in change.row.columns
+    )

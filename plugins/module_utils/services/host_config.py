@@ -73,8 +73,11 @@ def run_host_config(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
         raise Refused(f"Cannot update {exc.filename or 'a file'}: {exc.strerror}.", REST) from exc
     changes = [each.get("prepared", "").strip().removesuffix(".") or f"write {each['after_header']}" for each in host.diff]
     changes = list(dict.fromkeys(text[0].lower() + text[1:] for text in changes))
-    warnings = [f"The firewall rules in {each['path']} were not updated, because a central host is unreachable. Run the site playbook again when it is back."
-                for each in params["config"].get("firewall", ()) if each.get("keep") and Path(each["path"]).exists() and not File(**each).is_current()]
+    warnings = [
+        f"The firewall rules in {each['path']} were not updated, because a central host is unreachable. Run the site playbook again when it is back."
+        for each in params["config"].get("firewall", ())
+        if each.get("keep") and Path(each["path"]).exists() and not File(**each).is_current()
+    ]
     return {**host.result(), "changes": changes, "files": files, "warnings": warnings, "msg": ", ".join(changes)}
 
 
@@ -125,7 +128,9 @@ def _control(host: Host, units: list[Unit]) -> None:
     systemd = host.systemd
     for unit, state in zip(units, systemd.states(*(unit.service for unit in units))):
         if unit.state == "stopped" and (state.active_state, state.file_state) == ("inactive", "") and not unit.optional:
-            raise Refused(f"Cannot stop {unit.service}, because the unit does not exist. Correct the name of the service in the inventory.", "")
+            raise Refused(
+                f"Cannot stop {unit.service}, because the unit does not exist. Correct the name of the service in the inventory.", ""
+            )
         if unit.enabled and state.file_state not in ("enabled", "static", "alias", "generated") and host.announce(f"Enable {unit.name}."):
             systemd.enable(unit.service)
         if unit.enabled is False and state.enabled and host.announce(f"Disable {unit.name}."):
@@ -146,8 +151,15 @@ def _action(unit: Unit, state: UnitState) -> str:
 def _load_firewall(host: Host, rules: File, drop_ins: list[File]) -> None:
     """The kernel is updated last, so the next run completes an interrupted one."""
     if not rules.is_current() and (not host.check_mode or find_program("nft")):
-        run("nft", "--check", "--file", "-", stdin=f"{rules.header}{rules.content}", timeout=host.timeout,
-            left="The firewall rules were not changed. Check ovn_central_admitted.")
+        run(
+            "nft",
+            "--check",
+            "--file",
+            "-",
+            stdin=f"{rules.header}{rules.content}",
+            timeout=host.timeout,
+            left="The firewall rules were not changed. Check ovn_central_admitted.",
+        )
     changed = [file for file in (rules, *drop_ins) if _update_file(host, file)]
     if (changed or not rules_are_loaded(Path(rules.path))) and host.announce("Load the firewall rules for the cluster ports."):
         host.systemd.daemon_reload()
@@ -173,5 +185,7 @@ def _wait_for_port(address: str, port: int, unit: str) -> None:
             return
         except OSError as exc:
             if time.monotonic() > deadline:
-                raise NotReached(f"After {PORT_TIMEOUT} s, {unit} does not listen on {address} port {port}. For its log, run: journalctl -u {unit}") from exc
+                raise NotReached(
+                    f"After {PORT_TIMEOUT} s, {unit} does not listen on {address} port {port}. For its log, run: journalctl -u {unit}"
+                ) from exc
             time.sleep(0.1)

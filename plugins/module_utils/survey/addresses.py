@@ -20,16 +20,27 @@ def run_addresses(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     """Return the `facts` of the interfaces that have a global address."""
     facts: dict[str, Any] = {"interfaces": [], "all_ipv4_addresses": [], "all_ipv6_addresses": []}
     for link in json.loads(run("ip", "-json", "address", "show", timeout=params["timeout"])):
-        found = {family: [{"address": each["local"]} for each in link.get("addr_info", ()) if each["family"] == name and each["scope"] == "global"]
-                 for family, name in FAMILIES.items()}
+        found = {
+            family: [
+                {"address": each["local"]} for each in link.get("addr_info", ()) if each["family"] == name and each["scope"] == "global"
+            ]
+            for family, name in FAMILIES.items()
+        }
         if not any(found.values()):
             continue
         facts["interfaces"].append(link["ifname"])
         facts[link["ifname"].replace("-", "_")] = {
-            "device": link["ifname"], "mtu": link["mtu"], "ipv4": next(iter(found["ipv4"]), {}), "ipv4_secondaries": found["ipv4"][1:], "ipv6": found["ipv6"]}
+            "device": link["ifname"],
+            "mtu": link["mtu"],
+            "ipv4": next(iter(found["ipv4"]), {}),
+            "ipv4_secondaries": found["ipv4"][1:],
+            "ipv6": found["ipv6"],
+        }
         for family, addresses in found.items():
             facts[f"all_{family}_addresses"] += [each["address"] for each in addresses]
     for family, target in DEFAULT_TARGETS.items():
         routes = json.loads(command_output("ip", "-json", "route", "get", target) or "[]")
-        facts[f"default_{family}"] = next(({"address": each["prefsrc"], "interface": each["dev"]} for each in routes if "prefsrc" in each), {})
+        facts[f"default_{family}"] = next(
+            ({"address": each["prefsrc"], "interface": each["dev"]} for each in routes if "prefsrc" in each), {}
+        )
     return {"changed": False, "facts": {f"ansible_{name}": value for name, value in facts.items()}}

@@ -107,8 +107,10 @@ def _external_ports() -> dict[str, Task]:
 def _interconnect() -> dict[str, Task]:
     from ..features.interconnect import daemon, site
 
-    return {"interconnect": Task(site.ARGUMENTS, site.run_interconnect, site.RULES),
-            "interconnect_daemon": Task(daemon.ARGUMENTS, daemon.run_interconnect_daemon, daemon.RULES)}
+    return {
+        "interconnect": Task(site.ARGUMENTS, site.run_interconnect, site.RULES),
+        "interconnect_daemon": Task(daemon.ARGUMENTS, daemon.run_interconnect_daemon, daemon.RULES),
+    }
 
 
 def _ipsec() -> dict[str, Task]:
@@ -132,7 +134,10 @@ def _dns_zones() -> dict[str, Task]:
 def _timers() -> dict[str, Task]:
     from ..features.timers import backup, metrics
 
-    return {"backup_timer": Task(backup.ARGUMENTS, backup.run_backup_timer), "metrics_timer": Task(metrics.ARGUMENTS, metrics.run_metrics_timer)}
+    return {
+        "backup_timer": Task(backup.ARGUMENTS, backup.run_backup_timer),
+        "metrics_timer": Task(metrics.ARGUMENTS, metrics.run_metrics_timer),
+    }
 
 
 def _uplink_failover() -> dict[str, Task]:

@@ -38,7 +38,11 @@ def _rpm_releases(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     """Return the `installed` packages that match `names`, and the `available` ones unless a package matches the pattern `unless`."""
     installed = _installed(params["names"])
     decided = any(fnmatchcase(name, params["unless"]) for name in installed)
-    return {"changed": False, "installed": installed, "available": [] if decided else repositories.rpm_names(params["names"], params["enablerepo"])}
+    return {
+        "changed": False,
+        "installed": installed,
+        "available": [] if decided else repositories.rpm_names(params["names"], params["enablerepo"]),
+    }
 
 
 TASKS = {

@@ -19,7 +19,9 @@ UFW_FILES = (Path("/etc/ufw/ufw.conf"), Path("/var/snap/ufw/current/etc/ufw/ufw.
 
 ARGUMENTS = {
     "checks": {
-        "type": "list", "elements": "dict", "required": True,
+        "type": "list",
+        "elements": "dict",
+        "required": True,
         "options": {
             "type": {"type": "str", "required": True, "choices": list(LOADERS)},
             "args": {"type": "raw"},
@@ -68,7 +70,11 @@ def _run_check(check: dict[str, Any], timeout: int) -> dict[str, Any]:
     """Return what the task reports in check mode, or its error."""
     task, args = LOADERS[check["type"]]()[check["type"]], check["args"] or {}
     # A timer stores its timeout, so another value would be a difference.
-    shared = {"report_rows": 0, "secret_digest": check.get("secret_digest"), **({} if check["type"].endswith("_timer") else {"timeout": timeout})}
+    shared = {
+        "report_rows": 0,
+        "secret_digest": check.get("secret_digest"),
+        **({} if check["type"].endswith("_timer") else {"timeout": timeout}),
+    }
     overrides = {option: value for option, value in shared.items() if option in task.argument_spec}
     try:
         return perform_nested(task, {**args, **overrides}, check_mode=True)

@@ -28,8 +28,12 @@ def _result(differences: list[str]) -> dict[str, Any]:
 def _packages(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
     absent = params["absent"]
     installed = run_package_facts({**params, "names": params["names"] + absent}, check_mode)["ansible_facts"]["ovn_installed_packages"]
-    return _result([*(f"package {name} is not installed" for name in params["names"] if name not in installed),
-                    *(f"package {name} must be removed" for name in absent if name in installed)])
+    return _result(
+        [
+            *(f"package {name} is not installed" for name in params["names"] if name not in installed),
+            *(f"package {name} must be removed" for name in absent if name in installed),
+        ]
+    )
 
 
 def _services(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
@@ -72,7 +76,8 @@ TASKS = {
     "packages": Task({**PACKAGE_ARGUMENTS, "absent": {"type": "list", "elements": "str", "default": []}}, _packages),
     "services": Task({"units": {"type": "list", "elements": "dict", "required": True}, **TIMEOUT}, _services),
     "file": Task(
-        {"path": {"type": "path", "required": True}, "content": {"type": "raw"}, "mode": {"type": "str"}, "owner": {"type": "str"}}, _file,
+        {"path": {"type": "path", "required": True}, "content": {"type": "raw"}, "mode": {"type": "str"}, "owner": {"type": "str"}},
+        _file,
     ),
     "host_config": Task(host_config.ARGUMENTS, host_config.run_host_config),
     "host_integration": Task(host_integration.ARGUMENTS, host_integration.run_host_integration),

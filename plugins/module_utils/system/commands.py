@@ -52,8 +52,17 @@ def find_program(name: str) -> str | None:
     return shutil.which(name, path=_search_path())
 
 
-def run(*command: object, timeout: float | None = None, check: bool = True, stdin: str = "", stdout: Path | None = None,
-        environment: Mapping[str, str] | None = None, directory: Path | str | None = None, detached: bool = False, left: str = "") -> str:
+def run(
+    *command: object,
+    timeout: float | None = None,
+    check: bool = True,
+    stdin: str = "",
+    stdout: Path | None = None,
+    environment: Mapping[str, str] | None = None,
+    directory: Path | str | None = None,
+    detached: bool = False,
+    left: str = "",
+) -> str:
     """Run a command without a shell and return its untranslated output, or write the output to the file `stdout`.
 
     Raise CommandError, whose message ends with `left`. With `check=False`, the exit status is ignored. A `detached` command has its own
@@ -65,9 +74,17 @@ def run(*command: object, timeout: float | None = None, check: bool = True, stdi
         out, err = (stack.enter_context(tempfile.TemporaryFile()) if detached else None for _stream in range(2))
         target = stack.enter_context(stdout.open("wb")) if stdout else out
         try:
-            done = subprocess.run(words, input=stdin.encode(), stdout=target or subprocess.PIPE, stderr=err or subprocess.PIPE, check=False,
-                                  timeout=timeout, cwd=directory, start_new_session=detached,
-                                  env={**os.environ, "PATH": _search_path(), "LC_ALL": "C", **(environment or {})})
+            done = subprocess.run(
+                words,
+                input=stdin.encode(),
+                stdout=target or subprocess.PIPE,
+                stderr=err or subprocess.PIPE,
+                check=False,
+                timeout=timeout,
+                cwd=directory,
+                start_new_session=detached,
+                env={**os.environ, "PATH": _search_path(), "LC_ALL": "C", **(environment or {})},
+            )
         except subprocess.TimeoutExpired as exc:
             raise CommandTimeout(f"{label} did not finish within {timeout} s.", left) from exc
         except OSError as exc:
@@ -102,4 +119,6 @@ def run_attached(*command: str, stdin: bytes) -> int:
 
 def spawn(*command: str, detached: bool = False) -> subprocess.Popen[bytes]:
     """Start a background process and discard its output. Its standard input ends when this process exits."""
-    return subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=detached)
+    return subprocess.Popen(
+        command, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=detached
+    )

@@ -43,7 +43,11 @@ def _is_intact(metadata: Path) -> bool:
     """Compare a distribution's code with the hashes that pip recorded. An import would succeed even if the files were empty."""
     try:
         rows = list(csv.reader((metadata / "RECORD").read_text(encoding="utf-8").splitlines()))
-        hashes = {name: value for name, value, _size in rows if value.startswith("sha256=") and name.endswith((".py", ".so")) and not name.startswith("..")}
+        hashes = {
+            name: value
+            for name, value, _size in rows
+            if value.startswith("sha256=") and name.endswith((".py", ".so")) and not name.startswith("..")
+        }
         return bool(rows) and all(_hash(metadata.parent / name) == value for name, value in hashes.items())
     except (OSError, ValueError, csv.Error):
         return False
@@ -103,7 +107,19 @@ def _pip(work: Path, *arguments: str) -> None:
     """Run pip in a new virtual environment. Its temporary files stay in `work`, because moved files keep their SELinux labels."""
     run(_python(), "-I", "-m", "venv", work / "venv", timeout=TIMEOUT)
     try:
-        run(work / "venv/bin/python", "-I", "-m", "pip", "--quiet", "--no-input", "--disable-pip-version-check", *arguments,
-            timeout=TIMEOUT, environment={"TMPDIR": str(work), "PIP_NO_CACHE_DIR": "1"})
+        run(
+            work / "venv/bin/python",
+            "-I",
+            "-m",
+            "pip",
+            "--quiet",
+            "--no-input",
+            "--disable-pip-version-check",
+            *arguments,
+            timeout=TIMEOUT,
+            environment={"TMPDIR": str(work), "PIP_NO_CACHE_DIR": "1"},
+        )
     except CommandError as exc:
-        raise CommandError(f"pip cannot {arguments[0]} ovsdbapp and pyroute2: {exc.reason.partition(' failed: ')[2] or exc.reason} {REMEDY}") from exc
+        raise CommandError(
+            f"pip cannot {arguments[0]} ovsdbapp and pyroute2: {exc.reason.partition(' failed: ')[2] or exc.reason} {REMEDY}"
+        ) from exc

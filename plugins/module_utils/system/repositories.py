@@ -42,7 +42,11 @@ def unavailable(manager: str, names: Sequence[str]) -> list[str]:
 
 def rpm_names(patterns: Sequence[str], repositories: Sequence[str] = ()) -> list[str]:
     """Return the available packages that match shell patterns, including those of the disabled `repositories`."""
-    return sorted(_repoquery("--queryformat=%{name}\n", *(f"--enablerepo={each}" for each in repositories), *patterns)) if find_program("dnf") else []
+    return (
+        sorted(_repoquery("--queryformat=%{name}\n", *(f"--enablerepo={each}" for each in repositories), *patterns))
+        if find_program("dnf")
+        else []
+    )
 
 
 def _repoquery(*arguments: str) -> set[str]:

@@ -32,9 +32,14 @@ FORM = "%Y-%m-%dT%H-%M-%S-%fZ"
 def require_backup_dir(params: dict) -> None:
     """Validate C(backup_keep) and create the history directory, before the database is changed."""
     if params["backup_keep"] < 1:
-        raise InvalidInput([Fault("backup_keep", (
-            f"the value {params['backup_keep']} is less than 1. Keep at least 1 change for rollback, or set backup: false."
-        ))])
+        raise InvalidInput(
+            [
+                Fault(
+                    "backup_keep",
+                    (f"the value {params['backup_keep']} is less than 1. Keep at least 1 change for rollback, or set backup: false."),
+                )
+            ]
+        )
     try:
         Path(params["backup_dir"]).mkdir(mode=0o700, parents=True, exist_ok=True)
     except OSError as exc:
@@ -59,10 +64,12 @@ def _save(params: dict, rollback: dict[str, list[dict]], kind: str) -> str:
     kept = {"comment": params["backup_comment"], "owner": params["owner"], "document": rollback}
     try:
         write_file(path, json.dumps(kept, indent=1, sort_keys=True) + "\n")
-        for old in history_files(directory, kind)[params["backup_keep"]:]:
+        for old in history_files(directory, kind)[params["backup_keep"] :]:
             old.unlink()
     except OSError as exc:
-        raise Refused(f"{path} cannot be written: {exc.strerror}.", "The change was applied, but its rollback data was not saved.") from None
+        raise Refused(
+            f"{path} cannot be written: {exc.strerror}.", "The change was applied, but its rollback data was not saved."
+        ) from None
     return str(path)
 
 
@@ -74,14 +81,28 @@ def rollback_records(params: dict, kind: str = "") -> list[dict]:
     files = {path.stem: path for path in history_files(Path(params["backup_dir"]), kind)}
     name = next(iter(files), "") if params["restore"] == LAST else Path(params["restore"]).stem
     if not files:
-        raise InvalidInput([Fault("rollback", (
-            f"the undo history in {params['backup_dir']} is empty, so there is no change to roll back. "
-            "Changes are recorded only by tasks with backup: true."
-        ))])
+        raise InvalidInput(
+            [
+                Fault(
+                    "rollback",
+                    (
+                        f"the undo history in {params['backup_dir']} is empty, so there is no change to roll back. "
+                        "Changes are recorded only by tasks with backup: true."
+                    ),
+                )
+            ]
+        )
     if name not in files:
         known = "\n".join(f"  {each}  {_summary(path)}" for each, path in files.items())
         problem = "no change is selected" if name == "?" else f"{params['restore']!r} is not in the undo history"
-        raise InvalidInput([Fault("rollback", f"{problem}. Select 'last' or one of these changes (with ovn_undo in the playbook), newest first:\n{known}\n")])
+        raise InvalidInput(
+            [
+                Fault(
+                    "rollback",
+                    f"{problem}. Select 'last' or one of these changes (with ovn_undo in the playbook), newest first:\n{known}\n",
+                )
+            ]
+        )
     return [_read(path) for each, path in files.items() if each == name or each > name and params.get("restore_since")]
 
 

@@ -97,12 +97,19 @@ class _Formats:
 
     def __init__(self, plan: Plan, have: Have, stored: list[Remembered]):
         self.rows = {row.uuid: row.columns for row in chain(have.scoped, *have.found.values())}
-        self.rows |= {change.uuid: {name: each.new if change.action == "create" else each.old for name, each in change.columns.items()}
-                      for change in plan.changes if change.action != "update"}
+        self.rows |= {
+            change.uuid: {name: each.new if change.action == "create" else each.old for name, each in change.columns.items()}
+            for change in plan.changes
+            if change.action != "update"
+        }
         old = [each for each in stored if FORMAT[0] not in each.marks]
         # The networks, forwards and load balancers that predate format 4.
-        self.outdated = {each.marks[key] for each in stored for key in RESOURCE_MARKS
-                         if each.kind in FORMAT_KINDS and key in each.marks and _predates(each, 4)}
+        self.outdated = {
+            each.marks[key]
+            for each in stored
+            for key in RESOURCE_MARKS
+            if each.kind in FORMAT_KINDS and key in each.marks and _predates(each, 4)
+        }
         self.before_format_5 = {each.marks.get(NETWORK_MARK, "") for each in stored if each.kind == "networks" and _predates(each, 5)}
         networks = {each.marks.get(NETWORK_MARK, ""): each for each in old if each.kind == "networks"}
         self.networks = set(networks)
@@ -110,27 +117,50 @@ class _Formats:
         self.first_networks = {base for base, each in networks.items() if not _lists_dependencies(each.marks)}
         # It also had no row for an uplink, and updating a network does not add one. Only networks of earlier releases lack an origin.
         self.uplinks = {each.options.get("network", "") for each in stored if each.kind == "networks" and ORIGIN_MARK not in each.marks}
-        self.portless_tunnels = {each.marks.get(NETWORK_MARK, "") for each in stored if each.options.get("tunnels") and TUNNELS_MARK not in each.marks}
-        self.acls = {each.marks.get(ACL_MARK, "") for each in stored if each.kind == "network_acls" and ACL_LAYOUT not in each.marks.items()}
-        self.old_policies = {each.marks.get(PEER_MARK) or each.marks.get(NETWORK_MARK) for each in stored
-                             if each.kind in ("networks", "network_peers") and ACL_LAYOUT not in each.marks.items()}
+        self.portless_tunnels = {
+            each.marks.get(NETWORK_MARK, "") for each in stored if each.options.get("tunnels") and TUNNELS_MARK not in each.marks
+        }
+        self.acls = {
+            each.marks.get(ACL_MARK, "") for each in stored if each.kind == "network_acls" and ACL_LAYOUT not in each.marks.items()
+        }
+        self.old_policies = {
+            each.marks.get(PEER_MARK) or each.marks.get(NETWORK_MARK)
+            for each in stored
+            if each.kind in ("networks", "network_peers") and ACL_LAYOUT not in each.marks.items()
+        }
         self.listeners = {each.marks[key] for each in old for key in (FORWARD_MARK, LOAD_BALANCER_MARK) if key in each.marks}
         incus = {each.options["name"] for each in stored if each.kind == "networks" and each.options.get("flavor") == "incus"}
-        self.incus_forwards = {each.marks[FORWARD_MARK] for each in old if FORWARD_MARK in each.marks and each.options.get("network") in incus}
+        self.incus_forwards = {
+            each.marks[FORWARD_MARK] for each in old if FORWARD_MARK in each.marks and each.options.get("network") in incus
+        }
         self.default_targets = {change.uuid for change in plan.changes if self._adds_default_target(change)}
         # Format 4 moved each default target from the TCP load balancer to one of its own.
-        had = {(self._ids(change.uuid).get(FORWARD_MARK), *vip) for change in plan.changes if "vips" in change.columns
-               for vip in change.columns["vips"].old.items()}
-        self.moved = {change.uuid: vip for change in plan.changes if change.action == "create" and self._is_outdated(change.uuid)
-                      for vip in self.rows[change.uuid].get("vips", {}).items() if (self._ids(change.uuid).get(FORWARD_MARK), *vip) in had}
+        had = {
+            (self._ids(change.uuid).get(FORWARD_MARK), *vip)
+            for change in plan.changes
+            if "vips" in change.columns
+            for vip in change.columns["vips"].old.items()
+        }
+        self.moved = {
+            change.uuid: vip
+            for change in plan.changes
+            if change.action == "create" and self._is_outdated(change.uuid)
+            for vip in self.rows[change.uuid].get("vips", {}).items()
+            if (self._ids(change.uuid).get(FORWARD_MARK), *vip) in had
+        }
         # The TCP load balancer is attached whenever a forward gains one for its default target.
         gaining = {self._ids(uuid)[FORWARD_MARK] for uuid in self.default_targets}
         self.attached = {uuid for uuid, row in self.rows.items() if self._ids(uuid).get(FORWARD_MARK) in gaining and not row.get("vips")}
         self.default_targets |= self.moved.keys()
         self.attached |= self.default_targets
         # Earlier releases wrote an empty DNS row for each NIC with dns_mode none.
-        self.empty_dns = {change.uuid for change in plan.changes if (change.table, change.action) == ("DNS", "delete")
-                          and not self.rows[change.uuid].get("records") and self._ids(change.uuid).get(NIC_NETWORK_MARK) in self.networks}
+        self.empty_dns = {
+            change.uuid
+            for change in plan.changes
+            if (change.table, change.action) == ("DNS", "delete")
+            and not self.rows[change.uuid].get("records")
+            and self._ids(change.uuid).get(NIC_NETWORK_MARK) in self.networks
+        }
         self.split_rules = self._split_rules(plan)
 
     def manual_part(self, change: RowChange) -> RowChange | None:
@@ -138,7 +168,9 @@ class _Formats:
         if change.uuid in self.split_rules or self._is_row_of_format_5(change):
             return None
         if change.action != "update":
-            is_update = self._is_new_row(change) if change.action == "create" else change.uuid in self.empty_dns or self._is_obsolete_row(change)
+            is_update = (
+                self._is_new_row(change) if change.action == "create" else change.uuid in self.empty_dns or self._is_obsolete_row(change)
+            )
             return None if is_update else change
         columns = {name: replace(each, old=self._updated(change, name, each)) for name, each in change.columns.items()}
         columns = {name: each for name, each in columns.items() if each.old != each.new}
@@ -152,14 +184,20 @@ class _Formats:
         priority = self.rows[change.uuid].get("priority")
         if change.table == "ACL":
             return priority in (HUSHED_PRIORITY, HUSHED_PRIORITY + 1)
-        return change.action == "create" and DERIVED_MARK in ids and (change.table == "NAT" or priority in (LOOP_PRIORITY, OWN_REPLY_PRIORITY))
+        return (
+            change.action == "create" and DERIVED_MARK in ids and (change.table == "NAT" or priority in (LOOP_PRIORITY, OWN_REPLY_PRIORITY))
+        )
 
     def _split_rules(self, plan: Plan) -> set[str]:
         """Return the ACL rows with long lists, and the rows that replace them."""
+
         def rules(action: str, accepts: Callable[[str], bool]) -> dict[str, tuple[object, ...]]:
             rows = {change.uuid: self.rows[change.uuid] for change in plan.changes if (change.table, change.action) == ("ACL", action)}
-            return {uuid: (*map(self._ids(uuid).get, (ACL_MARK, ACL_NETWORK_MARK)), *map(row.get, ("direction", "priority", "action")))
-                    for uuid, row in rows.items() if accepts(row["match"])}
+            return {
+                uuid: (*map(self._ids(uuid).get, (ACL_MARK, ACL_NETWORK_MARK)), *map(row.get, ("direction", "priority", "action")))
+                for uuid, row in rows.items()
+                if accepts(row["match"])
+            }
 
         old, new = rules("delete", needs_splitting), rules("create", is_split)
         replaced = set(old.values()) & set(new.values())
@@ -203,7 +241,12 @@ class _Formats:
         ids = self._ids(change.uuid)
         if change.table == "Logical_Router_Policy":
             return self._is_new_row(change)  # old and new policies have the same priorities
-        return change.table == "ACL" and ids.get(ACL_MARK) in self.acls or change.table == "NAT" and ids.get(FORWARD_MARK) in self.incus_forwards
+        return (
+            change.table == "ACL"
+            and ids.get(ACL_MARK) in self.acls
+            or change.table == "NAT"
+            and ids.get(FORWARD_MARK) in self.incus_forwards
+        )
 
     def _updated(self, change: RowChange, name: str, column: ColumnChange) -> Any:
         """Return the column's current value with only the format updates applied."""

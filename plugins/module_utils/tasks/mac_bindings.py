@@ -44,7 +44,11 @@ def delete_wrong_bindings(connection: Connection, compiled: Compiled, check_mode
         warning = f"Wrong MAC bindings could not be checked or deleted: {exc.reason} Fix the cause and run the task again."
         return {**result, "warnings": [*result.get("warnings", ()), warning]}
     text = "".join(f"Delete the MAC binding of {row['ip']} to {row['mac']} on router port {row['logical_port']}.\n" for row in wrong)
-    return {**result, "changed": True, "deleted_mac_bindings": wrong, "diff": [*result.get("diff", ()), {"prepared": text}]} if wrong else result
+    return (
+        {**result, "changed": True, "deleted_mac_bindings": wrong, "diff": [*result.get("diff", ()), {"prepared": text}]}
+        if wrong
+        else result
+    )
 
 
 def _neighbours(document: Document) -> Iterator[tuple[str, dict[str, str]]]:

@@ -24,7 +24,9 @@ INSTALLED = ("installed", "triggers-awaited", "triggers-pending")
 
 def run_package_facts(params: dict, _check_mode: bool) -> dict:
     # Stop at the first tool that lists packages: on a Debian host, querying rpm would create an RPM database or fail.
-    installed = next(filter(None, (_installed(query, params["names"], params["timeout"]) for query in QUERIES if shutil.which(query[0]))), [])
+    installed = next(
+        filter(None, (_installed(query, params["names"], params["timeout"]) for query in QUERIES if shutil.which(query[0]))), []
+    )
     installed += [name for name in pypi.installed() if name in params["names"]]
     asked = sorted(name for name in set(installed) if any(fnmatchcase(name, pattern) for pattern in params["names"]))
     return {"changed": False, "ansible_facts": {"ovn_installed_packages": asked}}

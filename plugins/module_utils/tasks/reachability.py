@@ -74,9 +74,15 @@ def sentences(verdicts: tuple[Verdict, ...], total: int, *, with_service: bool =
 def _connection(verdict: Verdict, survey: Survey) -> dict:
     hosts = [host.name for stop in verdict.stops if (host := survey.placement.host(stop))]
     return {
-        "from": str(verdict.pair.source), "to": str(verdict.pair.target), "reached": verdict.is_reached, "reason": verdict.reason,
-        "remedy": verdict.obstacle.remedy if verdict.obstacle else "", "path": list(verdict.path), "chassis": list(dict.fromkeys(hosts)),
-        "via": list(verdict.via), "partial": verdict.is_partial,
+        "from": str(verdict.pair.source),
+        "to": str(verdict.pair.target),
+        "reached": verdict.is_reached,
+        "reason": verdict.reason,
+        "remedy": verdict.obstacle.remedy if verdict.obstacle else "",
+        "path": list(verdict.path),
+        "chassis": list(dict.fromkeys(hosts)),
+        "via": list(verdict.via),
+        "partial": verdict.is_partial,
         "blocked_by_policy": bool(verdict.obstacle and verdict.obstacle.is_policy),
     }
 
@@ -98,7 +104,17 @@ def _stop(stop: Port | Door, survey: Survey) -> dict:
     host = survey.placement.host(stop)
     place = {"name": stop.name, "chassis": host.name if host else ""}
     if isinstance(stop, Door):
-        return {**place, "addresses": [stop.beside.mac, *map(str, stop.beside.interfaces)], "up": bool(host), "requested_chassis": "",
-                "uplink": stop.port.network}
-    return {**place, "addresses": [str(each) for each in (stop.mac, *stop.addresses) if each], "up": stop.is_up,
-            "requested_chassis": stop.requested_chassis, "uplink": ""}
+        return {
+            **place,
+            "addresses": [stop.beside.mac, *map(str, stop.beside.interfaces)],
+            "up": bool(host),
+            "requested_chassis": "",
+            "uplink": stop.port.network,
+        }
+    return {
+        **place,
+        "addresses": [str(each) for each in (stop.mac, *stop.addresses) if each],
+        "up": stop.is_up,
+        "requested_chassis": stop.requested_chassis,
+        "uplink": "",
+    }

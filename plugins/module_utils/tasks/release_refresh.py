@@ -27,6 +27,7 @@ COLUMNS = {("Load_Balancer", "ip_port_mappings"), ("Load_Balancer", "health_chec
 
 def refresh_rows(options: TaskOptions) -> dict[str, Any]:
     """Return the result of the networks module. If the rows also differ in other ways, only warn."""
+
     def program(database: Database) -> Want:
         return compiled(database, DocumentChange(refresh=options.owner), whole=True).want
 
@@ -39,9 +40,13 @@ def refresh_rows(options: TaskOptions) -> dict[str, Any]:
         _require_only_release_changes(plan)
         return apply_northbound(options, program, beside=_require_only_release_changes)
     except InvalidInput as exc:
-        return {**unchanged, "warnings": [
-            f"The networks were not adapted to the running release of OVN, so load balancer health checks may fail: {first_few(map(str, exc.faults))} "
-            "Review the output of the drift playbook, and then run the site playbook or the tasks that manage the networks."]}
+        return {
+            **unchanged,
+            "warnings": [
+                f"The networks were not adapted to the running release of OVN, so load balancer health checks may fail: {first_few(map(str, exc.faults))} "
+                "Review the output of the drift playbook, and then run the site playbook or the tasks that manage the networks."
+            ],
+        }
 
 
 def _require_only_release_changes(plan: Plan) -> list[dict[str, Any]]:

@@ -14,7 +14,12 @@ from ..reconcile.state.owner import foreign_sign
 SHOWN = {OWNER_MARK, *ENTRY_MARKS}
 # The names of other management systems, by a substring of the evidence that foreign_sign() returns.
 OTHER_SYSTEMS = {
-    "neutron": "OpenStack", "k8s": "OVN-Kubernetes", "namespace": "Kubernetes", "vendor": "Kube-OVN", "lxd": "LXD", "incus": "Incus",
+    "neutron": "OpenStack",
+    "k8s": "OVN-Kubernetes",
+    "namespace": "Kubernetes",
+    "vendor": "Kube-OVN",
+    "lxd": "LXD",
+    "incus": "Incus",
     "ic-learned": "OVN's interconnection",
 }
 
@@ -24,7 +29,9 @@ def describe_owner(row: Existing) -> str:
     marks = row.columns.get("external_ids") or {}
     ours = [f"{key.partition('_')[2].replace('_', ' ')} {value}" for key, value in sorted(marks.items()) if key in SHOWN and value]
     others = {key: value for key, value in marks.items() if not key.startswith(OUR_KEYS)}
-    sign = foreign_sign(Existing(row.table, row.uuid, {"external_ids": others, "name": None if SHOWN & marks.keys() else row.columns.get("name")}))
+    sign = foreign_sign(
+        Existing(row.table, row.uuid, {"external_ids": others, "name": None if SHOWN & marks.keys() else row.columns.get("name")})
+    )
     return ", ".join([*ours, *([f"{_system_name(sign)} ({sign})"] if sign else [])])
 
 

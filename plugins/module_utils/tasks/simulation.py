@@ -50,12 +50,20 @@ def simulate(options: TaskOptions, make: Callable[[TaskOptions], dict], planned:
         before, after = [], now.evaluate(expectations, ignore_down=True)
     before = before or after
     results = [{**told(each, then), "changes": sentences(each.changed, each.changed_count, with_service=True)} for each in after]
-    faults = [Fault(f"expectations[{index}]", f"{each['expectation']}: {'; '.join(each['broken'])}. {_without(before[index])}")
-              for index, each in enumerate(results) if not each["met"]]
+    faults = [
+        Fault(f"expectations[{index}]", f"{each['expectation']}: {'; '.join(each['broken'])}. {_without(before[index])}")
+        for index, each in enumerate(results)
+        if not each["met"]
+    ]
     if faults and unmet == FAIL:
         raise InvalidInput(faults)
-    picture = graph and drawn(graph, planned["plan"].get("entries", planned["plan"])["text"], [compared(logical(now), logical(then))], results)
-    warnings = [*(each.warning for each in after if each.warning), *(f"Expectation not met after this change: {each.message}" for each in faults)]
+    picture = graph and drawn(
+        graph, planned["plan"].get("entries", planned["plan"])["text"], [compared(logical(now), logical(then))], results
+    )
+    warnings = [
+        *(each.warning for each in after if each.warning),
+        *(f"Expectation not met after this change: {each.message}" for each in faults),
+    ]
     found = {"expectations": results, "graph": picture, "warnings": warnings}
     return {name: value for name, value in found.items() if value}
 

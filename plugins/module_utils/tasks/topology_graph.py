@@ -35,6 +35,8 @@ def run_topology_graph(params: dict, connection: Connection) -> dict:
     if params["view"] == PHYSICAL and not connection.sb:
         raise InvalidInput([Fault("view", "the physical view requires the southbound database. Set sb_connection.")])
     survey = Survey.of(connection)
-    views = [physical(survey)] if params["view"] == PHYSICAL else [logical(survey), *([physical(survey)] if survey.placement.chassis else [])]
+    views = (
+        [physical(survey)] if params["view"] == PHYSICAL else [logical(survey), *([physical(survey)] if survey.placement.chassis else [])]
+    )
     ways = [told(each, survey) for each in survey.evaluate(expectations, partly=True) if each.expectation.wanted]
     return {"changed": False, "graph": drawn(params["format"], params["title"], views, ways)}

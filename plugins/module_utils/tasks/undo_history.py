@@ -32,7 +32,7 @@ def run_undo_history(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
     directory, given = Path(params["path"]), params["records"] or {}
     try:
         before = {path.name for path in backup.history_files(directory, "")}
-        after = set(sorted(before.union(given))[-params["keep"]:]) if given else before
+        after = set(sorted(before.union(given))[-params["keep"] :]) if given else before
         added = {name: _decode(name, given[name]) for name in sorted(after - before)}
         exported = {name: _encode(directory / name) for name in sorted(after.difference(given)) if params["export"]}
         if after != before and not check_mode:
@@ -43,10 +43,18 @@ def run_undo_history(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
                 (directory / name).unlink(missing_ok=True)
     except OSError as exc:
         raise Refused(f"Cannot access the undo history in {directory}: {exc}.", left="") from None
-    diff = {"before_header": str(directory), "after_header": str(directory),
-            "before": {"records": sorted(before - after)}, "after": {"records": list(added)}}
-    return {"changed": after != before, "files": [{"path": str(directory / name)} for name in sorted(after)], "records": exported,
-            "diff": [diff] if after != before else []}
+    diff = {
+        "before_header": str(directory),
+        "after_header": str(directory),
+        "before": {"records": sorted(before - after)},
+        "after": {"records": list(added)},
+    }
+    return {
+        "changed": after != before,
+        "files": [{"path": str(directory / name)} for name in sorted(after)],
+        "records": exported,
+        "diff": [diff] if after != before else [],
+    }
 
 
 def _encode(path: Path) -> str:
@@ -57,14 +65,28 @@ def _encode(path: Path) -> str:
 def _decode(name: str, encoded: str) -> str:
     """Validate a record in transport form and return its text."""
     if not RECORD_NAME.fullmatch(name):
-        raise InvalidInput([Fault("records", (
-            f"{name!r} is not the file name of a saved network change. "
-            "Run this module with export: true, and pass the returned records unchanged."
-        ))])
+        raise InvalidInput(
+            [
+                Fault(
+                    "records",
+                    (
+                        f"{name!r} is not the file name of a saved network change. "
+                        "Run this module with export: true, and pass the returned records unchanged."
+                    ),
+                )
+            ]
+        )
     try:
         return zlib.decompress(base64.b64decode(encoded)).decode()
     except (TypeError, ValueError, zlib.error):
-        raise InvalidInput([Fault("records", (
-            f"the content of the saved network change {name} cannot be decoded. "
-            "Run this module with export: true, and pass the returned records unchanged."
-        ))]) from None
+        raise InvalidInput(
+            [
+                Fault(
+                    "records",
+                    (
+                        f"the content of the saved network change {name} cannot be decoded. "
+                        "Run this module with export: true, and pass the returned records unchanged."
+                    ),
+                )
+            ]
+        ) from None

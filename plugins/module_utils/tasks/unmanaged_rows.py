@@ -22,13 +22,22 @@ def unmanaged_rows(session: Session) -> list[dict]:
     held = {parent.name: [column for column in children_of(parent) if column in schema[parent.name].columns] for parent in PARENT_TABLES}
     children = {children_of(parent)[column][0].name for parent in PARENT_TABLES for column in held[parent.name]}
     queries = [op.select(name, [], ["_uuid", "name", "external_ids", *columns]) for name, columns in held.items()]
-    queries += [op.select(name, [], ["_uuid", "external_ids", *(each for each in LABEL_COLUMNS if each in schema[name].columns)])
-                for name in sorted(children)]
+    queries += [
+        op.select(name, [], ["_uuid", "external_ids", *(each for each in LABEL_COLUMNS if each in schema[name].columns)])
+        for name in sorted(children)
+    ]
     answers = session.read(queries)
-    unmarked = {row["_uuid"]: Existing(name, row["_uuid"], row) for name, rows in zip(sorted(children), answers[len(held):])
-                for row in rows if row["external_ids"].keys().isdisjoint((OWNER_MARK, "ic-learned-route"))}
+    unmarked = {
+        row["_uuid"]: Existing(name, row["_uuid"], row)
+        for name, rows in zip(sorted(children), answers[len(held) :])
+        for row in rows
+        if row["external_ids"].keys().isdisjoint((OWNER_MARK, "ic-learned-route"))
+    }
     return [
         {"row": unmarked[uuid].label, "at": Existing(name, parent["_uuid"], parent).label, "whose": describe_owner(unmarked[uuid])}
-        for (name, columns), parents in zip(held.items(), answers) for parent in parents if ENTRY_MARKS & parent["external_ids"].keys()
-        for column in columns for uuid in sorted(parent[column] & unmarked.keys())
+        for (name, columns), parents in zip(held.items(), answers)
+        for parent in parents
+        if ENTRY_MARKS & parent["external_ids"].keys()
+        for column in columns
+        for uuid in sorted(parent[column] & unmarked.keys())
     ]

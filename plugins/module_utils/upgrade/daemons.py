@@ -76,8 +76,10 @@ class Daemon:
 def daemons(params: dict[str, Any]) -> dict[str, Daemon]:
     """Return the daemons that the host must run, by name."""
     names = [*((*DATABASE_SERVERS, NORTHD) if params["central"] else ()), *((*SWITCH, CONTROLLER) if params["chassis"] else ())]
-    return {name: Daemon(name, OVS_RUN if name in SWITCH else Path(params["run_folder"]), params["timeout"], params["rollback"])
-            for name in names}
+    return {
+        name: Daemon(name, OVS_RUN if name in SWITCH else Path(params["run_folder"]), params["timeout"], params["rollback"])
+        for name in names
+    }
 
 
 def daemon_problems(*expected: Daemon) -> list[str]:

@@ -58,7 +58,9 @@ def pinned_chassis(northbound: Places) -> list[str]:
 def record_pinned_chassis(northbound: Places, chassis: list[str]) -> None:
     """Replace the record of the pinned chassis, or delete it if there are none."""
     entries = [[pinning.KEY, "\n".join(chassis)]] if chassis else []
-    transact(northbound, op.mutate("NB_Global", [], [["external_ids", "delete", pinning.KEY], ["external_ids", "insert", ["map", entries]]]))
+    transact(
+        northbound, op.mutate("NB_Global", [], [["external_ids", "delete", pinning.KEY], ["external_ids", "insert", ["map", entries]]])
+    )
 
 
 def unassigned_permissions(southbound: Places) -> dict[str, str]:
@@ -68,7 +70,9 @@ def unassigned_permissions(southbound: Places) -> dict[str, str]:
     fail while it tries to write to that table.
     """
     permissions = transact(southbound, op.select("RBAC_Permission", [], ["_uuid", "table"]))
-    assigned = [uuid for role in transact(southbound, op.select("RBAC_Role", [], ["permissions"])) for _table, uuid in role["permissions"][1]]
+    assigned = [
+        uuid for role in transact(southbound, op.select("RBAC_Role", [], ["permissions"])) for _table, uuid in role["permissions"][1]
+    ]
     return {row["_uuid"][1]: row["table"] for row in permissions if row["_uuid"] not in assigned}
 
 
@@ -100,19 +104,27 @@ def conversion_problems(place: Places) -> list[str]:
 def _dropped_columns(backup: Path, tables: dict[str, Any]) -> list[str]:
     """Return the columns that have a value in the backup but do not exist in the given tables. Status is not configuration."""
     _schema, *transactions = (record for _model, record in records(backup))
-    return sorted({
-        f"{table}.{column}"
-        for transaction in transactions for table, rows in transaction.items() if not table.startswith("_")
-        for row in rows.values() for column, value in row.items()
-        if column not in tables.get(table, {}).get("columns", {}) and column != "status" and value not in ("", 0, ["set", []], ["map", []])
-        and not _is_automatic(table, column, row)
-    })
+    return sorted(
+        {
+            f"{table}.{column}"
+            for transaction in transactions
+            for table, rows in transaction.items()
+            if not table.startswith("_")
+            for row in rows.values()
+            for column, value in row.items()
+            if column not in tables.get(table, {}).get("columns", {})
+            and column != "status"
+            and value not in ("", 0, ["set", []], ["map", []])
+            and not _is_automatic(table, column, row)
+        }
+    )
 
 
 def _is_automatic(table: str, column: str, row: dict[str, Any]) -> bool:
     """Return whether the collection sets a value only because the release supports it. It adapts such rows after a rollback."""
-    return ((table, column, row[column]) == ("DNS", "options", ["map", [["ovn-owned", "true"]]])
-            and NIC_NETWORK_MARK in dict(row.get("external_ids", ("map", ()))[1]))
+    return (table, column, row[column]) == ("DNS", "options", ["map", [["ovn-owned", "true"]]]) and NIC_NETWORK_MARK in dict(
+        row.get("external_ids", ("map", ()))[1]
+    )
 
 
 def convert(place: Places) -> None:

@@ -38,8 +38,10 @@ SETTLE = 15
 def run_upgrade_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     """Run the upgrade_info module and return its result."""
     if params["manage_packages"] and not shutil.which("apt-get"):
-        raise Refused("Only apt is supported for upgrading packages. On this host, install the new packages yourself without restarting "
-                      "their services, then run the upgrade with ovn_manage_packages: false.")
+        raise Refused(
+            "Only apt is supported for upgrading packages. On this host, install the new packages yourself without restarting "
+            "their services, then run the upgrade with ovn_manage_packages: false."
+        )
     try:
         with tempfile.TemporaryDirectory() as directory:
             return {"changed": False, "state": _observe(params, Path(directory))}
@@ -73,7 +75,10 @@ def _observe(params: dict[str, Any], directory: Path) -> dict[str, Any]:
         wait_until_healthy(problems, min(SETTLE, params["timeout"]))
     serving = bool(servers) and not any(database_problems(server, all_members=False) for server in servers)
     return {
-        "installed": installed, "changes": changes, "removals": removals, "held": packages.held(changes),
+        "installed": installed,
+        "changes": changes,
+        "removals": removals,
+        "held": packages.held(changes),
         "target_ovn": upstream_version(changes.get("ovn-common") or run("ovn-nbctl", "--version")),
         "target_ovs": upstream_version(changes.get("openvswitch-common") or run("ovsdb-tool", "--version")),
         "running": {name: daemon.version() for name, daemon in expected.items()},
@@ -81,8 +86,11 @@ def _observe(params: dict[str, Any], directory: Path) -> dict[str, Any]:
         "settings": chassis_settings() if params["chassis"] and expected["ovsdb-server"].version() else {},
         "databases": {server.database: _database(server, params["rollback"]) for server in servers if serving},
         "registered": local_chassis(servers[1]) if serving else [],
-        "problems": [*problems(), *_paused(expected)], "progress": asdict(progress),
-        "disks": read_disks([*((params["database_folder"], params["backup_folder"]) if servers else ()), *(PACKAGE_DIRECTORIES if changes else ())]),
+        "problems": [*problems(), *_paused(expected)],
+        "progress": asdict(progress),
+        "disks": read_disks(
+            [*((params["database_folder"], params["backup_folder"]) if servers else ()), *(PACKAGE_DIRECTORIES if changes else ())]
+        ),
         # A rollback must also be possible if the certificates are unreadable.
         "certificates": [] if params["rollback"] else _certificates(),
     }
@@ -96,7 +104,9 @@ def _certificates() -> list[dict[str, Any]]:
 
 def _paused(expected: dict[str, Daemon]) -> list[str]:
     """Return a message for each OVN daemon that responds but is paused."""
-    answers = {name: expected[name].ask(command) for name, command in ((NORTHD, "status"), (CONTROLLER, "debug/status")) if name in expected}
+    answers = {
+        name: expected[name].ask(command) for name, command in ((NORTHD, "status"), (CONTROLLER, "debug/status")) if name in expected
+    }
     return [f"{name} is paused" for name, answer in answers.items() if "paused" in (answer, read_northd(answer))]
 
 
@@ -107,6 +117,10 @@ def _database(place: Places, rollback: bool) -> dict[str, Any]:
     # The southbound data fits the previous schema only after the previous ovn-northd has rewritten it.
     trial = convert and leader and not (rollback and place.database == "OVN_Southbound")
     return {
-        "schema": served_version(place), "target_schema": installed_version(place), "convert": convert, "leader": leader,
-        "members": len(status.servers) if status else 1, "conversion_problems": conversion_problems(place) if trial else [],
+        "schema": served_version(place),
+        "target_schema": installed_version(place),
+        "convert": convert,
+        "leader": leader,
+        "members": len(status.servers) if status else 1,
+        "conversion_problems": conversion_problems(place) if trial else [],
     }

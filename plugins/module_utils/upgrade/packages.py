@@ -20,7 +20,13 @@ POLICY = Path("/usr/sbin/policy-rc.d")
 DENY_RESTARTS = b"#!/bin/sh\n# Temporary file of the overlay.ovn.upgrade playbook.\nexit 101\n"
 KEEP_CONFIGURATION = ("--force-confdef", "--force-confold")
 INSTALL = (
-    "install", "--yes", "--quiet", "--no-install-recommends", "--allow-downgrades", "--fix-broken", "--allow-change-held-packages",
+    "install",
+    "--yes",
+    "--quiet",
+    "--no-install-recommends",
+    "--allow-downgrades",
+    "--fix-broken",
+    "--allow-change-held-packages",
     # By default, apt would also upgrade the Python binding, because it is built from the same source package.
     "-oAPT::Get::Upgrade-By-Source-Package=false",
 )
@@ -86,7 +92,9 @@ class Sources:
         """Simulate the installation and return the manually installed packages that it would remove. Raise OvnError if it is impossible."""
         simulation = run("apt-get", *self._options, "--simulate", *INSTALL, *_pinned(versions))
         if others := held(set(re.findall(r"^(?:Inst|Remv) (\S+)", simulation, re.MULTILINE)) - set(versions)):
-            raise OvnError(f"The new packages require changes to other packages that are on hold. To allow them, run: apt-mark unhold {' '.join(others)}")
+            raise OvnError(
+                f"The new packages require changes to other packages that are on hold. To allow them, run: apt-mark unhold {' '.join(others)}"
+            )
         removed = re.findall(r"^Remv (\S+)", simulation, re.MULTILINE)
         return sorted(set(removed).intersection(run("apt-mark", *self._options, "showmanual").split())) if removed else []
 

@@ -52,8 +52,23 @@ from .databases import (
 from .system import HOST_ARGUMENTS, SYSTEMD, Progress, wait_until_healthy
 from .tunnels import convert_tunnels
 
-STEPS = ["resume", "start", "install", "controllers", "databases", "schemas", "northd", "settings", "begin_maintenance", "switch",
-         "end_maintenance", "verify", "finish", "remove", "record_pinning"]
+STEPS = [
+    "resume",
+    "start",
+    "install",
+    "controllers",
+    "databases",
+    "schemas",
+    "northd",
+    "settings",
+    "begin_maintenance",
+    "switch",
+    "end_maintenance",
+    "verify",
+    "finish",
+    "remove",
+    "record_pinning",
+]
 ARGUMENTS = {
     **HOST_ARGUMENTS,
     "step": {"type": "str", "choices": STEPS, "required": True},
@@ -86,8 +101,12 @@ def run_upgrade_step(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
             getattr(host, params["step"])()
         except (OvnError, RpcError) as exc:
             raise OvnError(getattr(exc, "reason", str(exc)), STOPPED) from exc
-    return {"changed": bool(host.actions), "actions": host.actions, "maintenance": host.progress.maintenance == "started",
-            "diff": [{"prepared": f"{action}\n"} for action in host.actions]}
+    return {
+        "changed": bool(host.actions),
+        "actions": host.actions,
+        "maintenance": host.progress.maintenance == "started",
+        "diff": [{"prepared": f"{action}\n"} for action in host.actions],
+    }
 
 
 class Host:
@@ -155,9 +174,16 @@ class Host:
     def start(self) -> None:
         """Record the start of an upgrade or rollback, and the package versions that a rollback returns to."""
         if self.progress.name != self.params["name"]:
-            keep = self.params["rollback"] or not self.params["previous_packages"] or (self.progress.active and self.progress.previous_packages)
+            keep = (
+                self.params["rollback"]
+                or not self.params["previous_packages"]
+                or (self.progress.active and self.progress.previous_packages)
+            )
             self._record(
-                "Record the start of the upgrade", name=self.params["name"], rollback=self.params["rollback"], active=True,
+                "Record the start of the upgrade",
+                name=self.params["name"],
+                rollback=self.params["rollback"],
+                active=True,
                 previous_packages=self.progress.previous_packages if keep else self.params["previous_packages"],
                 maintenance="started" if self.progress.maintenance == "started" else "pending",
             )
@@ -206,6 +232,7 @@ class Host:
 
     def controllers(self) -> None:
         """Restart ovn-controller, keeping its flows, its tunnels and its chassis record."""
+
         def restart() -> None:
             self._keep_chassis_on_stop(True)
             SYSTEMD.stop(self.params["controller_service"])
@@ -315,7 +342,11 @@ class Host:
                 disable_tap_checksum_offload()
             # Unlike a restart, a reload restores the OpenFlow tables before the new daemon touches the datapath.
             SYSTEMD.reload(unit)
-        self._wait(lambda: daemon_problems(*both) or [f"{daemon.name} still runs the previous program" for daemon in both if daemon.needs_restart()])
+        self._wait(
+            lambda: (
+                daemon_problems(*both) or [f"{daemon.name} still runs the previous program" for daemon in both if daemon.needs_restart()]
+            )
+        )
         # A reload that was cut off leaves this key behind, and ovs-vswitchd then handles no packets.
         vsctl(*flow_restore.CLEAR)
 
@@ -333,7 +364,10 @@ class Host:
             northbound, southbound = self.servers
             wait_for_propagation(northbound, southbound, [], self.params["northd_version"])
             if lost := unassigned_permissions(southbound):
-                self._do(f"Renew the RBAC permissions for {', '.join(sorted(lost.values()))}", partial(delete_permissions, southbound, list(lost)))
+                self._do(
+                    f"Renew the RBAC permissions for {', '.join(sorted(lost.values()))}",
+                    partial(delete_permissions, southbound, list(lost)),
+                )
             wait_for_propagation(northbound, southbound, self.params["verify_chassis"], self.params["northd_version"])
 
     def finish(self) -> None:
@@ -348,8 +382,13 @@ class Host:
             self._do("Reload systemd", SYSTEMD.daemon_reload)
         if self.params["central"]:
             if self.progress.active:
-                self._record("Discard the upgrade progress of the chassis", settings={}, maintenance="pending", evacuated=False,
-                             step="" if self.progress.step in ("controllers", "switch") else self.progress.step)
+                self._record(
+                    "Discard the upgrade progress of the chassis",
+                    settings={},
+                    maintenance="pending",
+                    evacuated=False,
+                    step="" if self.progress.step in ("controllers", "switch") else self.progress.step,
+                )
         elif (file := Path(self.params["progress_file"])).exists():
             if self.progress.step == "install":
                 self._do(f"Restore {packages.POLICY}", partial(packages.restore_policy, packages.POLICY))

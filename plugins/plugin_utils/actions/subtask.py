@@ -22,8 +22,13 @@ def run_subtask(action: Any, task: Any, task_vars: dict[str, Any]) -> dict[str, 
     loaders = action._shared_loader_obj
     name = loaders.module_loader.find_plugin_with_context(task.action).action_plugin
     return loaders.action_loader.get(
-        name or (task.action if loaders.action_loader.has_plugin(task.action) else "ansible.legacy.normal"), task=task,
-        connection=action._connection, play_context=action._play_context, loader=action._loader, templar=action._templar, shared_loader_obj=loaders,
+        name or (task.action if loaders.action_loader.has_plugin(task.action) else "ansible.legacy.normal"),
+        task=task,
+        connection=action._connection,
+        play_context=action._play_context,
+        loader=action._loader,
+        templar=action._templar,
+        shared_loader_obj=loaders,
     ).run(task_vars=task_vars)
 
 
@@ -34,4 +39,6 @@ def _with_defaults(action: Any, module: str, arguments: dict[str, Any]) -> dict[
         return arguments
     if hasattr(module_common, "_apply_action_arg_defaults"):
         return module_common._apply_action_arg_defaults(module, task, arguments, action._templar)
-    return module_common.get_action_args_with_defaults(module, arguments, task.module_defaults, action._templar, action_groups=task.get_play()._action_groups)
+    return module_common.get_action_args_with_defaults(
+        module, arguments, task.module_defaults, action._templar, action_groups=task.get_play()._action_groups
+    )

@@ -26,6 +26,7 @@ def untrusted(value: Any) -> Any:
         return value
     # Newer versions of ansible-core may remove this module.
     from ansible.utils.unsafe_proxy import wrap_var
+
     return wrap_var(value)
 
 

@@ -36,7 +36,9 @@ class Listener:
             return [self]
         theirs = map(ipaddress.ip_address, addresses)
         if self.address.is_unspecified:
-            return [Listener(self.how, self.port, each) for each in theirs if each.version <= self.address.version and not each.is_link_local]
+            return [
+                Listener(self.how, self.port, each) for each in theirs if each.version <= self.address.version and not each.is_link_local
+            ]
         return [self] if self.address in theirs else []
 
 
@@ -53,7 +55,9 @@ def listeners_lost(now: Iterable[str], then: Iterable[str], addresses: Collectio
     """Return the targets in `now` that the targets in `then` do not cover, on a host with the given addresses."""
     kept = [each for each in map(_listener, then) if each]
     found = ((target, _listener(target)) for target in now)
-    return [target for target, each in found if each and not all(any(other.serves(place) for other in kept) for place in each.places(addresses))]
+    return [
+        target for target, each in found if each and not all(any(other.serves(place) for other in kept) for place in each.places(addresses))
+    ]
 
 
 def southbound_lost(database: Mapping, wanted: list[str], addresses: Collection[str] = ()) -> list[str]:

@@ -94,17 +94,31 @@ class Deployment:
     @cached_property
     def _emptied(self) -> set[str]:
         """The addresses of the inventory's hosts that have no database, such as a former central host."""
-        return {address for each in self.reports.values() if each["chassis"] and not each["database"] for address in each["chassis"]["addresses"]}
+        return {
+            address
+            for each in self.reports.values()
+            if each["chassis"] and not each["database"]
+            for address in each["chassis"]["addresses"]
+        }
 
     def _chassis_conflict(self, chassis: Report) -> str:
         uses = f"its ovn-controller uses the southbound database at {chassis['remote']}"
         if chassis["id"]:
             return "" if chassis["id"] in self._ids else f"{uses}, which is not the database of this inventory"
-        if chassis["uses_target"] or self._registered & {*chassis["peers"], *(f"{chassis['name']}@{each}" for each in chassis["addresses"])}:
+        if chassis["uses_target"] or self._registered & {
+            *chassis["peers"],
+            *(f"{chassis['name']}@{each}" for each in chassis["addresses"]),
+        }:
             return ""
         # Either another deployment has an outage, or this one is being rebuilt without a backup after the loss of its central hosts.
-        if unknown := [peer for peer in chassis["peers"] if (address := peer.rpartition("@")[2]) not in self._addresses and address not in chassis["servers"]]:
+        if unknown := [
+            peer
+            for peer in chassis["peers"]
+            if (address := peer.rpartition("@")[2]) not in self._addresses and address not in chassis["servers"]
+        ]:
             return f"{uses}, which does not answer, and it has tunnels to chassis outside this inventory ({first_few(unknown)})"
         if (running := set(chassis["rejecting"]) - self._emptied) and (chassis["peers"] or chassis["has_nics"]):
-            return f"{uses}, which does not answer although {min(running)} is up, and the database of this inventory does not list the chassis"
+            return (
+                f"{uses}, which does not answer although {min(running)} is up, and the database of this inventory does not list the chassis"
+            )
         return ""

@@ -16,5 +16,8 @@ def timer_changes(members: Sequence[Mapping[str, Any]], wanted: int | None) -> l
     claims = [{**each, "host": member["item"]} for member in members for each in member.get("databases", ()) if each["role"] == "leader"]
     # An isolated server can still report that it leads an earlier term.
     leaders = {each["name"]: each for each in sorted(claims, key=lambda each: each["term"])}
-    return [{"name": name, "host": each["host"], "address": each["address"], "before": each["election_timer"], "after": wanted}
-            for name, each in sorted(leaders.items()) if each["election_timer"] != wanted]
+    return [
+        {"name": name, "host": each["host"], "address": each["address"], "before": each["election_timer"], "after": wanted}
+        for name, each in sorted(leaders.items())
+        if each["election_timer"] != wanted
+    ]

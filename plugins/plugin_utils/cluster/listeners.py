@@ -48,12 +48,15 @@ def tls_faults(site: Site) -> Iterator[Fault]:
         how, port, place = [*target.split(":", 2), "", ""][:3]
         is_open = how == "ptcp" and not place.startswith(("127.", "[::1]"))
         if rows[target] != OWNER and (is_open or how in ("ptcp", "pssl") and port in ports):
-            yield Fault(site.name, (
-                f"the Connection row {target} "
-                f"{'allows access without TLS' if is_open else 'uses a port that the role needs'}. "
-                "The overlay.ovn.central role does not manage that row. "
-                "Delete it (use the nb_connection or sb_connection module with state: absent), or set ovn_tls: false."
-            ))
+            yield Fault(
+                site.name,
+                (
+                    f"the Connection row {target} "
+                    f"{'allows access without TLS' if is_open else 'uses a port that the role needs'}. "
+                    "The overlay.ovn.central role does not manage that row. "
+                    "Delete it (use the nb_connection or sb_connection module with state: absent), or set ovn_tls: false."
+                ),
+            )
 
 
 def is_serving(site: Site, tls: bool) -> bool:

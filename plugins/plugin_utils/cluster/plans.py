@@ -16,19 +16,33 @@ from .site_detection import detect_site
 
 
 def cluster_plan(
-    results: list[dict[str, Any]], addresses: dict[str, str], running: list[str], tls: bool = False, probe: int = 60000, *,
-    rbac: bool = True, keep_transport: bool = False,
+    results: list[dict[str, Any]],
+    addresses: dict[str, str],
+    running: list[str],
+    tls: bool = False,
+    probe: int = 60000,
+    *,
+    rbac: bool = True,
+    keep_transport: bool = False,
 ) -> dict[str, Any]:
     looks = looks_of(results)
     found = sites(looks, addresses, running, tls)
     faults, steps = plan.cluster_plan(looks, addresses, running, tls)
     faults += [fault for site in found if tls for fault in listeners.tls_faults(site)]
     if keep_transport and detect_site(results, tls)["tls"] != tls:
-        faults = [Fault("ovn_tls", "the transport of the existing databases was not detected at the start of this run. Run the playbook again "
-                                   "when all central hosts are reachable, or set this variable.")]
+        faults = [
+            Fault(
+                "ovn_tls",
+                "the transport of the existing databases was not detected at the start of this run. Run the playbook again "
+                "when all central hosts are reachable, or set this variable.",
+            )
+        ]
     return {
-        "faults": _message(rebuild.interrupted_restore(looks) or faults), "steps": steps, "moves": any(steps.values()),
-        "restarts": plan.restarts(looks, found), "rejoins": plan.rejoins(found),
+        "faults": _message(rebuild.interrupted_restore(looks) or faults),
+        "steps": steps,
+        "moves": any(steps.values()),
+        "restarts": plan.restarts(looks, found),
+        "rejoins": plan.rejoins(found),
         "failing": sorted({host for site in found for host in site.failing}),
         "listeners": [step for site in found for step in listeners.changes(site, tls, probe, rbac)],
         "serving": listeners.is_serving(found[0], tls),
@@ -42,7 +56,9 @@ def cluster_removal(results: list[dict[str, Any]], addresses: dict[str, str], as
     return {"faults": _message(faults), "hosts": hosts, "answering": [host for host in hosts if looks[host]], "steps": steps}
 
 
-def cluster_rebuild(results: list[dict[str, Any]], backups: dict[str, list[dict[str, Any]]] | None = None, asked: str = "") -> dict[str, Any]:
+def cluster_rebuild(
+    results: list[dict[str, Any]], backups: dict[str, list[dict[str, Any]]] | None = None, asked: str = ""
+) -> dict[str, Any]:
     looks = looks_of(results)
     serving = [host for host, look in looks.items() if look and all(each["running"] for each in look["databases"])]
     faults, sources = rebuild.recovery(sites(looks, {}, [])) if backups is None else rebuild.restoration(backups, asked, serving)

@@ -18,19 +18,27 @@ LAST = "last"
 
 def unreached(looks: dict[str, dict | None]) -> Iterator[Fault]:
     if dead := [host for host, look in looks.items() if not look]:
-        yield Fault("ovn_central", (
-            f"cannot reach {', '.join(dead)}. "
-            "Rebuilding the cluster requires every central host, because a skipped host would keep serving its old data. "
-            "If a host is permanently lost, remove it from the group ovn_central and keep it powered off."
-        ))
+        yield Fault(
+            "ovn_central",
+            (
+                f"cannot reach {', '.join(dead)}. "
+                "Rebuilding the cluster requires every central host, because a skipped host would keep serving its old data. "
+                "If a host is permanently lost, remove it from the group ovn_central and keep it powered off."
+            ),
+        )
 
 
 def interrupted_restore(looks: dict[str, dict | None]) -> list[Fault]:
     """Return an error if a restore stopped before all database files were replaced."""
     for host, look in looks.items():
         if name := (look or {}).get("configuration", {}).get("interrupted_restore"):
-            return [Fault("", f"A database restore was interrupted on {host}. Finish it by running the overlay.ovn.central_restore playbook again with "
-                              f"-e ovn_restore_backup={name} -e ovn_central_confirm=true.")]
+            return [
+                Fault(
+                    "",
+                    f"A database restore was interrupted on {host}. Finish it by running the overlay.ovn.central_restore playbook again with "
+                    f"-e ovn_restore_backup={name} -e ovn_central_confirm=true.",
+                )
+            ]
     return []
 
 
@@ -45,13 +53,24 @@ def restoration(files: dict[str, list[dict]], asked: str, serving: Collection[st
                 backups.setdefault(folder.name, (host, folder))
     name = max(filter(STAMPED.fullmatch, backups), default=LAST) if asked == LAST else asked
     if name not in backups:
-        remedy = (f"Set it to {LAST} or to one of these names: {first_few(sorted(backups, reverse=True), 20)}" if backups
-                  else "Copy a backup directory into ovn_central_backup_dir on any central host")
-        return [Fault("ovn_restore_backup", f"{f'no central host has a backup {asked!r}' if asked else 'no backup was selected'}. {remedy}.")], []
+        remedy = (
+            f"Set it to {LAST} or to one of these names: {first_few(sorted(backups, reverse=True), 20)}"
+            if backups
+            else "Copy a backup directory into ovn_central_backup_dir on any central host"
+        )
+        return [
+            Fault("ovn_restore_backup", f"{f'no central host has a backup {asked!r}' if asked else 'no backup was selected'}. {remedy}.")
+        ], []
     host, folder = backups[name]
-    return [], [{"name": database, "host": host, "src": str(folder / f"ovn{short}_db.db"),
-                 "text": f"{database} will be restored from the backup {name} on {host}. All changes made after that backup will be lost."}
-                for database, short in DATABASES.items()]
+    return [], [
+        {
+            "name": database,
+            "host": host,
+            "src": str(folder / f"ovn{short}_db.db"),
+            "text": f"{database} will be restored from the backup {name} on {host}. All changes made after that backup will be lost.",
+        }
+        for database, short in DATABASES.items()
+    ]
 
 
 def recovery(found: list[Site]) -> tuple[list[Fault], list[dict]]:
@@ -59,11 +78,16 @@ def recovery(found: list[Site]) -> tuple[list[Fault], list[dict]]:
     lost = [site for site in found if site.members and not site.has_quorum]
     faults = [Fault(site.name, text) for site in lost for text in _of_logs(site)]
     if not lost:
-        faults = [Fault("", (
-            "No cluster has lost its quorum, so there is nothing to recover. "
-            "To add hosts or finish an interrupted recovery, run the overlay.ovn.site playbook. "
-            "To remove dead members, run the overlay.ovn.central_remove playbook."
-        ))]
+        faults = [
+            Fault(
+                "",
+                (
+                    "No cluster has lost its quorum, so there is nothing to recover. "
+                    "To add hosts or finish an interrupted recovery, run the overlay.ovn.site playbook. "
+                    "To remove dead members, run the overlay.ovn.central_remove playbook."
+                ),
+            )
+        ]
     return faults, [] if faults else [_source(site) for site in lost]
 
 
@@ -85,9 +109,13 @@ def _source(site: Site) -> dict:
     ends = _ends(site)
     host = max(ends, key=ends.__getitem__)
     logs = "; ".join(f"{each}: term {term}, entry {index}" for each, (term, index) in ends.items())
-    return {"name": site.name, "host": host, "src": None,
-            "text": (
-                f"{site.name} will be rebuilt from the data on {host}, which has the most recent RAFT log ({logs}). "
-                "Changes that reached only the lost members will be lost, and the last change in the log may take effect even if it was "
-                "never confirmed to the client."
-            )}
+    return {
+        "name": site.name,
+        "host": host,
+        "src": None,
+        "text": (
+            f"{site.name} will be rebuilt from the data on {host}, which has the most recent RAFT log ({logs}). "
+            "Changes that reached only the lost members will be lost, and the last change in the log may take effect even if it was "
+            "never confirmed to the client."
+        ),
+    }

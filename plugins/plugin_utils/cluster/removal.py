@@ -15,7 +15,9 @@ PATH = "ovn_hosts"
 
 
 def cluster_removal(
-    looks: dict[str, dict | None], addresses: dict[str, str], asked: list[str],
+    looks: dict[str, dict | None],
+    addresses: dict[str, str],
+    asked: list[str],
 ) -> tuple[list[Fault], list[str], list[dict]]:
     """Return errors, the central hosts to remove, and the removal steps.
 
@@ -29,12 +31,20 @@ def cluster_removal(
     servers = {site.name: [each for each in site.counted if place_of(each["address"]) in places] for site in found}
     faults = list(_unknown_host_errors(asked, addresses, {place_of(each["address"]) for site in found for each in site.counted}))
     if not faults and not staying:
-        faults = [Fault(PATH, (
-            "no central host would remain, and all data would be lost. "
-            "To delete the whole site, run the overlay.ovn.teardown playbook with -e ovn_teardown_central=true."
-        ))]
-    faults = faults or [Fault(site.name, text) for site in found for text in (
-        *_quorum_errors(site, servers[site.name]), *_unreplicated_data_errors(site, {host: looks[host] for host in leaving}))]
+        faults = [
+            Fault(
+                PATH,
+                (
+                    "no central host would remain, and all data would be lost. "
+                    "To delete the whole site, run the overlay.ovn.teardown playbook with -e ovn_teardown_central=true."
+                ),
+            )
+        ]
+    faults = faults or [
+        Fault(site.name, text)
+        for site in found
+        for text in (*_quorum_errors(site, servers[site.name]), *_unreplicated_data_errors(site, {host: looks[host] for host in leaving}))
+    ]
     return faults, leaving, [step for site in found for step in _steps(site, servers[site.name])]
 
 
@@ -43,15 +53,21 @@ def _unknown_host_errors(asked: list[str], addresses: dict[str, str], counted: s
         yield Fault(PATH, f"no host was selected. Use -e ovn_hosts=HOST[,HOST]. The central hosts are {', '.join(addresses)}.")
     for each in asked:
         if addresses.get(each) == "":
-            yield Fault(PATH, (
-                f"{each} is unreachable, and the inventory does not give its IP address. Pass the address instead of the name. "
-                f"Member addresses: {', '.join(sorted(counted)) or 'none'}."
-            ))
+            yield Fault(
+                PATH,
+                (
+                    f"{each} is unreachable, and the inventory does not give its IP address. Pass the address instead of the name. "
+                    f"Member addresses: {', '.join(sorted(counted)) or 'none'}."
+                ),
+            )
         if each not in addresses and not {each, f"[{each}]"} & {*addresses.values(), *counted}:
-            yield Fault(PATH, (
-                f"{each} is neither a central host nor the address of a RAFT member. The central hosts are {', '.join(addresses)}. "
-                f"Member addresses: {', '.join(sorted(counted)) or 'none'}."
-            ))
+            yield Fault(
+                PATH,
+                (
+                    f"{each} is neither a central host nor the address of a RAFT member. The central hosts are {', '.join(addresses)}. "
+                    f"Member addresses: {', '.join(sorted(counted)) or 'none'}."
+                ),
+            )
 
 
 def _quorum_errors(site: Site, going: list[dict]) -> Iterator[str]:

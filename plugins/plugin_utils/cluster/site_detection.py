@@ -24,14 +24,19 @@ def detect_site(results: list[dict[str, Any]], new_site_tls: bool) -> dict[str, 
     """
     inspected = {each["item"]: each["configuration"] for each in results if "configuration" in each}
     failed = [each["item"] for each in results if each.get("failed") or each.get("unreachable")]
-    transport, host = next(((kind, name) for kind in (TLS, TCP, CUSTOM) for name in inspected if inspected[name]["transport"] == kind), ("", ""))
+    transport, host = next(
+        ((kind, name) for kind in (TLS, TCP, CUSTOM) for name in inspected if inspected[name]["transport"] == kind), ("", "")
+    )
     tls = transport == TLS if transport else new_site_tls
     warning = PLAIN_TCP if transport == TCP or not (transport or tls) and inspected else ""
     if failed and tls and not transport:
         reason = next(module_error(each) for each in results if each["item"] == failed[0]).rstrip(".") or "no answer"
         warning = f"Cannot read the OVN configuration of {first_few(failed)}: {reason}. TLS is assumed, because ovn_tls is not set."
     return {
-        "tls": tls, "host": host, "reachable": bool(inspected), "warning": warning,
+        "tls": tls,
+        "host": host,
+        "reachable": bool(inspected),
+        "warning": warning,
         **({"members": members} if host and (members := inspected[host].get("members")) else {}),
         "unprivileged": [name for name, configuration in inspected.items() if not configuration["root"]],
     }

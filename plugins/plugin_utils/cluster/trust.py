@@ -32,20 +32,33 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
     is_new = any(before.values()) and (missing or any(set(signing[name]) - set(before[name]) for name in NAMES))
     faults = list(_faults(trusted, dead if not kept and not any(before.values()) else []))
     if ca_host in seen and _is_retired(seen[ca_host], retired):
-        faults.append(Fault("", (
-            f"The CAs stored on {ca_host} were retired by a CA rotation and must not be trusted again. "
-            "Delete the CA directory (ovn_pki_folder) on that host."
-        )))
+        faults.append(
+            Fault(
+                "",
+                (
+                    f"The CAs stored on {ca_host} were retired by a CA rotation and must not be trusted again. "
+                    "Delete the CA directory (ovn_pki_folder) on that host."
+                ),
+            )
+        )
     if is_new and (unaware := [host for host in missed if not force or host in central]):
-        faults.append(Fault("", (
-            f"The trusted CAs were lost or replaced, so every host must receive the new CA certificates from {ca_host}. "
-            f"This run does not reach {first_few(unaware)}. Run the overlay.ovn.site playbook without --limit when all hosts are reachable. "
-            "To leave unreachable chassis disconnected until a later run, add -e ovn_central_force=true. "
-            "If a host is permanently lost, remove it with overlay.ovn.central_remove (for a central host) and overlay.ovn.decommission "
-            "(for a chassis), then delete it from the inventory."
-        )))
+        faults.append(
+            Fault(
+                "",
+                (
+                    f"The trusted CAs were lost or replaced, so every host must receive the new CA certificates from {ca_host}. "
+                    f"This run does not reach {first_few(unaware)}. Run the overlay.ovn.site playbook without --limit when all hosts are reachable. "
+                    "To leave unreachable chassis disconnected until a later run, add -e ovn_central_force=true. "
+                    "If a host is permanently lost, remove it with overlay.ovn.central_remove (for a central host) and overlay.ovn.decommission "
+                    "(for a chassis), then delete it from the inventory."
+                ),
+            )
+        )
     return faults, {
-        "keeper": ca_host if ca_host in seen else "", "missing": missing, "dead": dead, "given": [name for name in kept if kept[name]["given"]],
+        "keeper": ca_host if ca_host in seen else "",
+        "missing": missing,
+        "dead": dead,
+        "given": [name for name in kept if kept[name]["given"]],
         "signing": {name: "".join(signing[name]) for name in NAMES},
         "trusted": {name: "".join(trusted[name]) for name in NAMES},
         "former_keepers": [host for host, look in seen.items() if host != ca_host and _is_generated(look["authorities"])],
@@ -54,8 +67,11 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
 
 def _select_ca_host(seen: dict[str, dict], dead: list[str]) -> str:
     """Return the host with user-provided CAs, otherwise with the newest ones. Select no new CA host while a candidate is unreachable."""
-    written = {host: max((each["given"], each["written"]) for each in look["authorities"].values())
-               for host, look in seen.items() if look["authorities"]}
+    written = {
+        host: max((each["given"], each["written"]) for each in look["authorities"].values())
+        for host, look in seen.items()
+        if look["authorities"]
+    }
     return max(written, key=written.__getitem__) if written else "" if dead else min(seen)
 
 
@@ -69,16 +85,22 @@ def _is_generated(authorities: dict[str, dict]) -> bool:
 
 def _faults(trusted: dict[str, list[str]], dead: list[str]) -> Iterator[Fault]:
     if dead:
-        yield Fault("", (
-            f"Cannot reach {first_few(dead)}, and no reachable host has the CA certificates. "
-            "Run the playbook again when all central hosts and ovn_pki_host are reachable. "
-            "If the site uses plain TCP, set ovn_tls: false."
-        ))
+        yield Fault(
+            "",
+            (
+                f"Cannot reach {first_few(dead)}, and no reachable host has the CA certificates. "
+                "Run the playbook again when all central hosts and ovn_pki_host are reachable. "
+                "If the site uses plain TCP, set ovn_tls: false."
+            ),
+        )
     if set(trusted["central"]) & set(trusted["chassis"]):
-        yield Fault("ovn_pki_folder", (
-            "the central CA and the chassis CA are identical or share a root, so any chassis could modify the northbound database. "
-            "The two CAs must be independent. Delete the directory of one CA, and the next run generates a new CA to replace it."
-        ))
+        yield Fault(
+            "ovn_pki_folder",
+            (
+                "the central CA and the chassis CA are identical or share a root, so any chassis could modify the northbound database. "
+                "The two CAs must be independent. Delete the directory of one CA, and the next run generates a new CA to replace it."
+            ),
+        )
 
 
 def pki_requests(results: dict[str, list[dict]]) -> dict[str, list[dict]]:

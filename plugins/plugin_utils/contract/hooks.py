@@ -53,5 +53,8 @@ class Hooks(RoleSettings):
     def handlers(self) -> list[dict[str, str]]:
         """The task files that this host runs for the event in the variable common_event."""
         event = Event(self.variables["common_event"])
-        return [{"role": each.name, "entry": each.events[event]} for each in features(self.site)
-                if event in each.events and each.event_hosts(event, [self.site.host.name])]
+        return [
+            {"role": each.name, "entry": each.events[event]}
+            for each in features(self.site)
+            if event in each.events and each.event_hosts(event, [self.site.host.name])
+        ]

@@ -65,8 +65,10 @@ class Context:
     def require_linear(self, action: str, hosts: Collection[str]) -> None:
         """Fail if several of `hosts` could perform `action` independently, because the strategy ignores run_once and the order of tasks."""
         if self.concurrent_strategy and len(set(hosts).intersection(self.site.hosts.selected)) > 1:
-            raise PlanError(f"Cannot {action} with the strategy {self.concurrent_strategy}, because the hosts would not wait for each other. "
-                            "Add 'strategy: linear' to this play, and run it again.")
+            raise PlanError(
+                f"Cannot {action} with the strategy {self.concurrent_strategy}, because the hosts would not wait for each other. "
+                "Add 'strategy: linear' to this play, and run it again."
+            )
 
     def module(self, name: str, arguments: Mapping[str, Any]) -> Result:
         """Run a module in check mode and return its result, or fail the task with its error. Null arguments are omitted."""

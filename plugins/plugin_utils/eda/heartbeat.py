@@ -68,7 +68,9 @@ class HeartbeatMonitor(Periodic):
     _asked: int | None = None
 
     def _beat(self) -> list[dict]:
-        root, chassis = self._transact("OVN_Southbound", op.select("SB_Global", [], ["nb_cfg"]), op.select("Chassis_Private", [], ["name", "nb_cfg"]))
+        root, chassis = self._transact(
+            "OVN_Southbound", op.select("SB_Global", [], ["nb_cfg"]), op.select("Chassis_Private", [], ["name", "nb_cfg"])
+        )
         asked, self._asked = self._asked, max((row["nb_cfg"] for row in root["rows"]), default=0)
         # nb_cfg decreases when the database is restored from a backup.
         if asked is None or asked > self._asked:
@@ -78,5 +80,8 @@ class HeartbeatMonitor(Periodic):
         if len(alive) > 1 and not any(alive.values()):
             return []
         before, self.facts = self.facts, alive
-        return [{"event": "chassis_back" if lives else "chassis_lost", "chassis": name, "heartbeat": True}
-                for name, lives in sorted(alive.items()) if before.get(name, lives) != lives]
+        return [
+            {"event": "chassis_back" if lives else "chassis_lost", "chassis": name, "heartbeat": True}
+            for name, lives in sorted(alive.items())
+            if before.get(name, lives) != lives
+        ]

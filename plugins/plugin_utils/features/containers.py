@@ -96,7 +96,14 @@ class Containers(Feature):
             for nic in (each for each in instance["nics"] if each.get("type") in RUNTIMES):
                 nics = assignment.setdefault(instance_hosts(instance)[0], [])
                 if ABSENT not in (self.variables.value("ovn_state"), nic.get("state", instance.get("state"))):
-                    nics.append({"runtime": nic["type"], "instance": instance["name"], "network": nic["network"], "enabled": nic.get("enabled", True)})
+                    nics.append(
+                        {
+                            "runtime": nic["type"],
+                            "instance": instance["name"],
+                            "network": nic["network"],
+                            "enabled": nic.get("enabled", True),
+                        }
+                    )
         return assignment
 
     def hosts(self, among: Sequence[str]) -> list[str]:
@@ -104,7 +111,9 @@ class Containers(Feature):
         run_state.save(ASSIGNMENT, assignment)
         names: dict[str, list[str]] = {nic["network"]: [] for nics in assignment.values() for nic in nics if "instance" in nic}
         for instance in self.site.resources.instances if names else ():
-            for nic in (each for each in instance["nics"] if each["network"] in names and each.get("state", instance.get("state")) != ABSENT):
+            for nic in (
+                each for each in instance["nics"] if each["network"] in names and each.get("state", instance.get("state")) != ABSENT
+            ):
                 names[nic["network"]].append(instance["name"])
         run_state.save(NAMES, names)
         return [host for host in among if assignment.get(host)]
@@ -124,12 +133,22 @@ class Containers(Feature):
 
     def health(self, context: Context) -> Result:
         result = context.module("container_info", {})
-        lines = [f"{nic['runtime'].title()} container {nic['instance']} in network {nic['network']}: {nic['state']}"
-                 for nic in result["nics"] if not nic.get("dynamic")]
+        lines = [
+            f"{nic['runtime'].title()} container {nic['instance']} in network {nic['network']}: {nic['state']}"
+            for nic in result["nics"]
+            if not nic.get("dynamic")
+        ]
         known = {(nic["instance"], nic["network"]) for nic in result["nics"]}
-        missing = [Finding("container-nic", f"the network driver has no NIC for {nic['instance']} in network {nic['network']}",
-                           "Run the overlay.ovn.site playbook.", ERROR)._asdict()
-                   for nic in self._nics if nic["enabled"] and (nic["instance"], nic["network"]) not in known]
+        missing = [
+            Finding(
+                "container-nic",
+                f"the network driver has no NIC for {nic['instance']} in network {nic['network']}",
+                "Run the overlay.ovn.site playbook.",
+                ERROR,
+            )._asdict()
+            for nic in self._nics
+            if nic["enabled"] and (nic["instance"], nic["network"]) not in known
+        ]
         for pool in self.pools:
             line, findings = _pool_health(pool, [nic for nic in result["nics"] if nic.get("pool") == pool["name"]])
             lines.append(line)
@@ -149,10 +168,18 @@ def _pool_health(pool: dict[str, Any], nics: list[dict[str, Any]]) -> tuple[str,
     states, findings = [nic["state"] for nic in nics if nic["dynamic"]], []
     used = "an unknown number" if "unknown" in states else sum(state not in ("stopped", "not created", "broken") for state in states)
     if lacking := pool["addresses"].keys() - {nic["instance"] for nic in nics}:
-        findings.append(Finding("container-nic", f"the network driver lacks {len(lacking)} of the addresses of pool {pool['name']}",
-                                "Run the overlay.ovn.site playbook.", ERROR))
+        findings.append(
+            Finding(
+                "container-nic",
+                f"the network driver lacks {len(lacking)} of the addresses of pool {pool['name']}",
+                "Run the overlay.ovn.site playbook.",
+                ERROR,
+            )
+        )
     elif states and used == len(states):
-        findings.append(Finding("container-pool", f"pool {pool['name']} is full", "Raise its size, and run the overlay.ovn.site playbook.", WARNING))
+        findings.append(
+            Finding("container-pool", f"pool {pool['name']} is full", "Raise its size, and run the overlay.ovn.site playbook.", WARNING)
+        )
     return f"{pool['runtime'].title()} pool {pool['name']} in network {pool['network']}: {used} of {len(states)} addresses in use", findings
 
 
@@ -161,8 +188,13 @@ def _ambiguous_names(nics: list[dict[str, Any]]) -> Iterator[Finding]:
     instances = run_state.load(NAMES, {})
     for nic in nics:
         for name in sorted(set(nic["private_names"]).intersection(instances.get(nic["network"], ()))):
-            yield Finding("container-name", f"while the container {name} is stopped, {nic['instance']} resolves that name to the instance {name} of "
-                          f"network {nic['network']}", f"Rename one of them, or start {nic['instance']} with --dns-search=. (dns_search in Compose).", WARNING)
+            yield Finding(
+                "container-name",
+                f"while the container {name} is stopped, {nic['instance']} resolves that name to the instance {name} of "
+                f"network {nic['network']}",
+                f"Rename one of them, or start {nic['instance']} with --dns-search=. (dns_search in Compose).",
+                WARNING,
+            )
 
 
 def validate(context: Context) -> None:

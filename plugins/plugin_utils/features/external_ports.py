@@ -52,7 +52,9 @@ class ExternalPorts(Feature):
     def assign(self) -> None:
         """Record the ports of all hosts."""
         site = self.site
-        run_state.save(ASSIGNMENT, external_ports(site.resources.networks, site.stored.networks, site.hosts.system_ids, site.hosts.gateways))
+        run_state.save(
+            ASSIGNMENT, external_ports(site.resources.networks, site.stored.networks, site.hosts.system_ids, site.hosts.gateways)
+        )
 
     def reject_uplink_parents(self) -> None:
         """Raise InvalidInput if an uplink uses one of this host's external interfaces."""
@@ -60,14 +62,23 @@ class ExternalPorts(Feature):
         uplinks = host_uplinks(self.site.resources.uplinks, host.uplink_parents, all_go=False) if host.is_gateway else []
         for each in self.ports["interfaces"]:
             if any(uplink.get("parent") == each["name"] for uplink in uplinks):
-                raise InvalidInput([Fault(f"{each['label']}.name", (
-                    f"{each['name']} is the parent of an uplink on this host. Use another interface, or a VLAN (options parent and vlan)."
-                ))])
+                raise InvalidInput(
+                    [
+                        Fault(
+                            f"{each['label']}.name",
+                            (
+                                f"{each['name']} is the parent of an uplink on this host. Use another interface, or a VLAN (options parent and vlan)."
+                            ),
+                        )
+                    ]
+                )
 
     def validate_offline(self) -> None:
         self.reject_uplink_parents()
         chassis = self.site.hosts.chassis
-        if self.site.host.name == chassis[0] and not any("ovn_system_id" in self.site.hostvars[host].value(UNKNOWN, ()) for host in chassis):
+        if self.site.host.name == chassis[0] and not any(
+            "ovn_system_id" in self.site.hostvars[host].value(UNKNOWN, ()) for host in chassis
+        ):
             assigned = run_state.require(ASSIGNMENT)["hosts"].values()
             _warn_unattached([{"attached": [each["iface_id"] for own in assigned for ports in own.values() for each in ports]}])
 
@@ -89,9 +100,15 @@ class ExternalPorts(Feature):
         stored = self.site.stored.networks
         if "document" not in stored or self.site.host.system_id in stored.get("evacuated", ()):
             return None
-        detail = " ".join(f"{each['path']}: {each['message']}" for each in result.get("faults", ())) or succeeded(result).get("plan", {}).get("text", "")
-        finding = Finding("external-port-drift", f"The external interfaces or tunnels differ from the inventory. {detail}".strip(),
-                          "Run the overlay.ovn.site playbook.", ERROR)
+        detail = " ".join(f"{each['path']}: {each['message']}" for each in result.get("faults", ())) or succeeded(result).get(
+            "plan", {}
+        ).get("text", "")
+        finding = Finding(
+            "external-port-drift",
+            f"The external interfaces or tunnels differ from the inventory. {detail}".strip(),
+            "Run the overlay.ovn.site playbook.",
+            ERROR,
+        )
         return {"lines": lines, "findings": [finding._asdict()]}
 
     def drift(self, context: Context) -> Iterator[str]:
@@ -126,11 +143,15 @@ def _warn_unattached(results: Sequence[Result]) -> None:
     attached = {port for each in results for port in each.get("attached", ())}
     paths = dict.fromkeys(path for port, path in run_state.require(ASSIGNMENT)["ports"].items() if port not in attached)
     if paths and all("attached" in each for each in results):
-        journal.warn(f"No host of this inventory matches the chassis name or the local address of these external ports: {', '.join(paths)}. "
-                     "Correct the option chassis or local of each port, unless another inventory manages its host.")
+        journal.warn(
+            f"No host of this inventory matches the chassis name or the local address of these external ports: {', '.join(paths)}. "
+            "Correct the option chassis or local of each port, unless another inventory manages its host."
+        )
 
 
-def external_ports(networks: list[dict[str, Any]], stored: dict[str, Any], system_ids: Mapping[str, str], gateways: Sequence[str]) -> dict[str, Any]:
+def external_ports(
+    networks: list[dict[str, Any]], stored: dict[str, Any], system_ids: Mapping[str, str], gateways: Sequence[str]
+) -> dict[str, Any]:
     """Return the options of the external_ports module for each of the C(hosts), and the input path of each of the logical C(ports).
 
     A tunnel that has a local address but no chassis is offered to all hosts. One that has neither stays on the gateway that
@@ -150,16 +171,26 @@ def external_ports(networks: list[dict[str, Any]], stored: dict[str, Any], syste
             continue
         names, path = Names(bases.get(network["name"], PREFIX + network["name"])), f"ovn_networks[{number}]"
         for index, each in enumerate(network.get("bridge_external_interfaces") or ()):
-            assign("interfaces", by_chassis.get(each["chassis"], []), names.external_port(each["chassis"], each["name"]),
-                   f"{path}.bridge_external_interfaces[{index}]", _without(each, "chassis"))
+            assign(
+                "interfaces",
+                by_chassis.get(each["chassis"], []),
+                names.external_port(each["chassis"], each["name"]),
+                f"{path}.bridge_external_interfaces[{index}]",
+                _without(each, "chassis"),
+            )
         for index, each in enumerate(network.get("tunnels") or ()):
             if_local = bool(each.get("local") and not each.get("chassis"))
             deployed = {stored.get("tunnel_ports", {}).get(port) for port in names.tunnel_ports(each)}
             default_host = next((host for host in gateways if system_ids.get(host, "") in deployed), gateways[0])
             targets = list(hosts) if if_local else by_chassis.get(each.get("chassis") or system_ids.get(default_host, ""), [])
             for port, remotes in names.tunnel_ports(each).items():
-                assign("tunnels", targets, port, f"{path}.tunnels[{index}]",
-                       {**_without(each, "chassis", "name"), "remote": remotes, "if_local": if_local, "mtu": network.get("bridge_mtu")})
+                assign(
+                    "tunnels",
+                    targets,
+                    port,
+                    f"{path}.tunnels[{index}]",
+                    {**_without(each, "chassis", "name"), "remote": remotes, "if_local": if_local, "mtu": network.get("bridge_mtu")},
+                )
     return {"hosts": hosts, "ports": paths}
 
 

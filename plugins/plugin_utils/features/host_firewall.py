@@ -97,7 +97,10 @@ class HostFirewall(Feature):
         keep = [*(() if self._knows_all_hosts() else ("databases", "tunnels")), "bridges" if keeps_bridges else "unlisted_bridges"]
         encryption = [*IKE_PORTS, "esp"] if ipsec.switched_on or any(ipsec.stored.values()) else []
         for host in self.site.hosts.active:
-            ports = {source: [*own, *(encryption if set(own) & set(TUNNEL_PORTS.values()) else ())] for source, own in required.get(host, {}).items()}
+            ports = {
+                source: [*own, *(encryption if set(own) & set(TUNNEL_PORTS.values()) else ())]
+                for source, own in required.get(host, {}).items()
+            }
             for source in self._clients(central[host]) if host in central else ():
                 ports.setdefault(source, []).extend(f"{port}/tcp" for port in PORTS.values())
             for source in self._translated_chassis() if host in central else ():
@@ -109,22 +112,36 @@ class HostFirewall(Feature):
         site = self.site.on_chassis
         for each in site.hosts.identities:
             if own := facts_of(site.hostvars[each["host"]]).get("all_ipv4_addresses"):
-                yield from (address for address in names(each["encap_ips"]) if ADDRESS.fullmatch(address) and ":" not in address and address not in own)
+                yield from (
+                    address
+                    for address in names(each["encap_ips"])
+                    if ADDRESS.fullmatch(address) and ":" not in address and address not in own
+                )
 
     def _clients(self, database: str) -> list[str]:
         """Return the known addresses of the hosts that use both databases."""
         site = self.site
         clients = {*site.hosts.clients, *site.hosts.dns, *contributions.northbound_clients(site), site.db.host} - set(site.hosts.central)
-        return [source for host in sorted(clients) if host in site.hostvars
-                for source in database_source(site.hostvars[host], database) or [str(reached_by(host, site.hostvars[host]))] if ADDRESS.fullmatch(source)]
+        return [
+            source
+            for host in sorted(clients)
+            if host in site.hostvars
+            for source in database_source(site.hostvars[host], database) or [str(reached_by(host, site.hostvars[host]))]
+            if ADDRESS.fullmatch(source)
+        ]
 
     def _knows_all_hosts(self) -> bool:
         """Return whether this run reaches all hosts, and the databases know no chassis or member that the inventory lacks."""
         site, membership = self.site, self.site.stored.membership
         known = set(site.hosts.system_ids.values())
-        return ("chassis" in membership and all(each["name"] in known or each["remote"] for each in membership["chassis"])
-                and set(site.hosts.certified) <= set(site.hosts.active) and {"central", "chassis"} <= set(run_state.load(SCOPE, {}).get("tags", ()))
-                and not Central(site).cluster["plan"].get("faults") and not inventory_problem(site.hostvars))
+        return (
+            "chassis" in membership
+            and all(each["name"] in known or each["remote"] for each in membership["chassis"])
+            and set(site.hosts.certified) <= set(site.hosts.active)
+            and {"central", "chassis"} <= set(run_state.load(SCOPE, {}).get("tags", ()))
+            and not Central(site).cluster["plan"].get("faults")
+            and not inventory_problem(site.hostvars)
+        )
 
     def checks(self) -> list[Check] | None:
         return checks([self.planned], self.name) if run_state.load(PLAN.of(self.site.host.name)) else None
@@ -147,5 +164,7 @@ def retract_warnings(context: Context) -> None:
 def warn_about_removal(context: Context) -> None:
     """Warn if rules were `deleted` on a host that stays in the deployment."""
     if context.options["deleted"] and not HostFirewall(context.site).in_removal_playbook:
-        journal.warn("Without the rules of ovn_host_firewall, ufw or firewalld can block the databases, tunnels and managed bridges. "
-                     "Allow this traffic yourself and run the status playbook, or set ovn_host_firewall: true again.")
+        journal.warn(
+            "Without the rules of ovn_host_firewall, ufw or firewalld can block the databases, tunnels and managed bridges. "
+            "Allow this traffic yourself and run the status playbook, or set ovn_host_firewall: true again."
+        )

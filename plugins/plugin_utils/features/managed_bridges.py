@@ -51,14 +51,21 @@ class ManagedBridges(Feature):
 def bridge_findings(reports: Sequence[Result], chassis: str, info: Result) -> Iterator[Finding]:
     """Evaluate the survey of a host. An outage is an error if a network depends on that bridge, or would after a failover."""
     needed = {} if chassis in info.get("evacuated", ()) else required_uplinks(info).get(chassis, {})
-    outages = [(uplink, each) for uplink, found in reports[0]["result"].get("outages", {}).items() for each in found
-               if uplink in needed or "networks" not in info]
+    outages = [
+        (uplink, each)
+        for uplink, found in reports[0]["result"].get("outages", {}).items()
+        for each in found
+        if uplink in needed or "networks" not in info
+    ]
     for uplink, each in outages:
         effect = " and ".join(EFFECTS[lost] for lost in each["lost"])
-        yield Finding("bridge-firewall" if each["warning"] else "bridge-drift",
-                      f"managed bridge of uplink {uplink}: {each['problem']}, so networks lose {effect} while this host is their gateway",
-                      each["remedy"] or RUN_SITE, ERROR,
-                      related=tuple(chassis if lost == "all" else egress_location(chassis, uplink, lost) for lost in each["lost"]))
+        yield Finding(
+            "bridge-firewall" if each["warning"] else "bridge-drift",
+            f"managed bridge of uplink {uplink}: {each['problem']}, so networks lose {effect} while this host is their gateway",
+            each["remedy"] or RUN_SITE,
+            ERROR,
+            related=tuple(chassis if lost == "all" else egress_location(chassis, uplink, lost) for lost in each["lost"]),
+        )
     for key, check in (("firewalls", "bridge-firewall"), ("advertisements", "bridge-host-ipv6")):
         for warning in reports[0]["result"].get(key, ()):
             if all(warning != each["warning"] for _uplink, each in outages):

@@ -42,9 +42,14 @@ class PublishedPorts(Feature):
     @property
     def unresolved(self) -> dict[int, Resource]:
         """This host's part of `listed` as module input, which lacks the addresses of the routers."""
-        return {index: {"listen_address": each["listen_address"],
-                        "ports": [{key: port[key] for key in ("protocol", "listen_port")} for port in each.get("ports", ())]}
-                for index, each in self.listed.items() if each["host"] == self.site.host.name}
+        return {
+            index: {
+                "listen_address": each["listen_address"],
+                "ports": [{key: port[key] for key in ("protocol", "listen_port")} for port in each.get("ports", ())],
+            }
+            for index, each in self.listed.items()
+            if each["host"] == self.site.host.name
+        }
 
     @property
     def forwards(self) -> list[Resource]:
@@ -62,8 +67,12 @@ class PublishedPorts(Feature):
 
     def rollback_hosts(self) -> list[str]:
         """A rollback can restore a forward that the inventory lacks, so this selects every gateway that may have a managed bridge."""
-        return [host for host in self.site.hosts.gateways for variables in [self.site.hostvars[host]]
-                if not variables.is_resolved("ovn_uplinks") or _has_managed_bridge(variables.value("ovn_uplinks"))]
+        return [
+            host
+            for host in self.site.hosts.gateways
+            for variables in [self.site.hostvars[host]]
+            if not variables.is_resolved("ovn_uplinks") or _has_managed_bridge(variables.value("ovn_uplinks"))
+        ]
 
     def event_hosts(self, event: Event, among: Sequence[str]) -> list[str]:
         return list(among) if self.rollback_hosts() else []
@@ -85,11 +94,20 @@ class PublishedPorts(Feature):
         result = context.module(self.name, {"forwards": self.forwards})
         findings = list(self._gateway_findings())
         if result["changed"]:
-            findings.append(Finding("published-port-drift", f"The rules for published ports are missing or outdated. {result['plan']['text']}",
-                                    "Run the overlay.ovn.site playbook.", ERROR))
+            findings.append(
+                Finding(
+                    "published-port-drift",
+                    f"The rules for published ports are missing or outdated. {result['plan']['text']}",
+                    "Run the overlay.ovn.site playbook.",
+                    ERROR,
+                )
+            )
         for check, key in (("published-port-conflict", "conflicts"), ("published-port-firewall", "firewalls")):
-            findings += [Finding(check, f"{problem}.", remedy, ERROR if text in result["blocking_firewalls"] else WARNING)
-                         for text in result[key] for problem, remedy in [text.split(". ", 1)]]
+            findings += [
+                Finding(check, f"{problem}.", remedy, ERROR if text in result["blocking_firewalls"] else WARNING)
+                for text in result[key]
+                for problem, remedy in [text.split(". ", 1)]
+            ]
         return {"lines": [f"published {each}" for each in result["published"]], "findings": [each._asdict() for each in findings]}
 
     def _gateway_findings(self) -> Iterator[Finding]:
@@ -98,8 +116,12 @@ class PublishedPorts(Feature):
         pairs = {(each["network"], each.get("host")) for each in stored.document["network_forwards"]}
         for name, active in ((each["name"], each["active_chassis"]) for each in stored.networks["networks"]):
             if active and (name, host.system_id) in pairs and (name, active) not in pairs:
-                yield Finding("published-port-standby", f"The published ports of network {name} are unreachable, because its active gateway is {active}.",
-                              f"Make {host.name} the active gateway, or publish the ports on {active} too.", ERROR)
+                yield Finding(
+                    "published-port-standby",
+                    f"The published ports of network {name} are unreachable, because its active gateway is {active}.",
+                    f"Make {host.name} the active gateway, or publish the ports on {active} too.",
+                    ERROR,
+                )
 
     def drift(self, context: Context) -> Iterator[str]:
         result = context.try_module(self.name, {"forwards": self.forwards})
@@ -117,7 +139,9 @@ def validate(context: Context) -> None:
     forwards = PublishedPorts(context.site).unresolved
     result = context.try_module(PublishedPorts.name, {"forwards": list(forwards.values())}) if forwards else {}
     if result.get("failed"):
-        raise PlanError(re.sub(r"\bforwards\[(\d+)\]", lambda found: f"ovn_network_forwards[{list(forwards)[int(found[1])]}]", result["msg"]))
+        raise PlanError(
+            re.sub(r"\bforwards\[(\d+)\]", lambda found: f"ovn_network_forwards[{list(forwards)[int(found[1])]}]", result["msg"])
+        )
 
 
 def read(context: Context) -> None:
@@ -142,6 +166,8 @@ def plan_refresh(context: Context) -> Refresh:
     desired, hosts = run_state.load(DESIRED), feature.rollback_hosts()
     known = [host for host in hosts if site.hostvars[host].is_resolved("ovn_system_id")]
     for host in sorted(set(hosts) - set(known)):
-        journal.warn(f"The published ports of {host} may be outdated, because its ovn_system_id cannot be evaluated. Run the site playbook.")
+        journal.warn(
+            f"The published ports of {host} may be outdated, because its ovn_system_id cannot be evaluated. Run the site playbook."
+        )
     forwards = {} if desired is None else {host: desired.get(name, []) for host, name in site.hosts.system_ids_of(known).items()}
     return {"forwards": forwards, "publishing": [host for host, own in forwards.items() if own], "record": line_for(feature)}

@@ -50,10 +50,14 @@ class UplinkFailover(Feature):
         self.variables.flag(self.switch)
         value = self.setting(HOLD_TIME)
         if not (str(value).isdecimal() and int(value) in HOLD_TIMES):
-            raise InvalidInput([Fault(HOLD_TIME, f"{value!r} is not a number of seconds from {HOLD_TIMES[0]} to {HOLD_TIMES[-1]}. Correct the value.")])
+            raise InvalidInput(
+                [Fault(HOLD_TIME, f"{value!r} is not a number of seconds from {HOLD_TIMES[0]} to {HOLD_TIMES[-1]}. Correct the value.")]
+            )
         for kind, hosts in (("central host", self.site.hosts.central), ("gateway", self.site.hosts.gateways)):
             if not self._is_enabled_on_any(hosts):
-                raise InvalidInput([Fault(self.switch, f"true has no effect, because no {kind} sets it. Set it for all central hosts and gateways.")])
+                raise InvalidInput(
+                    [Fault(self.switch, f"true has no effect, because no {kind} sets it. Set it for all central hosts and gateways.")]
+                )
 
     def checks(self) -> list[Check]:
         self.validate_offline()
@@ -61,8 +65,10 @@ class UplinkFailover(Feature):
 
     def health(self, context: Context) -> Result:
         result = context.module("_uplink_failover", self.arguments)
-        lines = [f"uplink {name}: " + (f"watching the carrier of {', '.join(interfaces)}" if interfaces else "the carrier cannot be watched")
-                 for name, interfaces in result["uplinks"].items()]
+        lines = [
+            f"uplink {name}: " + (f"watching the carrier of {', '.join(interfaces)}" if interfaces else "the carrier cannot be watched")
+            for name, interfaces in result["uplinks"].items()
+        ]
         return {"lines": lines, "findings": result["findings"]}
 
     def _is_enabled_on_any(self, hosts: Sequence[str]) -> bool:

@@ -29,7 +29,9 @@ def connection_address(host: str, variables: Mapping[str, Any], setting: str) ->
     return connection if told(variables, setting) is None and ADDRESS.fullmatch(connection) and ":" not in connection else ""
 
 
-def central_fallbacks(connections: Mapping[str, str], configurations: Mapping[str, Mapping[str, Any]], explicit: Collection[str]) -> dict[str, str]:
+def central_fallbacks(
+    connections: Mapping[str, str], configurations: Mapping[str, Mapping[str, Any]], explicit: Collection[str]
+) -> dict[str, str]:
     """Return CENTRAL_FALLBACKS. An unreachable host has the one member address that is neither another host's nor `explicit` in the inventory."""
     found = {host: each["address"] for host, each in configurations.items() if each.get("address") not in (None, connections.get(host))}
     members = {member for each in configurations.values() for member in each.get("members", ())}
@@ -56,7 +58,9 @@ def tunnel_addresses(host: str, variables: Mapping[str, Any]) -> list[str]:
     return [each for each in (given if isinstance(given, list) else [given]) if each]
 
 
-def chassis_identities(hostvars: Mapping[str, Mapping[str, Any]], hosts: Iterable[str], running: Collection[str] = ()) -> list[dict[str, Any]]:
+def chassis_identities(
+    hostvars: Mapping[str, Mapping[str, Any]], hosts: Iterable[str], running: Collection[str] = ()
+) -> list[dict[str, Any]]:
     """Return the host name, system ID and tunnel addresses of each chassis, and whether it is in `running`."""
     running = set(running)
     return [

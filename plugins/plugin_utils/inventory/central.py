@@ -49,8 +49,14 @@ def bracketed(place: str) -> str:
     return f"[{place}]" if ":" in place else place
 
 
-def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], lost: Collection[str] = (), configured: str | None = None, *,
-                     unusable: Collection[str] = ()) -> dict:
+def northbound_hosts(
+    hostvars: Mapping[str, Mapping],
+    hosts: Iterable[str],
+    lost: Collection[str] = (),
+    configured: str | None = None,
+    *,
+    unusable: Collection[str] = (),
+) -> dict:
     """Return the central hosts in order of preference for database tasks (C(hosts)).
 
     C(missing) means that no reachable host has a database yet, and C(found) that one is known to have OVN. C(lost) lists the hosts that
@@ -58,8 +64,11 @@ def northbound_hosts(hostvars: Mapping[str, Mapping], hosts: Iterable[str], lost
     hosts that lack a listener or certificate which check mode only predicted.
     """
     known = {host: hostvars[host] for host in hosts}
-    answering = [host for host in sorted(known, key=lambda host: host != configured)
-                 if host not in lost and (host == configured or {"default_ipv4", PACKAGES} & facts_of(known[host]).keys())]
+    answering = [
+        host
+        for host in sorted(known, key=lambda host: host != configured)
+        if host not in lost and (host == configured or {"default_ipv4", PACKAGES} & facts_of(known[host]).keys())
+    ]
     ready = [host for host in answering if host not in unusable and not _is_empty(known[host])]
     found = bool(ready) and (ready[0] == configured or PACKAGES in facts_of(known[ready[0]]))
     return {"hosts": list(dict.fromkeys([*ready, *answering, *known])), "missing": bool(answering) and not ready, "found": found}
@@ -76,16 +85,22 @@ def tls_faults(variables: Mapping) -> Iterator[Fault]:
         if "tcp:" in str(variables.get(name)):
             yield Fault(name, "the endpoint uses tcp:, but the databases use TLS. Use ssl:, or set ovn_tls: false.")
     if variables.get("ovn_ovs_ssl"):
-        yield Fault("ovn_ovs_ssl", (
-            f"setting this variable would replace the certificate that ovn-controller on {first_few(variables['ovn_ovs_ssl'])} uses to "
-            "connect to OVN. Set your own certificates in ovn_pki_files instead. "
-            "If the databases are managed externally, set ovn_tls: false."
-        ))
+        yield Fault(
+            "ovn_ovs_ssl",
+            (
+                f"setting this variable would replace the certificate that ovn-controller on {first_few(variables['ovn_ovs_ssl'])} uses to "
+                "connect to OVN. Set your own certificates in ovn_pki_files instead. "
+                "If the databases are managed externally, set ovn_tls: false."
+            ),
+        )
     if variables.get("uncertified"):
-        yield Fault("ovn_northbound_host", (
-            f"{variables['uncertified']} has no client certificate for the northbound database. "
-            "Add the host to the group ovn_clients, or set ovn_ca_cert, ovn_certificate and ovn_private_key."
-        ))
+        yield Fault(
+            "ovn_northbound_host",
+            (
+                f"{variables['uncertified']} has no client certificate for the northbound database. "
+                "Add the host to the group ovn_clients, or set ovn_ca_cert, ovn_certificate and ovn_private_key."
+            ),
+        )
 
 
 def central_faults(options: Iterable[str], place: str, tls: bool = False) -> list[str]:

@@ -83,23 +83,49 @@ class Pool:
         """Yield the items of ovn_instances that the pool stands for."""
         shared = {key: value for key, value in self.options.items() if key.startswith(NIC_OPTIONS)}
         for member in self.members:
-            nic = {"network": self.options["network"], "type": self.runtime, "port_security": True, **shared, **member, "name": DEVICE_PREFIX + self.name}
+            nic = {
+                "network": self.options["network"],
+                "type": self.runtime,
+                "port_security": True,
+                **shared,
+                **member,
+                "name": DEVICE_PREFIX + self.name,
+            }
             filtered = any(each.get("security_acls") for each in (nic, self.options, self.network))
-            container = {"network": self.runtime_network, "pool": self.name, "order": self.order,
-                         "allow_published_ports": self.options.get("allow_published_ports", self.runtime == DOCKER and not filtered)}
-            yield {"name": member["name"], "host": self.host, "state": self.options.get("state", "present"), "nics": [{**nic, "container": container}]}
+            container = {
+                "network": self.runtime_network,
+                "pool": self.name,
+                "order": self.order,
+                "allow_published_ports": self.options.get("allow_published_ports", self.runtime == DOCKER and not filtered),
+            }
+            yield {
+                "name": member["name"],
+                "host": self.host,
+                "state": self.options.get("state", "present"),
+                "nics": [{**nic, "container": container}],
+            }
 
     def driver_options(self) -> Resource:
         """Return an item of the option pools of the container_driver module."""
-        return {"name": self.name, "runtime": self.runtime, "network": self.runtime_network, "subnet": str(self.router.network),
-                "ip_range": str(self.block), "gateway": str(self.reserved), "addresses": {each["name"]: each["ipv4_address"] for each in self.members}}
+        return {
+            "name": self.name,
+            "runtime": self.runtime,
+            "network": self.runtime_network,
+            "subnet": str(self.router.network),
+            "ip_range": str(self.block),
+            "gateway": str(self.reserved),
+            "addresses": {each["name"]: each["ipv4_address"] for each in self.members},
+        }
 
     def fault(self, option: str, message: str) -> Fault:
         return Fault(f"{self.path}.{option}", message)
 
     def faults(self) -> Iterator[Fault]:
         """Yield the errors that do not depend on other pools or instances."""
-        for option, name in (("name", self.name), *((f"fixed_addresses[{index}].name", each["name"]) for index, each in enumerate(self.fixed))):
+        for option, name in (
+            ("name", self.name),
+            *((f"fixed_addresses[{index}].name", each["name"]) for index, each in enumerate(self.fixed)),
+        ):
             if not NAME.fullmatch(name):
                 yield self.fault(option, f"{name!r} is not valid in a DNS name. Use up to 40 lowercase letters, digits and inner hyphens.")
         if self.runtime == PODMAN and self.options.get("allow_published_ports"):
@@ -108,9 +134,16 @@ class Pool:
             yield self.fault("network", f"{self.options['network']} is not defined. Add it to ovn_networks, or correct the name.")
         elif not _parsed(IPv4Interface, self.network.get("ipv4_address")):
             yield self.fault("network", f"{self.network['name']} has no explicit IPv4 subnet. Set its ipv4_address in ovn_networks.")
-        elif not _parsed(IPv4Network, self.options["ipv4_range"]) or not self.block.subnet_of(self.router.network) or self.router.ip in self.block:
-            yield self.fault("ipv4_range", f"{self.options['ipv4_range']} must be a CIDR block within {self.router.network} that does not contain "
-                                           f"the router {self.router.ip}. Give the block's first address and its prefix length.")
+        elif (
+            not _parsed(IPv4Network, self.options["ipv4_range"])
+            or not self.block.subnet_of(self.router.network)
+            or self.router.ip in self.block
+        ):
+            yield self.fault(
+                "ipv4_range",
+                f"{self.options['ipv4_range']} must be a CIDR block within {self.router.network} that does not contain "
+                f"the router {self.router.ip}. Give the block's first address and its prefix length.",
+            )
         else:
             yield from self._address_faults()
 
@@ -122,7 +155,9 @@ class Pool:
         for index, each in enumerate(self.fixed):
             address = _parsed(IPv4Address, each["ipv4_address"])
             if not address or not subnet[0] < address < subnet[-1] or address == self.router.ip:
-                yield self.fault(f"fixed_addresses[{index}].ipv4_address", f"{each['ipv4_address']} is not usable. Choose a free address in {subnet}.")
+                yield self.fault(
+                    f"fixed_addresses[{index}].ipv4_address", f"{each['ipv4_address']} is not usable. Choose a free address in {subnet}."
+                )
 
 
 def _parsed(kind: type, text: str | None) -> Any:
@@ -135,8 +170,15 @@ def _parsed(kind: type, text: str | None) -> Any:
 def read_pools(items: Sequence[Resource], networks: Sequence[Resource], instances: Sequence[Resource] = ()) -> list[Pool]:
     """Return the pools of the canonical lists, or raise InvalidInput."""
     by_name = {each["name"]: each for each in networks}
-    pools = [Pool(f"{VARIABLE}[{index}]", each, by_name.get(each["network"], {}), FIRST_ORDER + sum(its["host"] == each["host"] for its in items[:index]))
-             for index, each in enumerate(items)]
+    pools = [
+        Pool(
+            f"{VARIABLE}[{index}]",
+            each,
+            by_name.get(each["network"], {}),
+            FIRST_ORDER + sum(its["host"] == each["host"] for its in items[:index]),
+        )
+        for index, each in enumerate(items)
+    ]
     present = [each for each in pools if each.present]
     if faults := [fault for each in pools for fault in each.faults()] or [*_pool_conflicts(present), *_nic_conflicts(present, instances)]:
         raise InvalidInput(faults)
@@ -155,35 +197,59 @@ def _pool_conflicts(pools: Sequence[Pool]) -> Iterator[Fault]:
 
 
 def _nic_conflicts(pools: Sequence[Pool], instances: Sequence[Resource]) -> Iterator[Fault]:
-    declared = [(f"ovn_instances[{index}].nics[{position}]", each, nic) for index, each in enumerate(instances)
-                for position, nic in enumerate(each["nics"]) if nic.get("state", each.get("state")) != "absent"]
-    fixed = [(f"{pool.path}.fixed_addresses[{index}]", each, {**each, "network": pool.network["name"]})
-             for pool in pools for index, each in enumerate(pool.fixed)]
+    declared = [
+        (f"ovn_instances[{index}].nics[{position}]", each, nic)
+        for index, each in enumerate(instances)
+        for position, nic in enumerate(each["nics"])
+        if nic.get("state", each.get("state")) != "absent"
+    ]
+    fixed = [
+        (f"{pool.path}.fixed_addresses[{index}]", each, {**each, "network": pool.network["name"]})
+        for pool in pools
+        for index, each in enumerate(pool.fixed)
+    ]
     by_network: dict[str, list[Pool]] = {}
     for pool in pools:
         by_network.setdefault(pool.network["name"], []).append(pool)
     for path, _instance, nic in (*declared, *fixed):
         address = nic["network"] in by_network and _parsed(IPv4Address, nic.get("ipv4_address"))
-        yield from (Fault(f"{path}.ipv4_address", f"{address} is in {pool.block}, the ipv4_range of pool {pool.name}. Choose an address outside it.")
-                    for pool in (by_network[nic["network"]] if address else ()) if address in pool.block)
+        yield from (
+            Fault(
+                f"{path}.ipv4_address", f"{address} is in {pool.block}, the ipv4_range of pool {pool.name}. Choose an address outside it."
+            )
+            for pool in (by_network[nic["network"]] if address else ())
+            if address in pool.block
+        )
     owners = {(nic["network"], value): path for path, each, nic in declared for value in (each["name"], nic.get("ipv4_address"))}
     for path, _instance, nic in fixed:
-        yield from (Fault(f"{path}.{option}", f"{nic[option]} is also used by {owner}. Choose another value.")
-                    for option in ("name", "ipv4_address") if (owner := owners.setdefault((nic["network"], nic[option]), path)) != path)
+        yield from (
+            Fault(f"{path}.{option}", f"{nic[option]} is also used by {owner}. Choose another value.")
+            for option in ("name", "ipv4_address")
+            if (owner := owners.setdefault((nic["network"], nic[option]), path)) != path
+        )
     taken = {(host, nic.get("type"), nic["network"]) for _path, each, nic in declared for host in instance_hosts(each)}
-    yield from (pool.fault("runtime_network", f"{pool.runtime_network} is the network of NICs in ovn_instances. Choose another name.")
-                for pool in pools if (pool.host, pool.runtime, pool.runtime_network) in taken)
+    yield from (
+        pool.fault("runtime_network", f"{pool.runtime_network} is the network of NICs in ovn_instances. Choose another name.")
+        for pool in pools
+        if (pool.host, pool.runtime, pool.runtime_network) in taken
+    )
 
 
 def host_faults(pools: Sequence[Pool], chassis: Collection[str]) -> list[Fault]:
     """Return an error for each pool whose host is not a chassis."""
-    return [each.fault("host", f"{each.host} is not in the chassis group. Use a chassis ({first_few(chassis)}), or set state: absent.")
-            for each in pools if each.present and each.host not in chassis]
+    return [
+        each.fault("host", f"{each.host} is not in the chassis group. Use a chassis ({first_few(chassis)}), or set state: absent.")
+        for each in pools
+        if each.present and each.host not in chassis
+    ]
 
 
 def former_instances(pools: Sequence[Pool], stored: Sequence[Resource], system_ids: Mapping[str, str]) -> list[Resource]:
     """Return an absent instance for each `stored` NIC that its pool no longer has."""
     owners = {(DEVICE_PREFIX + each.name, system_ids.get(each.host, each.host)): each for each in pools}
     listed = {(DEVICE_PREFIX + pool.name, each["name"]) for pool in pools for each in pool.members}
-    return [{"name": nic["instance"], "host": pool.host, "state": "absent", "nics": [{"name": nic["name"], "network": nic["network"]}]}
-            for nic in stored if (pool := owners.get((nic.get("name", ""), nic.get("requested_chassis", "")))) and (nic["name"], nic["instance"]) not in listed]
+    return [
+        {"name": nic["instance"], "host": pool.host, "state": "absent", "nics": [{"name": nic["name"], "network": nic["network"]}]}
+        for nic in stored
+        if (pool := owners.get((nic.get("name", ""), nic.get("requested_chassis", "")))) and (nic["name"], nic["instance"]) not in listed
+    ]

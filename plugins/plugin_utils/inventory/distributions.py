@@ -36,7 +36,9 @@ def lacks_central(variables: Mapping) -> bool:
     return named[0] not in packages if named else not any(map(CENTRAL.fullmatch, packages))
 
 
-def distribution_faults(hostvars: Mapping[str, Mapping], hosts: Iterable[str], central: Collection[str], known: Collection[str]) -> Iterator[Fault]:
+def distribution_faults(
+    hostvars: Mapping[str, Mapping], hosts: Iterable[str], central: Collection[str], known: Collection[str]
+) -> Iterator[Fault]:
     """Yield an error for each unsupported distribution or service setting. `known` are the supported distributions."""
     unknown: dict[str, list[str]] = {}
     for host in hosts:
@@ -45,14 +47,20 @@ def distribution_faults(hostvars: Mapping[str, Mapping], hosts: Iterable[str], c
         if name and name not in known and (manages(variables, "packages") or manages(variables, "services")):
             unknown.setdefault(name, []).append(host)
         if host in central and not manages(variables, "services") and _is_on(variables, "ovn_tls"):
-            yield Fault("ovn_tls", (
-                f"ovn_manage_services is false on {host}, so this collection cannot configure TLS for the databases on that host. "
-                "Set ovn_tls: false to turn off certificate management. "
-                "To connect with your own certificates, set ovn_ca_cert, ovn_certificate and ovn_private_key."
-            ))
+            yield Fault(
+                "ovn_tls",
+                (
+                    f"ovn_manage_services is false on {host}, so this collection cannot configure TLS for the databases on that host. "
+                    "Set ovn_tls: false to turn off certificate management. "
+                    "To connect with your own certificates, set ovn_ca_cert, ovn_certificate and ovn_private_key."
+                ),
+            )
     for name, some in unknown.items():
-        yield Fault("ovn_distribution", (
-            f"the OS family {name} on {first_few(some)} is not supported. "
-            f"Set ovn_distribution to the most similar supported family ({', '.join(known)}), or set ovn_manage_packages and "
-            "ovn_manage_services to false."
-        ))
+        yield Fault(
+            "ovn_distribution",
+            (
+                f"the OS family {name} on {first_few(some)} is not supported. "
+                f"Set ovn_distribution to the most similar supported family ({', '.join(known)}), or set ovn_manage_packages and "
+                "ovn_manage_services to false."
+            ),
+        )

@@ -46,17 +46,26 @@ class GatewayLimit:
         groups = self._groups
         evacuated = [name for name in groups.away(network) if name in eligible]
         joining = ranked(priorities(groups.name(network), sorted(eligible.intersection(network.get("chassis", ()))), {}))
-        required = eligible & {*(members or joining)[:1], groups.of(network).get("active_chassis"), *listed(network, "chassis_order"), *publishers}
-        return list(dict.fromkeys([*required, *members, *evacuated, *joining]))[:max(self.limit, len(required))]
+        required = eligible & {
+            *(members or joining)[:1],
+            groups.of(network).get("active_chassis"),
+            *listed(network, "chassis_order"),
+            *publishers,
+        }
+        return list(dict.fromkeys([*required, *members, *evacuated, *joining]))[: max(self.limit, len(required))]
 
-    def _single(self, network: Resource, eligible: list[str], members: list[str], publishers: Collection[str]) -> tuple[list[str], list[str]]:
+    def _single(
+        self, network: Resource, eligible: list[str], members: list[str], publishers: Collection[str]
+    ) -> tuple[list[str], list[str]]:
         """Return at most one gateway, and the cold standbys. New networks are not spread, so that a standby's crash affects none."""
         groups, order = self._groups, listed(network, "chassis_order")
         stored, active = groups.of(network).get("standby", ()), groups.of(network).get("active_chassis")
         # An evacuated host attaches its uplinks before it returns.
         attached = {*members, *stored, *network.get("chassis", ()), *groups.evacuated}
         # Only a host that this run has seen may replace a gateway.
-        available = [name for name in (*members, *eligible) if name in members or name in network.get("chassis", ()) and name not in groups.evacuated]
+        available = [
+            name for name in (*members, *eligible) if name in members or name in network.get("chassis", ()) and name not in groups.evacuated
+        ]
 
         def preference(name: str) -> tuple[int, bool]:
             return order.index(name) if name in order else len(order), name not in publishers
@@ -65,7 +74,9 @@ class GatewayLimit:
         # While standbys substitute for an evacuated gateway, that one remains the regular gateway.
         away = [name for name in groups.away(network) if name in eligible and name not in stored] if set(members) <= set(stored) else []
         regular = away[:1] or chosen
-        return chosen, sorted((name for name in eligible if name in attached and name not in regular), key=lambda name: (preference(name), name))
+        return chosen, sorted(
+            (name for name in eligible if name in attached and name not in regular), key=lambda name: (preference(name), name)
+        )
 
     @cached_property
     def _groups(self) -> GatewayGroups:

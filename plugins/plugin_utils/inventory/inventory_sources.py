@@ -19,8 +19,10 @@ from ..runtime.awx_output import in_awx
 from ..runtime.survey import HostVars
 from ..summary import journal
 
-UNSUPPORTED = ("This version of ansible-core does not show whether it parsed all inventory files, so a broken file can cause deletions. "
-               "Set any_unparsed_is_failed = true in the section [inventory] of ansible.cfg.")
+UNSUPPORTED = (
+    "This version of ansible-core does not show whether it parsed all inventory files, so a broken file can cause deletions. "
+    "Set any_unparsed_is_failed = true in the section [inventory] of ansible.cfg."
+)
 
 
 def inventory_problem(hostvars: HostVars) -> str:
@@ -41,8 +43,10 @@ def awx_warnings(hostvars: HostVars) -> Iterator[str]:
     """Yield a warning if an AWX job takes settings from the group all, whose variables a synchronization only merges."""
     group = getattr(_manager(hostvars), "groups", {}).get("all") if in_awx() else None
     if group and (names := sorted(name for name in group.vars if str(name).startswith("ovn_"))):
-        yield (f"The group all sets {', '.join(names)}. AWX keeps variables of that group after you delete them from the repository. "
-               "Move them to a parent group of the OVN groups, and delete them from the Variables field of the inventory in AWX.")
+        yield (
+            f"The group all sets {', '.join(names)}. AWX keeps variables of that group after you delete them from the repository. "
+            "Move them to a parent group of the OVN groups, and delete them from the Variables field of the inventory in AWX."
+        )
 
 
 def _manager(hostvars: HostVars) -> Any:

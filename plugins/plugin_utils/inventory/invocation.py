@@ -74,8 +74,10 @@ def _tag_errors(run: Invocation) -> Iterator[str]:
 def _inventory_errors(run: Invocation) -> Iterator[str]:
     for variable, group in (("ovn_central_group", run.central_group), ("ovn_chassis_group", run.chassis_group)):
         if not run.groups.get(group):
-            yield (f"The inventory has no host in the group {group}. Add hosts to it, select another inventory with -i, "
-                   f"or select another group with -e {variable}=NAME.")
+            yield (
+                f"The inventory has no host in the group {group}. Add hosts to it, select another inventory with -i, "
+                f"or select another group with -e {variable}=NAME."
+            )
     for name in run.strings:
         yield (
             f"{name} must be a list, not a string. Pass it with -e @FILE or as JSON. "

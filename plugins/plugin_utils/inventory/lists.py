@@ -12,8 +12,18 @@ import yaml
 from ...module_utils.errors import Fault, InvalidInput
 from ...module_utils.inventory.hosts import FAILURE
 
-LISTS = ("ovn_uplinks", "ovn_networks", "ovn_network_acls", "ovn_network_address_sets", "ovn_network_forwards", "ovn_network_load_balancers",
-         "ovn_network_peers", "ovn_instances", "ovn_expectations", "ovn_container_pools")
+LISTS = (
+    "ovn_uplinks",
+    "ovn_networks",
+    "ovn_network_acls",
+    "ovn_network_address_sets",
+    "ovn_network_forwards",
+    "ovn_network_load_balancers",
+    "ovn_network_peers",
+    "ovn_instances",
+    "ovn_expectations",
+    "ovn_container_pools",
+)
 
 
 def names(given: str | float | Iterable | None) -> list[str]:
@@ -43,14 +53,16 @@ def with_extra(hostvars: Mapping[str, Mapping], host: str, extra: object, only: 
     except yaml.YAMLError as exc:
         raise InvalidInput([Fault("ovn_extra", f"is not valid YAML: {' '.join(str(exc).split())}.")]) from None
     if not isinstance(extra, Mapping):
-        raise InvalidInput([Fault("ovn_extra", (
-            "must be a dictionary that maps variable names to lists. Begin it with a line such as ovn_networks:"
-        ))])
+        raise InvalidInput(
+            [Fault("ovn_extra", ("must be a dictionary that maps variable names to lists. Begin it with a line such as ovn_networks:"))]
+        )
     extra = {name: [] if items is None else items for name, items in extra.items()}
     faults = [Fault(f"ovn_extra.{name}", f"unknown key. Use one of {', '.join(LISTS)}.") for name in extra if name not in LISTS]
-    faults += [Fault(f"ovn_extra.{name}", (
-        "the value must be a list. Begin each entry with a dash."
-    )) for name, each in extra.items() if not isinstance(each, list)]
+    faults += [
+        Fault(f"ovn_extra.{name}", ("the value must be a list. Begin each entry with a dash."))
+        for name, each in extra.items()
+        if not isinstance(each, list)
+    ]
     if faults:
         raise InvalidInput(faults)
     there = {name: hostvars[host].get(name) or [] for name in extra if only in (None, name)}

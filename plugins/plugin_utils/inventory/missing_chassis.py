@@ -33,7 +33,11 @@ class ChassisComparison:
     @cached_property
     def known(self) -> set[str]:
         """The registered chassis that the inventory has. Either the name or the address may have changed."""
-        return {name for name, _at, address in (each.rpartition("@") for each in self.registered) if name in self.listed or address in self.listed}
+        return {
+            name
+            for name, _at, address in (each.rpartition("@") for each in self.registered)
+            if name in self.listed or address in self.listed
+        }
 
     @cached_property
     def missing(self) -> list[str]:

@@ -13,7 +13,9 @@ from ...module_utils.inventory.hosts import facts_of
 from .addresses import tunnel_addresses
 
 
-def network_entries(networks: Iterable[dict], wired: Mapping[str, list[str]], underlay: Mapping, rejected: Collection[str] = ()) -> list[dict]:
+def network_entries(
+    networks: Iterable[dict], wired: Mapping[str, list[str]], underlay: Mapping, rejected: Collection[str] = ()
+) -> list[dict]:
     """Return the input of the networks module. `wired` and `underlay` come from attached_gateways() and tunnel_underlay().
 
     The `rejected` chassis join no network, even one that lists them.
@@ -28,7 +30,12 @@ def network_entries(networks: Iterable[dict], wired: Mapping[str, list[str]], un
 
 def with_dns_defaults(networks: Iterable[dict], instances: Iterable[dict]) -> list[dict]:
     """Return the networks, with the DNS records that musl needs where Docker or Podman containers have no IPv6."""
-    used = {nic["network"] for each in instances for nic in each["nics"] if nic.get("type") in RUNTIMES and nic.get("state", each.get("state")) != "absent"}
+    used = {
+        nic["network"]
+        for each in instances
+        for nic in each["nics"]
+        if nic.get("type") in RUNTIMES and nic.get("state", each.get("state")) != "absent"
+    }
     return [{"dns_ipv4_mapped": True, **each} if each["name"] in used and each.get("ipv6_address") == "none" else each for each in networks]
 
 
@@ -61,8 +68,10 @@ def _mtu(facts: Mapping, address: str) -> int:
 
 def rollback_host(hostvars: Mapping[str, Mapping], hosts: Iterable[str], asked: str) -> str | None:
     """Return the host that stores the rollback data of the change `asked` (a name, or last), or None."""
-    histories = {host: sorted((PurePath(file["path"]).stem for file in (hostvars[host].get("__network_kept") or {}).get("files", [])), reverse=True)
-                 for host in hosts}
+    histories = {
+        host: sorted((PurePath(file["path"]).stem for file in (hostvars[host].get("__network_kept") or {}).get("files", [])), reverse=True)
+        for host in hosts
+    }
     # Of several hosts with the same record, the first one with the most recent history wins.
     kept = {name: host for host in sorted(histories, key=histories.__getitem__, reverse=True)[::-1] for name in histories[host]}
     return kept.get(max(kept, default="") if asked == "last" else PurePath(asked).stem)

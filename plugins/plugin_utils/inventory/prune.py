@@ -23,9 +23,14 @@ EXTRA_ORIGIN = "ovn_extra"
 POOL_NICS = f"NIC * {DEVICE_PREFIX}*"
 # The keys that identify a resource, by the resource type of the networks module.
 IDENTITY = {
-    "uplinks": ("name",), "networks": ("name",), "network_address_sets": ("name",), "network_acls": ("name",),
-    "network_forwards": ("network", "listen_address"), "network_load_balancers": ("network", "listen_address"),
-    "network_peers": ("network", "target_network"), "network_nics": ("network", "instance", "name"),
+    "uplinks": ("name",),
+    "networks": ("name",),
+    "network_address_sets": ("name",),
+    "network_acls": ("name",),
+    "network_forwards": ("network", "listen_address"),
+    "network_load_balancers": ("network", "listen_address"),
+    "network_peers": ("network", "target_network"),
+    "network_nics": ("network", "instance", "name"),
 }
 VARIABLES = {kind: "ovn_instances" if kind == "network_nics" else f"ovn_{kind}" for kind in IDENTITY}
 
@@ -109,4 +114,6 @@ def _differing_variable(hostvars: Mapping[str, Mapping[str, Any]], host: str, ot
     # Templating every list for every host would take minutes on a large site.
     untemplated = getattr(hostvars, "raw_get", hostvars.__getitem__)
     own = untemplated(host)
-    return next((name for theirs in map(untemplated, others) for name in (*VARIABLES.values(), POOLS) if theirs.get(name) != own.get(name)), "")
+    return next(
+        (name for theirs in map(untemplated, others) for name in (*VARIABLES.values(), POOLS) if theirs.get(name) != own.get(name)), ""
+    )

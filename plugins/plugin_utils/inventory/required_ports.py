@@ -22,8 +22,9 @@ from .lists import names
 MAX_SOURCES = 10
 
 
-def required_ports(hostvars: HostVars, chassis: Collection[str], central: Mapping[str, str], tls: bool,
-                   max_sources: int | None = MAX_SOURCES) -> dict[str, dict[str, list[str]]]:
+def required_ports(
+    hostvars: HostVars, chassis: Collection[str], central: Mapping[str, str], tls: bool, max_sources: int | None = MAX_SOURCES
+) -> dict[str, dict[str, list[str]]]:
     """Return the ports by destination host and source address.
 
     `chassis` begins with the hosts that this run changes. `central` maps the central hosts to their addresses.

@@ -30,8 +30,13 @@ from .playbook_variables import PLAYBOOK_BOOLEANS, PLAYBOOK_VARIABLES, PROVIDED_
 ROOT = Path(__file__).parents[3]
 PREFIX = "ovn_"
 # The role whose argument specification describes the items of each list. The other lists take the options of their modules.
-DECLARED_BY = {"ovn_uplinks": "uplink", "ovn_networks": "network", "ovn_instances": "instance_nic", "ovn_expectations": "network",
-               "ovn_container_pools": "containers"}
+DECLARED_BY = {
+    "ovn_uplinks": "uplink",
+    "ovn_networks": "network",
+    "ovn_instances": "instance_nic",
+    "ovn_expectations": "network",
+    "ovn_container_pools": "containers",
+}
 # A playbook may pass the same ovn_networks to the instance_nic role and to the networks module, which also has these options.
 GATEWAY_OPTIONS = {name: {"type": "list", "elements": "str"} for name in ("chassis", "chassis_absent")}
 # Setting one of these variables to its documented default is not the same as leaving it unset.
@@ -61,7 +66,9 @@ def known_names() -> frozenset[str]:
 def defaulted_names() -> frozenset[str]:
     """Return the settings that task files read with Jinja's default filter, which also hides a template that fails."""
     sources = (path.read_text(encoding="utf-8") for pattern in ("roles/*/tasks/*.yml", "playbooks/*.yml") for path in ROOT.glob(pattern))
-    return frozenset(name for source in sources for name in re.findall(r"\b(ovn_(?!awx_)\w+) (?:\| default|is (?:not )?defined)", source)) - set(LISTS)
+    return frozenset(
+        name for source in sources for name in re.findall(r"\b(ovn_(?!awx_)\w+) (?:\| default|is (?:not )?defined)", source)
+    ) - set(LISTS)
 
 
 def item_options(variable: str) -> Spec:
@@ -71,6 +78,7 @@ def item_options(variable: str) -> Spec:
         return {**GATEWAY_OPTIONS, **options} if variable == "ovn_networks" else options
     # Imported on demand: every task runs in a new process, and few tasks need these.
     from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import DOCUMENT
+
     return DOCUMENT[variable.removeprefix(PREFIX)]["options"]
 
 
@@ -150,8 +158,12 @@ def setting_faults(name: str, value: Any) -> list[Fault]:
 
 def invalid_settings(hosts: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
     """Describe the literal settings that a role rejects if it runs. `hosts` has the variables of each host before templating."""
-    distinct = {(name, id(own[name])): host for host, own in reversed(list(hosts.items())) for name in declared_variables()
-                if name in own and name not in LISTS}
+    distinct = {
+        (name, id(own[name])): host
+        for host, own in reversed(list(hosts.items()))
+        for name in declared_variables()
+        if name in own and name not in LISTS
+    }
     for (name, _id), host in distinct.items():
         if _is_literal(value := hosts[host][name]) and (faults := setting_faults(name, value)) and not corrected_settings({name: value}):
             yield from (f"{fault} A role that uses this variable fails on {host}." for fault in faults)
@@ -193,10 +205,12 @@ def similar_name(name: str) -> str | None:
     # Users often name a variable of their own after an inventory group.
     if name in PROVIDED_VARIABLES or not known_names().isdisjoint((name, f"{name}_group")):
         return None
-    word = name[len(PREFIX):].lower()
+    word = name[len(PREFIX) :].lower()
     candidates = sorted(known.removeprefix(PREFIX) for known in known_names())
     # A missing prefix and swapped letters in a short name both give a low similarity score.
-    similar = [each for each in candidates if each in (f"network_{word}", f"network_{word}s", f"central_{word}") or sorted(each) == sorted(word)]
+    similar = [
+        each for each in candidates if each in (f"network_{word}", f"network_{word}s", f"central_{word}") or sorted(each) == sorted(word)
+    ]
     switch = re.sub(r"^(enable|use)_|_enabled?$", "", word)
     similar = similar or [each for each in candidates if each == switch]
     similar = similar or difflib.get_close_matches(word, candidates, 1, 0.75 if len(word) <= 5 else 0.85)

@@ -37,7 +37,8 @@ SCALARS = {
 LISTS = {
     "ovn_central_admitted": Syntax(r" *([\w.:/-]+|\{[\w.:/, -]+\}) *", "one IP address, network or address range per list item"),
     "ovn_dns_addresses": Syntax(
-        r'\s*[\w.:@%-]+( +(servers|bindtodevice|setfib)=([\w-]+|"[\d -]+"))*\s*', "one IP address per list item, optionally followed by @PORT"
+        r'\s*[\w.:@%-]+( +(servers|bindtodevice|setfib)=([\w-]+|"[\d -]+"))*\s*',
+        "one IP address per list item, optionally followed by @PORT",
     ),
 }
 PEER = {

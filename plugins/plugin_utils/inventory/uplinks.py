@@ -15,9 +15,16 @@ SHARED = ("name", "parent", "vlan", "vlan_tagged", "gvrp", "mtu")
 # The prefixes of the options that configure a managed bridge.
 BRIDGE_PREFIXES = ("bridge_", "dns_", "ipv4_", "ipv6_", "raw_")
 # Only a change in these tables can leave a router without the MAC address of its upstream gateway.
-ROUTING_TABLES = frozenset({
-    "Logical_Router", "Logical_Router_Port", "Logical_Router_Static_Route", "Static_MAC_Binding", "HA_Chassis_Group", "HA_Chassis",
-})
+ROUTING_TABLES = frozenset(
+    {
+        "Logical_Router",
+        "Logical_Router_Port",
+        "Logical_Router_Static_Route",
+        "Static_MAC_Binding",
+        "HA_Chassis_Group",
+        "HA_Chassis",
+    }
+)
 
 
 def host_uplinks(uplinks: Iterable[dict], parents: Mapping[str, str | Mapping] | None, all_go: bool) -> list[dict]:
@@ -31,7 +38,11 @@ def host_uplinks(uplinks: Iterable[dict], parents: Mapping[str, str | Mapping] |
 
 
 def detached_gateways(
-    hostvars: Mapping[str, Mapping], hosts: Iterable[str], uplinks: list[dict], networks: Iterable[dict], gateways: Iterable[dict],
+    hostvars: Mapping[str, Mapping],
+    hosts: Iterable[str],
+    uplinks: list[dict],
+    networks: Iterable[dict],
+    gateways: Iterable[dict],
 ) -> dict[str, list[str]]:
     """Return, by gateway chassis, the networks whose uplink has the parent none on that host.
 
@@ -95,7 +106,9 @@ def _pings(wired: Mapping, made: Mapping) -> Iterator[dict]:
 
 def gateway_members(membership: Mapping) -> list[str]:
     """Return the gateway chassis of all networks in a result of chassis_membership_info."""
-    return list(dict.fromkeys(each["name"] for gateway in membership.get("gateways", ()) if gateway["network"] for each in gateway["chassis"]))
+    return list(
+        dict.fromkeys(each["name"] for gateway in membership.get("gateways", ()) if gateway["network"] for each in gateway["chassis"])
+    )
 
 
 def free_uplinks(uplinks: Iterable[Mapping], document: Mapping, networks: Iterable[Mapping]) -> list[Mapping]:

@@ -33,18 +33,27 @@ ExecStartPost=sh -e {ADDRESS_SCRIPT}
 
 def connect_underlay(router: Container, hosts: Mapping[str, Container], underlay: Underlay) -> None:
     """Give the hosts their addresses, names and default routes. The router has only host routes, because an uplink may share a subnet."""
-    router.shell("\n".join([
-        "sysctl -qw net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1 net.ipv6.conf.default.accept_dad=0",
-        "sysctl -qw net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.default.rp_filter=0",
-        "sysctl -qw net.ipv4.conf.all.send_redirects=0 net.ipv4.conf.default.send_redirects=0",
-        _bridge(UNDERLAY, set(underlay.gateways.values())), *(f"ip route replace {address} dev {UNDERLAY}" for address in underlay.gateways),
-    ]))
+    router.shell(
+        "\n".join(
+            [
+                "sysctl -qw net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1 net.ipv6.conf.default.accept_dad=0",
+                "sysctl -qw net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.default.rp_filter=0",
+                "sysctl -qw net.ipv4.conf.all.send_redirects=0 net.ipv4.conf.default.send_redirects=0",
+                _bridge(UNDERLAY, set(underlay.gateways.values())),
+                *(f"ip route replace {address} dev {UNDERLAY}" for address in underlay.gateways),
+            ]
+        )
+    )
     known = "".join(f"{addresses[0]} {hosts[host].hostname}\n" for host, addresses in underlay.addresses.items())
     for host, addresses in underlay.addresses.items():
         _link(router, UNDERLAY, hosts[host], UNDERLAY_INTERFACE, underlay.mtu)
         sources = {":" in each: each for each in reversed(addresses)}.values()
-        script = "\n".join([*(_address(with_prefix(each), UNDERLAY_BRIDGE) for each in addresses),
-                            *(f"ip route replace default via {underlay.gateways[each]} dev {UNDERLAY_BRIDGE}" for each in sources)])
+        script = "\n".join(
+            [
+                *(_address(with_prefix(each), UNDERLAY_BRIDGE) for each in addresses),
+                *(f"ip route replace default via {underlay.gateways[each]} dev {UNDERLAY_BRIDGE}" for each in sources),
+            ]
+        )
         hosts[host].shell(f"""
             sysctl -qw net.ipv4.ip_forward=0 net.ipv6.conf.all.forwarding=0
             printf %s {quote(known)} >> /etc/hosts
@@ -84,9 +93,9 @@ def serve_dns(router: Container, servers: Sequence[str]) -> None:
     router.shell(f"""
         for bridge in $(ip -brief link show type bridge | cut -d' ' -f1); do
             sysctl -qw net.ipv6.conf.all.proxy_ndp=1 net.ipv6.conf.$bridge.proxy_ndp=1
-            for server in {' '.join(each for each in servers if ':' in each)}; do ip neighbor replace proxy $server dev $bridge; done
+            for server in {" ".join(each for each in servers if ":" in each)}; do ip neighbor replace proxy $server dev $bridge; done
         done
-        printf %s {quote(RESOLVER.read_text(encoding='utf-8'))} > /run/resolver.py
+        printf %s {quote(RESOLVER.read_text(encoding="utf-8"))} > /run/resolver.py
         ! systemctl is-active lab-resolver || systemctl stop lab-resolver
         addresses=$(ip -oneline address show scope global | awk -F'[ /]+' '{{print $4}}' | sort -u)
         systemd-run --collect --unit=lab-resolver python3 /run/resolver.py $addresses
@@ -95,15 +104,36 @@ def serve_dns(router: Container, servers: Sequence[str]) -> None:
 
 def add_routes(router: Container, routes: Mapping[str, Mapping[str, str]]) -> None:
     """Route prefixes to their OVN routers. `routes` is a result of the bgp_info module, and may include uplinks without the router."""
-    router.shell("\n".join(f"[ ! -e /sys/class/net/{_name(uplink)} ] || ip route replace {quote(prefix)} via {quote(next_hop)} dev {_name(uplink)}"
-                           for uplink, own in routes.items() for prefix, next_hop in own.items()))
+    router.shell(
+        "\n".join(
+            f"[ ! -e /sys/class/net/{_name(uplink)} ] || ip route replace {quote(prefix)} via {quote(next_hop)} dev {_name(uplink)}"
+            for uplink, own in routes.items()
+            for prefix, next_hop in own.items()
+        )
+    )
 
 
 def _link(router: Container, bridge: str, host: Container, interface: str, mtu: int) -> None:
     """Connect a host to a bridge of the router. The userspace datapath cannot complete offloaded checksums."""
     port = _name(f"{host.name} {interface}")
     if port not in router.shell("ls /sys/class/net").split():
-        run("ip", "link", "add", "name", port, "netns", router.pid, "type", "veth", "peer", "name", interface, "netns", host.pid, timeout=TIMEOUT)
+        run(
+            "ip",
+            "link",
+            "add",
+            "name",
+            port,
+            "netns",
+            router.pid,
+            "type",
+            "veth",
+            "peer",
+            "name",
+            interface,
+            "netns",
+            host.pid,
+            timeout=TIMEOUT,
+        )
         host.shell(f"ethtool -K {quote(interface)} tx off\nip link set dev {quote(interface)} mtu {mtu} up")
     router.shell(f"ethtool -K {port} tx off\nip link set dev {port} master {bridge} mtu {mtu} up")
 
@@ -111,8 +141,14 @@ def _link(router: Container, bridge: str, host: Container, interface: str, mtu: 
 def _bridge(name: str, addresses: Iterable[str], mac: str | None = None) -> str:
     """Return the commands that create a bridge. Without a MAC address of its own, it would change with the ports."""
     device, mac = quote(name), mac or f"02:{hashlib.sha256(name.encode()).digest()[:5].hex(':')}"
-    return "\n".join([f"[ -e /sys/class/net/{device} ] || ip link add name {device} type bridge mcast_snooping 0",
-                      f"ethtool -K {device} tx off", f"ip link set dev {device} address {quote(mac)} up", *(_address(each, device) for each in addresses)])
+    return "\n".join(
+        [
+            f"[ -e /sys/class/net/{device} ] || ip link add name {device} type bridge mcast_snooping 0",
+            f"ethtool -K {device} tx off",
+            f"ip link set dev {device} address {quote(mac)} up",
+            *(_address(each, device) for each in addresses),
+        ]
+    )
 
 
 def _address(address: str, device: str) -> str:

@@ -92,12 +92,25 @@ def _create(container: Container, boot: Boot) -> None:
     networks = [f"{_network(container.lab, name)}:interface_name=eth{index}" for index, name in enumerate(boot.networks)]
     # crun rejects hybrid cgroup layouts, and not every machine lets Podman raise its limits.
     open_files = min(resource.getrlimit(resource.RLIMIT_NOFILE)[1], MAX_OPEN_FILES)
-    podman("--runtime=runc", "run", "--detach", "--replace", "--privileged", "--systemd=always", f"--ulimit=nofile=1024:{open_files}",
-           "--ulimit=nproc=4096:4096", "--no-hosts", f"--name={container.name}", f"--label={LABEL}={container.lab}",
-           f"--hostname={container.hostname}", f"--pidfile={container.pidfile}",
-           *(["--dns=none", *(f"--network={each}" for each in networks)] if networks else ["--network=none"]),
-           *(f"--env={name}={value}" for name, value in {"container_uuid": to_uuid(container.name), **boot.environment}.items()),
-           boot.image, "/sbin/init")
+    podman(
+        "--runtime=runc",
+        "run",
+        "--detach",
+        "--replace",
+        "--privileged",
+        "--systemd=always",
+        f"--ulimit=nofile=1024:{open_files}",
+        "--ulimit=nproc=4096:4096",
+        "--no-hosts",
+        f"--name={container.name}",
+        f"--label={LABEL}={container.lab}",
+        f"--hostname={container.hostname}",
+        f"--pidfile={container.pidfile}",
+        *(["--dns=none", *(f"--network={each}" for each in networks)] if networks else ["--network=none"]),
+        *(f"--env={name}={value}" for name, value in {"container_uuid": to_uuid(container.name), **boot.environment}.items()),
+        boot.image,
+        "/sbin/init",
+    )
 
 
 def _network(lab: str, name: str) -> str:

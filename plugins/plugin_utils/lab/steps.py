@@ -58,13 +58,27 @@ class Lab:
     def require_isolation(self) -> Result:
         """Fail unless every task of this process goes to the lab. Only an extra variable overrides all other connection settings."""
         if self.extra_vars.get("ansible_connection") != CONNECTION:
-            raise InvalidInput([Fault("ansible_connection", (
-                f"tasks could reach your real hosts. Add --extra-vars=ansible_connection={CONNECTION} to the playbook arguments in molecule.yml."
-            ))])
+            raise InvalidInput(
+                [
+                    Fault(
+                        "ansible_connection",
+                        (
+                            f"tasks could reach your real hosts. Add --extra-vars=ansible_connection={CONNECTION} to the playbook arguments in molecule.yml."
+                        ),
+                    )
+                ]
+            )
         if C.CACHE_PLUGIN.rpartition(".")[2] != "memory":
-            raise InvalidInput([Fault("fact_caching", (
-                f"the cache {C.CACHE_PLUGIN} would mix the facts of the containers with those of your real hosts. Set ANSIBLE_CACHE_PLUGIN=memory."
-            ))])
+            raise InvalidInput(
+                [
+                    Fault(
+                        "fact_caching",
+                        (
+                            f"the cache {C.CACHE_PLUGIN} would mix the facts of the containers with those of your real hosts. Set ANSIBLE_CACHE_PLUGIN=memory."
+                        ),
+                    )
+                ]
+            )
         return {}
 
     def create(self) -> Result:
@@ -77,7 +91,10 @@ class Lab:
             podman.start(container, Boot(image, environment={"LAB_UNDERLAY": with_prefix(addresses[host][0])}))
         network.connect_underlay(self._router, self._hosts, self._underlay)
         self._record.write_text(json.dumps(addresses), encoding="utf-8")
-        return {"changed": True, "msg": [f"{host}: container {each.name}, {', '.join(addresses[host])}" for host, each in self._hosts.items()]}
+        return {
+            "changed": True,
+            "msg": [f"{host}: container {each.name}, {', '.join(addresses[host])}" for host, each in self._hosts.items()],
+        }
 
     def locate(self) -> Result:
         """Return the `variables` that lead each host to its container. Tasks for the implicit localhost run on the router."""
@@ -86,11 +103,21 @@ class Lab:
         is_current = self._record.exists() and json.loads(self._record.read_bytes()) == self._underlay.addresses
         states = podman.states(self._name)
         if not is_current or any(states.get(each.name) != "running" for each in (self._router, *self._hosts.values())):
-            raise Refused("The lab is not running, or has other hosts or addresses than the inventory. Run molecule destroy and molecule create.")
-        return {"needs_facts": bool(Facts(self.site).needed) or not self.site.db.central["northbound"], "variables": {host: {
-            "lab_pidfile": each.pidfile, "ansible_python_interpreter": "/usr/bin/python3", "ansible_pipelining": True,
-            **(self._underlay.pinned(host) if host in self._hosts else {}),
-        } for host, each in {"localhost": self._router, **self._hosts}.items()}}
+            raise Refused(
+                "The lab is not running, or has other hosts or addresses than the inventory. Run molecule destroy and molecule create."
+            )
+        return {
+            "needs_facts": bool(Facts(self.site).needed) or not self.site.db.central["northbound"],
+            "variables": {
+                host: {
+                    "lab_pidfile": each.pidfile,
+                    "ansible_python_interpreter": "/usr/bin/python3",
+                    "ansible_pipelining": True,
+                    **(self._underlay.pinned(host) if host in self._hosts else {}),
+                }
+                for host, each in {"localhost": self._router, **self._hosts}.items()
+            },
+        }
 
     def connect(self) -> Result:
         """Create the uplinks and service addresses, which may depend on facts, and return what the lab cannot test."""
@@ -100,29 +127,49 @@ class Lab:
             substitutes, optional = Substitutes(site), site.variables.optional
             for uplink in (each for each in site.resources.uplinks if each["name"] in substitutes.parents):
                 network.connect_uplink(self._router, self._hosts[host], substitutes.parents[uplink["name"]], uplink)
-            network.add_addresses(self._hosts[host], usable([
-                *(each.get("listen_address") for each in site.resources.canonical("ovn_network_forwards") if each.get("host") == host),
-                *names(optional("ovn_bgp_source_addresses") if host in site.hosts.gateways else None),
-                *names(optional("ovn_dns_addresses") if host in site.hosts.dns else None),
-            ]))
-            if fixed := sorted(name for name, value in substitutes.overrides.items() if name in self.extra_vars and optional(name) != value):
-                raise InvalidInput([Fault(name, "the lab must replace this value, but cannot override --extra-vars. Set it in an inventory.")
-                                    for name in fixed])
+            network.add_addresses(
+                self._hosts[host],
+                usable(
+                    [
+                        *(
+                            each.get("listen_address")
+                            for each in site.resources.canonical("ovn_network_forwards")
+                            if each.get("host") == host
+                        ),
+                        *names(optional("ovn_bgp_source_addresses") if host in site.hosts.gateways else None),
+                        *names(optional("ovn_dns_addresses") if host in site.hosts.dns else None),
+                    ]
+                ),
+            )
+            if fixed := sorted(
+                name for name, value in substitutes.overrides.items() if name in self.extra_vars and optional(name) != value
+            ):
+                raise InvalidInput(
+                    [
+                        Fault(name, "the lab must replace this value, but cannot override --extra-vars. Set it in an inventory.")
+                        for name in fixed
+                    ]
+                )
             untested += [each.untested for each in substitutes.all]
         return {"untested": list(dict.fromkeys(untested))}
 
     def route(self) -> Result:
         """Give the router the option `routes`, and the outside addresses and DNS servers that the status playbook tests."""
         network.add_routes(self._router, self.options["routes"])
-        network.add_addresses(self._router, set(usable(names(self.site.variables.value("ovn_status_outside")))) - set(self._underlay.gateways))
+        network.add_addresses(
+            self._router, set(usable(names(self.site.variables.value("ovn_status_outside")))) - set(self._underlay.gateways)
+        )
         network.serve_dns(self._router, [each for each, is_outside in Substitutes(self.site).resolvers.items() if is_outside])
         return {}
 
     def _image(self) -> str:
         value = self.site.variables.value
         suite, packages = value("ovn_lab_suite", SUITES[-1]), names(value("ovn_lab_packages"))
-        faults = [Fault("ovn_lab_packages", f"{name!r} is not a Debian package name. Correct it.")
-                  for name in packages if not re.fullmatch(r"[a-z0-9][a-z0-9+.-]+", name)]
+        faults = [
+            Fault("ovn_lab_packages", f"{name!r} is not a Debian package name. Correct it.")
+            for name in packages
+            if not re.fullmatch(r"[a-z0-9][a-z0-9+.-]+", name)
+        ]
         if suite not in SUITES:
             faults.append(Fault("ovn_lab_suite", f"{suite!r} is not supported. Use {' or '.join(SUITES)}."))
         if faults:

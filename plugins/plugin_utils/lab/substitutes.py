@@ -32,11 +32,29 @@ VLAN_OPTIONS = ("vlan", "vlan_tagged", "gvrp")
 EXTERNAL_PORTS = ("tunnels", "bridge_external_interfaces")
 # The values that apply to the lab's Debian hosts, for the variables that describe an installation.
 INSTALLATION = {
-    "ovn_distribution": "Debian", "ovn_manage_packages": True, "ovn_manage_services": True, "ovn_docker_firewall": False,
-    "ovn_ovs_connection": ["unix:/var/run/openvswitch/db.sock"], "ovn_bgp_packages": ["frr"], "ovn_dns_packages": ["nsd"],
-    "ovn_dns_configuration_dir": DEBIAN.nsd_folder, "ovn_pki_files": {}, "ovn_pypi_libraries": False,
-    **{f"ovn_{name}": getattr(DEBIAN, name) for name in ("central_packages", "chassis_packages", "ovs_service", "controller_service", "service_user",
-                                                         "central_units", "central_options_file", "central_options_variable")},
+    "ovn_distribution": "Debian",
+    "ovn_manage_packages": True,
+    "ovn_manage_services": True,
+    "ovn_docker_firewall": False,
+    "ovn_ovs_connection": ["unix:/var/run/openvswitch/db.sock"],
+    "ovn_bgp_packages": ["frr"],
+    "ovn_dns_packages": ["nsd"],
+    "ovn_dns_configuration_dir": DEBIAN.nsd_folder,
+    "ovn_pki_files": {},
+    "ovn_pypi_libraries": False,
+    **{
+        f"ovn_{name}": getattr(DEBIAN, name)
+        for name in (
+            "central_packages",
+            "chassis_packages",
+            "ovs_service",
+            "controller_service",
+            "service_user",
+            "central_units",
+            "central_options_file",
+            "central_options_variable",
+        )
+    },
 }
 
 
@@ -56,7 +74,11 @@ class Substitutes(RoleSettings):
     def all(self) -> list[Substitute]:
         if self.site.host.name not in (*self.site.hosts.certified, *self.site.hosts.dns):
             return []
-        return [each for part in (self._datapath, self._installation, self._uplinks, self._resolvers, self._instances, self._features) for each in part()]
+        return [
+            each
+            for part in (self._datapath, self._installation, self._uplinks, self._resolvers, self._instances, self._features)
+            for each in part()
+        ]
 
     @property
     def overrides(self) -> dict[str, Any]:
@@ -69,8 +91,11 @@ class Substitutes(RoleSettings):
     def of_wrapper(self) -> dict[str, Any]:
         """The settings that come from a wrapper role, which the plays of the status playbook would not see."""
         inventory, variables = self.site.hostvars.of_inventory(self.site.host.name), self.variables
-        return {name: variables[name] for name in variables
-                if name.startswith("ovn_") and variables.raw[name] != inventory.get(name) and variables.is_resolved(name)}
+        return {
+            name: variables[name]
+            for name in variables
+            if name.startswith("ovn_") and variables.raw[name] != inventory.get(name) and variables.is_resolved(name)
+        }
 
     @cached_property
     def parents(self) -> dict[str, str]:
@@ -89,22 +114,34 @@ class Substitutes(RoleSettings):
         """Whether the lab's router can play each configured DNS server. It cannot if the address belongs to a host or to a managed subnet."""
         resources = [*self.site.resources.uplinks, *self.site.resources.networks]
         servers = list(usable(server for each in resources for server in names(each.get("dns_nameservers"))))
-        inside = [ip_network(prefix, strict=False) for each in resources for option in ("ipv4_address", "ipv6_address", "ipv4_routes", "ipv6_routes")
-                  for prefix in names(each.get(option)) if "/" in prefix and any(usable([prefix.partition("/")[0]]))]
+        inside = [
+            ip_network(prefix, strict=False)
+            for each in resources
+            for option in ("ipv4_address", "ipv6_address", "ipv4_routes", "ipv6_routes")
+            for prefix in names(each.get(option))
+            if "/" in prefix and any(usable([prefix.partition("/")[0]]))
+        ]
         hosts = {each for own in Underlay(self.site).addresses.values() for each in own} if servers else set()
         return {each: each not in hosts and not any(ip_address(each) in prefix for prefix in inside) for each in servers}
 
     def _resolvers(self) -> Iterator[Substitute]:
         """The lab's router has no route to the private bridges of the hosts."""
         uplinks = self.site.resources.uplinks
-        if not all(self.resolvers.values()) or any(each.get("type") == "bridge" and not (each.get("managed") and each.get("ipv4_nat")) for each in uplinks):
-            yield Substitute("DNS servers on hosts, in instances or behind a bridge without managed NAT", ignored=("resolver-down", "resolver-unconfirmed"))
+        if not all(self.resolvers.values()) or any(
+            each.get("type") == "bridge" and not (each.get("managed") and each.get("ipv4_nat")) for each in uplinks
+        ):
+            yield Substitute(
+                "DNS servers on hosts, in instances or behind a bridge without managed NAT",
+                ignored=("resolver-down", "resolver-unconfirmed"),
+            )
 
     def _datapath(self) -> Iterator[Substitute]:
         value = self.variables.value if self.site.host.is_chassis else self.variables.optional
         bridges = [{**each, "datapath_type": "netdev"} for each in value("ovn_ovs_bridges", ())]
-        yield Substitute("the kernel datapath, reboots, and your hosts' own facts, interfaces, firewalls and distribution",
-                         {"ovn_bridge_datapath_type": "netdev", **({"ovn_ovs_bridges": bridges} if bridges else {})})
+        yield Substitute(
+            "the kernel datapath, reboots, and your hosts' own facts, interfaces, firewalls and distribution",
+            {"ovn_bridge_datapath_type": "netdev", **({"ovn_ovs_bridges": bridges} if bridges else {})},
+        )
         if value("ovn_ovs_bonds"):
             yield Substitute("ovn_ovs_bonds", {"ovn_ovs_bonds": []})
         settings = value("ovn_chassis_settings", {})
@@ -115,7 +152,9 @@ class Substitutes(RoleSettings):
         """The lab deploys its own databases on the central hosts, with its own CA."""
         db, variables = self.site.db, self.variables
         values = {
-            **INSTALLATION, **{f"ovn_{name}_connection": db.central[name] for name in PORTS}, "ovn_northbound_host": db.central_host,
+            **INSTALLATION,
+            **{f"ovn_{name}_connection": db.central[name] for name in PORTS},
+            "ovn_northbound_host": db.central_host,
             **{name.lower(): CENTRAL_FILES + file if db.tls else "" for name, file in CREDENTIAL_FILES.items()},
             "ovn_ovs_ssl": None if db.tls else {},
         }
@@ -124,13 +163,18 @@ class Substitutes(RoleSettings):
                 yield Substitute(f"your value of {name}", {name: value})
 
     def _uplinks(self) -> Iterator[Substitute]:
-        replaced = {each["name"]: {"parent": self.parents[each["name"]], "mtu": each.get("mtu"), **dict.fromkeys(VLAN_OPTIONS)}
-                    for each in Uplinks(self.site).wanted if each["name"] in self.parents and self.parents[each["name"]] != each["parent"]}
+        replaced = {
+            each["name"]: {"parent": self.parents[each["name"]], "mtu": each.get("mtu"), **dict.fromkeys(VLAN_OPTIONS)}
+            for each in Uplinks(self.site).wanted
+            if each["name"] in self.parents and self.parents[each["name"]] != each["parent"]
+        }
         if self.parents:
             yield Substitute("your upstream routers, their routes and your DNS servers")
         if replaced:
-            yield Substitute(f"the VLAN, bridge or shared parent of uplink {', '.join(replaced)}, which gets an interface of its own",
-                             {"ovn_uplink_parents": {**self.site.host.uplink_parents, **replaced}})
+            yield Substitute(
+                f"the VLAN, bridge or shared parent of uplink {', '.join(replaced)}, which gets an interface of its own",
+                {"ovn_uplink_parents": {**self.site.host.uplink_parents, **replaced}},
+            )
 
     def _instances(self) -> Iterator[Substitute]:
         resources = self.site.resources
@@ -142,8 +186,11 @@ class Substitutes(RoleSettings):
         if resources.pools:
             yield Substitute("container pools beyond their fixed addresses and one dynamic address", {"ovn_container_pools": []})
         if instances:
-            yield Substitute("container runtimes, hypervisors, DHCP clients and services, because instances are empty network namespaces",
-                             {"ovn_instances": list(map(as_namespace, instances))}, ("backend-offline",))
+            yield Substitute(
+                "container runtimes, hypervisors, DHCP clients and services, because instances are empty network namespaces",
+                {"ovn_instances": list(map(as_namespace, instances))},
+                ("backend-offline",),
+            )
 
     def _features(self) -> Iterator[Substitute]:
         site = self.site
@@ -156,8 +203,10 @@ class Substitutes(RoleSettings):
         if any(is_speaker(site.hostvars[host]) for host in site.hosts.gateways):
             yield Substitute("BGP sessions, because the lab has no peers", ignored=("bgp-session-down", "bgp-family-missing"))
         if any(each.get(option) for each in site.resources.networks for option in EXTERNAL_PORTS):
-            yield Substitute("the external interfaces and tunnels of networks",
-                             {"ovn_networks": [_without(each, *EXTERNAL_PORTS) for each in site.resources.networks]})
+            yield Substitute(
+                "the external interfaces and tunnels of networks",
+                {"ovn_networks": [_without(each, *EXTERNAL_PORTS) for each in site.resources.networks]},
+            )
         if self.variables.value("ovn_central_backup_schedule") or self.variables.value("ovn_status_backup_max_age"):
             yield Substitute("the age of backups", ignored=("backup-age",))
 
@@ -165,10 +214,16 @@ class Substitutes(RoleSettings):
 def as_namespace(instance: Resource) -> Resource:
     """Return an instance whose NICs are in a network namespace that the collection creates and configures."""
     name = re.sub(r"[^\w.-]", "_", str(instance.get("id", instance["name"])), flags=re.ASCII)
-    nics = [nic if "nested" in nic else {
-        **_without(nic, *NOT_OF_NETWORK - {"state"}), "configure_netns": True,
-        "netns": next(filter(NETNS_NAME.fullmatch, (str(nic.get("netns", "")), name, f"ns{name}"))),
-    } for nic in instance["nics"]]
+    nics = [
+        nic
+        if "nested" in nic
+        else {
+            **_without(nic, *NOT_OF_NETWORK - {"state"}),
+            "configure_netns": True,
+            "netns": next(filter(NETNS_NAME.fullmatch, (str(nic.get("netns", "")), name, f"ns{name}"))),
+        }
+        for nic in instance["nics"]
+    ]
     return {**_without(instance, "migrate_to"), "host": instance_hosts(instance)[0], "nics": nics}
 
 

@@ -71,7 +71,11 @@ class Underlay(RoleSettings):
     def pinned(self, host: str) -> dict[str, Any]:
         """Return literal values for the address variables of a host, because the containers lack the interfaces that templates name."""
         variables, first = self.site.hostvars[host], self.addresses[host][0]
-        defaults = {**dict.fromkeys((*ADDRESS_VARIABLES, "ovn_bgp_router_id"), first), "ovn_bgp_source_addresses": [first], "ovn_dns_addresses": [first]}
+        defaults = {
+            **dict.fromkeys((*ADDRESS_VARIABLES, "ovn_bgp_router_id"), first),
+            "ovn_bgp_source_addresses": [first],
+            "ovn_dns_addresses": [first],
+        }
         return {name: variables.optional(name, default) for name, default in defaults.items() if variables.is_set(name)}
 
     @cached_property
@@ -79,7 +83,10 @@ class Underlay(RoleSettings):
         """The router's address for each address of a host. It is the highest free one in the subnet."""
         taken = {each for own in self.addresses.values() for each in own}
         subnets = {each: ip_interface(with_prefix(each)).network for each in sorted(taken)}
-        return {each: next(str(subnet[index]) for index in range(254, 0, -1) if str(subnet[index]) not in taken) for each, subnet in subnets.items()}
+        return {
+            each: next(str(subnet[index]) for index in range(254, 0, -1) if str(subnet[index]) not in taken)
+            for each, subnet in subnets.items()
+        }
 
     @cached_property
     def mtu(self) -> int:

@@ -45,19 +45,32 @@ def role_faults(context: Context) -> HostFaults:
         yield host, list(zone_errors({"ovn_dns_zones": hostvars[host].value("ovn_dns_zones", [])}))
     for host in hosts.chassis:
         site = Site(hostvars[host])
-        calls = [("chassis", Chassis(site).arguments), *(("uplink", each) for each in Uplinks(site).arguments),
-                 *((module, each) for module, variable in OVS_OBJECTS.items() for each in site.variables.value(variable) or () if isinstance(each, dict))]
+        calls = [
+            ("chassis", Chassis(site).arguments),
+            *(("uplink", each) for each in Uplinks(site).arguments),
+            *(
+                (module, each)
+                for module, variable in OVS_OBJECTS.items()
+                for each in site.variables.value(variable) or ()
+                if isinstance(each, dict)
+            ),
+        ]
         for module, arguments in calls:
             yield host, [replace(each, path=option_path(site, module, arguments, each.path)) for each in _module_faults(module, arguments)]
         if managed := Uplinks(site).managed:
-            yield host, [replace(each, path=option_path(site, "uplink", {"name": each.about}, each.path), about=f"uplink {each.about}")
-                         for each in _module_faults("managed_bridges", {"uplinks": managed})]
+            yield (
+                host,
+                [
+                    replace(each, path=option_path(site, "uplink", {"name": each.about}, each.path), about=f"uplink {each.about}")
+                    for each in _module_faults("managed_bridges", {"uplinks": managed})
+                ],
+            )
 
 
 def feature_faults(site: Site, among: list[str]) -> HostFaults:
     """Yield each host with the errors in the settings of its optional features."""
     for feature in features(site):
-        for host in feature.hosts(among)[:1 if feature.site_wide else None]:
+        for host in feature.hosts(among)[: 1 if feature.site_wide else None]:
             own = feature.on(host)
             yield "" if feature.site_wide else host, (faults := faults_of(own.validate_offline))
             for check in (own.checks() or ()) if own.checks_offline and not faults else ():
@@ -69,8 +82,10 @@ def nic_faults(compiled: NewSite) -> HostFaults:
     entries = compiled.networks.nics.entries
     paths = {each["lsp"]: path for each, path in zip(entries, compiled.nic_paths)}
     for host, share in nics_to_attach(entries, compiled.result["network_nics"], False).items():
-        faults = [replace(each, path=".".join(NIC_OPTIONS.get(step, step) for step in each.path.split(".", 1)))
-                  for each in _module_faults("nics", {"nics": share["here"]})]
+        faults = [
+            replace(each, path=".".join(NIC_OPTIONS.get(step, step) for step in each.path.split(".", 1)))
+            for each in _module_faults("nics", {"nics": share["here"]})
+        ]
         yield host, located(faults, {"nics": [paths[each["iface_id"]] for each in share["here"]]})
 
 
@@ -130,4 +145,6 @@ def _read_ovs_object(module: str, params: dict[str, Any]) -> None:
     if module == "ovs_patch":
         require(patches.input_faults(params))
     elif module != "ovs_manager":
-        require(bonds.input_faults(params) if module == "ovs_bond" and params["state"] == "present" else link_faults("name", params["name"]))
+        require(
+            bonds.input_faults(params) if module == "ovs_bond" and params["state"] == "present" else link_faults("name", params["name"])
+        )

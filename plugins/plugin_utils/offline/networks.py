@@ -30,7 +30,9 @@ class NewSite:
     """The input and result of the networks module, assuming that every chassis is registered and has its uplinks."""
 
     def __init__(self, site: Site, remaining: Remaining, addresses: OwnAddresses) -> None:
-        site.stored.membership = {"chassis": [{"name": name, "registered": True, "evacuated": False} for name in site.hosts.system_ids.values()]}
+        site.stored.membership = {
+            "chassis": [{"name": name, "registered": True, "evacuated": False} for name in site.hosts.system_ids.values()]
+        }
         self.site, self.networks, self._remaining, self._own_paths = site, Networks(site), remaining, remaining.paths()
         self.networks.attached_gateways = self.networks.assumed_gateways
         self.networks.own_addresses = addresses
@@ -61,8 +63,14 @@ class NewSite:
                 report.add(faults)
                 return 0
             # The module would need ovsdbapp to wait.
-            run(program("ovn-nbctl"), f"--db={copies.endpoint}", "--wait=sb", "sync", timeout=10 * PATIENCE,
-                environment={"OVN_NB_DAEMON": "", "OVN_NBCTL_OPTIONS": ""})
+            run(
+                program("ovn-nbctl"),
+                f"--db={copies.endpoint}",
+                "--wait=sb",
+                "sync",
+                timeout=10 * PATIENCE,
+                environment={"OVN_NB_DAEMON": "", "OVN_NBCTL_OPTIONS": ""},
+            )
 
             def trace() -> None:
                 arguments = {"expectations": self._remaining.lists["ovn_expectations"], "ignore_down": True, **endpoints}
@@ -72,8 +80,11 @@ class NewSite:
                     journal.warn(warning)
 
             self._remaining.settle(lambda: located(faults_of(trace), {"expectations": self._remaining.paths()["ovn_expectations"]}))
-        report.add(Fault(path, f"not met: {'; '.join(each['broken'])}.", each["expectation"])
-                   for path, each in zip(self._remaining.paths()["ovn_expectations"], results) if not each["met"])
+        report.add(
+            Fault(path, f"not met: {'; '.join(each['broken'])}.", each["expectation"])
+            for path, each in zip(self._remaining.paths()["ovn_expectations"], results)
+            if not each["met"]
+        )
         return len(results)
 
     def _run(self, task: Task, endpoints: dict[str, list[str]]) -> list[Fault]:
@@ -82,7 +93,10 @@ class NewSite:
         return located(faults, self._module_paths()) if faults else []
 
     def _module_paths(self) -> dict[str, list[str]]:
-        return {kind: [translated(path, self._own_paths) for path in paths] for kind, paths in resource_paths(self.site, self.networks.resources).items()}
+        return {
+            kind: [translated(path, self._own_paths) for path in paths]
+            for kind, paths in resource_paths(self.site, self.networks.resources).items()
+        }
 
 
 def has_ovn() -> bool:

@@ -41,7 +41,11 @@ class Report:
         self.unchecked.setdefault(text, []).append(host)
 
     def lines(self) -> list[str]:
-        return [f"{title}{_on(hosts)}: {text}" for title, texts in (("Error", self.errors), ("Not checked", self.unchecked)) for text, hosts in texts.items()]
+        return [
+            f"{title}{_on(hosts)}: {text}"
+            for title, texts in (("Error", self.errors), ("Not checked", self.unchecked))
+            for text, hosts in texts.items()
+        ]
 
 
 def _on(hosts: Iterable[str]) -> str:

@@ -80,14 +80,20 @@ class Remaining:
             return
         known = {"", "none", *(_text(each, "name") for each in self.items.get(variable, {}).values())}
         users = ["ovn_networks"] if variable == "ovn_uplinks" else [each for each in self.items if each != "ovn_networks"]
-        paths = [f"{user}[{index}]" for user in users for index, each in self.items.get(user, {}).items()
-                 if (missing := _references(each) - known) and (not name or name in missing)]
+        paths = [
+            f"{user}[{index}]"
+            for user in users
+            for index, each in self.items.get(user, {}).items()
+            if (missing := _references(each) - known) and (not name or name in missing)
+        ]
         self._dependents += paths
         self.discard(paths)
 
     def _is_consequence(self, fault: Fault) -> bool:
         words = (word.strip(".") for word in re.findall(r"[\w.-]+", fault.message))
-        return isinstance(fault.message, Lack) and bool(self._has_unnamed or REFERENCE.fullmatch(fault.path) or self._names.intersection(filter(None, words)))
+        return isinstance(fault.message, Lack) and bool(
+            self._has_unnamed or REFERENCE.fullmatch(fault.path) or self._names.intersection(filter(None, words))
+        )
 
 
 def located(faults: Iterable[Fault], paths: Mapping[str, list[str]]) -> list[Fault]:

@@ -65,7 +65,11 @@ class Snapshot:
         # With these stand-ins, the identities of the other hosts are still compared.
         address = str(FIRST_ADDRESS + number)
         identity = {"ovn_system_id": host, "ovn_encap_ip": address, "ovn_central_address": address}
-        values = {**{name: value for name, value in identity.items() if name in names}, **values, UNKNOWN: [name for name in names if name not in values]}
+        values = {
+            **{name: value for name, value in identity.items() if name in names},
+            **values,
+            UNKNOWN: [name for name in names if name not in values],
+        }
         self._omitted.update(name for name in names if name not in values and (variables.is_resolved(name) or self._applies(host, name)))
         if not variables.is_resolved("ansible_host"):
             self._report.skip("ansible_host, whose template cannot be evaluated", host)
@@ -73,9 +77,16 @@ class Snapshot:
         for name, users in (("ovn_encap_ip", hosts.chassis), ("ovn_central_address", hosts.central)):
             if name not in variables and not ADDRESS.fullmatch(str(connection)) and host in users:
                 self._report.skip(f"{name}, which {NEEDS_FACTS}", host)
-        return {**values, **self._own_uplinks(host), **{name: variables.raw[name] for name in ("groups", "group_names")},
-                "inventory_hostname": host, "ansible_host": connection, "ansible_play_hosts": self.hosts, "ansible_play_hosts_all": self.hosts,
-                "ansible_facts": {"default_ipv4": {"address": address}}}
+        return {
+            **values,
+            **self._own_uplinks(host),
+            **{name: variables.raw[name] for name in ("groups", "group_names")},
+            "inventory_hostname": host,
+            "ansible_host": connection,
+            "ansible_play_hosts": self.hosts,
+            "ansible_play_hosts_all": self.hosts,
+            "ansible_facts": {"default_ipv4": {"address": address}},
+        }
 
     def _own_uplinks(self, host: str) -> dict[str, Any]:
         """Return ovn_uplinks if a gateway has a valid list that differs from that of the first chassis."""

@@ -29,7 +29,9 @@ from .snapshot import Snapshot
 
 MODE, MODES = "ovn_validate_expectations", ("auto", "required", "never")
 STRICT, ACCEPTED = "ovn_validate_strict", "ovn_validate_accepted_warnings"
-ALWAYS_UNCHECKED = "the hosts (interfaces, bridges, bonds, MTU, packages and OVN release) and what is already deployed. Use overlay.ovn.site --check."
+ALWAYS_UNCHECKED = (
+    "the hosts (interfaces, bridges, bonds, MTU, packages and OVN release) and what is already deployed. Use overlay.ovn.site --check."
+)
 
 
 @uncollected
@@ -48,13 +50,21 @@ def run(context: Context) -> None:
         validation.warn_unused(context)
         summary = Validator(context, report).run(mode)
     elif not report.errors:
-        report.add([f"The groups {site.hosts.central_group} and {site.hosts.chassis_group} must each have a host. Check the path of the inventory."])
+        report.add(
+            [
+                f"The groups {site.hosts.central_group} and {site.hosts.chassis_group} must each have a host. Check the path of the inventory."
+            ]
+        )
     report.skip(ALWAYS_UNCHECKED)
     warnings = journal.read().notices
     unaccepted = [text for text in warnings if not any(phrase in text for phrase in names(site.variables.value(ACCEPTED)))]
     if unaccepted and not report.errors and site.variables.flag(STRICT):
-        raise PlanError(f"Warnings are errors because {STRICT} is set. Correct the inventory, or add a phrase of each warning to {ACCEPTED}.",
-                        report=report.lines(), problems=unaccepted, _ansible_verbose_always=True)
+        raise PlanError(
+            f"Warnings are errors because {STRICT} is set. Correct the inventory, or add a phrase of each warning to {ACCEPTED}.",
+            report=report.lines(),
+            problems=unaccepted,
+            _ansible_verbose_always=True,
+        )
     if report.errors:
         raise PlanError(f"Errors in the inventory: {len(report.errors)}.", report=report.lines(), _ansible_verbose_always=True)
     context.lines += map(context.messages.annotate if context.messages else str, [*report.lines(), *report.availability])
@@ -95,17 +105,23 @@ class Validator:
         if compiles and not self._report.errors:
             self._report.add(faults_of(self._describe_availability))
         resources = self._new.site.resources
-        return (f"Hosts: {len(self._snapshot.hosts)}, networks: {len(resources.networks)}, instances: {len(resources.instances)}, "
-                f"expectations met: {evaluated}.")
+        return (
+            f"Hosts: {len(self._snapshot.hosts)}, networks: {len(resources.networks)}, instances: {len(resources.instances)}, "
+            f"expectations met: {evaluated}."
+        )
 
     def _require_expectations(self, evaluated: int) -> None:
         variables = self._context.site.variables
         if not variables.is_resolved("ovn_expectations"):
-            self._report.add([Fault(MODE, "the value is required, but some expectations are unknown. Use literal values in ovn_expectations.")])
+            self._report.add(
+                [Fault(MODE, "the value is required, but some expectations are unknown. Use literal values in ovn_expectations.")]
+            )
         elif not evaluated and not self._report.errors:
             misspelt = [name for name in variables if str(name).lower().startswith("ovn_") and similar_name(name) == "ovn_expectations"]
             if misspelt and "ovn_expectations" not in variables:
-                self._report.add([Fault(misspelt[0], f"{MODE} is required, but no expectation was evaluated. Rename the variable to ovn_expectations.")])
+                self._report.add(
+                    [Fault(misspelt[0], f"{MODE} is required, but no expectation was evaluated. Rename the variable to ovn_expectations.")]
+                )
             else:
                 journal.warn(f"{MODE} is required, but ovn_expectations is empty. Add expectations, or set the variable to auto.")
 
@@ -125,10 +141,14 @@ class Validator:
         site = self._new.site
         if not has_nics:
             self._report.skip("the host interfaces of NICs, because of the errors in the resources")
-        if not find_program("systemd-analyze") and any(site.hostvars[host].value("ovn_central_backup_schedule") for host in site.hosts.central):
+        if not find_program("systemd-analyze") and any(
+            site.hostvars[host].value("ovn_central_backup_schedule") for host in site.hosts.central
+        ):
             self._report.skip("ovn_central_backup_schedule, because the controller lacks systemd-analyze")
         for host, faults in chain(hosts.role_faults(replace(self._context, site=site)), hosts.feature_faults(site, self._snapshot.hosts)):
-            self._report.add(self._snapshot.independent(faults if self._remaining.complete else located(faults, self._remaining.paths())), host)
+            self._report.add(
+                self._snapshot.independent(faults if self._remaining.complete else located(faults, self._remaining.paths())), host
+            )
         for host, faults in hosts.nic_faults(self._new) if has_nics else ():
             self._report.add(faults, host)
 

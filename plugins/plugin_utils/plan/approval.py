@@ -42,9 +42,14 @@ def _without_passwords(value: Any) -> Any:
 def host_digest(site: Site, reports: Iterable[Mapping[str, Any]]) -> str:
     """Return a digest of a host's settings, of the addresses derived from facts, and of the checks that found a difference."""
     settings = (declared_variables().keys() - IGNORED - set(LISTS)) | {"ovn_uplinks"}
-    differences = [[each["type"], each["item"], bool(each["result"].get("failed")), each["result"].get("plan", {}).get("kinds")]
-                   for each in reports if not each["converged"]]
-    return digest([{name: site.variables[name] for name in settings if name in site.variables}, sorted(names(site.db.southbound)), differences])
+    differences = [
+        [each["type"], each["item"], bool(each["result"].get("failed")), each["result"].get("plan", {}).get("kinds")]
+        for each in reports
+        if not each["converged"]
+    ]
+    return digest(
+        [{name: site.variables[name] for name in settings if name in site.variables}, sorted(names(site.db.southbound)), differences]
+    )
 
 
 def enforce(context: Context, content: Mapping[str, Any], details: list[str]) -> None:
@@ -54,6 +59,16 @@ def enforce(context: Context, content: Mapping[str, Any], details: list[str]) ->
     actual = f"plan-{digest([VERSION, content])[:12]}"
     journal.plan_id(actual)
     if VARIABLE in site.variables and (approved := str(site.variables.optional(VARIABLE, "")).strip().lower()) != actual:
-        problem = f"the approved plan is {approved}, but the inventory or the site has changed" if approved else "the variable is empty or undefined"
-        raise PlanError([f"{VARIABLE}: {problem}. {UNTOUCHED} The current plan is {actual}:", *details,
-                         f"Review it with --check --diff and without {VARIABLE}, and apply it with -e {VARIABLE}={actual}."], plan_id=actual)
+        problem = (
+            f"the approved plan is {approved}, but the inventory or the site has changed"
+            if approved
+            else "the variable is empty or undefined"
+        )
+        raise PlanError(
+            [
+                f"{VARIABLE}: {problem}. {UNTOUCHED} The current plan is {actual}:",
+                *details,
+                f"Review it with --check --diff and without {VARIABLE}, and apply it with -e {VARIABLE}={actual}.",
+            ],
+            plan_id=actual,
+        )

@@ -51,10 +51,16 @@ def deployed(site: Site, info: Mapping[str, Any], down: Collection[str]) -> Site
         bound.setdefault(nic["network"], set()).add(nic["chassis"])
     networks = []
     for each in info["networks"]:
-        members = sorted(ranked({member["name"]: member["priority"] for member in each["chassis"]}), key=lambda name: name != each["active_chassis"])
+        members = sorted(
+            ranked({member["name"]: member["priority"] for member in each["chassis"]}), key=lambda name: name != each["active_chassis"]
+        )
         demoted = [member["name"] for member in each["chassis"] if member.get("demoted") and member["name"] != each["active_chassis"]]
-        roles = ([name for name in members if name not in demoted], [name for name in each.get("standby", ()) if name not in members],
-                 [each.get("witness"), *bound.get(each["name"], ()), *demoted], demoted)
+        roles = (
+            [name for name in members if name not in demoted],
+            [name for name in each.get("standby", ()) if name not in members],
+            [each.get("witness"), *bound.get(each["name"], ()), *demoted],
+            demoted,
+        )
         networks.append(NetworkLayout(each["name"], *(_hosts(layout, filter(chassis.__contains__, names)) for names in roles)))
     return replace(_site_layout(layout, networks, chassis), evacuated=_hosts(layout, info["evacuated"]), down=sorted(down))
 
@@ -80,7 +86,9 @@ def _ranked_gateways(layout: GatewayLayout, entry: Resource, given: Resource) ->
 def _site_layout(layout: GatewayLayout, networks: list[NetworkLayout], chassis: Collection[str]) -> SiteLayout:
     site = layout.site
     managed = all(manages(site.hostvars[host], "services") for host in site.hosts.central)
-    intervals = {name: str(layout.chassis_settings(name).get("remote_probe_interval")) for name in chassis} if len(site.hosts.central) > 2 else {}
+    intervals = (
+        {name: str(layout.chassis_settings(name).get("remote_probe_interval")) for name in chassis} if len(site.hosts.central) > 2 else {}
+    )
     slow = [name for name, value in intervals.items() if value.isdecimal() and not 0 < int(value) <= SLOW_PROBE]
     return SiteLayout(networks, _hosts(layout, chassis), site.hosts.central if managed else [], layout.uses_witness, _hosts(layout, slow))
 

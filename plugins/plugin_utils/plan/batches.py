@@ -23,7 +23,9 @@ def batch_sizes(site: Site) -> list[str]:
     values = sorted({sizes for host in hosts if (sizes := _parse(site.hostvars[host].value(VARIABLE, "")))})
     smallest = min(values, key=lambda sizes: [_host_count(size, len(hosts)) for size in sizes], default=())
     if len(values) > 1:
-        journal.warn(f"{VARIABLE} differs between the chassis, so this run uses the smallest value, {', '.join(smallest)}, for all of them.")
+        journal.warn(
+            f"{VARIABLE} differs between the chassis, so this run uses the smallest value, {', '.join(smallest)}, for all of them."
+        )
     return list(smallest)
 
 
@@ -31,7 +33,9 @@ def _parse(value: Any) -> tuple[str, ...]:
     """Return the sizes in a scalar, in a list, or in the text of a list that -e NAME=VALUE passes."""
     sizes = tuple(re.findall(r"""[^][\s,'"]+""", str(value)))
     if not all(re.fullmatch(r"-?\d+(%|\.\d+)?", size) for size in sizes):
-        raise InvalidInput([Fault(VARIABLE, f"{value!r} is not a batch size. Use a number of hosts, a percentage such as 20%, or a list of these.")])
+        raise InvalidInput(
+            [Fault(VARIABLE, f"{value!r} is not a batch size. Use a number of hosts, a percentage such as 20%, or a list of these.")]
+        )
     # Like Ansible, round down the result of a division.
     return tuple(size.partition(".")[0] for size in sizes)
 

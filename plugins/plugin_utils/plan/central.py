@@ -34,9 +34,14 @@ def preflight(context: Context) -> None:
     """Fail if the southbound database would stop listening where chassis connect that this run does not reconfigure."""
     site, central = context.site, Central(context.site)
     southbound = _database(context.module("cluster_info", {}), "OVN_Southbound")
-    wanted = [f"{'pssl' if site.db.tls else 'ptcp'}:{each['port']}:{site.db.central['places'].get(site.host.name, '')}"
-              for each in central.listeners if each["key"] == "sb"]
-    lost = southbound_lost(southbound, wanted, [each for version in (4, 6) for each in site.host.facts.get(f"all_ipv{version}_addresses", ())])
+    wanted = [
+        f"{'pssl' if site.db.tls else 'ptcp'}:{each['port']}:{site.db.central['places'].get(site.host.name, '')}"
+        for each in central.listeners
+        if each["key"] == "sb"
+    ]
+    lost = southbound_lost(
+        southbound, wanted, [each for version in (4, 6) for each in site.host.facts.get(f"all_ipv{version}_addresses", ())]
+    )
     if not lost or site.run.central_force:
         return
     reconfigured = site.hosts.selected if "chassis" in site.run.tags or "central" not in site.run.tags else []
@@ -45,15 +50,18 @@ def preflight(context: Context) -> None:
             f"The southbound database would stop listening on {', '.join(lost)}, but this run would not reconfigure these chassis: "
             f"{', '.join(left)}. They would no longer receive network changes. Run the site playbook without --tags and --limit when all "
             "hosts are reachable. To continue anyway, add -e ovn_central_force=true, and reconnect the chassis later with the site playbook "
-            f"(for evacuated chassis, the return_to_service playbook). {UNTOUCHED}")
+            f"(for evacuated chassis, the return_to_service playbook). {UNTOUCHED}"
+        )
 
 
 def validate(context: Context) -> None:
     """Validate the settings of one central host."""
     site, central = context.site, Central(context.site)
     if not central.address:
-        raise PlanError(f"The address of {site.host.name} is not known: ansible_host is not an IP address and the host has no default IPv4 "
-                        "address. Set ovn_central_address for it. Nothing was changed on this host.")
+        raise PlanError(
+            f"The address of {site.host.name} is not known: ansible_host is not an IP address and the host has no default IPv4 "
+            "address. Set ovn_central_address for it. Nothing was changed on this host."
+        )
     if errors := list(template_value_errors({name: site.variables.value(name) for name in WRITTEN_VARIABLES})):
         raise PlanError(InvalidInput(errors).reason)
     if faults := central_faults(map(str, central.extra_options), central.address, site.db.tls):
@@ -62,16 +70,24 @@ def validate(context: Context) -> None:
         context.lines.append(
             "ovn_central_options disables the default listener of a database. Create a listener with overlay.ovn.nb_connection or "
             f"overlay.ovn.sb_connection over the Unix socket on {site.host.name}, and set the endpoint of that listener in "
-            "ovn_northbound_connection or ovn_southbound_connection.")
+            "ovn_northbound_connection or ovn_southbound_connection."
+        )
     # Without facts, the distribution is not known until the packages are installed.
-    run_state.save(NEEDS.of(site.host.name), {"certificates": Pki(site).needed, "units": bool(central.unit_files) or "os_family" not in site.host.facts})
+    run_state.save(
+        NEEDS.of(site.host.name),
+        {"certificates": Pki(site).needed, "units": bool(central.unit_files) or "os_family" not in site.host.facts},
+    )
 
 
 def read_members(site: Site) -> list[Result]:
     """Return the results of cluster_info that gather.yml registered. Fail if a reachable host could not be read."""
     for host in site.hosts.central:
-        if host in site.hosts.active and not (site.variables if host == site.host.name else site.hostvars[host]).flag("ovn_manage_services", True):
-            raise PlanError(f"The databases on {host} are managed externally (ovn_manage_services is false). Use the tool that manages them. {UNTOUCHED}")
+        if host in site.hosts.active and not (site.variables if host == site.host.name else site.hostvars[host]).flag(
+            "ovn_manage_services", True
+        ):
+            raise PlanError(
+                f"The databases on {host} are managed externally (ovn_manage_services is false). Use the tool that manages them. {UNTOUCHED}"
+            )
     members = with_unreachable(site.variables["__central_members"]["results"])
     if failed := [f"{each['item']}: {each['msg']}" for each in members if each.get("failed") and not each.get("unreachable")]:
         raise PlanError(" ".join(failed))
@@ -102,16 +118,28 @@ def plan(context: Context) -> ClusterWork:
         context.require_linear("restart or change the members of the database cluster", site.hosts.central)
     for member in (each for each in members if each["item"] in site.hosts.active):
         if waited == "all" and not member.get("ready"):
-            raise PlanError(f"The central services on {member['item']} are not ready after {READY_TIMEOUT} s. {_problems(member)}. See: journalctl -u 'ovn-*'")
+            raise PlanError(
+                f"The central services on {member['item']} are not ready after {READY_TIMEOUT} s. {_problems(member)}. See: journalctl -u 'ovn-*'"
+            )
     run_state.save(CLUSTER, {"members": members, "plan": planned})
     if not waited and (count := len(members)) % 2 == 0:
-        context.lines.append(f"A cluster of {count} central hosts needs {count // 2 + 1} running hosts for a quorum. A cluster with one host "
-                             "fewer tolerates the same number of failures, so an odd number of hosts is recommended.")
-    turns = {key: [{**turn, "units": [{"name": UNITS[name], "state": "restarted"} for name in turn["daemons"]]} for turn in planned[key]]
-             for key in ("restarts", "rejoins")}
+        context.lines.append(
+            f"A cluster of {count} central hosts needs {count // 2 + 1} running hosts for a quorum. A cluster with one host "
+            "fewer tolerates the same number of failures, so an odd number of hosts is recommended."
+        )
+    turns = {
+        key: [{**turn, "units": [{"name": UNITS[name], "state": "restarted"} for name in turn["daemons"]]} for turn in planned[key]]
+        for key in ("restarts", "rejoins")
+    }
     phases = _phases(site, planned)
-    return {"setup": phases["setup"], "updates": phases["updates"], "restarts": turns["restarts"], "rejoins": turns["rejoins"],
-            "timers": planned["timers"], "listeners": _listeners(members, planned)}
+    return {
+        "setup": phases["setup"],
+        "updates": phases["updates"],
+        "restarts": turns["restarts"],
+        "rejoins": turns["rejoins"],
+        "timers": planned["timers"],
+        "listeners": _listeners(members, planned),
+    }
 
 
 def _phases(site: Site, planned: Mapping[str, Any]) -> dict[str, list[str]]:
@@ -120,14 +148,24 @@ def _phases(site: Site, planned: Mapping[str, Any]) -> dict[str, list[str]]:
     actions = {step["action"] for steps in planned["steps"].values() for step in steps}
     phases = {
         "setup": {
-            "certificates": "certificates" in needs, "install": True, "units": "units" in needs, "bootstrap": "found" in actions, "configure": True,
-            "standalone": "alone" in actions, "join": actions - {"alone"}, "start": actions, "restart_northd": "units" in needs,
+            "certificates": "certificates" in needs,
+            "install": True,
+            "units": "units" in needs,
+            "bootstrap": "found" in actions,
+            "configure": True,
+            "standalone": "alone" in actions,
+            "join": actions - {"alone"},
+            "start": actions,
+            "restart_northd": "units" in needs,
             "predict" if site.run.check_mode else "settle": True,
         },
         "updates": {
             # The timer comes first, because restarts change the leaders.
-            "election_timer": planned["timers"], "restart": planned["restarts"], "listen": planned["listeners"],
-            "record_transport": planned["listeners"] and site.db.detected.get("tls") != site.db.tls, "switch_transport": planned["rejoins"],
+            "election_timer": planned["timers"],
+            "restart": planned["restarts"],
+            "listen": planned["listeners"],
+            "record_transport": planned["listeners"] and site.db.detected.get("tls") != site.db.tls,
+            "switch_transport": planned["rejoins"],
         },
     }
     return {key: [name for name, needed in files.items() if needed] for key, files in phases.items()}
@@ -138,7 +176,9 @@ def _listeners(members: list[Result], planned: Mapping[str, Any]) -> dict[str, l
     by_host: dict[str, list[dict[str, Any]]] = {}
     for step in planned["listeners"]:
         rows = _database(next(each for each in members if each["item"] == step["host"]), step["name"]).get("connections", ())
-        by_host.setdefault(step["host"], []).append({**step, "before": next((row for row in rows if row["target"] == step["target"]), None)})
+        by_host.setdefault(step["host"], []).append(
+            {**step, "before": next((row for row in rows if row["target"] == step["target"]), None)}
+        )
     return by_host
 
 
@@ -163,7 +203,8 @@ def allow_restarts(context: Context) -> None:
         raise PlanError(
             f"The central services on {', '.join(turn['host'] for turn in planned['restarts'])} must restart, but these RAFT members are "
             f"already down: {', '.join(planned['failing'])}. Start them, or remove them with the central_remove playbook, and run this "
-            "playbook again. The new options were written, but the services still use the old ones.")
+            "playbook again. The new options were written, but the services still use the old ones."
+        )
 
 
 def await_restart(context: Context) -> None:
@@ -174,7 +215,8 @@ def await_restart(context: Context) -> None:
     if not member["ready"]:
         raise PlanError(
             f"The central services on {context.options['host']} are not ready after the restart: {_problems(member)}. The remaining hosts "
-            "were not restarted. Check journalctl -u 'ovn-*' on that host, correct ovn_central_options, and run the playbook again.")
+            "were not restarted. Check journalctl -u 'ovn-*' on that host, correct ovn_central_options, and run the playbook again."
+        )
 
 
 def allow_rotation(context: Context) -> None:

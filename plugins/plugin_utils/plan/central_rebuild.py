@@ -29,7 +29,9 @@ class Sources(StepResult):
 def select_backup(context: Context) -> Sources:
     """Return the `sources` of a restore."""
     site, value = context.site, context.site.variables.value
-    backups = {host: site.hostvars[host]["__central_backups"]["files"] for host in site.hosts.active if value("ovn_restore_host", host) == host}
+    backups = {
+        host: site.hostvars[host]["__central_backups"]["files"] for host in site.hosts.active if value("ovn_restore_host", host) == host
+    }
     return _valid(cluster_rebuild(read_members(site), backups, str(value("ovn_restore_backup", value("ovn_restore", "")))))
 
 
@@ -48,10 +50,16 @@ def confirm(context: Context) -> None:
     """Show the expected data loss, including the `previews` of database_restore, and require confirmation."""
     site, previews = context.site, context.options["previews"]
     context.require_linear("rebuild the database cluster", site.hosts.central)
-    if not site.variables.is_set("ovn_tls") and site.db.tls and not site.db.detected.get("host") and not all(each["tls"] for each in previews):
+    if (
+        not site.variables.is_set("ovn_tls")
+        and site.db.tls
+        and not site.db.detected.get("host")
+        and not all(each["tls"] for each in previews)
+    ):
         raise PlanError(
             "ovn_tls: cannot determine whether to use TLS, because no central host is configured yet and the backup was created without TLS "
-            f"listeners. Set ovn_tls: false if the chassis still use plain TCP, or ovn_tls: true to use TLS. {UNTOUCHED}")
+            f"listeners. Set ovn_tls: false if the chassis still use plain TCP, or ovn_tls: true to use TLS. {UNTOUCHED}"
+        )
     context.lines += [*(each["text"] for each in Rebuild(site).sources), *(line for each in previews for line in each["preview"])]
     if not site.run.check_mode and not site.variables.flag("ovn_central_confirm"):
         raise PlanError([*context.lines, f"To continue, add -e ovn_central_confirm=true. {UNTOUCHED}"])

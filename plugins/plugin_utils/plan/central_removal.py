@@ -38,7 +38,8 @@ def next_steps(context: Context) -> None:
         context.lines.append(
             f"Delete {', '.join(hosts)} from the group {context.site.hosts.central_group}; otherwise the site playbook adds the host to the "
             "cluster again. If the host is also a chassis that will not return, run the decommission playbook for it. Then run the site "
-            "playbook without --tags and --limit to update the database endpoints on all hosts. Do this before you remove another central host.")
+            "playbook without --tags and --limit to update the database endpoints on all hosts. Do this before you remove another central host."
+        )
         if not context.site.run.check_mode:
             journal.notice(context.lines[0])
 
@@ -51,11 +52,23 @@ def host(context: Context) -> HostRemoval:
     """Return the `config` that removes the central services. User-provided CAs, and those of ovn_pki_host, are kept."""
     site, central = context.site, Central(context.site)
     # The host may remain a chassis, and must not keep the rights of its central certificate.
-    paths = [MARKER, "/var/lib/ovn/ovnnb_db.db", "/var/lib/ovn/ovnsb_db.db", central.options_file, NORTHD_FILE, f"{site.run.pki_dir}/central",
-             *(file["path"] for file in central.unit_files)]
+    paths = [
+        MARKER,
+        "/var/lib/ovn/ovnnb_db.db",
+        "/var/lib/ovn/ovnsb_db.db",
+        central.options_file,
+        NORTHD_FILE,
+        f"{site.run.pki_dir}/central",
+        *(file["path"] for file in central.unit_files),
+    ]
     if Pki(site).named_host != site.host.name:
         stored = context.module("pki_info", {"authorities_folder": site.run.ca_dir})["authorities"]
         paths += [f"{site.run.ca_dir}/{name}" for name, ca in stored.items() if not ca["given"]]
     optional = site.host.lacks_central or bool(central.unit_files)
-    units = [{"name": unit["name"], "state": "stopped", "optional": optional, **({"enabled": False} if "enabled" in unit else {})} for unit in SERVICES]
-    return {"config": {"units": units, "firewall": NO_FIREWALL, "files": [{"path": path} for path in paths], "removed_component": "central"}}
+    units = [
+        {"name": unit["name"], "state": "stopped", "optional": optional, **({"enabled": False} if "enabled" in unit else {})}
+        for unit in SERVICES
+    ]
+    return {
+        "config": {"units": units, "firewall": NO_FIREWALL, "files": [{"path": path} for path in paths], "removed_component": "central"}
+    }

@@ -56,7 +56,11 @@ def prepare_ports(context: Context) -> Ports:
     The option `bridges` contains the results of the ovs_bridge module.
     """
     site = context.site
-    added = [each["item"]["name"] for each in context.options["bridges"] if each["changed"] and each["plan"]["kinds"].get("Bridge", {}).get("add")]
+    added = [
+        each["item"]["name"]
+        for each in context.options["bridges"]
+        if each["changed"] and each["plan"]["kinds"].get("Bridge", {}).get("add")
+    ]
     run_state.save(NEW_BRIDGES.of(site.host.name), added if site.run.check_mode else [])
     result: Ports = {"changed": False, "ovs_bond": [], "ovs_patch": []}
     for module, applied in (("ovs_bond", result["ovs_bond"]), ("ovs_patch", result["ovs_patch"])):

@@ -49,21 +49,35 @@ def read(context: Context) -> None:
     central, pki = Central(site), Pki(site)
     if site.host.name not in pki.ca_hosts:
         return
-    wanted = [*checks([{"authorities_folder": site.run.ca_dir}] if site.db.tls else [], "pki_info"),
-              *checks([central.info_arguments] if site.host.is_central and site.host.manages_services else [], "cluster_info")]
+    wanted = [
+        *checks([{"authorities_folder": site.run.ca_dir}] if site.db.tls else [], "pki_info"),
+        *checks([central.info_arguments] if site.host.is_central and site.host.manages_services else [], "cluster_info"),
+    ]
     reports = context.module("survey", {"checks": wanted})["checks"] if wanted else []
-    run_state.save(HOST.of(site.host.name), require_resolved({
-        **{report["type"]: report["result"] for report in reports if report["converged"]},
-        "cluster": central.plan_arguments, "pki": pki.plan_arguments, "ca_hosts": pki.ca_hosts, "firewall": central.uses_firewall,
-        "election_timer": central.election_timer if site.host.is_central else None,
-    }))
+    run_state.save(
+        HOST.of(site.host.name),
+        require_resolved(
+            {
+                **{report["type"]: report["result"] for report in reports if report["converged"]},
+                "cluster": central.plan_arguments,
+                "pki": pki.plan_arguments,
+                "ca_hosts": pki.ca_hosts,
+                "firewall": central.uses_firewall,
+                "election_timer": central.election_timer if site.host.is_central else None,
+            }
+        ),
+    )
 
 
 def has_no_databases(site: Site) -> bool:
     """Return whether the survey read all central hosts and found no database, and the inventory names no other endpoints."""
     members = _results(site.hosts.central, "cluster_info") if site.variables.value("__common_play") == "survey" else []
     external = any(site.variables.is_set(f"ovn_{name}_connection") for name in ("northbound", "southbound"))
-    return bool(members) and not external and all(each["model"] == ABSENT and not each["running"] for member in members for each in member["databases"])
+    return (
+        bool(members)
+        and not external
+        and all(each["model"] == ABSENT and not each["running"] for member in members for each in member["databases"])
+    )
 
 
 def compare(site: Site) -> ControlPlane:
@@ -104,12 +118,21 @@ def _results(hosts: Sequence[str], module: str) -> list[Result]:
 def _pending(cluster: Mapping[str, Any], cas: Mapping[str, Any]) -> Iterator[str]:
     if cas.get("missing"):
         yield f"{cas['keeper']}: create the CAs"
-    actions = {"found": "bootstrap the cluster of", "join": "join the cluster of", "alone": "dissolve the cluster of", "": "remove stale members of"}
+    actions = {
+        "found": "bootstrap the cluster of",
+        "join": "join the cluster of",
+        "alone": "dissolve the cluster of",
+        "": "remove stale members of",
+    }
     for host, steps in cluster.get("steps", {}).items():
         yield from (f"{host}: {actions[step['action']]} {step['name']}" for step in steps)
     for key, action in (("restarts", "restart"), ("rejoins", "switch the RAFT transport of")):
         yield from (f"{turn['host']}: {action} {', '.join(turn['daemons'])}" for turn in cluster.get(key, ()))
-    yield from (f"{each['name']}: change the election timer from {each['before']} to {each['after']} ms" for each in cluster.get("timers", ()))
+    yield from (
+        f"{each['name']}: change the election timer from {each['before']} to {each['after']} ms" for each in cluster.get("timers", ())
+    )
     for each in cluster.get("listeners", ()):
-        yield (f"{each['name']}: listener {each['target']} {each['state']}, RBAC role {each['role'] or 'none'}, "
-               f"inactivity probe {each['inactivity_probe']} ms")
+        yield (
+            f"{each['name']}: listener {each['target']} {each['state']}, RBAC role {each['role'] or 'none'}, "
+            f"inactivity probe {each['inactivity_probe']} ms"
+        )

@@ -67,7 +67,9 @@ def inspect_databases(context: Context) -> None:
     """Read the databases from the host for northbound tasks if no central host does, as with --limit."""
     site = context.site
     if set(site.hosts.central).isdisjoint(site.hosts.active):
-        survey = context.module("survey", {"checks": checks([_remote_contents(site)], "deployment", sb_connection=site.db.southbound, ovs_connection=[])})
+        survey = context.module(
+            "survey", {"checks": checks([_remote_contents(site)], "deployment", sb_connection=site.db.southbound, ovs_connection=[])}
+        )
         contents = succeeded(survey["checks"][0]["result"]).get("contents")
         run_state.save(DELEGATE_REPORT.of(site.hosts.site_id), {"contents": contents, "force": site.variables.flag(FORCE)})
 
@@ -83,18 +85,34 @@ def record(site: Site, result: Result) -> None:
 def inspect(context: Context) -> None:
     """Inspect one host. The option `sources` lists the backups that are about to be restored."""
     site = context.site
-    backup = next((each["src"] for each in context.options.get("sources", ()) if (each["host"], each["name"]) == (site.host.name, "OVN_Southbound")), None)
+    backup = next(
+        (each["src"] for each in context.options.get("sources", ()) if (each["host"], each["name"]) == (site.host.name, "OVN_Southbound")),
+        None,
+    )
     record(site, context.module("survey", {"checks": [check(site, backup)]})["checks"][0]["result"])
 
 
 def verify(context: Context) -> None:
     """Fail if an inspected host of this play serves another deployment, or if the databases do not fit, unless the user forces it."""
     site, hosts = context.site, context.site.hosts
-    reports = {host: report for host in dict.fromkeys([*hosts.certified, *hosts.active]) if (report := run_state.load(REPORT.of(hosts.site_id, host)))}
-    deployment = Deployment(reports, hosts.central, set(hosts.chassis), lambda: [address for each in hosts.identities for address in each["encap_ips"]],
-                            site.variables.is_set("ovn_southbound_connection"))
+    reports = {
+        host: report
+        for host in dict.fromkeys([*hosts.certified, *hosts.active])
+        if (report := run_state.load(REPORT.of(hosts.site_id, host)))
+    }
+    deployment = Deployment(
+        reports,
+        hosts.central,
+        set(hosts.chassis),
+        lambda: [address for each in hosts.identities for address in each["encap_ips"]],
+        site.variables.is_set("ovn_southbound_connection"),
+    )
     # Other hosts matter only if they get a client certificate, which would replace that of a central host.
-    members = {*hosts.central, *hosts.chassis, *((*hosts.clients, *hosts.dns, *contributions.northbound_clients(site)) if site.db.tls else ())}
+    members = {
+        *hosts.central,
+        *hosts.chassis,
+        *((*hosts.clients, *hosts.dns, *contributions.northbound_clients(site)) if site.db.tls else ()),
+    }
     affected = [host for host in hosts.active if host in reports and host in members]
     conflicts = {host: f"{host} serves another OVN deployment: {reason}." for host in affected if (reason := deployment.conflict(host))}
     if rejected := [host for host in conflicts if not reports[host]["force"]]:
@@ -103,10 +121,14 @@ def verify(context: Context) -> None:
         sources = [*reports.values(), run_state.load(DELEGATE_REPORT.of(hosts.site_id), {})]
         site_guards.verify(site, [each for each in sources if each.get("contents")], reports)
     for conflict in conflicts.values():
-        warning = f"{conflict} The run continues because {FORCE} is set. Delete the host from the other inventory, and decommission it there."
+        warning = (
+            f"{conflict} The run continues because {FORCE} is set. Delete the host from the other inventory, and decommission it there."
+        )
         Display().warning(warning)
         journal.notice(warning)
-    run_state.save(VERIFIED.of(hosts.site_id), [*run_state.load(VERIFIED.of(hosts.site_id), []), *(host for host in hosts.active if host in reports)])
+    run_state.save(
+        VERIFIED.of(hosts.site_id), [*run_state.load(VERIFIED.of(hosts.site_id), []), *(host for host in hosts.active if host in reports)]
+    )
     if site.variables.flag("common_access_optional"):
         _forget_unreachable(set(hosts.chosen) - set(hosts.central))
 

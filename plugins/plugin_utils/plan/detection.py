@@ -22,15 +22,19 @@ from ..summary import journal
 def require_root(unprivileged: Sequence[str]) -> None:
     """Fail if tasks do not run as root on some hosts."""
     if unprivileged:
-        raise PlanError(f"Root privileges are required on {', '.join(unprivileged)}. "
-                        f"Run the playbook with --become (-b), or set ansible_become: true in the inventory. {UNTOUCHED}")
+        raise PlanError(
+            f"Root privileges are required on {', '.join(unprivileged)}. "
+            f"Run the playbook with --become (-b), or set ansible_become: true in the inventory. {UNTOUCHED}"
+        )
 
 
 def record(context: Context) -> None:
     """Evaluate the `results` of cluster_info. The option `root` is true if the playbook needs root even without TLS."""
     site, root = context.site, context.options.get("root")
     site.db.detected = detected = detect_site(context.options["results"], site.db.new_site_tls)
-    if (warning := detected.pop("warning")) and not any(each.is_set("ovn_tls") for each in (site.variables, site.hostvars[site.hosts.central[0]])):
+    if (warning := detected.pop("warning")) and not any(
+        each.is_set("ovn_tls") for each in (site.variables, site.hostvars[site.hosts.central[0]])
+    ):
         Display().warning(warning)
         journal.notice(warning)
     run_state.save(site.db.detection_key, detected)
@@ -50,7 +54,9 @@ def _record_addresses(context: Context) -> None:
     run_state.save(CENTRAL_FALLBACKS, {**run_state.load(CENTRAL_FALLBACKS, {}), **fallbacks})
     for host in site.hosts.chassis:
         run_state.save(MAY_FALL_BACK.of(host), True)
-    context.lines += [f"{host} does not have the address {connections[host]}, so its databases use {own}." for host, own in fallbacks.items() if own]
+    context.lines += [
+        f"{host} does not have the address {connections[host]}, so its databases use {own}." for host, own in fallbacks.items() if own
+    ]
 
 
 def record_transport(context: Context) -> None:

@@ -35,9 +35,16 @@ def select_acl_log(context: Context) -> None:
     """Translate the filters into options of acl_log_info. Without the database, the entries are shown without names."""
     site, settings = context.site, Diagnostics(context.site)
     info = attempt(context, "networks_info", {"nb_connection": site.db.northbound})
-    query = acl_log_query(info, {"acls": settings.names("ovn_acl_log_acls"), "instances": settings.names("ovn_acl_log_instances"),
-                                 "since": site.variables["ovn_acl_log_since"], "until": site.variables["ovn_acl_log_until"],
-                                 "limit": settings.number("ovn_acl_log_limit")})
+    query = acl_log_query(
+        info,
+        {
+            "acls": settings.names("ovn_acl_log_acls"),
+            "instances": settings.names("ovn_acl_log_instances"),
+            "since": site.variables["ovn_acl_log_since"],
+            "until": site.variables["ovn_acl_log_until"],
+            "limit": settings.number("ovn_acl_log_limit"),
+        },
+    )
     if "error" in query:
         raise PlanError(query["error"])
     run_state.save(ACL_NAMES, info)
@@ -55,9 +62,14 @@ def report_acl_log(context: Context) -> StepResult:
     """Merge the entries of all chassis, and print them unless they go to a file."""
     site, path = context.site, Diagnostics(context.site).path("ovn_acl_log_file")
     results = {host: each["acl_log"] for host, each in observations.load_all(site.hosts.active).items() if "acl_log" in each}
-    report, form = acl_log_report(run_state.require(ACL_NAMES), results, run_state.require(ACL_QUERY)["limit"]), site.variables["ovn_acl_log_format"]
+    report, form = (
+        acl_log_report(run_state.require(ACL_NAMES), results, run_state.require(ACL_QUERY)["limit"]),
+        site.variables["ovn_acl_log_format"],
+    )
     content = json.dumps(report["json"], indent=4, sort_keys=True) if form == "json" else "\n".join(report["table"])
-    run_state.save(OUTPUT, {"artifacts": {"ovn_acl_log": report["json"]}, "path": path, "content": f"{content}\n", "errors": report["json"]["errors"]})
+    run_state.save(
+        OUTPUT, {"artifacts": {"ovn_acl_log": report["json"]}, "path": path, "content": f"{content}\n", "errors": report["json"]["errors"]}
+    )
     return {} if path else {"msg": report[form], "_ansible_verbose_always": True}
 
 
@@ -81,15 +93,21 @@ def trace(context: Context) -> Trace:
     site = context.site
     expectation = {key: value for key in ("from", "to", "port", "protocol") if (value := site.variables.value(f"ovn_{key}", "")) != ""}
     if not {"from", "to"} <= expectation.keys():
-        raise PlanError("Set the source and the target, for example -e ovn_from=c1 -e ovn_to=www. Each can be an instance, network, ACL, port, "
-                        'IP address or "outside". Add -e ovn_port=443 to trace a TCP connection instead of a ping.')
+        raise PlanError(
+            "Set the source and the target, for example -e ovn_from=c1 -e ovn_to=www. Each can be an instance, network, ACL, port, "
+            'IP address or "outside". Add -e ovn_port=443 to trace a TCP connection instead of a ping.'
+        )
     # The negated expectation finds the forwards, load balancers and routes that lead to the target.
     negated = {"protocol": "tcp" if "port" in expectation else "icmp", **expectation, "reachable": False}
     result = context.try_module("reachability", {**site.db.connections, "expectations": [expectation, negated], "details": True})
     # An unreachable target is a result, not an error.
     run_state.save(TRACE, result if "expectations" in result else succeeded(result))
-    ends = {name for each in result["expectations"][0]["connections"][:1] for port in each["ports"]
-            for name in (port["chassis"], *port["requested_chassis"].split(","))}
+    ends = {
+        name
+        for each in result["expectations"][0]["connections"][:1]
+        for port in each["ports"]
+        for name in (port["chassis"], *port["requested_chassis"].split(","))
+    }
     return {"hosts": [host for host, name in site.hosts.system_ids.items() if name in ends]}
 
 
@@ -104,7 +122,9 @@ def draw(context: Context) -> None:
     source, view = site.variables.value("ovn_graph_source", "databases"), site.variables.value("ovn_graph_view", "logical")
     if source == "databases":
         expectations = site.resources.given("ovn_expectations") or None
-        graph = context.module("topology_graph", {**site.db.connections, "format": format_of(path), "view": view, "expectations": expectations})["graph"]
+        graph = context.module(
+            "topology_graph", {**site.db.connections, "format": format_of(path), "view": view, "expectations": expectations}
+        )["graph"]
     elif source == "inventory":
         graph = inventory_graph(site.variables, site.hosts.chassis, site.hosts.gateways, format_of(path), view)
     else:
@@ -115,18 +135,25 @@ def draw(context: Context) -> None:
 def choose_bundle_path(context: Context) -> None:
     path = Path(Diagnostics(context.site).path("ovn_support", time.strftime("ovn-support-%Y-%m-%d-%H%M%S.tar.gz")))
     if not path.parent.is_dir():
-        raise PlanError(f"The directory {path.parent} does not exist. Create it, or choose another path with -e ovn_support=FILE. {UNTOUCHED}")
+        raise PlanError(
+            f"The directory {path.parent} does not exist. Create it, or choose another path with -e ovn_support=FILE. {UNTOUCHED}"
+        )
     run_state.save(OUTPUT, {"path": str(path)})
 
 
 def write_bundle(context: Context) -> None:
     """Write the support bundle on the controller. It is the playbook's report, so it is written in check mode too and is not a change."""
     site, path = context.site, Path(Diagnostics(context.site).output["path"])
-    silent = {host: result.get("msg", "no output") for host in sorted(site.hosts.selected)
-              if not (result := site.hostvars[host]["__diagnostics_gathered"]).get("stdout")}
+    silent = {
+        host: result.get("msg", "no output")
+        for host in sorted(site.hosts.selected)
+        if not (result := site.hostvars[host]["__diagnostics_gathered"]).get("stdout")
+    }
     if len(silent) == len(site.hosts.selected):
         raise PlanError(f"No host responded: {'; '.join(dict.fromkeys(silent.values()))}")
-    archive = support(site.hostvars, site.hosts.selected, attempt(context, "networks_info", site.db.connections), site.hosts.system_ids.values())
+    archive = support(
+        site.hostvars, site.hosts.selected, attempt(context, "networks_info", site.db.connections), site.hosts.system_ids.values()
+    )
     try:
         path.unlink(missing_ok=True)
         write_file(path, base64.b64decode(archive), 0o600)

@@ -49,8 +49,12 @@ class Facts(RoleSettings):
     def templated(self) -> list[tuple[str, str, set[str]]]:
         """The host, the name and the words of each setting that contains a template."""
         templates, raw = Templates(), self.site.hostvars.raw_get
-        return [(host, name, words) for host in self.hosts for name in raw(host)
-                if str(name).startswith("ovn_") and (words := templates.words(raw(host), name)) and name in known_names()]
+        return [
+            (host, name, words)
+            for host in self.hosts
+            for name in raw(host)
+            if str(name).startswith("ovn_") and (words := templates.words(raw(host), name)) and name in known_names()
+        ]
 
     @cached_property
     def needed(self) -> dict[str, set[str]]:
@@ -79,7 +83,10 @@ class Facts(RoleSettings):
         if "hostvars" not in words:
             return []
         groups = self.variables["groups"]
-        named = [*(host for host in groups["all"] if host in words), *(host for name in groups.keys() - {"all"} if name in words for host in groups[name])]
+        named = [
+            *(host for host in groups["all"] if host in words),
+            *(host for name in groups.keys() - {"all"} if name in words for host in groups[name]),
+        ]
         return named or ([] if "inventory_hostname" in words else self.hosts)
 
     def _has_facts(self, host: str, subsets: set[str]) -> bool:
@@ -173,7 +180,9 @@ def identify(context: Context) -> Identities:
     with suppress(AnsibleError):
         info = context.try_module("networks_info", {**site.db.current.connections, "membership": True, "timeout": 10})
     taken = set(site.hosts.system_ids_of([host for host in site.hosts.chassis if host not in unknown]).values())
-    found = {host: name for host in unknown if (name := next((each for each in _deployed_names(site, host, info) if each not in taken), ""))}
+    found = {
+        host: name for host in unknown if (name := next((each for each in _deployed_names(site, host, info) if each not in taken), ""))
+    }
     for host, name in found.items():
         journal.warn(f"ovn_system_id of {host} needs facts, so this run uses the deployed chassis name {name}.")
     return {"system_ids": found}
@@ -192,6 +201,8 @@ def _deployed_names(site: Site, host: str, info: Mapping[str, Any]) -> Iterator[
     addresses, names = {connection, *tunnel_addresses(host, site.hostvars[host])}, [host, connection]
     yield from (each["name"] for each in info.get("chassis", ()) if addresses & {tunnel.split()[-1] for tunnel in each["tunnels"]})
     yield from (each["name"] for each in info.get("chassis", ()) if each["hostname"] in names)
-    referenced = {*(each["name"] for each in info.get("membership", {}).get("chassis", ())),
-                  *(name for each in info.get("document", {}).get("network_nics", ()) for name in (each.get("requested_chassis") or "").split(","))}
+    referenced = {
+        *(each["name"] for each in info.get("membership", {}).get("chassis", ())),
+        *(name for each in info.get("document", {}).get("network_nics", ()) for name in (each.get("requested_chassis") or "").split(",")),
+    }
     yield from (name for name in (*names, host.partition(".")[0]) if name in referenced)

@@ -24,8 +24,10 @@ def removal_steps(feature: Feature, records: Mapping[str, Sequence[str]], all_or
     """
     name, line = feature.name, line_for(feature)
     found = {host: lines for host, record in records.items() if (lines := lines_of(name, record)) and (all_origins or line in lines)}
-    steps = [Step(name, "absent", [host for host, lines in found.items() if all_origins or lines == {line}]),
-             Step("common", "forget_feature", list(found), {"feature": name, "pattern": f"{name}(@.*)?" if all_origins else re.escape(line)})]
+    steps = [
+        Step(name, "absent", [host for host, lines in found.items() if all_origins or lines == {line}]),
+        Step("common", "forget_feature", list(found), {"feature": name, "pattern": f"{name}(@.*)?" if all_origins else re.escape(line)}),
+    ]
     return [step for step in steps if step.hosts]
 
 

@@ -65,7 +65,10 @@ def review(site: Site, names: Collection[str], reports: Sequence[Result]) -> lis
         results = {report["type"]: report["result"] for report in reports if report["stage"] == each.name and report["converged"]}
         if each.coordinated:
             surveyed.save_checks(each.name, site.host.name, results)
-        found += [{"type": each.name, "stage": each.name, "item": text, "converged": False, "result": {"msg": text}} for text in each.differences(results)]
+        found += [
+            {"type": each.name, "stage": each.name, "item": text, "converged": False, "result": {"msg": text}}
+            for text in each.differences(results)
+        ]
     return found
 
 
@@ -74,7 +77,9 @@ def report_outdated(context: Context) -> None:
     options = context.options
     for each in (each for each in options["results"] if each.get("failed")):
         reason = str(each.get("msg", "")).replace(UNTOUCHED, "").replace("Nothing was changed on this host.", "").strip().rstrip(".")
-        journal.warn(f"The {options['what']} of {each[each['ansible_loop_var']]} may be outdated: {reason}. Fix the cause, and run the site playbook.")
+        journal.warn(
+            f"The {options['what']} of {each[each['ansible_loop_var']]} may be outdated: {reason}. Fix the cause, and run the site playbook."
+        )
 
 
 def _is_available(feature: Feature, host: str) -> bool:
@@ -132,8 +137,11 @@ class FeaturePlanner:
         unrecorded = [host for host in available if host in wanted and line not in self.records[host]]
         leaving = self._review(feature, [host for host in available if host not in wanted and line in self.records[host]], work.warnings)
         # The record is written first, so that a later run can remove whatever an interrupted run left.
-        steps = [Step("common", "record_feature", unrecorded, {"feature": name, "line": line}), Step(name, hosts=apply),
-                 *removal_steps(feature, {host: self.records[host] for host in leaving})]
+        steps = [
+            Step("common", "record_feature", unrecorded, {"feature": name, "line": line}),
+            Step(name, hosts=apply),
+            *removal_steps(feature, {host: self.records[host] for host in leaving}),
+        ]
         (work.first if feature.first else work.early if feature.early else work.late).extend(step for step in steps if step.hosts)
         work.late += self._refresh(feature, apply, available)
         if apply and (ROLES / name / "tasks/validate.yml").exists():
@@ -176,5 +184,7 @@ class FeaturePlanner:
             leaving.append(host)
             if len(lines_of(feature.name, self.records[host])) == 1 and (missing := feature.on(host).missing_input()):
                 grouped.setdefault(("is turned off on", f"{missing}. If this is unintended, correct the inventory"), []).append(host)
-        warnings += [f"The feature {feature.name} {effect} {first_few(names)}, because {reason}." for (effect, reason), names in grouped.items()]
+        warnings += [
+            f"The feature {feature.name} {effect} {first_few(names)}, because {reason}." for (effect, reason), names in grouped.items()
+        ]
         return leaving

@@ -41,8 +41,13 @@ class Run:
 
     def joins(self) -> Iterator[tuple[str, str, tuple[str, ...]]]:
         """Yield each inventory chassis that joins a working group, with the group's active gateway and members."""
-        wanted = {name: {*listed(each, "chassis"), *listed(each, "chassis_standby")} for each in self.networks if each.get("state") != "absent"
-                  for name in (each["name"], each.get("renamed_from")) if name}
+        wanted = {
+            name: {*listed(each, "chassis"), *listed(each, "chassis_standby")}
+            for each in self.networks
+            if each.get("state") != "absent"
+            for name in (each["name"], each.get("renamed_from"))
+            if name
+        }
         promoted = {each["name"]: listed(each, "chassis") for each in self.networks}
         left = {each["name"]: each["left"] for each in self.membership.get("chassis", ()) if each["evacuated"]}
         eligible = {self.system_ids.get(host) for host in self.hosts} if self.returning else set(self.system_ids.values()) - set(left)
@@ -109,9 +114,14 @@ class Mesh:
         for receiver, sender, tunnel in directions:
             if not tunnel["receiving"]:
                 remedy = " ".join(tunnel["firewall"]) or (
-                    ("" if tunnel["answers_ping"] else f"{tunnel['remote_ip']} does not answer pings either, so check ovn_encap_ip and the routes. ")
+                    (
+                        ""
+                        if tunnel["answers_ping"]
+                        else f"{tunnel['remote_ip']} does not answer pings either, so check ovn_encap_ip and the routes. "
+                    )
                     + f"Allow this traffic in every firewall on the path, for example on {receiver} with "
-                    + f"{opening_commands(tunnel['remote_ip'], tunnel['ports'])}.")
+                    + f"{opening_commands(tunnel['remote_ip'], tunnel['ports'])}."
+                )
                 yield f"{receiver} receives no tunnel packets ({', '.join(tunnel['ports'])}) from {sender}. {remedy}"
 
     def untested(self, name: str) -> str:
@@ -136,12 +146,20 @@ def tunnel_test_verdict(hostvars: HostVars, plan: Result) -> dict[str, Any]:
             reasons.setdefault(joiner, []).append(mesh.untested(active if mesh.is_tested(joiner) else joiner))
         else:
             # Chassis in different transport zones have no tunnel on either side.
-            reached = [name for name in results if mesh.works(references[0], name) and (mesh.tunnel(joiner, name) or mesh.tunnel(name, joiner))]
+            reached = [
+                name for name in results if mesh.works(references[0], name) and (mesh.tunnel(joiner, name) or mesh.tunnel(name, joiner))
+            ]
             reasons.setdefault(joiner, []).extend(reason for peer in (references[0], *reached) for reason in mesh.problems(joiner, peer))
-    rejected = {joiner: [
-        f"{joiner} is not added as a gateway, because a gateway without working tunnels interrupts the traffic of its networks.",
-        *list(dict.fromkeys(found))[:MAX_REASONS],
-        "Correct this and run the playbook again, or skip the test with -e ovn_gateway_tunnel_test=false.",
-    ] for joiner, found in reasons.items() if found}
-    return {"rejected": {joiner: "\n".join(lines) for joiner, lines in rejected.items()},
-            "lines": [*(line for lines in rejected.values() for line in lines), *(notes[name] for name in notes if name not in rejected)]}
+    rejected = {
+        joiner: [
+            f"{joiner} is not added as a gateway, because a gateway without working tunnels interrupts the traffic of its networks.",
+            *list(dict.fromkeys(found))[:MAX_REASONS],
+            "Correct this and run the playbook again, or skip the test with -e ovn_gateway_tunnel_test=false.",
+        ]
+        for joiner, found in reasons.items()
+        if found
+    }
+    return {
+        "rejected": {joiner: "\n".join(lines) for joiner, lines in rejected.items()},
+        "lines": [*(line for lines in rejected.values() for line in lines), *(notes[name] for name in notes if name not in rejected)],
+    }

@@ -30,11 +30,19 @@ def plan_tunnel_test(context: Context) -> TunnelTest:
     run_state.save(REJECTED_GATEWAYS, [])
     if not site.variables.flag("ovn_gateway_tunnel_test"):
         return {"test": {}}
-    return {"test": tunnel_test_plan(site.hostvars, {
-        "networks": _with_gateways(site), "membership": site.stored.membership,
-        "system_ids": site.hosts.system_ids, "hosts": Work(site).participants, "check_mode": site.run.check_mode,
-        "returning": "network_returning" in site.variables,
-    })}
+    return {
+        "test": tunnel_test_plan(
+            site.hostvars,
+            {
+                "networks": _with_gateways(site),
+                "membership": site.stored.membership,
+                "system_ids": site.hosts.system_ids,
+                "hosts": Work(site).participants,
+                "check_mode": site.run.check_mode,
+                "returning": "network_returning" in site.variables,
+            },
+        )
+    }
 
 
 def _with_gateways(site: Site) -> list[dict[str, Any]]:
@@ -61,8 +69,13 @@ def leaving(networks: Networks) -> list[dict[str, Any]]:
     members, gateways = set(site.stored.gateway_chassis), set(site.hosts.gateways)
     former = [name for host, name in site.hosts.system_ids.items() if host in selected and host not in gateways and name in members]
     renamed = networks.work.replaced_chassis()
-    detached = detached_gateways(site.hostvars, [host for host in site.hosts.gateways if host in selected], site.resources.uplinks,
-                                 [*site.stored.document.get("networks", ()), *site.resources.networks], site.stored.membership.get("gateways", ()))
+    detached = detached_gateways(
+        site.hostvars,
+        [host for host in site.hosts.gateways if host in selected],
+        site.resources.uplinks,
+        [*site.stored.document.get("networks", ()), *site.resources.networks],
+        site.stored.membership.get("gateways", ()),
+    )
     return [*({"name": name} for name in (*former, *renamed)), *({"name": name, "networks": left} for name, left in detached.items())]
 
 
@@ -101,5 +114,8 @@ def plan_return(context: Context) -> ReturnToService:
     if Scale(site).max_gateways:
         existing &= {each["name"] for each in _with_gateways(site) if site.host.system_id in each["chassis"]}
     uplinks = {each["name"]: each["network"] for each in site.resources.networks if "network" in each}
-    return {"joins": [name for name, uplink in uplinks.items() if uplink in attached and name in existing],
-            "leaves": [name for name, uplink in uplinks.items() if uplink not in attached], "evacuated": site.host.name in site.stored.evacuated}
+    return {
+        "joins": [name for name, uplink in uplinks.items() if uplink in attached and name in existing],
+        "leaves": [name for name, uplink in uplinks.items() if uplink not in attached],
+        "evacuated": site.host.name in site.stored.evacuated,
+    }

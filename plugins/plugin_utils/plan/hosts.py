@@ -66,5 +66,7 @@ def _addresses(context: Context) -> Result:
 def check_ports(context: Context) -> None:
     """Warn about OVN ports that ufw or firewalld blocks."""
     if ports := run_state.load(PORTS.of(context.site.host.name)):
-        for warning in context.module("survey", {"checks": checks([{"ports": ports}], "firewall")})["checks"][0]["result"].get("firewalls", ()):
+        for warning in context.module("survey", {"checks": checks([{"ports": ports}], "firewall")})["checks"][0]["result"].get(
+            "firewalls", ()
+        ):
             journal.notice(warning)

@@ -45,7 +45,9 @@ def choose(context: Context) -> None:
     unknown = [] if context.options.get("allow_unknown") else [host for host in hosts.named if host not in hosts.chassis]
     if unknown or not hosts.named:
         problem = f"ovn_hosts: unknown chassis host {', '.join(unknown)}" if unknown else "ovn_hosts is required"
-        raise PlanError(f"{problem}. Select hosts with -e ovn_hosts=HOST[,HOST]. The chassis hosts are {', '.join(hosts.chassis)}. {UNTOUCHED}")
+        raise PlanError(
+            f"{problem}. Select hosts with -e ovn_hosts=HOST[,HOST]. The chassis hosts are {', '.join(hosts.chassis)}. {UNTOUCHED}"
+        )
     run_state.save(CHOSEN, [host for host in hosts.named if host in hosts.chassis])
 
 
@@ -54,19 +56,25 @@ def require_no_instances(context: Context) -> None:
     stored.networks(context)
     document, chassis = context.site.stored.document, Maintenance(context.site).chassis
     if migrating := instances_on({"network_nics": [each for each in document.get("network_nics", ()) if each.get("migrate_to")]}, chassis):
-        raise PlanError(f"These instances have a live migration from or to the hosts: {', '.join(migrating)}. Set their host to where they "
-                        f"run, remove migrate_to, and run site.yml first. {UNTOUCHED}")
+        raise PlanError(
+            f"These instances have a live migration from or to the hosts: {', '.join(migrating)}. Set their host to where they "
+            f"run, remove migrate_to, and run site.yml first. {UNTOUCHED}"
+        )
     if context.site.variables.value("ovn_evacuate_nics") == "stop":
         return
     nics = document.get("network_nics", ())
     if listed := instances_on({"network_nics": [each for each in nics if is_host_list(stored_place(each))]}, chassis):
         ports = context.module("networks_info", {"instances": listed, **context.site.db.connections})["nics"]
         if running := sorted({each["instance"] for each in ports if set(chassis).intersection(each.get("bindings", ()))}):
-            raise PlanError(f"Stopping ovn-controller would disconnect these virtual machines: {', '.join(running)}. Migrate them to another "
-                            f"of their hosts first, or pass -e ovn_evacuate_nics=stop. {UNTOUCHED}")
+            raise PlanError(
+                f"Stopping ovn-controller would disconnect these virtual machines: {', '.join(running)}. Migrate them to another "
+                f"of their hosts first, or pass -e ovn_evacuate_nics=stop. {UNTOUCHED}"
+            )
     if instances := instances_on({"network_nics": [each for each in nics if not is_host_list(stored_place(each))]}, chassis):
-        raise PlanError(f"Stopping ovn-controller would disconnect these instances: {', '.join(instances)}. Move them first (change their host "
-                        f"in the inventory and run site.yml), or pass -e ovn_evacuate_nics=stop. {UNTOUCHED}")
+        raise PlanError(
+            f"Stopping ovn-controller would disconnect these instances: {', '.join(instances)}. Move them first (change their host "
+            f"in the inventory and run site.yml), or pass -e ovn_evacuate_nics=stop. {UNTOUCHED}"
+        )
 
 
 def start_decommissioning(context: Context) -> None:
@@ -79,11 +87,15 @@ def start_decommissioning(context: Context) -> None:
     known = Maintenance(site).known
     for host, name in site.hosts.system_ids_of(site.hosts.named).items():
         if host not in site.hosts.chassis and host not in known:
-            raise PlanError(f"Chassis {host} was not found in the inventory or in the OVN databases. Check the name; it may have been removed already. "
-                            f"{UNTOUCHED}")
+            raise PlanError(
+                f"Chassis {host} was not found in the inventory or in the OVN databases. Check the name; it may have been removed already. "
+                f"{UNTOUCHED}"
+            )
         if name not in known and host in known:
-            raise PlanError(f"ovn_system_id of {host} is {name}, but the chassis is registered as {host}. Unset ovn_system_id, or set it "
-                            f"to the registered name, until the host is decommissioned. {UNTOUCHED}")
+            raise PlanError(
+                f"ovn_system_id of {host} is {name}, but the chassis is registered as {host}. Unset ovn_system_id, or set it "
+                f"to the registered name, until the host is decommissioned. {UNTOUCHED}"
+            )
 
 
 def require_no_memberships(context: Context) -> None:
@@ -96,4 +108,5 @@ def require_no_memberships(context: Context) -> None:
             raise PlanError(
                 f"Chassis {each['name']} is still a gateway in {', '.join(each['member_of'])}, which this collection did not create. Remove the "
                 "chassis from these objects yourself, or list the HA chassis groups in ovn_evacuate_ha_chassis_groups and the router ports in "
-                "ovn_evacuate_router_ports. Then run the playbook again. The chassis was removed from its other HA chassis groups; nothing else was changed.")
+                "ovn_evacuate_router_ports. Then run the playbook again. The chassis was removed from its other HA chassis groups; nothing else was changed."
+            )

@@ -35,8 +35,15 @@ from . import approval, availability, deployment, orphans, scale, stored
 from .control_plane import has_no_databases
 
 PREDICTED_INPUT: run_state.Key[str] = run_state.Key("run/predicted-input")
-LABELS = {"networks": "network", "network_address_sets": "address set", "network_acls": "ACL", "network_forwards": "forward",
-          "network_load_balancers": "load balancer", "network_peers": "peer", "network_nics": "NIC"}
+LABELS = {
+    "networks": "network",
+    "network_address_sets": "address set",
+    "network_acls": "ACL",
+    "network_forwards": "forward",
+    "network_load_balancers": "load balancer",
+    "network_peers": "peer",
+    "network_nics": "NIC",
+}
 
 
 @dataclass(frozen=True)
@@ -76,27 +83,46 @@ def validate(context: Context) -> None:
     simulates = site.run.simulation != "never" and available and not site.run.check_mode
     # The end of the run verifies the expectations, so unchanged networks are traced here only if that can prevent changes to hosts.
     simulation = {**networks.simulation_arguments, "verify_unchanged": site.run.simulation == "required"} if simulates else {}
-    result = context.try_module("networks", {
-        **_arguments(networks), **simulation, **contributions.network_options(site),
-        "timeout": None if available else 1, "report_rows": -1 if approval.is_wanted(site) else 0,
-    })
+    result = context.try_module(
+        "networks",
+        {
+            **_arguments(networks),
+            **simulation,
+            **contributions.network_options(site),
+            "timeout": None if available else 1,
+            "report_rows": -1 if approval.is_wanted(site) else 0,
+        },
+    )
     # Errors of a database that is missing or busy are reported when the networks are applied.
     if "faults" in result or simulates and site.run.simulation == "required":
         succeeded(with_inventory_paths(site, "networks", {**networks.resources, **simulation}, result))
     scale.review(networks)
     if not site.run.removing:
-        for warning in (*networks.own_addresses.bridge_warnings(site.resources.uplinks), *(() if "plan" in result else _offline_warnings(networks))):
+        for warning in (
+            *networks.own_addresses.bridge_warnings(site.resources.uplinks),
+            *(() if "plan" in result else _offline_warnings(networks)),
+        ):
             journal.warn(warning)
     availability.warn(site)
     if simulates:
         _report_simulation(context, result)
     if not available:
-        cause = "OVN is not set up yet" if is_new else f"The northbound database cannot be read yet ({read.get('msg', '').replace(UNTOUCHED, '').strip()})"
+        cause = (
+            "OVN is not set up yet"
+            if is_new
+            else f"The northbound database cannot be read yet ({read.get('msg', '').replace(UNTOUCHED, '').strip()})"
+        )
         context.lines.append(f"{cause}, so only the inventory was validated.")
     digest = approval.digest(sorted(approval.digest(row["before"]) for row in result.get("diff", ()) if row.get("before")))
     hooks.record_prediction(site, result)
-    run_state.save(VALIDATION, asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest,
-                                                 "deleted_mac_bindings" in result)))
+    run_state.save(
+        VALIDATION,
+        asdict(
+            Validation(
+                result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest, "deleted_mac_bindings" in result
+            )
+        ),
+    )
     networks.nics.distribute(result.get("network_nics", ()))
 
 
@@ -107,7 +133,9 @@ def _offline_warnings(networks: Networks) -> list[str]:
     from ansible_collections.overlay.ovn.plugins.module_utils.tasks.networks import ARGUMENTS, compile_networks
 
     with suppress(OvnError):  # the inventory may reference resources that exist only in the database
-        return perform_nested(Task(ARGUMENTS, compile_networks), without_nulls(networks.arguments(networks.resources)), True).get("warnings", [])
+        return perform_nested(Task(ARGUMENTS, compile_networks), without_nulls(networks.arguments(networks.resources)), True).get(
+            "warnings", []
+        )
     return []
 
 
@@ -127,7 +155,11 @@ def find_pruned_nics(context: Context) -> None:
     """Record the NICs to prune. Hosts detach them before their ports are deleted, so that an interrupted run can still find them."""
     networks = Networks(context.site)
     listed = {each["lsp"] for each in networks.nics.entries}
-    found = networks.pruned if context.site.db.missing else context.module("networks", {**_arguments(networks), "report_rows": 0}).get("orphans", ())
+    found = (
+        networks.pruned
+        if context.site.db.missing
+        else context.module("networks", {**_arguments(networks), "report_rows": 0}).get("orphans", ())
+    )
     save_deletions(found)
     run_state.save(PRUNED, [each for each in found if each["status"] == "deleted" and each.get("chassis") and each["lsp"] not in listed])
 
@@ -154,7 +186,11 @@ def prepare(context: Context) -> NetworkWork:
     if site.run.check_mode and (file := site.variables.value("ovn_plan_graph")):
         arguments["graph"] = format_of(str(file))
     # Waiting needs a library that only the real run may install.
-    if site.run.check_mode and site.db.host in (*site.hosts.central, *site.hosts.chassis) and manages(site.hostvars[site.db.host], "packages"):
+    if (
+        site.run.check_mode
+        and site.db.host in (*site.hosts.central, *site.hosts.chassis)
+        and manages(site.hostvars[site.db.host], "packages")
+    ):
         arguments["wait"] = "none"
     return {"arguments": context.with_defaults("networks", arguments)}
 
@@ -172,7 +208,9 @@ def has_applied_ports(networks: Networks) -> bool:
 
 
 def _input_digest(site: Site) -> str:
-    return approval.digest([site.resources.instances, site.resources.networks, site.hosts.system_ids, site.run.only, site.run.removing, site.db.northbound])
+    return approval.digest(
+        [site.resources.instances, site.resources.networks, site.hosts.system_ids, site.run.only, site.run.removing, site.db.northbound]
+    )
 
 
 def must_simulate(site: Site) -> bool:
@@ -194,7 +232,9 @@ def finish(context: Context) -> Outcome:
         orphans.report(networks, result["orphans"])
     if "expectations" in result:
         _report_simulation(context, result)
-    new_member = site.run.undo_history and not site.run.check_mode and host_values(site.hostvars, site.hosts.central, "__central_joined", "changed")
+    new_member = (
+        site.run.undo_history and not site.run.check_mode and host_values(site.hostvars, site.hosts.central, "__central_joined", "changed")
+    )
     return {"copies": bool("backup_file" in result or new_member) and len(site.hosts.central) > 1}
 
 
@@ -204,14 +244,28 @@ def compare(context: Context) -> Result:
     site.stored.save_networks(site.variables["__common_status"])
     networks = Networks(site)
     # The database stores an uplink only once a network has used it.
-    uplinks = [each for each in networks.all_uplinks
-               if each in (*networks.used_uplinks, *networks.stored_uplinks) and each["name"] not in site.resources.absent_uplinks]
-    result = context.module("networks", {
-        **networks.resources, "uplinks": uplinks, "network_nics": networks.nics.ports(site.hosts.chassis, keep_places=False),
-        "origin": run.origin, "ignore": run.prune_ignore, "prune": {"delete": True, "report_all": True},
-        "allow_empty": True, "force": True, "adopt": site.resources.has_base_names, "report_rows": 1000,
-        "nb_connection": site.db.northbound, "wait": "none",
-    })
+    uplinks = [
+        each
+        for each in networks.all_uplinks
+        if each in (*networks.used_uplinks, *networks.stored_uplinks) and each["name"] not in site.resources.absent_uplinks
+    ]
+    result = context.module(
+        "networks",
+        {
+            **networks.resources,
+            "uplinks": uplinks,
+            "network_nics": networks.nics.ports(site.hosts.chassis, keep_places=False),
+            "origin": run.origin,
+            "ignore": run.prune_ignore,
+            "prune": {"delete": True, "report_all": True},
+            "allow_empty": True,
+            "force": True,
+            "adopt": site.resources.has_base_names,
+            "report_rows": 1000,
+            "nb_connection": site.db.northbound,
+            "wait": "none",
+        },
+    )
     networks.nics.distribute(result["network_nics"])
     # The site playbook deletes an absent uplink of any origin, in a later step.
     absent = {f"uplink {name}" for name in site.resources.absent_uplinks}
@@ -235,12 +289,20 @@ def _predict(networks: Networks) -> bool:
             journal.add(found)
         return validation.differs
     if networks.site.db.detected.get("host"):
-        journal.notice("This dry run cannot read the existing networks, so neither it nor the plan ID shows what a real run changes or deletes "
-                       "in them. To review that, first apply --tags central,chassis.")
+        journal.notice(
+            "This dry run cannot read the existing networks, so neither it nor the plan ID shows what a real run changes or deletes "
+            "in them. To review that, first apply --tags central,chassis."
+        )
         return False
-    lists = {kind: networks.resources[kind] if kind == "network_nics" else networks.site.resources.canonical(f"ovn_{kind}") for kind in LABELS}
-    changes = [f"{LABELS[kind]} {' '.join(str(each[key]) for key in IDENTITY[kind] if key in each)}"
-               for kind, listed in lists.items() for each in listed if each.get("state") != "absent"]
+    lists = {
+        kind: networks.resources[kind] if kind == "network_nics" else networks.site.resources.canonical(f"ovn_{kind}") for kind in LABELS
+    }
+    changes = [
+        f"{LABELS[kind]} {' '.join(str(each[key]) for key in IDENTITY[kind] if key in each)}"
+        for kind, listed in lists.items()
+        for each in listed
+        if each.get("state") != "absent"
+    ]
     for change in pooled_labels(changes):
         journal.predict(journal.NETWORKS, f"add {change}")
     return bool(changes)

@@ -34,8 +34,10 @@ def select_instances(context: Context) -> None:
     unknown = sorted(set(site.run.only) - {each["name"] for each in site.resources.instances})
     if unknown or not site.run.only:
         problem = f"ovn_only: not found in ovn_instances: {', '.join(unknown)}" if unknown else "ovn_only is required"
-        raise PlanError(f"{problem}. Select instances with -e ovn_only=INSTANCE[,INSTANCE]. "
-                        f"To delete an instance's NICs, keep it in ovn_instances with state: absent. {UNTOUCHED}")
+        raise PlanError(
+            f"{problem}. Select instances with -e ovn_only=INSTANCE[,INSTANCE]. "
+            f"To delete an instance's NICs, keep it in ovn_instances with state: absent. {UNTOUCHED}"
+        )
     stored.read_all(context)
     nics = Nics(site)
     require_registered(nics, site.hosts.chassis)
@@ -56,9 +58,11 @@ def require_registered(nics: Nics, hosts: Sequence[str]) -> None:
         dropped = [name for name in before if name in registered and name not in after]
         for host, chassis in zip(listed_hosts(each), after):
             if dropped and host in candidates and chassis not in registered and chassis not in before:
-                raise PlanError(f"ovn_system_id of {host} is {chassis}, but no such chassis is registered, so moving "
-                                f"{each['named']['instance']} there from chassis {dropped[0]} would disconnect it. Correct the variable, or run "
-                                f"overlay.ovn.site without --tags to register the chassis. {UNTOUCHED}")
+                raise PlanError(
+                    f"ovn_system_id of {host} is {chassis}, but no such chassis is registered, so moving "
+                    f"{each['named']['instance']} there from chassis {dropped[0]} would disconnect it. Correct the variable, or run "
+                    f"overlay.ovn.site without --tags to register the chassis. {UNTOUCHED}"
+                )
 
 
 def assign(context: Context) -> None:
@@ -92,8 +96,10 @@ def prepare(context: Context) -> NicWork:
         networks.work.expect(APPLIED)
     attaches = networks.nics.any_present
     needed = {"remove.yml": detaches, "ports.yml": ports, "predict.yml": attaches and site.run.check_mode, "attach.yml": attaches}
-    return {"tasks": [name for name, condition in needed.items() if condition],
-            "arguments": context.with_defaults("networks", {**arguments, **networks.write_arguments})}
+    return {
+        "tasks": [name for name, condition in needed.items() if condition],
+        "arguments": context.with_defaults("networks", {**arguments, **networks.write_arguments}),
+    }
 
 
 def assign_ports(context: Context) -> None:
@@ -138,13 +144,22 @@ def settle(context: Context) -> RemainingWork:
         waits = site.run.wait != "none" and not share["waits"] and (attached.get("changed") or attached.get("down"))
         remaining = served + moves["hosts"][host] if waits or moves["hosts"][host] else []
         left_out = _located(nics, attached.get("left_out", ()), share["here"])
-        error = " ".join([*_errors(host, left_out, len(share["here"]), moves["busy"][host], site.run.check_mode),
-                          *dict.fromkeys(blocked.get(host, {}).values())])
+        error = " ".join(
+            [
+                *_errors(host, left_out, len(share["here"]), moves["busy"][host], site.run.check_mode),
+                *dict.fromkeys(blocked.get(host, {}).values()),
+            ]
+        )
         run_state.save(SETTLED.of(host), {"remaining": remaining, "error": error})
         unfinished, failed = unfinished or bool(remaining), failed or bool(error)
     # The site playbook reports failures after its remaining changes.
     report = failed and work.play_name != "networks"
-    return {"moving": moves["moving"], "left": moves["left"], "report": report, "unfinished": any((unfinished, report, moves["moving"], moves["left"]))}
+    return {
+        "moving": moves["moving"],
+        "left": moves["left"],
+        "report": report,
+        "unfinished": any((unfinished, report, moves["moving"], moves["left"])),
+    }
 
 
 def _located(nics: Nics, left_out: Sequence[dict[str, Any]], wanted: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
@@ -159,13 +174,17 @@ def _located(nics: Nics, left_out: Sequence[dict[str, Any]], wanted: Sequence[di
 
 def _errors(host: str, left_out: Sequence[dict[str, Any]], total: int, busy: Sequence[str], check_mode: bool) -> Iterator[str]:
     if left_out:
-        yield (f"{len(left_out)} of {total} NICs of {host} could not be attached; the others {'would be' if check_mode else 'are'} attached. "
-               "Fix the cause and run the playbook again. If an instance no longer exists, set state: absent for it in ovn_instances.")
+        yield (
+            f"{len(left_out)} of {total} NICs of {host} could not be attached; the others {'would be' if check_mode else 'are'} attached. "
+            "Fix the cause and run the playbook again. If an instance no longer exists, set state: absent for it in ovn_instances."
+        )
         yield from (f"{each['iface_id']}: {each['message']}" for each in left_out)
     if busy:
-        yield (f"An instance on {host} still uses the interface of {', '.join(busy)}, so the NIC was not moved. Stop the instance or migrate it "
-               f"to its new host, which {'would get' if check_mode else 'has'} a port for it. Then run the playbook again. "
-               f"To keep the instance where it is, set its host to {host}.")
+        yield (
+            f"An instance on {host} still uses the interface of {', '.join(busy)}, so the NIC was not moved. Stop the instance or migrate it "
+            f"to its new host, which {'would get' if check_mode else 'has'} a port for it. Then run the playbook again. "
+            f"To keep the instance where it is, set its host to {host}."
+        )
 
 
 def require_attached(context: Context) -> None:

@@ -70,15 +70,20 @@ def report_interfaces(site: Site) -> None:
     ours = (PREFIX, *(f"{name}-" for name in base_names(site.resources.networks, site.stored.networks).values()))
     for host, found in unlisted.items():
         if ports := [each for each in found if each not in known and each.startswith(ours) and "-instance-" in each]:
-            journal.warning(host, f"These instance interfaces have no logical port: {first_few(ports, MAX_NAMES)}. To reconnect an instance, add "
-                                  "it to ovn_instances. To delete its interface, list it there with state: absent.")
+            journal.warning(
+                host,
+                f"These instance interfaces have no logical port: {first_few(ports, MAX_NAMES)}. To reconnect an instance, add "
+                "it to ovn_instances. To delete its interface, list it there with state: absent.",
+            )
 
 
 def lines(orphans: Iterable[Orphan], scope: Mapping[str, Any]) -> Iterator[str]:
     """Yield one line for each reason that resources were kept."""
     by_reason: dict[str, list[str]] = {}
     for each in orphans:
-        by_reason.setdefault(_reason(each, scope), []).append(each["label"] + (f" (used by {each['used_by']})" if "used_by" in each else ""))
+        by_reason.setdefault(_reason(each, scope), []).append(
+            each["label"] + (f" (used by {each['used_by']})" if "used_by" in each else "")
+        )
     for reason, labels in by_reason.items():
         names = pooled_labels(labels)
         yield f"Resources still active but not in the inventory ({len(names)}): {first_few(names, MAX_NAMES)}. {reason}"
@@ -96,8 +101,11 @@ def _host_only_uplinks(networks: Networks) -> list[Orphan]:
     """Return unlisted uplinks that exist only on hosts. The database stores an uplink and its origin only once a network has used it."""
     attached = {name for host in networks.site.hosts.active for name in networks.work.result("chassis", host).get("uplinks", ())}
     stored = {each["name"] for each in networks.site.stored.document.get("uplinks", ())}
-    return [{"type": "uplinks", "name": name, "label": f"uplink {name}", "status": "unknown_origin"} for name in sorted(attached - stored)
-            if not any(fnmatchcase(f"uplink {name}", pattern) for pattern in networks.prune_scope["ignore"])]
+    return [
+        {"type": "uplinks", "name": name, "label": f"uplink {name}", "status": "unknown_origin"}
+        for name in sorted(attached - stored)
+        if not any(fnmatchcase(f"uplink {name}", pattern) for pattern in networks.prune_scope["ignore"])
+    ]
 
 
 def _undefined_pools(networks: Networks) -> list[Orphan]:
@@ -105,5 +113,8 @@ def _undefined_pools(networks: Networks) -> list[Orphan]:
     patterns, listed = networks.prune_scope["ignore"], {each.name for each in networks.site.resources.pools}
     nics = networks.site.stored.document.get("network_nics", ()) if POOL_NICS in patterns else ()
     names = {nic["name"].removeprefix(DEVICE_PREFIX) for nic in nics if nic.get("name", "").startswith(DEVICE_PREFIX)}
-    return [{"type": "pools", "name": name, "label": f"pool {name}", "status": "type_excluded"} for name in sorted(names - listed)
-            if not any(fnmatchcase(f"pool {name}", pattern) for pattern in patterns)]
+    return [
+        {"type": "pools", "name": name, "label": f"pool {name}", "status": "type_excluded"}
+        for name in sorted(names - listed)
+        if not any(fnmatchcase(f"pool {name}", pattern) for pattern in patterns)
+    ]

@@ -40,8 +40,11 @@ def read_releases(host: Host, survey: Callable[[list[Check]], Result], enablerep
 def needed(site: Site, hosts: Mapping[str, Collection[str]]) -> list[str]:
     """Return the packages that the task's host needs, given the hosts of each selected role."""
     roles: dict[str, Callable[[], list[str]]] = {
-        "pki": lambda: ["openssl"], "central": lambda: Central(site).packages, "chassis": lambda: site.host.chassis_packages,
-        "uplink": lambda: Uplinks(site).packages, **{each.name: each.packages for each in features(site)},
+        "pki": lambda: ["openssl"],
+        "central": lambda: Central(site).packages,
+        "chassis": lambda: site.host.chassis_packages,
+        "uplink": lambda: Uplinks(site).packages,
+        **{each.name: each.packages for each in features(site)},
     }
     names = []
     for role, packages in roles.items():
@@ -71,8 +74,11 @@ def _remedies(host: Host, names: Sequence[str]) -> Iterator[str]:
     if distribution == "Ubuntu":
         yield "If the component universe is disabled, run `add-apt-repository --yes universe`."
     elif host.family == "RedHat" and any(name.startswith(("ovn", "openvswitch")) for name in others):
-        command = (f"subscription-manager repos --enable fast-datapath-for-rhel-{major}-{host.facts.get('architecture')}-rpms"
-                   if distribution == "RedHat" else "dnf install --assumeyes centos-release-nfv-openvswitch")
+        command = (
+            f"subscription-manager repos --enable fast-datapath-for-rhel-{major}-{host.facts.get('architecture')}-rpms"
+            if distribution == "RedHat"
+            else "dnf install --assumeyes centos-release-nfv-openvswitch"
+        )
         yield f"To enable the repository of OVN and Open vSwitch, run `{command}`."
     elif host.family == "RedHat" and "nsd" in others:
         yield "NSD is in the EPEL repository, which the package epel-release enables."
@@ -81,7 +87,12 @@ def _remedies(host: Host, names: Sequence[str]) -> Iterator[str]:
     if len(others) < len(names):
         yield "To install the Python libraries from PyPI into a private directory, set ovn_pypi_libraries: true."
     # RDO has no release for later versions.
-    if host.family == "RedHat" and distribution != "RedHat" and major == "9" and any(name.startswith(("rdo-", *LIBRARIES)) for name in names):
+    if (
+        host.family == "RedHat"
+        and distribution != "RedHat"
+        and major == "9"
+        and any(name.startswith(("rdo-", *LIBRARIES)) for name in names)
+    ):
         yield "To use RDO's packages of OVN and the libraries instead, run `dnf install --assumeyes centos-release-openstack-epoxy`."
 
 

@@ -27,17 +27,21 @@ def select_ca_host(context: Context) -> None:
         raise PlanError(
             f"Cannot reach {', '.join(pki.missed)}. The rotation would invalidate the certificates of these hosts without replacing them. "
             "Run the playbook when all hosts are reachable. To rotate anyway, add -e ovn_central_force=true. These hosts then cannot connect "
-            f"to OVN until you run the site playbook on them. {UNTOUCHED}")
+            f"to OVN until you run the site playbook on them. {UNTOUCHED}"
+        )
     plan = _plan(pki, {"results": with_unreachable(context.options["results"]), **pki.plan_arguments})
     if rotation == "authorities" or plan["missing"]:
         context.require_linear("create or replace the certificate authorities (CAs)", context.site.hosts.certified)
     if rotation and (not plan["keeper"] or plan["missing"]):
-        raise PlanError("No reachable host stores the certificate authorities (CAs). Run the site playbook first. It creates the CAs or "
-                        f"reports why it cannot. {UNTOUCHED}")
+        raise PlanError(
+            "No reachable host stores the certificate authorities (CAs). Run the site playbook first. It creates the CAs or "
+            f"reports why it cannot. {UNTOUCHED}"
+        )
     if rotation == "authorities" and plan["given"] and plan["trusted"] == plan["signing"]:
         raise PlanError(
             f"The {' and '.join(plan['given'])} CA is user-provided and cannot be replaced automatically, so the certificates that it issued "
-            f"would remain valid after the rotation. Put a new CA into {context.site.run.ca_dir} on {plan['keeper']} first. {UNTOUCHED}")
+            f"would remain valid after the rotation. Put a new CA into {context.site.run.ca_dir} on {plan['keeper']} first. {UNTOUCHED}"
+        )
 
 
 def read_new_cas(context: Context) -> None:
@@ -65,17 +69,26 @@ def inspect(context: Context) -> Inspection:
     site, pki = context.site, Pki(context.site)
     results = context.module("_certificates", {"certificates": pki.certificates})["certificates"] if pki.identities else {}
     _require_replaceable(pki, results)
-    run_state.save(INSPECTED.of(site.host.name), {each.name: {
-        "subject": without_nulls({"common_name": each.common_name, "names": each.names, "unit": each.unit}), "issuer": each.issuer,
-        "differs": results[each.name]["differs"], "usable": results[each.name]["usable"],
-    } for each in pki.identities})
+    run_state.save(
+        INSPECTED.of(site.host.name),
+        {
+            each.name: {
+                "subject": without_nulls({"common_name": each.common_name, "names": each.names, "unit": each.unit}),
+                "issuer": each.issuer,
+                "differs": results[each.name]["differs"],
+                "usable": results[each.name]["usable"],
+            }
+            for each in pki.identities
+        },
+    )
     if site.run.check_mode and "central" in results and not results["central"]["usable"]:
         run_state.append(UNUSABLE, site.host.name)
     trusts_old_cas = pki.plan["keeper"] and pki.plan["trusted"] != pki.plan["signing"]
     if trusts_old_cas and not context.options.get("rotating") and site.host.name == site.hosts.active[0]:
         context.lines.append(
             f"The certificate authorities (CAs) on {pki.plan['keeper']} now issue certificates, but the databases still accept certificates "
-            "from the previous CAs. To retire the previous CAs, run the rotate playbook with -e ovn_rotate=authorities.")
+            "from the previous CAs. To retire the previous CAs, run the rotate playbook with -e ovn_rotate=authorities."
+        )
         journal.notice(context.lines[0])
     return {"differs": any(each["differs"] for each in results.values())}
 
@@ -86,10 +99,12 @@ def _require_replaceable(pki: Pki, results: Mapping[str, Result]) -> None:
         raise PlanError(
             f"{host.name} needs a certificate, but the CA host ({' or '.join(pki.plan['dead'])}) is unreachable. Start the CA host. If it is "
             "permanently lost, run the central_remove playbook for it and delete it from ovn_central and ovn_pki_host. The next run of the "
-            f"site playbook then creates new CAs. {UNTOUCHED}")
+            f"site playbook then creates new CAs. {UNTOUCHED}"
+        )
     # With a certificate for a name that the chassis role then rejects, ovn-controller could not write to the database.
     former = results.get("chassis", {}).get("common_name")
     if former and former != host.system_id and not pki.variables.flag("ovn_chassis_force"):
         raise PlanError(
             f"ovn_system_id: this host already has a certificate for the chassis {former}. Revert to that system ID, or remove the chassis "
-            f"with the decommission playbook. To replace that chassis with {host.system_id}, add -e ovn_chassis_force=true. {UNTOUCHED}")
+            f"with the decommission playbook. To replace that chassis with {host.system_id}, add -e ovn_chassis_force=true. {UNTOUCHED}"
+        )

@@ -27,7 +27,9 @@ def review(networks: Networks) -> None:
     scale = Scale(networks.site)
     for name, (key, _least) in NORTHD.items():
         if key in scale.northd_options and scale.stored_northd_options and key not in scale.stored_northd_options:
-            raise InvalidInput([Fault(name, f"the value {scale.northd_options[key]} needs OVN 23.09 or later. Upgrade OVN, or remove the variable.")])
+            raise InvalidInput(
+                [Fault(name, f"the value {scale.northd_options[key]} needs OVN 23.09 or later. Upgrade OVN, or remove the variable.")]
+            )
     if not networks.site.run.removing:
         remaining = _remaining(networks)
         for text in (*_uplinks(networks, remaining), *_gateways(scale), *_timers(scale, len(remaining))):
@@ -48,19 +50,27 @@ def _uplinks(networks: Networks, remaining: Mapping[str, Resource]) -> Iterator[
     stored, scale = networks.site.stored, Scale(networks.site)
     members = {each["network"]: {member["name"] for member in each["chassis"]} for each in stored.membership.get("gateways", ())}
     for each in scale.limited(network_entries(networks.site.resources.networks, scale.gateways, {})):
-        members[each["name"]] = {*members.get(each["name"], ()), *map(str, each.get("chassis", ()))} - set(map(str, each.get("chassis_absent", ())))
+        members[each["name"]] = {*members.get(each["name"], ()), *map(str, each.get("chassis", ()))} - set(
+            map(str, each.get("chassis_absent", ()))
+        )
     for name, uplink in {each["name"]: each for each in (*stored.document.get("uplinks", ()), *networks.used_uplinks)}.items():
-        for finding in uplink_findings(uplink, [members.get(network, ()) for network, each in remaining.items() if each.get("network") == name]):
+        for finding in uplink_findings(
+            uplink, [members.get(network, ()) for network, each in remaining.items() if each.get("network") == name]
+        ):
             yield f"{finding.message}. {finding.remedy}"
 
 
 def _gateways(scale: Scale) -> Iterator[str]:
     if len(scale.site.hosts.gateways) <= MANY_GATEWAYS or scale.max_gateways:
         return
-    count = max((len(scale.gateways.get(each.get("network", ""), ())) for each in scale.site.resources.networks if "chassis" not in each), default=0)
+    count = max(
+        (len(scale.gateways.get(each.get("network", ""), ())) for each in scale.site.resources.networks if "chassis" not in each), default=0
+    )
     if count > MANY_GATEWAYS:
-        yield (f"Networks have up to {count} gateways, each of which loads their flows and is monitored with BFD. "
-               "Set ovn_max_gateways: 5, which moves no active gateway, or list fewer hosts in the group ovn_gateways.")
+        yield (
+            f"Networks have up to {count} gateways, each of which loads their flows and is monitored with BFD. "
+            "Set ovn_max_gateways: 5, which moves no active gateway, or list fewer hosts in the group ovn_gateways."
+        )
 
 
 def _timers(scale: Scale, networks: int) -> Iterator[str]:
@@ -72,9 +82,14 @@ def _timers(scale: Scale, networks: int) -> Iterator[str]:
     unset = [f"{name}: {RECOMMENDED[name]}" for name, (key, _least) in NORTHD.items() if key in options and options[key] is None]
     # If a gateway crashes together with a database server, the failover can take two probe intervals.
     active = set(site.hosts.active) if set(site.hosts.gateways).isdisjoint(site.hosts.central) else set()
-    if hosts := [host for host in site.hosts.chassis
-                 if host in active and (site.hostvars[host].value("ovn_chassis_settings") or {}).get("remote_probe_interval") is None]:
+    if hosts := [
+        host
+        for host in site.hosts.chassis
+        if host in active and (site.hostvars[host].value("ovn_chassis_settings") or {}).get("remote_probe_interval") is None
+    ]:
         unset.append(f"remote_probe_interval: 60000 in ovn_chassis_settings of {first_few(hosts)}")
     if unset:
-        yield (f"With {networks} networks, {nics} NICs and {len(site.hosts.chassis)} chassis, OVN's default timers can cause needless "
-               f"reconnections and recomputations. Set {'; '.join(unset)}.")
+        yield (
+            f"With {networks} networks, {nics} NICs and {len(site.hosts.chassis)} chassis, OVN's default timers can cause needless "
+            f"reconnections and recomputations. Set {'; '.join(unset)}."
+        )

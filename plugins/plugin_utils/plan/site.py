@@ -71,9 +71,13 @@ class Planner:
     @cached_property
     def features(self) -> features.FeatureWork:
         return features.FeaturePlanner(
-            self.site, self.tags, self.scope.features, {host: state.optional_roles for host, state in self.states.items()},
+            self.site,
+            self.tags,
+            self.scope.features,
+            {host: state.optional_roles for host, state in self.states.items()},
             converged={} if self.work["central"] else {host: state.converged for host, state in self.states.items()},
-            networks_change=self.networks_change, undefined_lists=list(self.networks.prune_scope.get("undefined", {}).values()),
+            networks_change=self.networks_change,
+            undefined_lists=list(self.networks.prune_scope.get("undefined", {}).values()),
             busy_roles=[role for role, hosts in self.work.items() if hosts],
         ).plan()
 
@@ -87,7 +91,10 @@ class Planner:
 
     @cached_property
     def hosts_change(self) -> bool:
-        return any(self.work[stage] for stage in ("central", "chassis", "uplink")) or self.networks.attached_gateways != self.networks.assumed_gateways
+        return (
+            any(self.work[stage] for stage in ("central", "chassis", "uplink"))
+            or self.networks.attached_gateways != self.networks.assumed_gateways
+        )
 
     @cached_property
     def networks_change(self) -> bool:
@@ -99,7 +106,12 @@ class Planner:
         """Even without changes, the module may have to wait for OVN, delete MAC bindings, simulate the expectations or draw the plan."""
         run = self.site.run
         reports = run.check_mode and (run.simulation != "never" or self.site.variables.is_set("ovn_plan_graph"))
-        return self.networks_change or reports or self.validation.wrong_mac_bindings or run.wait in self.site.stored.networks.get("pending", ())
+        return (
+            self.networks_change
+            or reports
+            or self.validation.wrong_mac_bindings
+            or run.wait in self.site.stored.networks.get("pending", ())
+        )
 
     @property
     def stored_is_valid(self) -> bool:
@@ -123,11 +135,18 @@ class Planner:
             "uplinks": self._chassis_play([Step("uplink", hosts=work["uplink"])] if work["uplink"] else []),
             "networks": self._chassis_play(self._network_steps(), self._affected(hosts.gateways if self.routing_changes else ())),
             "late_features": self._play(everyone, self.features.late),
-            "removal": self._chassis_play(self._removal_steps(), None if self.removals or self.stray_uplinks else self._affected(work["uplink"])),
+            "removal": self._chassis_play(
+                self._removal_steps(), None if self.removals or self.stray_uplinks else self._affected(work["uplink"])
+            ),
             "summary": self._play(everyone, self._summary_steps(), ()),
         }
-        return SitePlan({name: play for name, play in plays.items() if play.steps}, everyone, work, self.stored_is_valid and not work["chassis"],
-                        batch_sizes(self.site))
+        return SitePlan(
+            {name: play for name, play in plays.items() if play.steps},
+            everyone,
+            work,
+            self.stored_is_valid and not work["chassis"],
+            batch_sizes(self.site),
+        )
 
     def _play(self, members: list[str], steps: Iterable[Step], affected: Collection[str] | None = None) -> Play:
         """Return a play of some hosts. `affected` are those that the steps without hosts of their own can change, by default all."""
@@ -158,11 +177,17 @@ class Planner:
 
     @property
     def routing_changes(self) -> bool:
-        return bool(self.work["central"]) or self.gateways_change or not ROUTING_TABLES.isdisjoint(self.validation.plan.get("kinds", ROUTING_TABLES))
+        return (
+            bool(self.work["central"])
+            or self.gateways_change
+            or not ROUTING_TABLES.isdisjoint(self.validation.plan.get("kinds", ROUTING_TABLES))
+        )
 
     @property
     def prunes_nics(self) -> bool:
-        return self.site.variables.flag("ovn_prune") and (not self.validation.plan or any("lsp" in each for each in self.validation.orphans))
+        return self.site.variables.flag("ovn_prune") and (
+            not self.validation.plan or any("lsp" in each for each in self.validation.orphans)
+        )
 
     @cached_property
     def stray_uplinks(self) -> bool:
@@ -176,7 +201,11 @@ class Planner:
         if self.ports:
             yield Step("common", "check_ports", list(self.ports))
         if self.work["central"] and not self.creates_databases:
-            yield Step("central", "preflight", [host for host in self.hosts["central"] if self.site.hostvars[host].flag("ovn_manage_services", True)])
+            yield Step(
+                "central",
+                "preflight",
+                [host for host in self.hosts["central"] if self.site.hostvars[host].flag("ovn_manage_services", True)],
+            )
 
     @cached_property
     def ports(self) -> dict[str, dict[str, list[str]]]:
@@ -192,7 +221,9 @@ class Planner:
     def _database_steps(self) -> Iterator[Step]:
         if self.work["central"]:
             yield Step("central")
-        if not (self.stored_is_valid or self.creates_databases) and any(self.hosts[stage] for stage in ("chassis", "uplink", "instance_nic")):
+        if not (self.stored_is_valid or self.creates_databases) and any(
+            self.hosts[stage] for stage in ("chassis", "uplink", "instance_nic")
+        ):
             yield Step("common", "find_evacuated")
 
     def _network_steps(self) -> Iterator[Step]:
@@ -253,8 +284,12 @@ class Planner:
                     roles.setdefault(name, {}).setdefault(step.options.get("feature", step.role), []).extend(hosts)
         removes = {"uplinks", "networks"} <= self.tags and self.hosts["instance_nic"]
         writes = "networks" in self.tags and self.hosts["instance_nic"] and self.validation.differs
-        return Planned(roles, resource_phrases(self.validation.plan) if writes else [],
-                       [f"remove gateway or uplink {each['name']}" for each in self.removals if removes], self.site.run.check_mode)
+        return Planned(
+            roles,
+            resource_phrases(self.validation.plan) if writes else [],
+            [f"remove gateway or uplink {each['name']}" for each in self.removals if removes],
+            self.site.run.check_mode,
+        )
 
     def identity(self) -> dict[str, Any]:
         """Return everything that the plan ID covers. It does not depend on the order of the inventory's hosts."""
@@ -262,10 +297,20 @@ class Planner:
         networks = [{**each, "chassis": sorted(each.get("chassis") or ())} for each in resources["networks"]]
         work = {role: sorted(hosts) for role, hosts in {**self.work, **self.features.hosts}.items() if hosts}
         return {
-            "tags": self.scope.tags, "work": work, "hosts": {host: state.digest for host, state in self.states.items()},
-            "groups": [sorted(each, key=str) for each in (site.hosts.central, site.hosts.gateways, site.hosts.identities, site.stored.evacuated)],
-            "control_plane": ControlPlane.load().pending, "removals": sorted(self.removals, key=str),
-            "networks": [{**resources, "networks": networks}, site.resources.instances, self.validation.plan.get("kinds"), self.validation.digest],
+            "tags": self.scope.tags,
+            "work": work,
+            "hosts": {host: state.digest for host, state in self.states.items()},
+            "groups": [
+                sorted(each, key=str) for each in (site.hosts.central, site.hosts.gateways, site.hosts.identities, site.stored.evacuated)
+            ],
+            "control_plane": ControlPlane.load().pending,
+            "removals": sorted(self.removals, key=str),
+            "networks": [
+                {**resources, "networks": networks},
+                site.resources.instances,
+                self.validation.plan.get("kinds"),
+                self.validation.digest,
+            ],
         }
 
 

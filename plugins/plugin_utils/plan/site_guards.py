@@ -38,7 +38,10 @@ def _inventory_problems(site: Site, contents: list[Report], reports: Mapping[str
     chassis = ChassisComparison(
         registered={name for each in contents for name in each["chassis"]},
         origins={origin: gateways for each in contents for origin, gateways in each["origins"].items()},
-        listed=_listed(site, reports), origin=own.run.origin, ignored=own.run.prune_ignore)
+        listed=_listed(site, reports),
+        origin=own.run.origin,
+        ignored=own.run.prune_ignore,
+    )
     replaces_only_host = hosts.central == hosts.chassis and len(hosts.chassis) == len(chassis.missing) == 1 and not chassis.known
     # A system ID that needs the facts of an unreachable host could be any of the registered ones.
     if replaces_only_host or not (chassis.known or all(site.hostvars[host].is_resolved("ovn_system_id") for host in hosts.chassis)):
@@ -48,18 +51,29 @@ def _inventory_problems(site: Site, contents: list[Report], reports: Mapping[str
         if chassis.is_second_inventory:
             journal.warn(f"{problem} The inventory shares these databases, because it has its own ovn_origin ({chassis.origin}).")
         else:
-            yield problem, (f"If they belong to another site, correct the group {hosts.central_group}. If their hosts no longer exist, "
-                            "run the decommission playbook for them first."), chassis.missing
+            yield (
+                problem,
+                (
+                    f"If they belong to another site, correct the group {hosts.central_group}. If their hosts no longer exist, "
+                    "run the decommission playbook for them first."
+                ),
+                chassis.missing,
+            )
     if not hosts.group("ovn_gateways") and own.variables.optional("ovn_uplinks", own.variables.is_set("ovn_uplinks")):
         group = hosts.group_name("ovn_gateways")
         if vanished := chassis.vanished_gateways(hosts.is_empty("ovn_gateways")):
-            yield (f"The group {group} has no hosts and the inventory lacks chassis {first_few(vanished)}, so every chassis would become a gateway.",
-                   f"Add the missing host again (in AWX, enable it), or list the new gateways in {group}.", vanished)
+            yield (
+                f"The group {group} has no hosts and the inventory lacks chassis {first_few(vanished)}, so every chassis would become a gateway.",
+                f"Add the missing host again (in AWX, enable it), or list the new gateways in {group}.",
+                vanished,
+            )
 
 
 def _listed(site: Site, reports: Mapping[str, Report]) -> set[str]:
     """Return the planned and current names and addresses of the inventory's chassis, and the hosts that the playbook removes."""
     current = [each for host in site.hosts.chassis if (each := reports.get(host, {}).get("chassis"))]
-    return {*(value for each in site.hosts.identities for value in (each["system_id"], *each["encap_ips"])),
-            *(value for each in current for value in (each["name"], *each["addresses"])),
-            *(site.hosts.named if site.variables.flag("common_removes_hosts") else ())}
+    return {
+        *(value for each in site.hosts.identities for value in (each["system_id"], *each["encap_ips"])),
+        *(value for each in current for value in (each["name"], *each["addresses"])),
+        *(site.hosts.named if site.variables.flag("common_removes_hosts") else ()),
+    }

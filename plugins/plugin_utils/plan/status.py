@@ -55,11 +55,17 @@ def read_databases(context: Context) -> None:
     site, settings = context.site, Diagnostics(context.site)
     settings.number("ovn_status_backup_max_age")
     wait, instances = settings.wait, site.resources.instances
-    info = {**attempt(context, "networks_info", site.db.connections), "host": site.db.host, "prune_ignore": site.on_chassis.run.prune_ignore}
+    info = {
+        **attempt(context, "networks_info", site.db.connections),
+        "host": site.db.host,
+        "prune_ignore": site.on_chassis.run.prune_ignore,
+    }
     in_service = {host: name for host, name in site.hosts.system_ids.items() if name not in info.get("evacuated", ())}
     shared: dict[str, Any] = {}
     if "networks" in info:
-        shared["sync"] = attempt(context, "sync_info", {**site.db.connections, "chassis": list(in_service.values()), "wait_timeout": wait, "diagnostics": True})
+        shared["sync"] = attempt(
+            context, "sync_info", {**site.db.connections, "chassis": list(in_service.values()), "wait_timeout": wait, "diagnostics": True}
+        )
         if expectations := site.resources.given("ovn_expectations"):
             shared["reached"] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations})
     homes = {each["name"]: instance_hosts(each) for each in instances}
@@ -68,7 +74,10 @@ def read_databases(context: Context) -> None:
         nic.update({"host": None, "hosts": hosts} if len(hosts) > 1 else {"host": next(iter(hosts), None)})
     site.stored.save_networks(info)
     known, skip = Observed(info, {}, {}, site.hosts.system_ids, shared), settings.names("ovn_status_skip")
-    unprobed, outside = skip if site.variables.flag("ovn_status_probe_routers", True) else list(known.networks), settings.names("ovn_status_outside")
+    unprobed, outside = (
+        skip if site.variables.flag("ovn_status_probe_routers", True) else list(known.networks),
+        settings.names("ovn_status_outside"),
+    )
     known.shared["probes"] = list(router_plan.plan_probes(known, unprobed, outside, _answering_uplinks(settings, known)))
     services = service_plan.plan_services(known, unprobed, outside)
     peers = math.ceil(settings.number("ovn_status_tunnel_peers"))
@@ -78,9 +87,18 @@ def read_databases(context: Context) -> None:
     pings, uplinks = service_plan.with_sizes(known, status_pings(tested, instances, outside)), required_uplinks(info)
     mtus = sorted({each["mtu"] for each in info.get("networks", ()) if each["mtu"]})
     for host in _hosts(site):
-        observations.reset(host, tests=host in in_service and {
-            "mtus": mtus, "peers": sample.get(in_service[host]), "pings": pings.get(host, []), "routers": router_plan.arguments(known, host),
-            "services": services.get(host, []), "uplinks": [_uplink_test(each) for each in uplinks.get(in_service[host], {}).values()]})
+        observations.reset(
+            host,
+            tests=host in in_service
+            and {
+                "mtus": mtus,
+                "peers": sample.get(in_service[host]),
+                "pings": pings.get(host, []),
+                "routers": router_plan.arguments(known, host),
+                "services": services.get(host, []),
+                "uplinks": [_uplink_test(each) for each in uplinks.get(in_service[host], {}).values()],
+            },
+        )
     feature_inspection.select_for_status(site, _hosts(site), shared.get("sync", {}))
 
 
@@ -116,20 +134,38 @@ def inspect_host(context: Context) -> Inspection:
     """Inspect the host with a single module run, and return whether it is `reachable`."""
     site, host, wait = context.site, context.site.host, Diagnostics(context.site).wait
     tests = observations.load(host.name).get("tests") or {}
-    subsets = [*(["northd", "backup", "disks"] if host.is_central else []), *([*DAEMONS[1:], "switch", "forwarding", "disks"] if tests else [])]
-    checks: dict[str, tuple[str, dict[str, Any]]] = {"health": ("health_info", {
-        **tests, "pings": [{key: each[key] for key in ("netns", "address", "size")} for each in tests.get("pings", ())],
-        **({"gather": subsets} if host.manages_services else _without_daemons(subsets, host.ovs_connection)),
-        "ovs_connection": host.ovs_connection, "backup_folder": site.run.backup_dir, "wait_timeout": wait,
-        "addresses": names(site.db.central["addresses"].get(host.name)),
-    })}
+    subsets = [
+        *(["northd", "backup", "disks"] if host.is_central else []),
+        *([*DAEMONS[1:], "switch", "forwarding", "disks"] if tests else []),
+    ]
+    checks: dict[str, tuple[str, dict[str, Any]]] = {
+        "health": (
+            "health_info",
+            {
+                **tests,
+                "pings": [{key: each[key] for key in ("netns", "address", "size")} for each in tests.get("pings", ())],
+                **({"gather": subsets} if host.manages_services else _without_daemons(subsets, host.ovs_connection)),
+                "ovs_connection": host.ovs_connection,
+                "backup_folder": site.run.backup_dir,
+                "wait_timeout": wait,
+                "addresses": names(site.db.central["addresses"].get(host.name)),
+            },
+        )
+    }
     if host.is_central and host.manages_services:
         checks["members"] = ("cluster_info", {})
     if site.variables.flag("ovn_tls", True):
         checks["certificates"] = ("pki_info", {})
     checks.update({name: (name, arguments) for name, arguments in feature_inspection.status_checks(site).items()})
-    survey = attempt(context, "survey", {"keep_going": True, "timeout": max(TIMEOUT, wait), "checks": [
-        {"type": module, "item": name, "args": without_nulls(arguments)} for name, (module, arguments) in checks.items()]})
+    survey = attempt(
+        context,
+        "survey",
+        {
+            "keep_going": True,
+            "timeout": max(TIMEOUT, wait),
+            "checks": [{"type": module, "item": name, "args": without_nulls(arguments)} for name, (module, arguments) in checks.items()],
+        },
+    )
     results = {"health": survey} if survey.get("failed") else {each["item"]: each["result"] for each in survey["checks"]}
     observations.save(host.name, expected=_expected(site) if tests else {}, **feature_inspection.record_checks(site, results))
     return {"reachable": not survey.get("failed")}
@@ -158,7 +194,9 @@ def send_frames(context: Context) -> None:
     if "health" not in observations.load(host.name):
         inspect_host(context)
     if peers := _unproven_peers(host.name):
-        result = attempt(context, "tunnel_info", {"peers": peers, "ovs_connection": host.ovs_connection, "wait_timeout": Diagnostics(context.site).wait})
+        result = attempt(
+            context, "tunnel_info", {"peers": peers, "ovs_connection": host.ovs_connection, "wait_timeout": Diagnostics(context.site).wait}
+        )
         if result.get("running"):
             run_state.save(SENDERS.of(host.system_id), True)
         else:
@@ -170,27 +208,52 @@ def count_frames(context: Context) -> None:
     host = context.site.host
     health = observations.load(host.name)["health"]
     if peers := [peer for peer in _unproven_peers(host.name) if run_state.load(SENDERS.of(peer))]:
-        observations.save(host.name, frames=attempt(context, "tunnel_info", {
-            "peers": peers, "since": health["forwarding"]["counters"], "ovs_connection": host.ovs_connection,
-            "wait_timeout": Diagnostics(context.site).wait}))
+        observations.save(
+            host.name,
+            frames=attempt(
+                context,
+                "tunnel_info",
+                {
+                    "peers": peers,
+                    "since": health["forwarding"]["counters"],
+                    "ovs_connection": host.ovs_connection,
+                    "wait_timeout": Diagnostics(context.site).wait,
+                },
+            ),
+        )
 
 
 def report(context: Context) -> None:
     """Trace the unanswered pings and queries on the host for database tasks, evaluate all checks and print the tables."""
     site, settings = context.site, Diagnostics(context.site)
     databases = run_state.load(DATABASES, {"info": {"msg": "they were not read in this run"}, "shared": {}})
-    observed = Observed(databases["info"], observations.load_all(_hosts(site)), site.db.central["addresses"], site.hosts.system_ids, databases["shared"])
-    for name, expectations in (("ping_traces", failed_ping_expectations(observed.pings)), ("resolver_traces", Services(observed).expectations())):
+    observed = Observed(
+        databases["info"], observations.load_all(_hosts(site)), site.db.central["addresses"], site.hosts.system_ids, databases["shared"]
+    )
+    for name, expectations in (
+        ("ping_traces", failed_ping_expectations(observed.pings)),
+        ("resolver_traces", Services(observed).expectations()),
+    ):
         if expectations:
             observed.shared[name] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations, "details": True})
     result = build_report(observed, settings.names("ovn_status_ignore"), settings.number("ovn_status_backup_max_age"))
     context.lines += result.pop("lines")
     if observed.is_readable:
-        down = [host for host, health in observed.health.items() if health.get("unreachable") and host in (*observed.central, *observed.system_ids)]
+        down = [
+            host
+            for host, health in observed.health.items()
+            if health.get("unreachable") and host in (*observed.central, *observed.system_ids)
+        ]
         context.lines += availability.lines(availability.deployed(site, observed.info, down))
     run_state.save(VERDICT, result)
-    run_state.save(OUTPUT, {"artifacts": {"ovn_faults": result["faults"], "ovn_health": result["health"]}, "path": settings.path("ovn_status_json"),
-                            "content": json.dumps(result["health"], indent=4, sort_keys=True) + "\n"})
+    run_state.save(
+        OUTPUT,
+        {
+            "artifacts": {"ovn_faults": result["faults"], "ovn_health": result["health"]},
+            "path": settings.path("ovn_status_json"),
+            "content": json.dumps(result["health"], indent=4, sort_keys=True) + "\n",
+        },
+    )
 
 
 def verdict(context: Context) -> None:
@@ -198,5 +261,7 @@ def verdict(context: Context) -> None:
     result = run_state.require(VERDICT)
     if result["faults"]:
         causes = dict.fromkeys(each["id"] for each in result["health"]["findings"] if not each["caused_by"])
-        raise PlanError(f"The health checks found problems: {', '.join(causes)}.", problems=result["problems"], _ansible_verbose_always=True)
+        raise PlanError(
+            f"The health checks found problems: {', '.join(causes)}.", problems=result["problems"], _ansible_verbose_always=True
+        )
     context.lines += result["problems"] or ["No problems found."]

@@ -15,14 +15,18 @@ EVACUATED = "Skipping evacuated host {0}. To end its evacuation, run overlay.ovn
 def networks(context: Context) -> None:
     """Read the network configuration."""
     site = context.site
-    site.stored.save_networks(context.module("networks_info", {"instances": site.run.only or None, "document_only": True, **site.db.connections}))
+    site.stored.save_networks(
+        context.module("networks_info", {"instances": site.run.only or None, "document_only": True, **site.db.connections})
+    )
 
 
 def networks_and_gateways(context: Context) -> bool:
     """Read the network configuration, and return whether the memberships were read too. They need the southbound database."""
     site = context.site
     needed = len(site.hosts.chassis) > 1 and not site.run.removing
-    result = context.module("networks_info", {"instances": site.run.only or None, "document_only": True, "membership": needed, **site.db.connections})
+    result = context.module(
+        "networks_info", {"instances": site.run.only or None, "document_only": True, "membership": needed, **site.db.connections}
+    )
     if found := result.pop("membership", None):
         site.stored.save_membership(found)
     site.stored.save_networks(result)
@@ -48,8 +52,10 @@ def report_evacuated(context: Context, hosts: Collection[str]) -> None:
 def read_all(context: Context, timeout: int | None = None) -> Result:
     """Read the configuration and the memberships with one module run. With a `timeout`, the databases need not be available."""
     site = context.site
-    result = context.try_module("networks_info", {
-        "instances": site.run.only or None, "document_only": True, "membership": True, "timeout": timeout, **site.db.connections})
+    result = context.try_module(
+        "networks_info",
+        {"instances": site.run.only or None, "document_only": True, "membership": True, "timeout": timeout, **site.db.connections},
+    )
     if timeout is None:
         succeeded({**result, "failed": "membership" not in result})
     site.stored.save_membership(result.pop("membership", {}))

@@ -73,7 +73,12 @@ def _display_for_approval(plan: Result) -> list[str]:
     """Put deletions and restarts first, print the summary if it needs several events, and return the lines that remain to print."""
     lines = plan["lines"]
     if plan["disruptions"]:
-        lines = ["Deletions and restarts:", *(f"  {each}" for each in plan["disruptions"]), "All changes:", *(f"  {each}" for each in lines)]
+        lines = [
+            "Deletions and restarts:",
+            *(f"  {each}" for each in plan["disruptions"]),
+            "All changes:",
+            *(f"  {each}" for each in lines),
+        ]
     if not awx_output.is_truncated(lines):
         return lines
     awx_output.display(lines)

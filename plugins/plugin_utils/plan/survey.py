@@ -94,8 +94,10 @@ def _save_scope(context: Context) -> None:
     managed = any(site.hostvars[host].flag("ovn_manage_services", True) for host in site.hosts.central)
     members = {"pki": set(site.hosts.active if control.tls else ()), "central": set(site.hosts.central if managed else ())}
     in_service = set(site.hosts.chassis) - set(site.stored.evacuated)
-    hosts = {stage: [host for host in site.hosts.active if host in members.get(stage, in_service) and tags & selecting]
-             for stage, (_settings, selecting) in STAGES.items()}
+    hosts = {
+        stage: [host for host in site.hosts.active if host in members.get(stage, in_service) and tags & selecting]
+        for stage, (_settings, selecting) in STAGES.items()
+    }
     settled, read = control.central_settled or not hosts["central"], bool(site.stored.membership and Validation.load().plan)
     worthwhile = {"pki": control.pki_settled, "central": settled}
     surveyed = [stage for stage in STAGES if worthwhile.get(stage, settled and read) and not site.run.removing]
@@ -110,7 +112,9 @@ def compare(context: Context) -> None:
     optional = features.survey_checks(site, scope.features) if "central" in scope.surveyed else {}
     checks = [{**check, "stage": stage} for stage in stages for check in STAGES[stage][0](site).checks()]
     installable = packages.installable(site.host, packages.needed(site, {**scope.hosts, **scope.features}))
-    survey = context.module("survey", {"checks": [*checks, *(check for own in optional.values() for check in own), *installable, deployment.check(site)]})
+    survey = context.module(
+        "survey", {"checks": [*checks, *(check for own in optional.values() for check in own), *installable, deployment.check(site)]}
+    )
     deployment.record(site, survey["checks"].pop()["result"])
     if installable:
         packages.record(site.host, survey["checks"].pop()["result"])
@@ -120,10 +124,13 @@ def compare(context: Context) -> None:
         state.update(converged=state["converged"] + of_feature["converged"], reason=state["reason"] or of_feature["reason"])
     results = state.pop("results")
     state["has_firewall"] = survey.get("firewall", False)
-    run_state.save(SURVEY_RESULTS.of(host), {
-        REGISTERS["chassis"]: results.get("chassis", [{}])[0],
-        REGISTERS["uplink"]: {"results": [each for each in results.get("uplink", ()) if "state" not in each["item"]]},
-        REGISTERS["instance_nic"]: results.get("nics", [{}])[-1],
-    })
+    run_state.save(
+        SURVEY_RESULTS.of(host),
+        {
+            REGISTERS["chassis"]: results.get("chassis", [{}])[0],
+            REGISTERS["uplink"]: {"results": [each for each in results.get("uplink", ()) if "state" not in each["item"]]},
+            REGISTERS["instance_nic"]: results.get("nics", [{}])[-1],
+        },
+    )
     digest = approval.host_digest(site, survey["checks"]) if approval.is_wanted(site) else ""
     run_state.save(HOST_STATE.of(host), asdict(HostState(**state, has_managed_bridges=bool(Uplinks(site).managed), digest=digest)))

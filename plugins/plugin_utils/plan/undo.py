@@ -23,20 +23,26 @@ def select_history(context: Context) -> HistorySource:
     """Return the `host` that stores the requested change, and whether the rollback is a `dry_run`."""
     site, variables = context.site, context.site.variables
     change, given = str(variables.value("ovn_undo", "")), variables.value("ovn_northbound_host")
-    histories = {host: sorted(PurePath(file["path"]).stem for file in site.hostvars[host]["__network_kept"]["files"]) for host in site.hosts.active}
+    histories = {
+        host: sorted(PurePath(file["path"]).stem for file in site.hostvars[host]["__network_kept"]["files"]) for host in site.hosts.active
+    }
     source = given or rollback_host(site.hostvars, site.hosts.active, change or "last") or site.db.host
     history = histories.get(source, [])
     if change == "last" and not given and (silent := [host for host in site.hosts.central if host not in histories]):
-        raise PlanError(f"Cannot determine the last change to roll back, because host {', '.join(silent)} is unreachable and may have recorded a "
-                        f"later one. Select the change by name instead. {UNTOUCHED} To select the latest change on the reachable hosts, use -e "
-                        f"ovn_undo={max(history, default='NAME')}")
+        raise PlanError(
+            f"Cannot determine the last change to roll back, because host {', '.join(silent)} is unreachable and may have recorded a "
+            f"later one. Select the change by name instead. {UNTOUCHED} To select the latest change on the reachable hosts, use -e "
+            f"ovn_undo={max(history, default='NAME')}"
+        )
     for host, names in histories.items():
         additional = sorted(set(names) - set(history), reverse=True)
         if additional and not change:
             context.lines.append(f"{host} has records that {source} lacks: {', '.join(additional)}")
         elif additional and variables.flag("ovn_undo_since") and additional[0] > PurePath(change).name:
-            raise PlanError(f"The undo history on host {source} is incomplete: host {host} has additional records of changes made after {change}. "
-                            f"Roll the changes back one by one, without ovn_undo_since. {UNTOUCHED}")
+            raise PlanError(
+                f"The undo history on host {source} is incomplete: host {host} has additional records of changes made after {change}. "
+                f"Roll the changes back one by one, without ovn_undo_since. {UNTOUCHED}"
+            )
     if dry_run := site.run.check_mode or not variables.flag("ovn_undo_confirm"):
         journal.start_preview()
     return {"host": source, "dry_run": dry_run}

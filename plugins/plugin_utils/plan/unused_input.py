@@ -44,8 +44,11 @@ def _similar_groups(site: Site) -> Iterator[str]:
         word = re.sub(r"^gws?$", "gateways", fold(group)[3:].lstrip("_"))
         for similar in difflib.get_close_matches(word, names, 1, 0.8):
             # A group with an additional word or number belongs to another site.
-            if names[similar] == PREFIX + similar and not re.fullmatch(rf"{similar}[_\d].*|.+_{similar}", word) \
-                    and set(groups[group]) - set(groups.get(names[similar], ())):
+            if (
+                names[similar] == PREFIX + similar
+                and not re.fullmatch(rf"{similar}[_\d].*|.+_{similar}", word)
+                and set(groups[group]) - set(groups.get(names[similar], ()))
+            ):
                 yield f"overlay.ovn does not use the group {group}. Did you mean {names[similar]}?"
 
 
@@ -54,18 +57,28 @@ def _ignored_lists(site: Site) -> Iterator[str]:
     first = hosts.some_chassis if hosts.some_chassis in hosts.chassis else hosts.chassis[0]
     used = site.hostvars[first]
     for name in LISTS:
-        others = {host: site.hostvars[host] for host in (hosts.chassis if name in used else hosts.certified) if host != first and name in site.hostvars[host]}
+        others = {
+            host: site.hostvars[host]
+            for host in (hosts.chassis if name in used else hosts.certified)
+            if host != first and name in site.hostvars[host]
+        }
         inputs = templates.words(used.raw, name) - {"hostvars", "vars", "groups"} if others and name in used else set()
         redefined = [host for host, own in others.items() if _differs(own, used, name)]
         dependent = [host for host, own in others.items() if any(_differs(own, used, word) for word in inputs)]
-        if ignored := first_few(host for host in dict.fromkeys(redefined + dependent[:MAX_EVALUATIONS])
-                                if _loses_items(others[host], used, name, host in redefined)):
-            yield (f"{name} of {ignored} is ignored, because the playbooks use only the list of {first}. "
-                   "Define one list for all chassis hosts in group_vars.")
+        if ignored := first_few(
+            host
+            for host in dict.fromkeys(redefined + dependent[:MAX_EVALUATIONS])
+            if _loses_items(others[host], used, name, host in redefined)
+        ):
+            yield (
+                f"{name} of {ignored} is ignored, because the playbooks use only the list of {first}. "
+                "Define one list for all chassis hosts in group_vars."
+            )
 
 
 def _differs(own: Variables, used: Variables, name: str) -> bool:
     """Compare a variable before templating. Comparing encrypted strings would need the vault password."""
+
     def written(value: Any) -> Any:
         return plain(value, lambda text: text if isinstance(text, str) else None)
 
@@ -78,8 +91,12 @@ def _loses_items(own: Variables, used: Variables, name: str, redefined: bool) ->
     if name != "ovn_uplinks":
         applied = _items(used.get(name))
         return _items(own[name]) != applied and any(each not in applied for each in _items(own[name]))
-    return any(each.get("name") == other.get("name") and LOGICAL_UPLINK_OPTION.fullmatch(fold(key)) and value != other.get(key)
-               for each in _items(own[name]) for other in _items(used.get(name)) for key, value in each.items())
+    return any(
+        each.get("name") == other.get("name") and LOGICAL_UPLINK_OPTION.fullmatch(fold(key)) and value != other.get(key)
+        for each in _items(own[name])
+        for other in _items(used.get(name))
+        for key, value in each.items()
+    )
 
 
 def _items(value: Any) -> list[dict[str, Any]]:
@@ -95,7 +112,13 @@ def _unknown_parents(variables: Variables) -> Iterator[tuple[str, str]]:
     complete = isinstance(uplinks, list) and len(names) == len(uplinks) and "ovn_uplinks" not in str(variables.optional("ovn_extra"))
     for name, parent in parents.items():
         if complete and str(name) not in names:
-            yield f"ovn_uplink_parents.{name}", f"ovn_uplinks has no such uplink (defined: {first_few(names) or 'none'}). Correct or remove the key."
+            yield (
+                f"ovn_uplink_parents.{name}",
+                f"ovn_uplinks has no such uplink (defined: {first_few(names) or 'none'}). Correct or remove the key.",
+            )
         for option in (each for each in parent if each not in OPTIONS) if isinstance(parent, Mapping) else ():
             similar = similar_options(fold(option), OPTIONS)
-            yield f"ovn_uplink_parents.{name}.{option}", "the option is unknown. " + (f"Did you mean {similar[0]}?" if similar else "Remove it.")
+            yield (
+                f"ovn_uplink_parents.{name}.{option}",
+                "the option is unknown. " + (f"Did you mean {similar[0]}?" if similar else "Remove it."),
+            )

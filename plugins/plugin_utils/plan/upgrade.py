@@ -33,7 +33,9 @@ def plan(context: Context) -> StepResult:
     # The plan reports a failure, after the health problems that may have caused it.
     membership = context.try_module("chassis_membership_info", site.db.connections)
     planned = upgrade_plan(
-        {host: result["state"] for host, result in results.items() if "state" in result}, membership, time.strftime("%Y%m%dT%H%M%SZ", time.gmtime()),
+        {host: result["state"] for host, result in results.items() if "state" in result},
+        membership,
+        time.strftime("%Y%m%dT%H%M%SZ", time.gmtime()),
         rollback=Upgrade(site).rollback,
         procedure=variables["ovn_upgrade_procedure"],
         batch_size=int(float(variables["ovn_upgrade_batch_size"] or 0)),

@@ -40,7 +40,9 @@ def prepare(context: Context) -> UplinkWork:
     if not Work(site).plan:
         validate(context)
     # The networks of a decommissioned host stay, on other gateways. In check mode, all networks stay.
-    removal = {"state": "absent", "force": site.run.check_mode or site.variables.flag("__uplink_decommissioned")} if site.run.removing else {}
+    removal = (
+        {"state": "absent", "force": site.run.check_mode or site.variables.flag("__uplink_decommissioned")} if site.run.removing else {}
+    )
     wanted = [context.with_defaults("uplink", {**each, **removal}) for each in uplinks.arguments]
     predicted = [] if site.run.removing else [each for each in wanted if site.host.missing or needs_new_bridge(context, "uplink", each)]
     for uplink in predicted:

@@ -32,8 +32,17 @@ from ..summary import journal
 from . import unused_input
 from .facts import DECIDED, Facts
 
-CHASSIS_SETTINGS = ("ovn_system_id", "ovn_encap_ip", "ovn_encap_type", "ovn_bridge_datapath_type", "ovn_integration_bridge", "ovn_chassis_settings",
-                    "ovn_ovs_connection", "ovn_ovs_ssl", *OVS_OBJECTS.values())
+CHASSIS_SETTINGS = (
+    "ovn_system_id",
+    "ovn_encap_ip",
+    "ovn_encap_type",
+    "ovn_bridge_datapath_type",
+    "ovn_integration_bridge",
+    "ovn_chassis_settings",
+    "ovn_ovs_connection",
+    "ovn_ovs_ssl",
+    *OVS_OBJECTS.values(),
+)
 
 
 class Preparation(StepResult):
@@ -50,11 +59,22 @@ def invocation(context: Context) -> Preparation:
     # An importing playbook may be limited to hosts that have nothing to do with OVN.
     if imported and not set(hosts.selected) & {*hosts.central, *hosts.chassis}:
         return {"tasks": []}
-    if error := invocation_error(Invocation(
-        supported_tags=tags, supports_limit=value("common_limit", False), imported=imported, tags=value("ansible_run_tags"),
-        skip_tags=value("ansible_skip_tags"), limit=value("ansible_limit", ""), hosts=hosts.selected, groups=value("groups"),
-        central_group=hosts.central_group, chassis_group=hosts.chassis_group, strings=texts_for_lists(site.hostvars, site.host.name),
-    ), site.hostvars):
+    if error := invocation_error(
+        Invocation(
+            supported_tags=tags,
+            supports_limit=value("common_limit", False),
+            imported=imported,
+            tags=value("ansible_run_tags"),
+            skip_tags=value("ansible_skip_tags"),
+            limit=value("ansible_limit", ""),
+            hosts=hosts.selected,
+            groups=value("groups"),
+            central_group=hosts.central_group,
+            chassis_group=hosts.chassis_group,
+            strings=texts_for_lists(site.hostvars, site.host.name),
+        ),
+        site.hostvars,
+    ):
         raise PlanError(error)
     _require_selectable_groups(context, tags)
     raw = [site.hostvars.of_inventory(host) for host in hosts.selected]
@@ -116,7 +136,9 @@ def inventory(context: Context) -> None:
     site.resources.validate()
     errors = inventory_errors(site)
     if errors and in_awx() and site.resources.hosts_with_instances - set(site.hosts.chassis):
-        raise PlanError(f"{InvalidInput(errors)} AWX omits disabled hosts. If a missing host is only disabled, enable it and keep its instances.")
+        raise PlanError(
+            f"{InvalidInput(errors)} AWX omits disabled hosts. If a missing host is only disabled, enable it and keep its instances."
+        )
     _reject(errors)
 
 
@@ -125,14 +147,28 @@ def inventory_errors(site: Site) -> list[Fault]:
     hosts, resources = site.hosts, site.resources
     misplaced = host_faults([] if site.run.removing else resources.pools, hosts.chassis)
     instances = resources.canonical("ovn_instances") if misplaced else resources.instances
-    lists = {"ovn_uplinks": resources.uplinks, "ovn_networks": resources.networks, "ovn_instances": instances,
-             "ovn_network_forwards": resources.canonical("ovn_network_forwards"), "ovn_state": site.variables.value("ovn_state")}
+    lists = {
+        "ovn_uplinks": resources.uplinks,
+        "ovn_networks": resources.networks,
+        "ovn_instances": instances,
+        "ovn_network_forwards": resources.canonical("ovn_network_forwards"),
+        "ovn_state": site.variables.value("ovn_state"),
+    }
     # Without facts, a host behind NAT reports its tunnel address only when a role inspects it.
-    identities = [{**each, "encap_ips": [address]}
-                  if each["running"] and not each["encap_ips"] and (address := connection_address(each["host"], site.hostvars[each["host"]], "ovn_encap_ip"))
-                  else each for each in hosts.identities]
-    return [*misplaced, *faults.inventory_faults(lists, hosts.chassis, hosts.gateways, identities, bool(site.db.southbound)),
-            *tls_faults(_tls_settings(site) if site.db.tls else {}), *distribution_faults(site.hostvars, hosts.active, hosts.central, DISTRIBUTIONS)]
+    identities = [
+        {**each, "encap_ips": [address]}
+        if each["running"]
+        and not each["encap_ips"]
+        and (address := connection_address(each["host"], site.hostvars[each["host"]], "ovn_encap_ip"))
+        else each
+        for each in hosts.identities
+    ]
+    return [
+        *misplaced,
+        *faults.inventory_faults(lists, hosts.chassis, hosts.gateways, identities, bool(site.db.southbound)),
+        *tls_faults(_tls_settings(site) if site.db.tls else {}),
+        *distribution_faults(site.hostvars, hosts.active, hosts.central, DISTRIBUTIONS),
+    ]
 
 
 def chassis(context: Context) -> None:
@@ -146,13 +182,16 @@ def _require_host_settings(site: Site) -> None:
     active = set(site.hosts.active)
     for hosts, names in ((site.hosts.chassis, CHASSIS_SETTINGS), (site.hosts.gateways, ("ovn_uplink_parents",))):
         require_resolved([site.hostvars[host].get(name) for host in hosts if host in active for name in names])
-    require_resolved([site.hostvars[host].get("ovn_central_address") for host in site.hosts.central if host in active or not site.db.southbound])
+    require_resolved(
+        [site.hostvars[host].get("ovn_central_address") for host in site.hosts.central if host in active or not site.db.southbound]
+    )
 
 
 def _tls_settings(site: Site) -> dict[str, Any]:
     certified = site.variables.is_set("ovn_ca_cert") or not site.db.client_files or site.db.host in site.hosts.certified
     return {
-        "ovn_northbound_connection": site.db.northbound, "ovn_southbound_connection": site.db.southbound,
+        "ovn_northbound_connection": site.db.northbound,
+        "ovn_southbound_connection": site.db.southbound,
         "ovn_ovs_ssl": host_values(site.hostvars, site.hosts.chassis, "ovn_ovs_ssl", "certificate") if site.db.rbac else {},
         "uncertified": "" if certified else site.db.host,
     }

@@ -24,21 +24,29 @@ COLUMNS = ("time", "host", "rule", "verdict", "protocol", "source", "destination
 def acl_log_query(info: Info, filters: Mapping[str, Any]) -> dict[str, Any]:
     """Return the C(options) of acl_log_info for the playbook's filters, or an C(error). C(info) is a result of networks_info."""
     try:
-        query = read_query({"since": str(filters["since"] or ""), "until": str(filters["until"] or ""), "limit": int(filters["limit"])}, PREFIX)
+        query = read_query(
+            {"since": str(filters["since"] or ""), "until": str(filters["until"] or ""), "limit": int(filters["limit"])}, PREFIX
+        )
         names = _select("acls", filters["acls"], [(pattern, acl) for pattern, acl, _direction in _rule_names(info)], info)
         endpoints = _select("instances", filters["instances"], list(_endpoints(info)), info)
     except InvalidInput as exc:
         return {"error": str(exc)}
-    return {"options": {"since": query.since or "", "until": query.until or "", "limit": query.limit, "names": names, "endpoints": endpoints}}
+    return {
+        "options": {"since": query.since or "", "until": query.until or "", "limit": query.limit, "names": names, "endpoints": endpoints}
+    }
 
 
 def _select(option: str, wanted: list[str], pairs: list[tuple[str, str]], info: Info) -> list[str]:
     """Return the log values that belong to the wanted names. Raises InvalidInput if a name is unknown."""
     known = {name for _value, name in pairs}
     if wanted and "document" not in info:
-        raise InvalidInput([Fault(PREFIX + option, f"this filter needs the northbound database. Omit it, or fix this error: {info.get('msg')}")])
+        raise InvalidInput(
+            [Fault(PREFIX + option, f"this filter needs the northbound database. Omit it, or fix this error: {info.get('msg')}")]
+        )
     if unknown := [name for name in wanted if name not in known]:
-        raise InvalidInput([Fault(PREFIX + option, f"{unknown[0]!r} does not exist. Existing names: {first_few(sorted(known)) or 'none'}.")])
+        raise InvalidInput(
+            [Fault(PREFIX + option, f"{unknown[0]!r} does not exist. Existing names: {first_few(sorted(known)) or 'none'}.")]
+        )
     return sorted({value for value, name in pairs if name in wanted})
 
 
@@ -66,7 +74,9 @@ def _endpoints(info: Info) -> Iterator[tuple[str, str]]:
             routers[two].add(macs[one])
     for nic in info.get("nics", ()):
         yield nic["hwaddr"].lower(), nic["instance"]
-        yield from ((f"{mac.lower()} {address}", nic["instance"]) for mac in routers.get(nic["network"], ()) for address in nic["addresses"])
+        yield from (
+            (f"{mac.lower()} {address}", nic["instance"]) for mac in routers.get(nic["network"], ()) for address in nic["addresses"]
+        )
 
 
 class _Names:
@@ -84,8 +94,14 @@ class _Names:
         """Return an entry with its host, ACL, direction, rule index and instances."""
         stem, _dash, index = entry["name"].rpartition("-")
         acl, direction = self.rules.get(entry["name"]) or self.rules.get(f"{stem}-*") or (None, self.defaults.get(entry["name"]))
-        return {**entry, "host": host, "acl": acl, "direction": direction, "rule": int(index) if acl and index.isdecimal() else None,
-                **{f"{side}_instance": self._instance(entry[f"{side}_mac"], entry[side]) for side in ("source", "destination")}}
+        return {
+            **entry,
+            "host": host,
+            "acl": acl,
+            "direction": direction,
+            "rule": int(index) if acl and index.isdecimal() else None,
+            **{f"{side}_instance": self._instance(entry[f"{side}_mac"], entry[side]) for side in ("source", "destination")},
+        }
 
     def _instance(self, mac: str, address: str | None) -> str | None:
         """Return the name of the instance, or all candidates if networks reuse a MAC address."""
@@ -94,16 +110,25 @@ class _Names:
 
 def acl_log_report(info: Info, results: Mapping[str, Mapping[str, Any]], limit: int) -> dict[str, Any]:
     """Merge the results of acl_log_info by host. Return the same report as C(json) and as the lines of a C(table)."""
-    merged = sorted(((entry, host) for host in sorted(results) for entry in results[host].get("log_entries", ())), key=lambda each: each[0]["time"])
+    merged = sorted(
+        ((entry, host) for host in sorted(results) for entry in results[host].get("log_entries", ())), key=lambda each: each[0]["time"]
+    )
     names = _Names(info)
     entries = [names.annotate(entry, host) for entry, host in merged[-limit:]]
     truncated = len(merged) > limit or any(result.get("truncated") for result in results.values())
     errors = [f"Cannot read the log of {host}: {result.get('msg')}" for host, result in results.items() if "log_entries" not in result]
-    errors += [f"Cannot read all of the log file {each['path']} on {host}: {each['reason']}. To omit older files, set {PREFIX}since."
-               for host, result in results.items() for each in result.get("skipped_files", ())]
+    errors += [
+        f"Cannot read all of the log file {each['path']} on {host}: {each['reason']}. To omit older files, set {PREFIX}since."
+        for host, result in results.items()
+        for each in result.get("skipped_files", ())
+    ]
     if "document" not in info:
         errors.append(f"Cannot read ACL and instance names from the northbound database: {info.get('msg')}")
-    lines = _table(entries) if entries else ["No ACL log entries match. Only rules with state: logged, and logged default actions, write entries."]
+    lines = (
+        _table(entries)
+        if entries
+        else ["No ACL log entries match. Only rules with state: logged, and logged default actions, write entries."]
+    )
     if truncated:
         lines.append(f"Only the newest {limit} entries are shown. Set {PREFIX}limit to see more.")
     if errors:
@@ -113,8 +138,13 @@ def acl_log_report(info: Info, results: Mapping[str, Mapping[str, Any]], limit: 
 
 def _table(entries: list[dict[str, Any]]) -> list[str]:
     """Format entries as aligned lines, with a header."""
-    rows = [COLUMNS, *((each["time"], each["host"], _rule(each), each["verdict"], each["protocol"], _side(each, "source"), _side(each, "destination"))
-                       for each in entries)]
+    rows = [
+        COLUMNS,
+        *(
+            (each["time"], each["host"], _rule(each), each["verdict"], each["protocol"], _side(each, "source"), _side(each, "destination"))
+            for each in entries
+        ),
+    ]
     widths = [max(map(len, column)) for column in zip(*rows)]
     return ["  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip() for row in rows]
 

@@ -37,8 +37,11 @@ def drift(info: dict, compared: dict, hostvars: Mapping[str, Mapping], system_id
     return {
         "differences": [
             *found["differences"],
-            *(f"{each['label']} is in the database but not in the inventory. {REMEDIES[each['status']].format_map(each)}"
-              for each in kept if each["status"] in REMEDIES),
+            *(
+                f"{each['label']} is in the database but not in the inventory. {REMEDIES[each['status']].format_map(each)}"
+                for each in kept
+                if each["status"] in REMEDIES
+            ),
             *missing_chassis(info, chassis),
             *(f"chassis {line}" for line in unknown_chassis(info, chassis)),
             *(line for host in system_ids for line in _uplinks(host, hostvars[host].get("__uplink_wired") or {})),
@@ -51,8 +54,10 @@ def drift(info: dict, compared: dict, hostvars: Mapping[str, Mapping], system_id
 
 def not_compared(evacuated: Collection[str]) -> Iterator[str]:
     """Yield what the report says nothing about."""
-    yield ("Not compared: packages, certificates, central and chassis settings, backup schedules, metrics, uplink failover, BGP, IPsec, LXD and "
-           "peerings with other sites. To compare them, run the overlay.ovn.site playbook with --check.")
+    yield (
+        "Not compared: packages, certificates, central and chassis settings, backup schedules, metrics, uplink failover, BGP, IPsec, LXD and "
+        "peerings with other sites. To compare them, run the overlay.ovn.site playbook with --check."
+    )
     if evacuated:
         yield f"Not compared: the evacuated hosts {first_few(evacuated, MAX_NAMES)}."
 
@@ -124,6 +129,11 @@ def _orphans(host: str, others: list[str], ports: set[str], ours: tuple[str, ...
 
 def host_changes(result: Mapping[str, Any]) -> str:
     """Return the summary of a host module's result, with the settings that differ on existing interfaces."""
-    settings = [f"{key} of {each['after_header']} is {value} instead of {each['after'][key]}" for each in result.get("diff") or ()
-                if each.get("after_header", "").startswith("link ") for key, value in each["before"].items() if key in each["after"] and key != "up"]
+    settings = [
+        f"{key} of {each['after_header']} is {value} instead of {each['after'][key]}"
+        for each in result.get("diff") or ()
+        if each.get("after_header", "").startswith("link ")
+        for key, value in each["before"].items()
+        if key in each["after"] and key != "up"
+    ]
     return f"{result['plan']['text']} Settings: {first_few(settings)}." if settings else str(result["plan"]["text"])

@@ -26,11 +26,19 @@ def explain(result: dict, hostvars: Mapping[str, Mapping], system_ids: Mapping[s
     if not expectation["connections"]:
         return [f"{expectation['expectation']}: the source or the target has no NIC, so there is no connection to trace."]
     first = expectation["connections"][0]
-    hosts = {name: said for host, name in system_ids.items() if (said := hostvars[host].get("__diagnostics_host_seen")) and not said.get("skipped")}
+    hosts = {
+        name: said
+        for host, name in system_ids.items()
+        if (said := hostvars[host].get("__diagnostics_host_seen")) and not said.get("skipped")
+    }
     sections = {
         "Trace result": _verdicts(expectation),
-        "Indirect paths": [f"{each['from']} reaches {each['to']} through {', '.join(each['via'])}."
-                           for other in negated for each in other["connections"] if each["via"] and each["reached"]],
+        "Indirect paths": [
+            f"{each['from']} reaches {each['to']} through {', '.join(each['via'])}."
+            for other in negated
+            for each in other["connections"]
+            if each["via"] and each["reached"]
+        ],
         "Suggested action": _remedies(first, hosts),
         "Configuration": (f"{name}: {_options(entry)}" for name, entry in first["entries"].items()),
         "Ports": map(_port, first["ports"]),
@@ -61,15 +69,21 @@ def _remedies(connection: dict, hosts: Mapping[str, Mapping]) -> list[str]:
     found = [connection["remedy"], *(f"Cannot inspect {host}: {said.get('msg')}" for host, said in hosts.items() if "ports" not in said)]
     found += [_of_port(port, host, hosts[host]) for port, host in _placed(connection, hosts)]
     found += [_of_tunnel(host, other, tunnel) for host, other, tunnel in _tunnels(connection, hosts)]
-    return list(filter(None, found)) or [(
-        "OVN does not block this connection. "
-        "Check the addresses, firewall and service in the instances, and the network beyond the uplink."
-    )]
+    return list(filter(None, found)) or [
+        (
+            "OVN does not block this connection. "
+            "Check the addresses, firewall and service in the instances, and the network beyond the uplink."
+        )
+    ]
 
 
 def _placed(connection: dict, hosts: Mapping[str, Mapping]) -> list[tuple[dict, str]]:
     """Return each port with its bound or requested chassis, if that chassis responded."""
-    return [(port, host) for port in connection["ports"] if "ports" in hosts.get(host := port["chassis"] or port["requested_chassis"].split(",")[0], ())]
+    return [
+        (port, host)
+        for port in connection["ports"]
+        if "ports" in hosts.get(host := port["chassis"] or port["requested_chassis"].split(",")[0], ())
+    ]
 
 
 def _tunnels(connection: dict, hosts: Mapping[str, Mapping]) -> Iterator[tuple[str, str, dict | None]]:
@@ -97,7 +111,11 @@ def _of_port(port: dict, host: str, said: Mapping) -> str:
         return f"{host} cannot use interface {link['interface']}: {link['error']}. {remedy}"
     if link["link_state"] != "up":
         return f"Interface {link['interface']} on {host} is down. Bring up this interface and its peer in the instance."
-    return "" if link["installed"] else f"{host} has no flows for interface {link['interface']}. Check ovn-controller and its log on that host."
+    return (
+        ""
+        if link["installed"]
+        else f"{host} has no flows for interface {link['interface']}. Check ovn-controller and its log on that host."
+    )
 
 
 def _of_tunnel(host: str, other: str, tunnel: dict | None) -> str:
@@ -138,8 +156,12 @@ def _counted(interface: dict) -> str:
 
 
 def _changes(hostvars: Mapping[str, Mapping], central: Iterable[str]) -> Iterator[str]:
-    files = {PurePosixPath(each["item"]).stem: each["content"] for host in central
-             for each in (hostvars[host].get("__diagnostics_last_changes") or {}).get("results", ()) if "content" in each}
+    files = {
+        PurePosixPath(each["item"]).stem: each["content"]
+        for host in central
+        for each in (hostvars[host].get("__diagnostics_last_changes") or {}).get("results", ())
+        if "content" in each
+    }
     for name in sorted(files, reverse=True)[:MOST_CHANGES]:
         kept = json.loads(base64.b64decode(files[name]))
         entries = [_called(kind, entry) for kind, some in kept["document"].items() if isinstance(some, list) for entry in some]

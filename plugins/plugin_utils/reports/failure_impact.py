@@ -54,7 +54,9 @@ class SiteLayout:
 
     def impacts(self) -> list[Impact]:
         """Return one item for each consequence, starting with the unexpected ones."""
-        if len(hosts := {*self.chassis, *self.central, *self.evacuated, *self.down}) == 1 and all(len(each.gateways) < 2 for each in self.networks):
+        if len(hosts := {*self.chassis, *self.central, *self.evacuated, *self.down}) == 1 and all(
+            len(each.gateways) < 2 for each in self.networks
+        ):
             return [Impact(f"{min(hosts)} is the only host, so its crash stops all networks.")]
         affected: dict[Impact, list[str]] = {}
         for network in self.networks:
@@ -85,14 +87,23 @@ class SiteLayout:
         if len(gateways) == 1:
             yield Impact(f"A crash of {gateways[0]} takes {NETWORKS} offline. {self._single_gateway_remedy(network)}")
         elif len(gateways) == 2 and set(network.witnesses) <= set(gateways):
-            yield Impact(f"A crash of either {' or '.join(sorted(gateways))} can take {NETWORKS} offline, because two gateways need a third chassis "
-                         f"as a witness. {self._witness_remedy(network)}", True)
+            yield Impact(
+                f"A crash of either {' or '.join(sorted(gateways))} can take {NETWORKS} offline, because two gateways need a third chassis "
+                f"as a witness. {self._witness_remedy(network)}",
+                True,
+            )
         elif gateways and gateways[0] in self._critical:
-            yield Impact(f"A crash of {gateways[0]} can take {NETWORKS} offline, because it also stops the databases, which a failover needs. "
-                         + self._separation_remedy(gateways), True)
+            yield Impact(
+                f"A crash of {gateways[0]} can take {NETWORKS} offline, because it also stops the databases, which a failover needs. "
+                + self._separation_remedy(gateways),
+                True,
+            )
         elif gateways and gateways[0] in self.central and (slow := sorted(set(gateways[1:]).intersection(self.slow_probes))):
-            yield Impact(f"A crash of {gateways[0]} can take {NETWORKS} offline until {first_few(slow)} can detect the dead database server, which "
-                         "takes twice remote_probe_interval. Set that chassis setting to 5000.", True)
+            yield Impact(
+                f"A crash of {gateways[0]} can take {NETWORKS} offline until {first_few(slow)} can detect the dead database server, which "
+                "takes twice remote_probe_interval. Set that chassis setting to 5000.",
+                True,
+            )
         elif gateways:
             yield Impact(f"No single crash takes {NETWORKS} offline: another gateway takes over.")
 
@@ -101,13 +112,17 @@ class SiteLayout:
         if network.demoted:
             return f"Repair the uplink of {first_few(network.demoted)}."
         if network.standby and gateway in self._critical:
-            return (f"The cold standby {network.standby[0]} cannot take over then, because overlay.ovn.evacuate needs the databases. "
-                    + self._separation_remedy(network.standby))
+            return (
+                f"The cold standby {network.standby[0]} cannot take over then, because overlay.ovn.evacuate needs the databases. "
+                + self._separation_remedy(network.standby)
+            )
         if network.standby:
             return f"To recover on the cold standby {network.standby[0]}, run overlay.ovn.evacuate with -e ovn_hosts={gateway}."
         if self._away:
             return f"Return {self._away} to service, or add a gateway."
-        return "For automatic failover, " + ("add a second gateway." if len(self.chassis) > 2 else "use three chassis, of which at least two are gateways.")
+        return "For automatic failover, " + (
+            "add a second gateway." if len(self.chassis) > 2 else "use three chassis, of which at least two are gateways."
+        )
 
     def _separation_remedy(self, candidates: Collection[str]) -> str:
         """Return how to keep the databases from failing together with the active gateway."""
@@ -119,13 +134,22 @@ class SiteLayout:
             return f"Return {self._away} to service."
         if set(self.chassis) <= set(network.gateways):
             spare = min(set(self.central) - set(self.chassis), default=None)
-            return f"Add {spare} to ovn_chassis, but not to ovn_gateways." if spare else "Set ovn_max_gateways: 1 for a cold standby, or add a chassis."
-        return "Run overlay.ovn.site with a third chassis that has tunnels to both." if self.uses_witness else "Set ovn_gateway_witness: true."
+            return (
+                f"Add {spare} to ovn_chassis, but not to ovn_gateways."
+                if spare
+                else "Set ovn_max_gateways: 1 for a cold standby, or add a chassis."
+            )
+        return (
+            "Run overlay.ovn.site with a third chassis that has tunnels to both." if self.uses_witness else "Set ovn_gateway_witness: true."
+        )
 
     def _database_impact(self) -> Impact:
         if not self.central:
             return Impact("A failover also needs the databases, whose redundancy is unknown because another tool manages them.")
         if not self._critical:
             return Impact("The databases tolerate the crash of any one host.")
-        return Impact(f"A crash of {' or '.join(self._critical)} stops the databases, and with them all changes and failovers. "
-                      f"To avoid that, {self._database_remedy}.", len(self.central) == 2)
+        return Impact(
+            f"A crash of {' or '.join(self._critical)} stops the databases, and with them all changes and failovers. "
+            f"To avoid that, {self._database_remedy}.",
+            len(self.central) == 2,
+        )

@@ -19,7 +19,11 @@ from ..inventory.role_input import resource_list
 
 
 def inventory_graph(
-    variables: Mapping[str, object], chassis: Iterable[str] = (), gateways: Iterable[str] = (), form: str = HTML, view: str = "logical",
+    variables: Mapping[str, object],
+    chassis: Iterable[str] = (),
+    gateways: Iterable[str] = (),
+    form: str = HTML,
+    view: str = "logical",
 ) -> str:
     for name, given, choices in (("form", form, FORMATS), ("view", view, ("logical", "physical"))):
         if given not in choices:

@@ -22,19 +22,26 @@ def logical(variables: Mapping) -> View:
     """Return the view of uplinks, routers and networks."""
     networks = _present(variables.get("ovn_networks"))
     routers = {each["name"]: Names(each.get("base_name") or PREFIX + each["name"]).router for each in networks}
-    peers = {tuple(sorted((routers[each["network"]], routers[each["target_network"]])))
-             for each in _present(variables.get("ovn_network_peers")) if {each["network"], each["target_network"]} <= routers.keys()}
+    peers = {
+        tuple(sorted((routers[each["network"]], routers[each["target_network"]])))
+        for each in _present(variables.get("ovn_network_peers"))
+        if {each["network"], each["target_network"]} <= routers.keys()
+    }
     joined = _by_key(pair for one, other in sorted(peers) for pair in ((one, other), (other, one)))
     inherited = {each["name"]: _acls(each) for each in networks}
-    nics = _by_key((nic["network"], Entry(label, " ".join(_addresses(nic)), note=acl_note([*_acls(nic), *inherited.get(nic["network"], ())])))
-                   for _hosts, label, nic in _nics(variables))
+    nics = _by_key(
+        (nic["network"], Entry(label, " ".join(_addresses(nic)), note=acl_note([*_acls(nic), *inherited.get(nic["network"], ())])))
+        for _hosts, label, nic in _nics(variables)
+    )
     published = _by_key(_published(variables))
 
     def group(network: Mapping) -> Group:
         name, router = network["name"], routers[network["name"]]
         subnets = _subnets(network)
         box = Box(f"network {name}", name, subnets or ("no router",), tuple(nics.get(name, ())))
-        head = Box(f"router {router}", router, tuple(f"peered with {other}" for other in joined.get(router, ())), tuple(published.get(name, ())))
+        head = Box(
+            f"router {router}", router, tuple(f"peered with {other}" for other in joined.get(router, ())), tuple(published.get(name, ()))
+        )
         return Group(head if subnets or _uplink(network) else None, (box,))
 
     # Place peered networks next to each other, and isolated networks last.
@@ -49,7 +56,10 @@ def physical(variables: Mapping, chassis: Iterable[str], gateways: Iterable[str]
     """Return the view of hosts and their configured NICs."""
     nics = _by_key((host, Entry(label, nic["network"])) for hosts, label, nic in _nics(variables) for host in hosts)
     attached = set(gateways) if _present(variables.get("ovn_uplinks")) else set()
-    boxes = [Box(f"host {host}", host, ("gateway",) if host in attached else (), tuple(nics.get(host, ()))) for host in dict.fromkeys([*chassis, *nics])]
+    boxes = [
+        Box(f"host {host}", host, ("gateway",) if host in attached else (), tuple(nics.get(host, ())))
+        for host in dict.fromkeys([*chassis, *nics])
+    ]
     return View("Hosts", (Section("", tuple(Group(None, (box,)) for box in boxes)),))
 
 
@@ -84,8 +94,11 @@ def _acls(resource: Mapping) -> list[str]:
 
 def _nics(variables: Mapping) -> Iterator[tuple[list[str], str, Mapping]]:
     """Yield the hosts, label and options of each NIC and pool."""
-    nics = ((instance_hosts(instance), f"{instance['name']} {nic.get('name', 'eth0')}", nic)
-            for instance in _present(variables.get("ovn_instances")) for nic in _present(instance.get("nics")))
+    nics = (
+        (instance_hosts(instance), f"{instance['name']} {nic.get('name', 'eth0')}", nic)
+        for instance in _present(variables.get("ovn_instances"))
+        for nic in _present(instance.get("nics"))
+    )
     for pool, members in by_pool(nics, lambda each: each[1], lambda each: each[0][0]):
         hosts, _label, nic = members[0]
         yield (hosts, f"pool {pool} on {hosts[0]}", {**nic, "ipv4_address": address_count(len(members))}) if pool else members[0]

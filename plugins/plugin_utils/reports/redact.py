@@ -19,17 +19,23 @@ URL = re.compile(r"(?<=://)[^\s\"']+(?=@)")
 # Substrings that identify the name of a secret. Names that contain "key" are only candidates.
 SECRET = re.compile(r"pass(?:w|[ _-]?phrase|(?![a-z]))|pwd|psk|secret|token|credential|authorization", re.IGNORECASE)
 # Match the name and separator that precede a possibly secret value.
-NAMED = re.compile(rf"""
+NAMED = re.compile(
+    rf"""
     (?<![\w.-]) (?P<pair>\[")? (?P<name>[\w.-]*?(?:{SECRET.pattern}|key)[\w.-]*)
     (?(pair)",                                                      # ["psk","..."], as OVSDB sends it
       | (?P<mark>(?:[^"'=:,{{}}]*["'])?\s*[=:])(?!=)\s*)
-""", re.IGNORECASE | re.VERBOSE)
-VALUE = re.compile(r"""
+""",
+    re.IGNORECASE | re.VERBOSE,
+)
+VALUE = re.compile(
+    r"""
       "(?:[^"\\]|\\.)*"?                          # in quotes
     | \\"(?:.*?[^\\])??\\"                        # in quotes, inside of quotes
     | [\w.+-]+(?=[]}] | ,\s?" | ,\s[\w.-]+=)      # a word in a map
     | .*                                          # else nobody knows where it ends
-""", re.VERBOSE)
+""",
+    re.VERBOSE,
+)
 
 NOTHING = {"", "[]", "{}", "true", "false", "none", "null", PLACEHOLDER}
 # These are not secret: the locations of key files, and the numeric keys of tunnels, datapaths and flows.
@@ -41,7 +47,12 @@ NUMBER = re.compile(r"(?:flow|0x[0-9a-f]{1,16}|\d[\d.]{0,14})(?!\w)")
 def redact(text: str) -> tuple[str, list[str]]:
     """Return the redacted text and the names of the secrets that were removed."""
     found: list[str] = []
-    for pattern, name in ((KEY, "private key"), (REST_OF_KEY, "private key"), (URL, "credentials in a URL"), (BGP_PASSWORD, "BGP password")):
+    for pattern, name in (
+        (KEY, "private key"),
+        (REST_OF_KEY, "private key"),
+        (URL, "credentials in a URL"),
+        (BGP_PASSWORD, "BGP password"),
+    ):
         text, count = pattern.subn(PLACEHOLDER, text)
         found += [name] * count
     return "\n".join(_line(line, found) for line in text.split("\n")), found
@@ -50,7 +61,7 @@ def redact(text: str) -> tuple[str, list[str]]:
 def _line(line: str, found: list[str]) -> str:
     done, place = "", 0
     while named := NAMED.search(line, place):
-        done += line[place:named.end()]
+        done += line[place : named.end()]
         place = named.end()
         value = VALUE.match(line, place)
         if value and _is_secret(named["name"], named["mark"], value[0]):

@@ -25,26 +25,46 @@ WHOLE_SITE = "whole site"
 
 def status_pings(info: dict, instances: Iterable[dict], outside: Iterable[str] = ()) -> dict[str, list[dict]]:
     """Return the pings for each host: from each NIC in a network namespace to the next NIC of its network, and to C(outside) addresses."""
-    spaces = {(nic["network"], each["name"], nic.get("name", "eth0")): (instance_hosts(each)[0], nic["netns"])
-              for each in instances if each.get("state", PRESENT) == PRESENT for nic in each.get("nics") or () if nic.get("netns")}
+    spaces = {
+        (nic["network"], each["name"], nic.get("name", "eth0")): (instance_hosts(each)[0], nic["netns"])
+        for each in instances
+        if each.get("state", PRESENT) == PRESENT
+        for nic in each.get("nics") or ()
+        if nic.get("netns")
+    }
     uplinks = {each["name"]: [each["uplink_ipv4_address"], each["uplink_ipv6_address"]] for each in info.get("networks", ())}
     disabled, outside = disabled_nics(info), list(outside)
     # The port of a stopped Docker or Podman container is up, but does not answer.
-    disabled |= {(nic["network"], each["name"], nic.get("name", "eth0"))
-                 for each in instances for nic in each.get("nics") or () if nic.get("type") in RUNTIMES}
+    disabled |= {
+        (nic["network"], each["name"], nic.get("name", "eth0"))
+        for each in instances
+        for nic in each.get("nics") or ()
+        if nic.get("type") in RUNTIMES
+    }
     found: dict[str, list[dict]] = {}
     for network, nics in _by_network(nic for nic in info.get("nics", ()) if _identity(nic) not in disabled).items():
         # A host name cannot be traced, so "outside" represents it.
-        external = [("outside", address, address if _family(address) else "outside") for address in outside
-                    if network not in uplinks or _can_send(uplinks[network], address)]
+        external = [
+            ("outside", address, address if _family(address) else "outside")
+            for address in outside
+            if network not in uplinks or _can_send(uplinks[network], address)
+        ]
         for nic, other in zip(nics, [*nics[1:], nics[0]]):
             if _identity(nic) not in spaces:
                 continue
             host, netns = spaces[_identity(nic)]
             internal = [(other["instance"], address, _endpoint(other)) for address in other["addresses"] if other is not nic]
             found.setdefault(host, []).extend(
-                {"from": nic["instance"], "netns": netns, "to": name, "address": address, "expectation": {"from": [_endpoint(nic)], "to": [target]}}
-                for name, address, target in (*internal, *external) if _can_send(nic["addresses"], address))
+                {
+                    "from": nic["instance"],
+                    "netns": netns,
+                    "to": name,
+                    "address": address,
+                    "expectation": {"from": [_endpoint(nic)], "to": [target]},
+                }
+                for name, address, target in (*internal, *external)
+                if _can_send(nic["addresses"], address)
+            )
     return {host: pings[:MOST_PINGS] for host, pings in found.items()}
 
 
@@ -65,8 +85,11 @@ def _can_send(sources: Iterable[str | None], target: str) -> bool:
 
 
 def disabled_nics(info: dict) -> set[tuple[str, str, str]]:
-    return {_identity({"name": "eth0", **each}) for each in info.get("document", {}).get("network_nics", ())
-            if False in (each.get("enabled"), each.get("connected"))}
+    return {
+        _identity({"name": "eth0", **each})
+        for each in info.get("document", {}).get("network_nics", ())
+        if False in (each.get("enabled"), each.get("connected"))
+    }
 
 
 def failed_ping_expectations(pings: Iterable[dict]) -> list[dict]:
@@ -81,8 +104,11 @@ def _is_lost(ping: dict) -> bool:
 def _diagnosis(address: str, trace: Mapping) -> dict:
     """Return whether policy blocks a ping, and the reason that the trace gives. The trace may cover both address families."""
     connections = [each for each in trace["connections"] if each["to"].endswith(f"({address})")] or trace["connections"]
-    return {"blocked": bool(connections) and all(each["blocked_by_policy"] for each in connections),
-            "flows": [each.get("blocking_flow") for each in connections], "reason": next((each["reason"] for each in connections), "")}
+    return {
+        "blocked": bool(connections) and all(each["blocked_by_policy"] for each in connections),
+        "flows": [each.get("blocking_flow") for each in connections],
+        "reason": next((each["reason"] for each in connections), ""),
+    }
 
 
 def traced_pings(pings: Iterable[dict], traces: Mapping) -> list[dict]:
@@ -97,18 +123,26 @@ def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[st
     """Return the report's C(lines), C(findings) and their messages as C(faults). C(chassis) are the expected chassis, and C(pings) the pings to list."""
     chassis, pings = list(chassis), list(pings)
     lines = [
-        *table("Chassis", ("name", "host", "tunnels"), [(each["name"], each["hostname"], " ".join(each["tunnels"])) for each in info["chassis"]]),
+        *table(
+            "Chassis",
+            ("name", "host", "tunnels"),
+            [(each["name"], each["hostname"], " ".join(each["tunnels"])) for each in info["chassis"]],
+        ),
         # Unknown chassis are not an error, because they may belong to another inventory.
         *(f"  {line}" for line in unknown_chassis(info, chassis)),
         *table("Networks", ("name", "subnets", "uplink addresses", "active gateway"), map(_network, info["networks"])),
         *table("NICs", ("instance", "network", "addresses", "chassis"), map(_nic, _pooled(info["nics"]))),
-        *table("Allocated addresses", ("address", "type", "used by", "network or uplink", "NAT"), _allocations(info.get("allocations", ()))),
+        *table(
+            "Allocated addresses", ("address", "type", "used by", "network or uplink", "NAT"), _allocations(info.get("allocations", ()))
+        ),
         *table("Address ranges", ("owner", "option", "range", "used", "free"), map(_address_range, info.get("address_ranges", ()))),
         *table("Pings", ("from", "to", "address", "reply"), [(each["from"], each["to"], each["address"], _answer(each)) for each in pings]),
     ]
     absent = sorted(set(chassis) - {each["name"] for each in info["chassis"]})
-    findings = [*(Finding("chassis-unregistered", text, related=(name,)) for name in absent for text in missing_chassis(info, [name])),
-                *_wrong(info)]
+    findings = [
+        *(Finding("chassis-unregistered", text, related=(name,)) for name in absent for text in missing_chassis(info, [name])),
+        *_wrong(info),
+    ]
     return {"lines": lines, "findings": findings, "faults": [each.message for each in findings]}
 
 
@@ -130,8 +164,14 @@ def _network(network: dict) -> tuple:
 
 def _pooled(nics: Iterable[dict]) -> Iterator[dict]:
     """Yield the NICs, with one item for the dynamic addresses of a pool that have the same state."""
-    for pool, members in by_pool(nics, lambda nic: f"{nic['instance']} {nic['name']}", lambda nic: (nic["network"], nic["up"], nic_locations(nic)[1])):
-        yield {**members[0], "instance": "pool", "name": pool, "pool": pool, "addresses": [address_count(len(members))]} if pool else members[0]
+    for pool, members in by_pool(
+        nics, lambda nic: f"{nic['instance']} {nic['name']}", lambda nic: (nic["network"], nic["up"], nic_locations(nic)[1])
+    ):
+        yield (
+            {**members[0], "instance": "pool", "name": pool, "pool": pool, "addresses": [address_count(len(members))]}
+            if pool
+            else members[0]
+        )
 
 
 def _allocations(allocations: Iterable[dict]) -> Iterator[tuple]:
@@ -173,32 +213,50 @@ def table(title: str, head: tuple, body: Iterable[tuple]) -> list[str]:
 
 def unknown_chassis(info: dict, chassis: list[str]) -> Iterator[str]:
     """Yield the registered chassis that are neither listed nor match the patterns in the key C(prune_ignore) of C(info)."""
-    yield from (f"{each['name']} is not in this inventory. If the host is permanently gone, run overlay.ovn.decommission "
-                f"with -e ovn_hosts={each['name']}." for each in info["chassis"]
-                if each["name"] not in chassis and not is_ignored_chassis(each["name"], info.get("prune_ignore", ())))
+    yield from (
+        f"{each['name']} is not in this inventory. If the host is permanently gone, run overlay.ovn.decommission "
+        f"with -e ovn_hosts={each['name']}."
+        for each in info["chassis"]
+        if each["name"] not in chassis and not is_ignored_chassis(each["name"], info.get("prune_ignore", ()))
+    )
 
 
 def missing_chassis(info: dict, chassis: Iterable[str]) -> Iterator[str]:
     """Yield the chassis that are not registered, except evacuated ones, which may have been shut down on purpose."""
     there = {*info["evacuated"], *(each["name"] for each in info["chassis"])}
-    yield from (f"chassis {name} is not registered in the southbound database. Check ovn-controller on that host." for name in chassis if name not in there)
+    yield from (
+        f"chassis {name} is not registered in the southbound database. Check ovn-controller on that host."
+        for name in chassis
+        if name not in there
+    )
 
 
 def _wrong(info: dict) -> Iterator[Finding]:
     yield from (Finding("configuration-invalid", text) for text in info["findings"])
     if info["drift"]:
         rows = ", ".join(each["after_header"] for each in info["drift"][:5])
-        yield Finding("configuration-drift", f"{len(info['drift'])} database row(s) differ from the stored configuration ({rows}).",
-                      related=_drift_locations(info))
+        yield Finding(
+            "configuration-drift",
+            f"{len(info['drift'])} database row(s) differ from the stored configuration ({rows}).",
+            related=_drift_locations(info),
+        )
     for network in info["networks"]:
         if (network["uplink_ipv4_address"] or network["uplink_ipv6_address"]) and not network["active_chassis"]:
-            yield Finding("gateway-missing", f"network {network['name']} has no gateway: no chassis in its HA chassis group is up.",
-                          related=network_locations(network))
+            yield Finding(
+                "gateway-missing",
+                f"network {network['name']} has no gateway: no chassis in its HA chassis group is up.",
+                related=network_locations(network),
+            )
     disabled = disabled_nics(info)
     for nic in _pooled(info["nics"]):
         if not nic["up"] and _identity(nic) not in disabled:
-            yield Finding("nic-down", f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: "
-                                      "nothing is attached to its port, or its host is offline.", reattach(nic), related=nic_locations(nic))
+            yield Finding(
+                "nic-down",
+                f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: "
+                "nothing is attached to its port, or its host is offline.",
+                reattach(nic),
+                related=nic_locations(nic),
+            )
         yield from _migration_findings(nic, _identity(nic) not in disabled)
     yield from _backend_findings(info)
 
@@ -214,14 +272,21 @@ def _drift_locations(info: dict) -> tuple[str, ...]:
         if not any(label in ports for label in labels):
             locations.add(WHOLE_SITE)
             networks.update([names[label] for label in labels if label in names] or names.values())
-    return (*sorted(locations), *(f"network {name}" for name in sorted(networks)), *(_endpoint(nic) for nic in info["nics"] if nic["network"] in networks))
+    return (
+        *sorted(locations),
+        *(f"network {name}" for name in sorted(networks)),
+        *(_endpoint(nic) for nic in info["nics"] if nic["network"] in networks),
+    )
 
 
 def _backend_findings(info: dict) -> Iterator[Finding]:
     """Yield the backends that fail their health check. The key C(checked_vips) of C(info) has their load balancers."""
     nics = {nic["lsp"]: nic for nic in info["nics"]}
-    failing = {(each.get("protocol") or "tcp", each["logical_port"], each["ip"], str(each["port"])): each
-               for each in info["health"] if each["status"] != "online"}
+    failing = {
+        (each.get("protocol") or "tcp", each["logical_port"], each["ip"], str(each["port"])): each
+        for each in info["health"]
+        if each["status"] != "online"
+    }
     effects: dict[tuple, list[str]] = {}
     for vip in info.get("checked_vips", ()):
         backends = {(vip["protocol"], *each) for each in vip["backends"]}
@@ -239,15 +304,22 @@ def _backend_findings(info: dict) -> Iterator[Finding]:
 
 def _migration_findings(nic: dict, is_enabled: bool) -> Iterator[Finding]:
     if len(nic.get("bindings", ())) > 1:
-        yield Finding("nic-multiple-hosts", f"NIC {nic['instance']} {nic['name']} is bound to {' and '.join(nic['bindings'])}, "
-                                            "and its traffic is copied to each of them.")
+        yield Finding(
+            "nic-multiple-hosts",
+            f"NIC {nic['instance']} {nic['name']} is bound to {' and '.join(nic['bindings'])}, and its traffic is copied to each of them.",
+        )
     migration = nic.get("migration", {})
     if migration.get("state") == "arrived":
-        yield Finding("migration-unfinished", f"NIC {nic['instance']} {nic['name']} has migrated to {migration['to']}, "
-                                              f"but its traffic is still copied to {migration['from']}.")
+        yield Finding(
+            "migration-unfinished",
+            f"NIC {nic['instance']} {nic['name']} has migrated to {migration['to']}, "
+            f"but its traffic is still copied to {migration['from']}.",
+        )
     elif migration.get("state") == "unprepared" and is_enabled:
-        yield Finding("migration-unprepared", f"NIC {nic['instance']} {nic['name']} is not attached on {migration['to']}, "
-                                              "the destination of its migration.")
+        yield Finding(
+            "migration-unprepared",
+            f"NIC {nic['instance']} {nic['name']} is not attached on {migration['to']}, the destination of its migration.",
+        )
 
 
 def reattach(nic: dict) -> str:
@@ -256,8 +328,10 @@ def reattach(nic: dict) -> str:
         return "Run the overlay.ovn.site playbook, then restart the containers of the pool."
     if "hosts" in nic:
         return f"Start the virtual machine on {' or '.join(nic['hosts'])}, and check that its interface has the name in host_name."
-    return ("Start the instance, or list it with state: absent if it no longer exists. "
-            f"Then run the overlay.ovn.instances playbook with -e {quote('ovn_only=' + nic['instance'])}.")
+    return (
+        "Start the instance, or list it with state: absent if it no longer exists. "
+        f"Then run the overlay.ovn.instances playbook with -e {quote('ovn_only=' + nic['instance'])}."
+    )
 
 
 def nic_locations(nic: dict) -> tuple[str, ...]:
@@ -265,4 +339,7 @@ def nic_locations(nic: dict) -> tuple[str, ...]:
 
 
 def network_locations(network: dict) -> tuple[str, ...]:
-    return (f"network {network['name']}", *([network["active_chassis"]] if network["active_chassis"] else (each["name"] for each in network["chassis"])))
+    return (
+        f"network {network['name']}",
+        *([network["active_chassis"]] if network["active_chassis"] else (each["name"] for each in network["chassis"])),
+    )

@@ -36,8 +36,10 @@ def in_awx() -> bool:
 def warn_if_discarded(variable: str, path: str) -> None:
     """Warn if AWX deletes the output that a job writes to this absolute path."""
     if in_awx() and f"{os.path.normpath(path)}/".startswith(JOB_DIRECTORY):
-        Display().warning(f"{variable}: AWX deletes {path} when the job ends. Use an absolute path in a directory that is listed under "
-                          "Settings > Jobs > Paths to expose to isolated jobs.")
+        Display().warning(
+            f"{variable}: AWX deletes {path} when the job ends. Use an absolute path in a directory that is listed under "
+            "Settings > Jobs > Paths to expose to isolated jobs."
+        )
 
 
 def wrapped(lines: Iterable[str]) -> Iterator[str]:
@@ -81,7 +83,12 @@ def display_long_result(task: Any, host: str, result: dict[str, Any], keep_diff:
     # Ansible sorts the keys, so that a short message can be lost after a long list.
     if (fatal or result.get("_ansible_verbose_always")) and is_truncated({key: result[key] for key in result if key != "invocation"}):
         texts = [result[key] for key in TEXT_KEYS if result.get(key)]
-        display([f"{'Error on' if fatal else 'Output of'} {host}:", *(str(line) for text in texts for line in (text if isinstance(text, list) else [text]))])
+        display(
+            [
+                f"{'Error on' if fatal else 'Output of'} {host}:",
+                *(str(line) for text in texts for line in (text if isinstance(text, list) else [text])),
+            ]
+        )
         result.pop("_ansible_verbose_always", None)
 
 

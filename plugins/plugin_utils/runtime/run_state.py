@@ -61,13 +61,11 @@ def save(key: Key[T], value: T) -> None:
 
 
 @overload
-def load(key: _Readable[T]) -> T | None:
-    ...
+def load(key: _Readable[T]) -> T | None: ...
 
 
 @overload
-def load(key: _Readable[T], default: T) -> T:
-    ...
+def load(key: _Readable[T], default: T) -> T: ...
 
 
 def load(key: _Readable[T], default: T | None = None) -> T | None:

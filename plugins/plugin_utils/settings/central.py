@@ -95,8 +95,11 @@ class Central(RoleSettings):
     def plan_arguments(self) -> dict[str, Any]:
         """The arguments of cluster_plan(), except for the hosts of the run."""
         return {
-            "addresses": self.site.db.central["places"], "tls": self.site.db.tls, "rbac": self.variables.flag("ovn_rbac", True),
-            "probe": int(self.variables.value("ovn_central_inactivity_probe", 60000)), "keep_transport": not self.variables.is_set("ovn_tls"),
+            "addresses": self.site.db.central["places"],
+            "tls": self.site.db.tls,
+            "rbac": self.variables.flag("ovn_rbac", True),
+            "probe": int(self.variables.value("ovn_central_inactivity_probe", 60000)),
+            "keep_transport": not self.variables.is_set("ovn_tls"),
         }
 
     @property
@@ -108,7 +111,9 @@ class Central(RoleSettings):
         with suppress(TypeError, ValueError):
             if int(value) in TIMERS:
                 return int(value)
-        raise InvalidInput([Fault(name, f"{value!r} is not a valid timer. Use a number of milliseconds between {TIMERS[0]} and {TIMERS[-1]}.")])
+        raise InvalidInput(
+            [Fault(name, f"{value!r} is not a valid timer. Use a number of milliseconds between {TIMERS[0]} and {TIMERS[-1]}.")]
+        )
 
     @property
     def unit_files(self) -> list[dict[str, str]]:
@@ -118,7 +123,10 @@ class Central(RoleSettings):
         values = {"user": self.site.host.service_user, "options_file": self.options_file, "variable": self.options_variable}
         contents = {
             f"{UNIT_DIR}/ovn-central.service": files.CENTRAL_UNIT,
-            **{f"{UNIT_DIR}/ovn-ovsdb-server-{name[0]}b.service": files.DATABASE_UNIT.format(name=name, key=f"{name[0]}b", **values) for name in PORTS},
+            **{
+                f"{UNIT_DIR}/ovn-ovsdb-server-{name[0]}b.service": files.DATABASE_UNIT.format(name=name, key=f"{name[0]}b", **values)
+                for name in PORTS
+            },
             f"{UNIT_DIR}/ovn-northd.service.d/overlay-ovn.conf": files.NORTHD_DROP_IN.format(**values),
         }
         return [{"path": path, "content": content} for path, content in contents.items()]
@@ -139,7 +147,11 @@ class Central(RoleSettings):
 
     @property
     def firewall_rules(self) -> str:
-        given = [*self.site.db.central["addresses"].values(), *self.cluster["plan"]["sources"], *self.variables.value("ovn_central_admitted", [])]
+        given = [
+            *self.site.db.central["addresses"].values(),
+            *self.cluster["plan"]["sources"],
+            *self.variables.value("ovn_central_admitted", []),
+        ]
         # Sorted without regard to case. Of two spellings, the first one is used.
         sources = [source for _key, source in sorted({str(each).lower(): str(each) for each in reversed(given) if each}.items())]
         accept = "\n".join(f"    {'ip6' if ':' in source else 'ip'} saddr {source} accept" for source in sources)
@@ -149,7 +161,9 @@ class Central(RoleSettings):
     def header(self) -> str:
         """The comment with ansible_managed. The placeholders of the deprecated setting in ansible.cfg need a template file."""
         configured = getattr(C, "DEFAULT_MANAGED_STR", None)
-        text = self.variables.value("ansible_managed") or (configured if configured and not {"{", "%"} & set(configured) else "Ansible managed")
+        text = self.variables.value("ansible_managed") or (
+            configured if configured and not {"{", "%"} & set(configured) else "Ansible managed"
+        )
         return "".join(f"# {line.removeprefix('# ')}\n" for line in str(text).splitlines())
 
     @property
@@ -158,8 +172,10 @@ class Central(RoleSettings):
             return []
         # Only the existing rules show from which addresses an unreachable member connects.
         keep = not self.cluster["plan"]["moves"] and any(each.get("unreachable") for each in self.cluster["members"])
-        return [{"path": FIREWALL_FILE, "header": self.header, "content": self.firewall_rules, "keep": keep},
-                *({"path": path, "header": self.header, "content": content} for path, content in FIREWALL_DROP_INS.items())]
+        return [
+            {"path": FIREWALL_FILE, "header": self.header, "content": self.firewall_rules, "keep": keep},
+            *({"path": path, "header": self.header, "content": content} for path, content in FIREWALL_DROP_INS.items()),
+        ]
 
     @property
     def config(self) -> Config:
@@ -173,7 +189,9 @@ class Central(RoleSettings):
     def checks(self) -> list[Check]:
         """Return the desired state as checks of the survey module."""
         return [
-            *checks([{"names": self.packages}] if self.site.host.manages_packages else [], "packages", absent=self.site.host.unwanted_packages),
+            *checks(
+                [{"names": self.packages}] if self.site.host.manages_packages else [], "packages", absent=self.site.host.unwanted_packages
+            ),
             *checks([{"config": {"files": self.unit_files}}, {"config": self.config}], "host_config"),
             *checks([{"port": each["port"]} for each in self.listeners], "port", host=self.address),
         ]
@@ -214,8 +232,15 @@ class Member(Central):
             waiting = {*self.standalone, *(step["name"] for step in self.joins)}
             units = [{"name": UNITS[name]} for name in DATABASES if name not in waiting]
         # Old options may be why a server has no leader, and restarting it costs the cluster nothing.
-        restarts = [{"name": UNITS[each["name"]], "state": "restarted", "triggers": [] if each["name"] in self.member["behind"] else [self.options_file]}
-                    for each in self.member["databases"] if each["status"] and not each["leader"] and not self.steps]
+        restarts = [
+            {
+                "name": UNITS[each["name"]],
+                "state": "restarted",
+                "triggers": [] if each["name"] in self.member["behind"] else [self.options_file],
+            }
+            for each in self.member["databases"]
+            if each["status"] and not each["leader"] and not self.steps
+        ]
         return {**self.config, "units": [*restarts, *units], **({"firewall": []} if self.bootstraps else {})}  # pylint: disable=using-constant-test
 
     @exported
@@ -225,5 +250,7 @@ class Member(Central):
     @exported
     def final(self) -> Config:
         """A firewall that is no longer needed stays until the listeners have changed."""
-        return {"firewall": [] if self.uses_firewall else NO_FIREWALL,
-                "ports": [{"address": self.address, "port": each["port"], "unit": each["unit"]} for each in self.listeners]}
+        return {
+            "firewall": [] if self.uses_firewall else NO_FIREWALL,
+            "ports": [{"address": self.address, "port": each["port"], "unit": each["unit"]} for each in self.listeners],
+        }

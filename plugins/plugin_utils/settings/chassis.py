@@ -16,9 +16,16 @@ from .pki import Pki
 from .run import PKI_DIR
 from .site import RoleSettings
 
-CERTIFICATES = {option: f"{PKI_DIR}/chassis/current/{name}.pem" for option, name in (("private_key", "key"), ("certificate", "cert"), ("ca_cert", "ca"))}
+CERTIFICATES = {
+    option: f"{PKI_DIR}/chassis/current/{name}.pem" for option, name in (("private_key", "key"), ("certificate", "cert"), ("ca_cert", "ca"))
+}
 # The variable that lists the arguments of each module.
-OVS_OBJECTS = {"ovs_bridge": "ovn_ovs_bridges", "ovs_bond": "ovn_ovs_bonds", "ovs_patch": "ovn_ovs_patches", "ovs_manager": "ovn_ovs_managers"}
+OVS_OBJECTS = {
+    "ovs_bridge": "ovn_ovs_bridges",
+    "ovs_bond": "ovn_ovs_bonds",
+    "ovs_patch": "ovn_ovs_patches",
+    "ovs_manager": "ovn_ovs_managers",
+}
 
 
 class Chassis(RoleSettings):
@@ -28,7 +35,11 @@ class Chassis(RoleSettings):
     def services(self) -> list[dict[str, Any]]:
         """The units in start order. Debian's ovn-host starts ovn-controller, but does not notice when that stops."""
         host = self.site.host
-        return [{"name": host.ovs_service, "enabled": True}, {"name": host.controller_services[0], "enabled": True}, {"name": host.controller_services[-1]}]
+        return [
+            {"name": host.ovs_service, "enabled": True},
+            {"name": host.controller_services[0], "enabled": True},
+            {"name": host.controller_services[-1]},
+        ]
 
     @exported
     def ssl(self) -> dict[str, Any]:
@@ -58,21 +69,26 @@ class Chassis(RoleSettings):
         """The arguments of the chassis module. Without sb_connection, the module only warns if the database does not answer."""
         site, value = self.site, self.variables.value
         encap_type = value("ovn_encap_type", "geneve")
-        return {**(value("ovn_chassis_settings") or {}), **without_nulls({
-            "ovs_connection": site.host.ovs_connection,
-            "system_id": site.host.system_id,
-            "remote": site.db.southbound,
-            "encap_type": encap_type if isinstance(encap_type, list) else [encap_type],
-            "encap_ip": tunnel_addresses(site.host.name, self.variables),
-            "integration_bridge": value("ovn_integration_bridge", "br-int"),
-            "datapath_type": site.host.datapath_type or None,
-            "force": value("ovn_chassis_force"),
-            "sb_connection": None if site.db.missing or self.unsigned else site.db.southbound,
-            **contributions.chassis_options(site),
-            "rbac": site.db.rbac,
-            **{option: self.ssl.get(option) for option in CERTIFICATES},
-            "verify_host": value("ovn_verify_host"),
-        })}
+        return {
+            **(value("ovn_chassis_settings") or {}),
+            **without_nulls(
+                {
+                    "ovs_connection": site.host.ovs_connection,
+                    "system_id": site.host.system_id,
+                    "remote": site.db.southbound,
+                    "encap_type": encap_type if isinstance(encap_type, list) else [encap_type],
+                    "encap_ip": tunnel_addresses(site.host.name, self.variables),
+                    "integration_bridge": value("ovn_integration_bridge", "br-int"),
+                    "datapath_type": site.host.datapath_type or None,
+                    "force": value("ovn_chassis_force"),
+                    "sb_connection": None if site.db.missing or self.unsigned else site.db.southbound,
+                    **contributions.chassis_options(site),
+                    "rbac": site.db.rbac,
+                    **{option: self.ssl.get(option) for option in CERTIFICATES},
+                    "verify_host": value("ovn_verify_host"),
+                }
+            ),
+        }
 
     def checks(self) -> list[Check]:
         """Return the checks that the survey runs. The site playbook skips the role on a host that passes them."""

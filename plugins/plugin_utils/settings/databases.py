@@ -47,13 +47,20 @@ class Databases:
     def options_files(self) -> dict[str, str]:
         """The central hosts whose services the roles manage, each with its ovn_central_options_file or an empty string."""
         hostvars, name = self._variables.hostvars, "ovn_central_options_file"
-        return {host: hostvars[host].optional(name) or self._variables.optional(name, "") for host in self._hosts.central
-                if manages(hostvars[host], "services")}
+        return {
+            host: hostvars[host].optional(name) or self._variables.optional(name, "")
+            for host in self._hosts.central
+            if manages(hostvars[host], "services")
+        }
 
     @property
     def connection_addresses(self) -> dict[str, str]:
         """The managed central hosts whose address is derived from an IPv4 address in ansible_host, each with that address."""
-        return {host: found for host in self.options_files if (found := connection_address(host, self._variables.hostvars[host], "ovn_central_address"))}
+        return {
+            host: found
+            for host in self.options_files
+            if (found := connection_address(host, self._variables.hostvars[host], "ovn_central_address"))
+        }
 
     @exported
     def external(self) -> bool:
@@ -101,8 +108,13 @@ class Databases:
 
     @cached_property
     def candidates(self) -> dict[str, Any]:
-        return northbound_hosts(self._variables.hostvars, self._hosts.central, self._hosts.lost, self.detected.get("host"),
-                                unusable=run_state.items(UNUSABLE) if self._run.check_mode else ())
+        return northbound_hosts(
+            self._variables.hostvars,
+            self._hosts.central,
+            self._hosts.lost,
+            self.detected.get("host"),
+            unusable=run_state.items(UNUSABLE) if self._run.check_mode else (),
+        )
 
     @exported
     def central_host(self) -> str:
@@ -136,7 +148,10 @@ class Databases:
     @exported
     def credentials(self) -> dict[str, str]:
         """The environment of northbound tasks."""
-        values = {name: self._variables.value(name.lower(), self.client_files and self.client_files + file) for name, file in CREDENTIAL_FILES.items()}
+        values = {
+            name: self._variables.value(name.lower(), self.client_files and self.client_files + file)
+            for name, file in CREDENTIAL_FILES.items()
+        }
         values["OVN_VERIFY_HOST"] = str(self._variables.value("ovn_verify_host", "")).lower()
         values[ALLOW_DOWNGRADE] = "true" if self.allows_downgrade else ""
         return {name: value for name, value in values.items() if value}

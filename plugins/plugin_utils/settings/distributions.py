@@ -57,6 +57,9 @@ DISTRIBUTIONS = {
     "RedHat": REDHAT,
     "Fedora": replace(REDHAT, central_packages=DEBIAN.central_packages, chassis_packages=["ovn-host", "openvswitch", *LIBRARIES]),
     # openSUSE and SLES have no package of ovsdbapp.
-    "Suse": replace(REDHAT, central_packages=["ovn-central", "python3-openvswitch"],
-                    chassis_packages=["ovn-host", "openvswitch", "python3-openvswitch", "python3-pyroute2"]),
+    "Suse": replace(
+        REDHAT,
+        central_packages=["ovn-central", "python3-openvswitch"],
+        chassis_packages=["ovn-host", "openvswitch", "python3-openvswitch", "python3-pyroute2"],
+    ),
 }

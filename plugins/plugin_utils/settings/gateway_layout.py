@@ -82,8 +82,11 @@ class GatewayLayout(RoleSettings):
         working = [name for name in stored if name in self.usable or name in self.groups.evacuated]
         others = ranked(priorities(self.groups.name(entry), list(self.usable), {}))
         evacuated = [name for name in self.groups.evacuated if name in self.hosts]
-        return [name for name in dict.fromkeys([*working, *others, *stored, *evacuated])
-                if name not in gateways and all(self._zones[name] & self._zones.get(each, self._zones[name]) for each in gateways)][:WITNESS_CANDIDATES]
+        return [
+            name
+            for name in dict.fromkeys([*working, *others, *stored, *evacuated])
+            if name not in gateways and all(self._zones[name] & self._zones.get(each, self._zones[name]) for each in gateways)
+        ][:WITNESS_CANDIDATES]
 
     @cached_property
     def usable(self) -> set[str]:

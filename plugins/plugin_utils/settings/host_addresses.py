@@ -34,16 +34,22 @@ class OwnAddresses(RoleSettings):
     @cached_property
     def declared(self) -> dict[str, set[Address]]:
         """The connection, tunnel and database addresses. Without facts, DNS and the registered chassis complete the inventory."""
-        tunnels = {each["name"]: [tunnel.split()[-1] for tunnel in each["tunnels"]] for each in self.site.stored.networks.get("chassis", ())}
+        tunnels = {
+            each["name"]: [tunnel.split()[-1] for tunnel in each["tunnels"]] for each in self.site.stored.networks.get("chassis", ())
+        }
         found, names = {}, {}
         for host, gathered in self.gathered.items():
             variables = self.site.hostvars[host]
             connection, encap = str(reached_by(host, variables)), told(variables, "ovn_encap_ip", "")
-            found[host] = _usable([connection, told(variables, "ovn_central_address"), *(encap if isinstance(encap, list) else str(encap).split(","))])
+            found[host] = _usable(
+                [connection, told(variables, "ovn_central_address"), *(encap if isinstance(encap, list) else str(encap).split(","))]
+            )
             if not gathered:
                 found[host] |= _usable(tunnels.get(system_id(host, variables), ()))
                 # For other connections, such as podman, the name is not a DNS name.
-                if not ADDRESS.fullmatch(connection) and str(told(variables, "ansible_connection", "ssh")).endswith(("ssh", "paramiko", "smart")):
+                if not ADDRESS.fullmatch(connection) and str(told(variables, "ansible_connection", "ssh")).endswith(
+                    ("ssh", "paramiko", "smart")
+                ):
                     names[host] = connection
         resolved = _resolved(names.values())
         return {host: own | _usable(resolved[names[host]] if host in names else ()) for host, own in found.items()}
@@ -63,8 +69,10 @@ class OwnAddresses(RoleSettings):
             for option, text in prefixes:
                 with suppress(ValueError):  # the uplink's own validation reports an invalid prefix
                     if found := hosts.within(ip_interface(text).network):
-                        yield (f"Uplink {uplink['name']}: {option} {text} contains a host's own address ({hosts.describe(found)}), which the "
-                               "gateways would route to the managed bridge. Choose a subnet that the hosts do not use.")
+                        yield (
+                            f"Uplink {uplink['name']}: {option} {text} contains a host's own address ({hosts.describe(found)}), which the "
+                            "gateways would route to the managed bridge. Choose a subnet that the hosts do not use."
+                        )
 
 
 def _usable(values: Iterable[object]) -> set[Address]:

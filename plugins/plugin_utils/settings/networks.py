@@ -118,8 +118,12 @@ class Networks(RoleSettings):
         gateways = self.assumed_gateways if self.work.play_name == "survey" else self.attached_gateways
         return {
             "uplinks": self.free_uplinks if site.run.removing else self.used_uplinks,
-            "networks": network_entries(with_dns_defaults(site.resources.networks, site.resources.instances), gateways, self.underlay,
-                                        run_state.load(REJECTED_GATEWAYS, [])),
+            "networks": network_entries(
+                with_dns_defaults(site.resources.networks, site.resources.instances),
+                gateways,
+                self.underlay,
+                run_state.load(REJECTED_GATEWAYS, []),
+            ),
             **{kind: site.resources.given(VARIABLES[kind]) or [] for kind in UNMODIFIED},
             "network_forwards": self.forwards,
             "network_nics": self.nics.ports(site.hosts.chassis),
@@ -129,8 +133,10 @@ class Networks(RoleSettings):
     def forwards(self) -> list[Resource]:
         """The forwards, with the system ID of each host that publishes ports."""
         resources = self.site.resources
-        return [{**each, "host": self.site.hosts.system_ids.get(each["host"], each["host"])} if "host" in each else given
-                for each, given in zip(resources.canonical("ovn_network_forwards"), resources.given("ovn_network_forwards") or ())]
+        return [
+            {**each, "host": self.site.hosts.system_ids.get(each["host"], each["host"])} if "host" in each else given
+            for each, given in zip(resources.canonical("ovn_network_forwards"), resources.given("ovn_network_forwards") or ())
+        ]
 
     @cached_property
     def prune_scope(self) -> dict[str, Any]:
@@ -138,16 +144,26 @@ class Networks(RoleSettings):
         site, variables = self.site, self.variables
         if not self.origin or site.run.removing:
             return {}
-        return prune_scope(site.hostvars, {
-            "requested": variables.flag("ovn_prune"), "allow_empty": variables.flag("ovn_prune_allow_empty"),
-            "ignore": names(variables.value("ovn_prune_ignore") or []),
-            "undefined": [name for name in (*VARIABLES.values(), POOLS) if not variables.is_set(name)] + variables.value("__common_extra_only", []),
-            "only": site.run.only, "tags": site.run.tags, "host": site.host.name, "chassis": site.hosts.system_ids,
-            "known": [each["name"] for each in site.stored.membership.get("chassis", ()) if not each["remote"]],
-            "gateways": site.hosts.gateways, "selected": self.work.selected, "active": set(site.hosts.active) - set(site.stored.evacuated),
-            "uplinks": [each["name"] for each in self.all_uplinks],
-            "leaving": [each["named"] for each in self.nics.entries if each["state"] != "present"],
-        })
+        return prune_scope(
+            site.hostvars,
+            {
+                "requested": variables.flag("ovn_prune"),
+                "allow_empty": variables.flag("ovn_prune_allow_empty"),
+                "ignore": names(variables.value("ovn_prune_ignore") or []),
+                "undefined": [name for name in (*VARIABLES.values(), POOLS) if not variables.is_set(name)]
+                + variables.value("__common_extra_only", []),
+                "only": site.run.only,
+                "tags": site.run.tags,
+                "host": site.host.name,
+                "chassis": site.hosts.system_ids,
+                "known": [each["name"] for each in site.stored.membership.get("chassis", ()) if not each["remote"]],
+                "gateways": site.hosts.gateways,
+                "selected": self.work.selected,
+                "active": set(site.hosts.active) - set(site.stored.evacuated),
+                "uplinks": [each["name"] for each in self.all_uplinks],
+                "leaving": [each["named"] for each in self.nics.entries if each["state"] != "present"],
+            },
+        )
 
     @property
     def pool_ranges(self) -> dict[str, list[str]]:
@@ -161,10 +177,15 @@ class Networks(RoleSettings):
         """Return the module arguments that compare some resources with the database."""
         value = self.variables.value
         return {
-            **{kind: with_extra_origin(listed, kind, value("ovn_extra")) for kind, listed in resources.items()}, **self.site.db.connections,
-            "origin": self.origin, "state": value("ovn_state"), "adopt": self.site.resources.has_base_names,
-            "wait": "none", "wait_timeout": value("ovn_wait_timeout"),
-            "host_addresses": {} if self.site.run.removing else self.own_addresses.argument, "reserved_ranges": self.pool_ranges,
+            **{kind: with_extra_origin(listed, kind, value("ovn_extra")) for kind, listed in resources.items()},
+            **self.site.db.connections,
+            "origin": self.origin,
+            "state": value("ovn_state"),
+            "adopt": self.site.resources.has_base_names,
+            "wait": "none",
+            "wait_timeout": value("ovn_wait_timeout"),
+            "host_addresses": {} if self.site.run.removing else self.own_addresses.argument,
+            "reserved_ranges": self.pool_ranges,
         }
 
     @cached_property
@@ -174,8 +195,12 @@ class Networks(RoleSettings):
         if prune and self.work.plan and (planned := run_state.load(DELETIONS)) is not None:
             prune = {**prune, "only": planned}
         return {
-            **self.arguments(self.resources), "prune": prune, "ignore": self.prune_scope.get("ignore"),
-            "max_deletes": str(value("ovn_prune_max_deletes")), "allow_empty": value("ovn_prune_allow_empty"), "force": value("ovn_networks_force"),
+            **self.arguments(self.resources),
+            "prune": prune,
+            "ignore": self.prune_scope.get("ignore"),
+            "max_deletes": str(value("ovn_prune_max_deletes")),
+            "allow_empty": value("ovn_prune_allow_empty"),
+            "force": value("ovn_networks_force"),
             # The memberships are known only if the southbound database is available.
             "delete_wrong_mac_bindings": bool(self.work.play_name and self.site.stored.membership),
         }
@@ -185,7 +210,11 @@ class Networks(RoleSettings):
         """The additional arguments of a task that applies a change."""
         site, run = self.site, self.site.run
         return {
-            "backup": run.undo_history, "backup_dir": run.undo_dir, "backup_keep": run.undo_keep, "backup_comment": run.author, "wait": run.wait,
+            "backup": run.undo_history,
+            "backup_dir": run.undo_dir,
+            "backup_keep": run.undo_keep,
+            "backup_comment": run.author,
+            "wait": run.wait,
             **(contributions.network_options(site) if run.check_mode else {}),
         }
 

@@ -31,8 +31,13 @@ SETTLED: run_state.Key[dict[str, Any]] = run_state.Key("run/nics-settled")
 
 
 def selected_nics(
-    instances: list[Resource], networks: list[Resource], system_ids: dict[str, str], state: str | None, only: list[str] | None,
-    stored: dict[str, Any], leave: bool,
+    instances: list[Resource],
+    networks: list[Resource],
+    system_ids: dict[str, str],
+    state: str | None,
+    only: list[str] | None,
+    stored: dict[str, Any],
+    leave: bool,
 ) -> list[Nic]:
     """Return the NICs of all instances, or of those in `only`. With `leave`, add the stored NICs that they replace in other networks."""
     found = nics.instance_nics([each for each in instances if not only or each["name"] in only], networks, system_ids, state, stored)
@@ -49,8 +54,15 @@ class Nics(RoleSettings):
         leave = "nics" in site.run.tags or "networks" not in site.run.tags
         pools = site.resources.pools if leave else []
         former = former_instances(pools, site.stored.document.get("network_nics", ()), site.hosts.system_ids) if pools else []
-        return selected_nics(site.resources.instances + former, site.resources.networks, site.hosts.system_ids, self.variables.value("ovn_state"),
-                             site.run.only, site.stored.networks, leave)
+        return selected_nics(
+            site.resources.instances + former,
+            site.resources.networks,
+            site.hosts.system_ids,
+            self.variables.value("ovn_state"),
+            site.run.only,
+            site.stored.networks,
+            leave,
+        )
 
     @cached_property
     def any_present(self) -> bool:
@@ -70,8 +82,12 @@ class Nics(RoleSettings):
     def moves(self, hosts: Collection[str]) -> dict[str, Any]:
         """Return the result of nics_that_moved() after `hosts` have attached their NICs."""
         listed = {name for place in self.places.values() if is_host_list(place) for name in place_chassis(place)}
-        return nics.nics_that_moved(self.entries, nics.attached_nics(Work(self.site).hostvars("instance_nic", hosts), hosts), self.places,
-                                    listed.difference(self.site.hosts.system_ids.values()))
+        return nics.nics_that_moved(
+            self.entries,
+            nics.attached_nics(Work(self.site).hostvars("instance_nic", hosts), hosts),
+            self.places,
+            listed.difference(self.site.hosts.system_ids.values()),
+        )
 
     def distribute(self, ports: Iterable[Nic] = (), predicted: bool = False) -> dict[str, dict[str, Any]]:
         """Save and return the share of each host. `ports` is the result network_nics, and `predicted` means that it was not written."""
@@ -81,12 +97,16 @@ class Nics(RoleSettings):
         # Without moves, the task that attaches the NICs can also wait for them.
         stays = all(
             each["state"] != nics.LEFT and self.places.get(each["lsp"]) in (None, desired_place(each)) and each["nic"].get("type") != "tap"
-            for each in self.entries)
+            for each in self.entries
+        )
         shares = {}
         for host in site.hosts.active:
             share: dict[str, Any] = {"own": [], "absent": [], "here": [], "going": [], **halves.get(host, {}), **wanted.get(host, {})}
-            pruned = [{"iface_id": each["lsp"], "state": nics.ABSENT} for each in all_pruned
-                      if site.hosts.system_ids.get(host) in (*each["chassis"].split(","), each.get("migrate_to", ""))]
+            pruned = [
+                {"iface_id": each["lsp"], "state": nics.ABSENT}
+                for each in all_pruned
+                if site.hosts.system_ids.get(host) in (*each["chassis"].split(","), each.get("migrate_to", ""))
+            ]
             # In check mode pruned NICs still exist, so the task that attaches their replacements must plan their deletion.
             share["going" if site.run.check_mode and self.any_present else "absent"] += pruned
             shares[host] = {**share, "any_present": self.any_present, "waits": stays and site.run.wait != "none"}
@@ -129,7 +149,11 @@ class HostNics(RoleSettings):
             return f"Open vSwitch is not installed on {site.host.name} yet"
         header = f"Bridge {self.variables.value('ovn_integration_bridge', 'br-int')}"
         rows = Work(site).result("chassis", site.host.name).get("diff", ()) if site.run.check_mode else ()
-        return f"{site.host.name} has no integration bridge yet" if any(row.get("after_header") == header and not row["before"] for row in rows) else ""
+        return (
+            f"{site.host.name} has no integration bridge yet"
+            if any(row.get("after_header") == header and not row["before"] for row in rows)
+            else ""
+        )
 
     @exported
     def attaches(self) -> bool:
@@ -150,5 +174,7 @@ class HostNics(RoleSettings):
         calls: list[dict[str, Any]] = [{"nics": self.share["absent"]}] if self.share["absent"] else []
         # A site without NICs can still have interfaces whose ports were deleted.
         if self.share["any_present"] or not calls and "ovn_instances" in self.variables:
-            calls.append({"nics": self.share["here"], "integration_bridge": self.variables.value("ovn_integration_bridge"), "partial": True})
+            calls.append(
+                {"nics": self.share["here"], "integration_bridge": self.variables.value("ovn_integration_bridge"), "partial": True}
+            )
         return checks(calls, "nics", ovs_connection=self.site.host.ovs_connection)

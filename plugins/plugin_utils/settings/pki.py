@@ -67,8 +67,18 @@ class Pki(RoleSettings):
         host, hosts = self.site.host, self.site.hosts
         identities = []
         # The northbound database grants all its clients the same rights. Name servers read the networks from it.
-        if host.name in (*hosts.central, *hosts.clients, self.variables.value("ovn_northbound_host"), *hosts.dns, *contributions.northbound_clients(self.site)):
-            names = [self.site.db.central["addresses"][host.name] if host.is_central else "", host.name, *self.variables.value("ovn_pki_names", [])]
+        if host.name in (
+            *hosts.central,
+            *hosts.clients,
+            self.variables.value("ovn_northbound_host"),
+            *hosts.dns,
+            *contributions.northbound_clients(self.site),
+        ):
+            names = [
+                self.site.db.central["addresses"][host.name] if host.is_central else "",
+                host.name,
+                *self.variables.value("ovn_pki_names", []),
+            ]
             unique: dict[str, str] = {}
             for name in map(str, filter(None, names)):
                 unique.setdefault(name.lower(), name)
@@ -80,11 +90,19 @@ class Pki(RoleSettings):
     def arguments(self, identity: Identity, trusted: Mapping[str, str]) -> dict[str, Any]:
         """Return the arguments of pki_certificate. Without a CA host, a certificate is used until it expires."""
         own = self.variables.value("ovn_pki_files", {}).get(identity.name) or {}
-        return without_nulls({
-            "folder": f"{self.site.run.pki_dir}/{identity.name}", "common_name": identity.common_name, "names": identity.names,
-            "authority": trusted[identity.issuer], "key_type": identity.key_type, "ca_certs": [trusted[name] for name in identity.trusts],
-            "certificate_file": own.get("certificate"), "private_key_file": own.get("private_key"), "renew_days": None if self.plan["keeper"] else 0,
-        })
+        return without_nulls(
+            {
+                "folder": f"{self.site.run.pki_dir}/{identity.name}",
+                "common_name": identity.common_name,
+                "names": identity.names,
+                "authority": trusted[identity.issuer],
+                "key_type": identity.key_type,
+                "ca_certs": [trusted[name] for name in identity.trusts],
+                "certificate_file": own.get("certificate"),
+                "private_key_file": own.get("private_key"),
+                "renew_days": None if self.plan["keeper"] else 0,
+            }
+        )
 
     def checks(self) -> list[Check]:
         """Return the desired state as checks of the survey module."""
@@ -98,7 +116,9 @@ class Pki(RoleSettings):
     @property
     def unsigned(self) -> bool:
         """Whether the host lacks a certificate that only a real run would issue."""
-        return self.site.run.check_mode and not all(each["usable"] for each in run_state.load(INSPECTED.of(self.site.host.name), {}).values())
+        return self.site.run.check_mode and not all(
+            each["usable"] for each in run_state.load(INSPECTED.of(self.site.host.name), {}).values()
+        )
 
     @property
     def needed(self) -> bool:
@@ -113,7 +133,9 @@ class Pki(RoleSettings):
     @property
     def certificates(self) -> dict[str, dict[str, Any]]:
         """The option of the _certificates module."""
-        return {each.name: {**self.arguments(each, self.plan["trusted"]), "renew": self.variables.flag("pki_renew")} for each in self.identities}
+        return {
+            each.name: {**self.arguments(each, self.plan["trusted"]), "renew": self.variables.flag("pki_renew")} for each in self.identities
+        }
 
     @property
     def without_old_cas(self) -> dict[str, dict[str, Any]]:
@@ -137,5 +159,8 @@ class Pki(RoleSettings):
     def signed(self) -> dict[str, dict[str, Any]]:
         """Those of `certificates` that the host requested, with the CA's answer, which is empty in check mode."""
         answers = {each["item"]["name"]: each["signed"] for each in self.variables.raw["__pki_signed"].get("results", ())}
-        return {name: {**arguments, "certificate": answers.get(name, {}).get(arguments["common_name"], "")}
-                for name, arguments in self.certificates.items() if self.variables["__pki_requested"]["certificates"][name]["reason"]}
+        return {
+            name: {**arguments, "certificate": answers.get(name, {}).get(arguments["common_name"], "")}
+            for name, arguments in self.certificates.items()
+            if self.variables["__pki_requested"]["certificates"][name]["reason"]
+        }

@@ -53,4 +53,8 @@ class PlayVariables:
 
 def _site_wide(variables: Mapping[str, Any]) -> dict[str, Any]:
     """Return the group names, the templates that identify hosts, and the user's own variables that those may reference."""
-    return {name: value for name, value in variables.items() if not str(name).startswith("ovn_") or name.endswith("_group") or IDENTITY.fullmatch(name)}
+    return {
+        name: value
+        for name, value in variables.items()
+        if not str(name).startswith("ovn_") or name.endswith("_group") or IDENTITY.fullmatch(name)
+    }

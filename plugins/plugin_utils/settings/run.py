@@ -79,7 +79,9 @@ class Run:
 
     @exported
     def undo_history(self) -> bool:
-        return to_bool(self._aliased("ovn_undo_history", "ovn_backup", not self._variables.is_set("ovn_northbound_host")), "ovn_undo_history")
+        return to_bool(
+            self._aliased("ovn_undo_history", "ovn_backup", not self._variables.is_set("ovn_northbound_host")), "ovn_undo_history"
+        )
 
     @exported
     def undo_dir(self) -> str:
@@ -93,7 +95,9 @@ class Run:
     def author(self) -> str:
         """The comment of an undo record."""
         job = self._variables.value("awx_job_id")
-        return f"by {self._variables.value('awx_user_name', os.environ.get('USER', 'an unknown user'))}" + ("" if job is None else f", job {job}")
+        return f"by {self._variables.value('awx_user_name', os.environ.get('USER', 'an unknown user'))}" + (
+            "" if job is None else f", job {job}"
+        )
 
     @cached_property
     def publishes_plan_id(self) -> bool:
@@ -108,7 +112,11 @@ class Run:
     @cached_property
     def simulation(self) -> str:
         """Whether changes are simulated against ovn_expectations: never, warn or required."""
-        return "never" if self.removing or not self._variables.value("ovn_expectations") else str(self._aliased("ovn_simulate", "ovn_rehearse", "warn"))
+        return (
+            "never"
+            if self.removing or not self._variables.value("ovn_expectations")
+            else str(self._aliased("ovn_simulate", "ovn_rehearse", "warn"))
+        )
 
     def _aliased(self, name: str, alias: str, default: Any) -> Any:
         return self._variables.value(name, self._variables.value(alias, default))

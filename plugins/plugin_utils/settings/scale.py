@@ -74,11 +74,15 @@ class Scale(RoleSettings):
             return entries
         site = self.site
         limit = GatewayLimit(self.max_gateways, self.gateways, site.stored.membership)
-        return [entry if "chassis" in given else limit.apply(entry, self.publishers.get(entry["name"], ()))
-                for given, entry in zip(site.resources.networks, entries)]
+        return [
+            entry if "chassis" in given else limit.apply(entry, self.publishers.get(entry["name"], ()))
+            for given, entry in zip(site.resources.networks, entries)
+        ]
 
     def _number(self, name: str, least: int, most: int = LARGEST) -> int | None:
         value = require_resolved(self.variables.get(name))
         if value is not None and not (str(value).isdecimal() and least <= int(value) <= most):
-            raise InvalidInput([Fault(name, f"{value!r} is not an integer from {least} to {most}. Correct the value, or remove the variable.")])
+            raise InvalidInput(
+                [Fault(name, f"{value!r} is not an integer from {least} to {most}. Correct the value, or remove the variable.")]
+            )
         return None if value is None else int(value)

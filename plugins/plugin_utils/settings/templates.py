@@ -12,13 +12,17 @@ from typing import Any
 from .variables import plain
 
 # Connection and magic variables have the same prefix as facts. The bare prefix occurs in names such as 'ansible_' ~ interface.
-FACT = re.compile(r"ansible_(?!(host|port|user|connection|become\w*|ssh_(?!host_key)\w+|python_interpreter|play\w+|check_mode|diff_mode|"
-                  r"run_tags|skip_tags|limit|version|verbosity|forks|managed|inventory_sources|config_file)$)\w*")
+FACT = re.compile(
+    r"ansible_(?!(host|port|user|connection|become\w*|ssh_(?!host_key)\w+|python_interpreter|play\w+|check_mode|diff_mode|"
+    r"run_tags|skip_tags|limit|version|verbosity|forks|managed|inventory_sources|config_file)$)\w*"
+)
 COMMON = {"min", "network"}
 # The facts outside the common subsets, by subset.
 SUBSETS = {
-    "hardware": re.compile(r"(ansible_)?(processor\w*|mem\w+_mb|swap\w+_mb|(product|board|bios)_\w+|chassis_(serial|vendor|version|asset_tag)|"
-                           r"system_vendor|form_factor|mounts|devices|device_links|lvm|uptime_seconds)"),
+    "hardware": re.compile(
+        r"(ansible_)?(processor\w*|mem\w+_mb|swap\w+_mb|(product|board|bios)_\w+|chassis_(serial|vendor|version|asset_tag)|"
+        r"system_vendor|form_factor|mounts|devices|device_links|lvm|uptime_seconds)"
+    ),
     "virtual": re.compile(r"(ansible_)?virtualization_\w+"),
 }
 

@@ -61,5 +61,12 @@ class Upgrade(RoleSettings):
     def arguments(self) -> dict[str, Any]:
         """The options of the upgrade_step module that describe this host."""
         host = self.site.host
-        return {"central": host.is_central, "chassis": host.is_chassis, "rollback": self.rollback, "timeout": self.variables["ovn_upgrade_timeout"],
-                "ovs_service": host.ovs_service, "controller_service": host.controller_services[-1], "user_tasks": bool(self.tasks_file)}
+        return {
+            "central": host.is_central,
+            "chassis": host.is_chassis,
+            "rollback": self.rollback,
+            "timeout": self.variables["ovn_upgrade_timeout"],
+            "ovs_service": host.ovs_service,
+            "controller_service": host.controller_services[-1],
+            "user_tasks": bool(self.tasks_file),
+        }

@@ -23,8 +23,10 @@ class Uplinks(RoleSettings):
 
     @cached_property
     def wanted(self) -> list[dict[str, Any]]:
-        return [{**each, "docker_firewall": True} if self.variables.flag("ovn_docker_firewall") else each
-                for each in host_uplinks(self.site.resources.uplinks, self.site.host.uplink_parents, self.site.run.removing)]
+        return [
+            {**each, "docker_firewall": True} if self.variables.flag("ovn_docker_firewall") else each
+            for each in host_uplinks(self.site.resources.uplinks, self.site.host.uplink_parents, self.site.run.removing)
+        ]
 
     @cached_property
     def managed(self) -> list[dict[str, Any]]:
@@ -41,9 +43,18 @@ class Uplinks(RoleSettings):
     def arguments(self) -> list[dict[str, Any]]:
         """The arguments of the uplink module for each uplink. A teardown includes other hosts, which may have been gateways."""
         host = self.site.host
-        return [without_nulls({**{name: each.get(name) for name in OPTIONS}, **{name: each.get(name) or None for name in ("vlan", "vlan_tagged", "mtu")},
-                               "datapath_type": host.datapath_type or None, "ovs_connection": host.ovs_connection})
-                for each in self.wanted if host.is_gateway or self.site.run.removing]
+        return [
+            without_nulls(
+                {
+                    **{name: each.get(name) for name in OPTIONS},
+                    **{name: each.get(name) or None for name in ("vlan", "vlan_tagged", "mtu")},
+                    "datapath_type": host.datapath_type or None,
+                    "ovs_connection": host.ovs_connection,
+                }
+            )
+            for each in self.wanted
+            if host.is_gateway or self.site.run.removing
+        ]
 
     @cached_property
     def unwanted(self) -> list[str]:
@@ -57,13 +68,17 @@ class Uplinks(RoleSettings):
         site = self.site
         pruned = [each["name"] for each in Networks(site).pruned if each["type"] == "uplinks"]
         # Networks remain on an uplink that only this host loses. In check mode, all networks remain.
-        found = [{"name": name, "force": site.run.check_mode or name not in (*site.resources.absent_uplinks, *pruned), "optional": False}
-                 for name in (*self.unwanted, *pruned)]
+        found = [
+            {"name": name, "force": site.run.check_mode or name not in (*site.resources.absent_uplinks, *pruned), "optional": False}
+            for name in (*self.unwanted, *pruned)
+        ]
         member = site.host.system_id in site.stored.gateway_chassis
         # Only the host itself knows the uplinks that an interrupted run left behind.
         if not site.host.is_gateway and (member or Work(site).result("chassis", site.host.name).get("uplinks")):
-            found += [{**each, "force": site.run.check_mode or member, "optional": not member}
-                      for each in host_uplinks(site.resources.uplinks, site.host.uplink_parents, all_go=True)]
+            found += [
+                {**each, "force": site.run.check_mode or member, "optional": not member}
+                for each in host_uplinks(site.resources.uplinks, site.host.uplink_parents, all_go=True)
+            ]
         return [] if site.host.missing else found
 
     @property
@@ -73,8 +88,10 @@ class Uplinks(RoleSettings):
         if not site.host.is_gateway or site.run.installs_nothing:
             return []
         bridges = {each["parent"] for each in self.managed if len(site.hosts.gateways) > 1}
-        return [{**each, "optional": bool(bridges.intersection(each["through"]))}
-                for each in warm_up_pings(Work(site).result("uplink", site.host.name), Networks(site).applied)]
+        return [
+            {**each, "optional": bool(bridges.intersection(each["through"]))}
+            for each in warm_up_pings(Work(site).result("uplink", site.host.name), Networks(site).applied)
+        ]
 
     def checks(self) -> list[Check]:
         """Return the checks that the survey runs. The site playbook skips the role on a host that passes them."""

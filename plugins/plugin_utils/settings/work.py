@@ -19,8 +19,11 @@ from .site import RoleSettings
 
 # The variable in which each role registers its main result.
 REGISTERS = {"chassis": "__chassis_registered", "uplink": "__uplink_wired", "instance_nic": "__instance_nic_attached"}
-NOT_PLANNED = Fault("playbook", "the tasks that plan the changes were skipped, by --start-at-task or by a condition that differs between hosts. "
-                                "Run the whole playbook, which repeats no finished work, and select hosts with --limit.")
+NOT_PLANNED = Fault(
+    "playbook",
+    "the tasks that plan the changes were skipped, by --start-at-task or by a condition that differs between hosts. "
+    "Run the whole playbook, which repeats no finished work, and select hosts with --limit.",
+)
 SCOPE: run_state.Key[dict[str, Any]] = run_state.Key("run/scope")
 SURVEY_RESULTS: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/surveyed")
 PLAN: run_state.Key[dict[str, Any]] = run_state.Key("run/plan")
@@ -148,8 +151,10 @@ class Work(RoleSettings):
                 progress.withdraw(name, evacuated)
         failed = set(self.site.hosts.selected) - set(self.site.hosts.active)
         if skipped := progress.not_applied(self.networks_applied, excused=failed):
-            raise OvnError(f"Planned work did not run: {'; '.join(skipped)}. Run the playbook again. If you import it with a condition, "
-                           "the condition must have the same value for all hosts and tasks. To select hosts, use --limit.")
+            raise OvnError(
+                f"Planned work did not run: {'; '.join(skipped)}. Run the playbook again. If you import it with a condition, "
+                "the condition must have the same value for all hosts and tasks. To select hosts, use --limit."
+            )
 
     @property
     def networks_applied(self) -> bool:
@@ -159,8 +164,12 @@ class Work(RoleSettings):
         if len(steps) == 1:
             return [self._include(step) for step in steps if step.hosts is None or host in step.hosts]
         # Ansible keeps the order of included files only if all hosts include the same ones.
-        return [self._include(step) if step.hosts is None or set(self.participants) <= set(step.hosts)
-                else {**self._include(step), "include": {"role": "common", "entry": "step"}, "hosts": step.hosts} for step in steps]
+        return [
+            self._include(step)
+            if step.hosts is None or set(self.participants) <= set(step.hosts)
+            else {**self._include(step), "include": {"role": "common", "entry": "step"}, "hosts": step.hosts}
+            for step in steps
+        ]
 
     @staticmethod
     def _include(step: Step) -> dict[str, Any]:

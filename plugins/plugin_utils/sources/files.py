@@ -109,7 +109,11 @@ class SourceFile:
         with suppress(*UNREADABLE):
             root = Definition(self.name, 1, yaml.compose(self.text, SafeLoader))
             if self._kind != INVENTORY:
-                return [("all", root.children)] if self._kind == VARIABLES else [("all", play.section("vars")) for play in root.children.values()]
+                return (
+                    [("all", root.children)]
+                    if self._kind == VARIABLES
+                    else [("all", play.section("vars")) for play in root.children.values()]
+                )
             if isinstance(root.node, yaml.MappingNode):
                 return list(_group_sections(root.children))
         return list(self._ini_sections()) if self._kind == INVENTORY else []
@@ -137,7 +141,9 @@ class SourceFiles:
     def __init__(self, loader: Any, inventories: Iterable[str], roles: Iterable[str] = (), vars_files: Iterable[str] = ()) -> None:
         self.loader = loader
         inventories, playbooks = (list(filter(os.path.exists, paths)) for paths in (inventories, context.CLIARGS.get("args") or ()))
-        self._directories = list(dict.fromkeys(os.path.abspath(path if os.path.isdir(path) else os.path.dirname(path)) for path in (*inventories, *playbooks)))
+        self._directories = list(
+            dict.fromkeys(os.path.abspath(path if os.path.isdir(path) else os.path.dirname(path)) for path in (*inventories, *playbooks))
+        )
         self._inventories = self._files((file for path in inventories for file in inventory_files(path)), INVENTORY)
         of_roles = [file for role in roles for name in ("defaults", "vars") for file in loader.find_vars_files(role, name)]
         extra = [each[1:] for each in context.CLIARGS.get("extra_vars") or () if each.startswith("@")]
@@ -147,13 +153,19 @@ class SourceFiles:
     def of(self, variables: Mapping[str, Any]) -> list[SourceFile]:
         """Return the files that apply to the host with these variables."""
         *groups, host = _owners(variables)
-        return [*self._inventories, *(file for group in groups for file in self._of_owner("group_vars", group)),
-                *self._of_owner("host_vars", host), *self._others]
+        return [
+            *self._inventories,
+            *(file for group in groups for file in self._of_owner("group_vars", group)),
+            *self._of_owner("host_vars", host),
+            *self._others,
+        ]
 
     def definitions(self, variables: Mapping[str, Any], name: str) -> list[Definition]:
         """Return all definitions of a variable for a host, including those that others override."""
         owners = _owners(variables)
-        return [own[name] for file in self.of(variables) if name in file.text for owner, own in file.sections if owner in owners and name in own]
+        return [
+            own[name] for file in self.of(variables) if name in file.text for owner, own in file.sections if owner in owners and name in own
+        ]
 
     def _of_owner(self, folder: str, owner: str) -> list[SourceFile]:
         if (folder, owner) not in self._owned:

@@ -94,7 +94,7 @@ class Messages:
 
     def _line(self, line: str) -> str:
         heading = match[0] if (match := LOCATION.match(line) or HEADING.match(line)) else ""
-        text = line[len(heading):]
+        text = line[len(heading) :]
         location = self._locate(subject[1] or subject[2], heading, text) if (subject := SUBJECT.search(text)) else ""
         return f"{heading}{location and location + ': '}{self._vault.hide(text)}"
 
@@ -115,6 +115,9 @@ def _words(text: str) -> list[str]:
 
 def _first_named(resources: Any, text: str) -> str:
     """Return the index, in brackets, of the first resource that an error about a whole list names."""
-    indexes = {str(each["name"]): index for index, each in enumerate(resources if isinstance(resources, list) else ())
-               if isinstance(each, dict) and isinstance(each.get("name"), (str, int))}
+    indexes = {
+        str(each["name"]): index
+        for index, each in enumerate(resources if isinstance(resources, list) else ())
+        if isinstance(each, dict) and isinstance(each.get("name"), (str, int))
+    }
     return next((f"[{indexes[word]}]" for word in _words(text) if word in indexes), "")

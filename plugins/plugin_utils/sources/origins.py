@@ -43,7 +43,9 @@ class Origins:
     def replaced_lists(self, variables: Variables, same_directory: bool = False) -> Iterator[str]:
         """Describe the resource lists that another file overrides. Within the directory of one group, that is rarely intended."""
         for name in LISTS:
-            if sum(f"{name}:" in file.text for file in self._unencrypted(variables)) < 2 or not (used := self._definitions(variables, name)):
+            if sum(f"{name}:" in file.text for file in self._unencrypted(variables)) < 2 or not (
+                used := self._definitions(variables, name)
+            ):
                 continue
             directory = os.path.dirname(used[-1].file)
             for each in self._files.definitions(variables.raw, name):
@@ -99,7 +101,11 @@ def _matches(written: Any, value: Any, evaluated: bool) -> bool:
     if isinstance(value, Undefined) or type(value).__name__ in ENCRYPTED:
         return False
     if isinstance(written, dict):
-        return isinstance(value, Mapping) and written.keys() == value.keys() and all(_matches(written[key], value[key], evaluated) for key in written)
+        return (
+            isinstance(value, Mapping)
+            and written.keys() == value.keys()
+            and all(_matches(written[key], value[key], evaluated) for key in written)
+        )
     if isinstance(written, list):
         return isinstance(value, list) and len(written) == len(value) and all(_matches(a, b, evaluated) for a, b in zip(written, value))
     return str(written) == str(value)
@@ -109,7 +115,8 @@ def _descend(definition: Definition, steps: Iterable[str]) -> Definition:
     """Follow a path, whose options may be spelled as in LXD or stand in its config dictionary."""
     for step in steps:
         child = definition.children.get(step) or next(
-            (each for key, each in (*definition.children.items(), *definition.section("config").items()) if fold(key) == fold(step)), None)
+            (each for key, each in (*definition.children.items(), *definition.section("config").items()) if fold(key) == fold(step)), None
+        )
         if child is None:
             break
         definition = child

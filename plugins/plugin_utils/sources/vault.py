@@ -32,7 +32,9 @@ class VaultValues:
     """Encrypted strings, the values in encrypted files, and variables whose names begin with vault_."""
 
     def __init__(self, files: SourceFiles, hosts: Sequence[Mapping[str, Any]]) -> None:
-        self._spellings = {spelling.lower() for value in set(_values(files, hosts)) for spelling in _spellings(value) if re.search(r"\w|\S{3}", spelling)}
+        self._spellings = {
+            spelling.lower() for value in set(_values(files, hosts)) for spelling in _spellings(value) if re.search(r"\w|\S{3}", spelling)
+        }
 
     def hide(self, text: str) -> str:
         """Return a text without the values. Paths such as ovn_networks[0].name stay readable."""
@@ -42,14 +44,22 @@ class VaultValues:
         lowered = text.lower()
         found = sorted((each for each in self._spellings if each in lowered), key=len, reverse=True)
         paths = [re.escape(match[0]) for match in re.finditer(r"\b(ovn_\w+)(?:\[\d+\]|\.\w+)*", text) if match[1] in known_names()]
-        values = "|".join(re.escape(each) if len(each) >= MIN_SUBSTRING else rf"(?<![a-z0-9]){re.escape(each)}(?![a-z0-9])" for each in found)
+        values = "|".join(
+            re.escape(each) if len(each) >= MIN_SUBSTRING else rf"(?<![a-z0-9]){re.escape(each)}(?![a-z0-9])" for each in found
+        )
         pattern = "|".join([*sorted(paths, key=len, reverse=True), f"({values})"])
         return re.sub(pattern, lambda match: HIDDEN if match[1] else match[0], text, flags=re.IGNORECASE) if found else text
 
 
 def _values(files: SourceFiles, hosts: Sequence[Mapping[str, Any]]) -> Iterator[str]:
     templates = Templates()
-    used = {word for own in hosts for name in own if str(name).startswith(PREFIX) or name == "ansible_host" for word in (name, *templates.words(own, name))}
+    used = {
+        word
+        for own in hosts
+        for name in own
+        if str(name).startswith(PREFIX) or name == "ansible_host"
+        for word in (name, *templates.words(own, name))
+    }
     used -= {"hostvars", "vars", "groups", "ansible_facts"}
     # Hosts share the values of their groups.
     for (name, _id), value in {(name, id(own[name])): own[name] for own in hosts for name in used if name in own}.items():

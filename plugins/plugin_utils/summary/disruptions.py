@@ -11,7 +11,9 @@ from collections.abc import Iterable
 from .journal import GATEWAYS, NETWORKS, Change
 
 # Modules describe their actions as text. A verb must be a word of its own, because names and paths can contain one.
-DISRUPTIVE = re.compile(r"(?<!\S)(deleted?|destroy|removed?|restart|stop|disable|detach|disconnect|unload|turn off|move|evacuated)(?![^\s,])", re.IGNORECASE)
+DISRUPTIVE = re.compile(
+    r"(?<!\S)(deleted?|destroy|removed?|restart|stop|disable|detach|disconnect|unload|turn off|move|evacuated)(?![^\s,])", re.IGNORECASE
+)
 LABELS = {NETWORKS: "Networks", GATEWAYS: "Gateways"}
 
 

@@ -9,8 +9,10 @@ from collections.abc import Mapping
 from typing import Any
 
 MAX_DETAIL = 1500
-SUDO_RS = ("If the host uses sudo-rs, as Ubuntu 26.04 does, this ansible-core may not recognize its password prompt. "
-           "Set ansible_become_exe: sudo.ws for that host.")
+SUDO_RS = (
+    "If the host uses sudo-rs, as Ubuntu 26.04 does, this ansible-core may not recognize its password prompt. "
+    "Set ansible_become_exe: sudo.ws for that host."
+)
 
 
 def module_error(result: Mapping[str, Any]) -> str:

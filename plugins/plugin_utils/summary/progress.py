@@ -65,13 +65,20 @@ def not_applied(networks_applied: bool, excused: Collection[str] = ()) -> list[s
     grouped: dict[str, list[str]] = {}
     for host in sorted(roles):
         grouped.setdefault(", ".join(roles[host]), []).append(host)
-    return [*(f"{first_few(hosts, MAX_HOSTS)} ({names})" for names, hosts in grouped.items()), *(() if excused or networks_applied else planned.networks),
-            *(() if excused or any(play == "removal" for play, _host in finished) else planned.removals)]
+    return [
+        *(f"{first_few(hosts, MAX_HOSTS)} ({names})" for names, hosts in grouped.items()),
+        *(() if excused or networks_applied else planned.networks),
+        *(() if excused or any(play == "removal" for play, _host in finished) else planned.removals),
+    ]
 
 
 def provisional_artifact() -> dict[str, Any]:
     """Return the custom statistics that publish the planned work as ovn_plan. The summary replaces it, unless the run ends early."""
     planned = not_applied(networks_applied=False)
-    plan = {"incomplete": True, "changed": bool(planned), "planned": planned,
-            "lines": ["The end of the job output lists which of the planned changes were applied."]}
+    plan = {
+        "incomplete": True,
+        "changed": bool(planned),
+        "planned": planned,
+        "lines": ["The end of the job output lists which of the planned changes were applied."],
+    }
     return {"data": {"ovn_plan": plan}, "per_host": False, "aggregate": False}

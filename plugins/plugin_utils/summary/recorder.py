@@ -27,8 +27,10 @@ PARTLY_APPLIED = "This task changed nothing, but the earlier changes of this run
 
 def _is_ours(task_or_play: Any) -> bool:
     """Return whether a role or playbook of this collection defines it. AWX takes playbooks and plugins from different copies."""
-    return any(each.name in ("roles", "playbooks") and (each.parent / "plugins/action/northbound.py").is_file()
-               for each in Path(task_or_play.get_path() or "").parents)
+    return any(
+        each.name in ("roles", "playbooks") and (each.parent / "plugins/action/northbound.py").is_file()
+        for each in Path(task_or_play.get_path() or "").parents
+    )
 
 
 def with_unreachable(results: list[Result]) -> list[Result]:
@@ -58,7 +60,13 @@ class Recorder:
                 result = action()
         except AnsibleError as exc:
             task = self._task
-            if isinstance(exc, AnsibleConnectionFailure) and self.active and task.delegate_to and task.ignore_errors and not task.ignore_unreachable:
+            if (
+                isinstance(exc, AnsibleConnectionFailure)
+                and self.active
+                and task.delegate_to
+                and task.ignore_errors
+                and not task.ignore_unreachable
+            ):
                 return {"failed": True, "connection_failed": True, "msg": connection_error(exc)}
             self.failed(connection_error(exc))
             raise
@@ -75,7 +83,9 @@ class Recorder:
             # The user's play may have started the host in the meantime.
             run_state.discard(run_state.UNREACHABLE)
         if tracks_unreachable and self.host in run_state.items(run_state.UNREACHABLE):
-            raise AnsibleConnectionFailure(f"{self.host} was unreachable earlier in this run. {journal.connection_errors().get(self.host, '')}".strip())
+            raise AnsibleConnectionFailure(
+                f"{self.host} was unreachable earlier in this run. {journal.connection_errors().get(self.host, '')}".strip()
+            )
         try:
             yield
         except AnsibleConnectionFailure as exc:
@@ -94,7 +104,13 @@ class Recorder:
     def failed(self, message: str | list[str]) -> None:
         """Record the error of the task, unless the task ignores errors."""
         if self.active and not self._task.ignore_errors and self._task.failed_when != [False]:
-            text = "the error is hidden by no_log." if self._task.no_log else " ".join(map(str, message)) if isinstance(message, list) else str(message)
+            text = (
+                "the error is hidden by no_log."
+                if self._task.no_log
+                else " ".join(map(str, message))
+                if isinstance(message, list)
+                else str(message)
+            )
             where = "" if self.host == self._play_host else f" (on {self.host})"
             journal.failure(self._play_host, shorten(f"{self._task.name}{where}: {text}", MAX_ERROR, placeholder=" ..."))
 
@@ -117,10 +133,16 @@ class Recorder:
 
     def _applies(self) -> bool:
         """Return false for a task that only compares."""
-        return self._task.changed_when != [False] and bool(self._variables.get("ansible_check_mode") or not self._task.check_mode or journal.is_preview())
+        return self._task.changed_when != [False] and bool(
+            self._variables.get("ansible_check_mode") or not self._task.check_mode or journal.is_preview()
+        )
 
     def _changed(self, result: Result) -> bool:
-        return self._applies() and not (result.get("failed") or result.get("skipped")) and bool(result.get("changed") or self._task.changed_when == [True])
+        return (
+            self._applies()
+            and not (result.get("failed") or result.get("skipped"))
+            and bool(result.get("changed") or self._task.changed_when == [True])
+        )
 
     def _add(self, changes: list[journal.Change]) -> None:
         for change in changes if changes and not self._task.no_log else [journal.Change(self.host, [phrase(self._task.name)])]:

@@ -19,8 +19,9 @@ MAX_NAMES = 20
 MAX_HOST_LINES = 20
 
 
-def summarize(journal: Journal, hosts: Collection[str], lost: Collection[str] = (), check_mode: bool = False,
-              not_applied: Collection[str] = ()) -> dict[str, Any]:
+def summarize(
+    journal: Journal, hosts: Collection[str], lost: Collection[str] = (), check_mode: bool = False, not_applied: Collection[str] = ()
+) -> dict[str, Any]:
     """Return the value of ovn_plan. `hosts` took part in the run, and `lost` left it because of an error."""
     totals = _totals(journal.changes)
     counts = {verb: sum(each.counts.get(verb, 0) for each in totals.values()) for verb in VERBS.values()}
@@ -41,9 +42,17 @@ def summarize(journal: Journal, hosts: Collection[str], lost: Collection[str] = 
     if check_mode and journal.changes:
         lines.append("This was a dry run. Nothing was changed.")
     if check_mode and journal.plan_id:
-        lines.append(f"Plan ID: {plan_id}. To apply only this plan, replace --check with -e ovn_plan_id={plan_id}" if plan_id else
-                     "This dry run is incomplete, so it has no plan ID. Correct the errors, or exclude the hosts with --limit.")
-    optional = {"orphans": journal.orphans, "id": plan_id, "failed_hosts": sorted({*lost, *journal.unreachable}), "not_applied": list(not_applied)}
+        lines.append(
+            f"Plan ID: {plan_id}. To apply only this plan, replace --check with -e ovn_plan_id={plan_id}"
+            if plan_id
+            else "This dry run is incomplete, so it has no plan ID. Correct the errors, or exclude the hosts with --limit."
+        )
+    optional = {
+        "orphans": journal.orphans,
+        "id": plan_id,
+        "failed_hosts": sorted({*lost, *journal.unreachable}),
+        "not_applied": list(not_applied),
+    }
     return {"changed": bool(journal.changes), **counts, "lines": lines, **{key: value for key, value in optional.items() if value}}
 
 
@@ -117,7 +126,7 @@ def _by_text(pairs: Iterable[tuple[str, str]]) -> dict[str, list[str]]:
 def _resources(total: Change) -> str:
     parts = []
     for verb, count in total.counts.items():
-        names = total.names[verb][:None if verb == "destroy" else MAX_NAMES]
+        names = total.names[verb][: None if verb == "destroy" else MAX_NAMES]
         if count:
             parts.append(f"{verb} {', '.join(names)}" + (f" and {count - len(names)} more" if count > len(names) else ""))
     return f"{_numbers(total.counts)} ({'; '.join(parts)})"

@@ -29,8 +29,13 @@ def describe(host: str, module: str, arguments: Json, result: Json) -> list[Chan
     if "entries" in plan:
         bindings = first_few(f"{each['ip']} ({each['mac']}) on {each['logical_port']}" for each in result.get("deleted_mac_bindings", ()))
         actions = [f"delete the wrong MAC binding of {bindings}"] if bindings else []
-        return [Change(NETWORKS, actions, _counts(plan["entries"]), _names(plan["entries"]), _counts(plan)),
-                *(Change(GATEWAYS, [f"move network {each['network']} from {each['from']} to {each['to']}"]) for each in result.get("gateway_moves", ()))]
+        return [
+            Change(NETWORKS, actions, _counts(plan["entries"]), _names(plan["entries"]), _counts(plan)),
+            *(
+                Change(GATEWAYS, [f"move network {each['network']} from {each['from']} to {each['to']}"])
+                for each in result.get("gateway_moves", ())
+            ),
+        ]
     diff = result.get("diff") or []
     diff = [diff] if isinstance(diff, Mapping) else diff
     change = Change(host, list(result["changes"] if "changes" in result else _actions(diff)))

@@ -27,9 +27,14 @@ def task_file_errors(path: str, content: str) -> Iterator[Fault]:
         yield Fault("ovn_upgrade_tasks", f"the file {path} is not valid YAML. Correct this error: {' '.join(str(exc).split())}")
         return
     if not isinstance(root, yaml.SequenceNode) or not all(isinstance(task, yaml.MappingNode) for task in root.value):
-        yield Fault("ovn_upgrade_tasks", f"the file {path} does not contain a list of tasks. Write it like the tasks/main.yml file of a role.")
+        yield Fault(
+            "ovn_upgrade_tasks", f"the file {path} does not contain a list of tasks. Write it like the tasks/main.yml file of a role."
+        )
     elif any(key.value in PLAY_KEYWORDS for task in root.value for key, _value in task.value):
-        yield Fault("ovn_upgrade_tasks", f"the file {path} is a playbook, but a task file is required. Keep only the list of tasks, without the play.")
+        yield Fault(
+            "ovn_upgrade_tasks",
+            f"the file {path} is a playbook, but a task file is required. Keep only the list of tasks, without the play.",
+        )
 
 
 def evacuation_errors(membership: Mapping[str, Any], groups: Iterable[str], router_ports: Iterable[str]) -> Iterator[Fault]:
@@ -37,23 +42,32 @@ def evacuation_errors(membership: Mapping[str, Any], groups: Iterable[str], rout
     ports = {each["port"].removeprefix("cr-") for each in membership["gateways"] if each["port"].startswith("cr-")}
     assigned = {name for each in membership["chassis"] for name in (*each["member_of"], *each["left"])}
     known_groups = {each["group"] for each in membership["gateways"] if each["group"]} | (assigned - ports)
-    for variable, kind, names, known in (("ovn_evacuate_ha_chassis_groups", "HA chassis group", groups, known_groups),
-                                         ("ovn_evacuate_router_ports", "router port", router_ports, ports)):
+    for variable, kind, names, known in (
+        ("ovn_evacuate_ha_chassis_groups", "HA chassis group", groups, known_groups),
+        ("ovn_evacuate_router_ports", "router port", router_ports, ports),
+    ):
         for name in sorted(set(names) - known):
-            yield Fault(variable, f"there is no {kind} {name!r} with gateway chassis (known: {first_few(sorted(known), 20) or 'none'}). "
-                                  "Correct the name, or remove it from the list.")
+            yield Fault(
+                variable,
+                f"there is no {kind} {name!r} with gateway chassis (known: {first_few(sorted(known), 20) or 'none'}). "
+                "Correct the name, or remove it from the list.",
+            )
 
 
 def disk_errors(host: str, disks: Iterable[dict[str, Any]]) -> Iterator[Fault]:
     """Yield an error for each file system that is too full for the packages and the backup."""
     for disk in disks:
         if is_low(disk) and disk["free"] < MINIMUM_FREE:
-            yield Fault(host, f"the file system of {disk['path']} has only {disk['free'] >> 20} MiB free. Free at least {MINIMUM_FREE >> 20} MiB.")
+            yield Fault(
+                host, f"the file system of {disk['path']} has only {disk['free'] >> 20} MiB free. Free at least {MINIMUM_FREE >> 20} MiB."
+            )
 
 
 def certificate_errors(host: str, certificates: Iterable[Mapping[str, Any]]) -> Iterator[Fault]:
     """Yield an error for each expired certificate. Open connections outlive a certificate, but a restarted daemon cannot reconnect."""
     for each in certificates:
-        kind, remedy = ("certificate", CHECKS["certificate-expired"].remedy) if each["kind"] == "certificate" else ("CA certificate", ROTATE)
+        kind, remedy = (
+            ("certificate", CHECKS["certificate-expired"].remedy) if each["kind"] == "certificate" else ("CA certificate", ROTATE)
+        )
         if each["days"] < 0:
             yield Fault(host, f"the {each['name']} {kind} expired on {each['date']}, so restarted daemons could not reconnect. {remedy}")

@@ -31,8 +31,10 @@ TITLES = {
 # Up to OVN 25.03, a starting ovn-controller clears the flows before it has computed the new ones, unless it is told to wait.
 WAIT_BEFORE_CLEAR, WAIT_MILLISECONDS, WAIT_UNTIL = "ovn-ofctrl-wait-before-clear", "8000", (25, 3)
 PINNING_SINCE = (22, 9)
-DOWNGRADE_BY_HAND = ("Install the same earlier packages on all hosts yourself, without restarting services, and then run the rollback with "
-                     "-e ovn_manage_packages=false.")
+DOWNGRADE_BY_HAND = (
+    "Install the same earlier packages on all hosts yourself, without restarting services, and then run the rollback with "
+    "-e ovn_manage_packages=false."
+)
 
 
 def numbers(version: str) -> tuple[int, ...]:
@@ -81,11 +83,16 @@ class Planner:
     def __init__(self, states: dict[str, dict[str, Any]], membership: Mapping[str, Any], options: Options) -> None:
         self.options, self.membership = options, membership
         # An interconnection database host that runs other OVN services belongs to another site, which upgrades it.
-        self.skipped = [host for host, state in states.items()
-                        if not state["running"] and (options.rollback or {"ovn-central", "ovn-host"} & set(state["installed"]))]
+        self.skipped = [
+            host
+            for host, state in states.items()
+            if not state["running"] and (options.rollback or {"ovn-central", "ovn-host"} & set(state["installed"]))
+        ]
         self.states = {host: state for host, state in states.items() if host not in self.skipped}
         self.central = [host for host, state in self.states.items() if NORTHD in state["running"]]
-        self.chassis = {host: state["settings"].get("system-id", "") for host, state in self.states.items() if CONTROLLER in state["running"]}
+        self.chassis = {
+            host: state["settings"].get("system-id", "") for host, state in self.states.items() if CONTROLLER in state["running"]
+        }
         self.serving = [host for host in self.central if states[host]["databases"]]
         self.target: str = states[self.central[0]]["target_ovn"]
         self.active = [state["progress"] for state in self.states.values() if state["progress"]["active"]]
@@ -95,8 +102,12 @@ class Planner:
 
     def _pending(self, prefix: str, *daemons: str) -> list[str]:
         """Return the hosts where one of the daemons is outdated, or will be after its packages are installed."""
-        return [host for host, state in self.states.items() if daemons[0] in state["running"]
-                and (set(daemons) & set(state["outdated"]) or any(name.startswith(prefix) for name in state["changes"]))]
+        return [
+            host
+            for host, state in self.states.items()
+            if daemons[0] in state["running"]
+            and (set(daemons) & set(state["outdated"]) or any(name.startswith(prefix) for name in state["changes"]))
+        ]
 
     def _databases(self) -> Iterator[tuple[str, dict[str, Any]]]:
         for host in self.serving:
@@ -128,8 +139,11 @@ class Planner:
             yield from certificate_errors(host, state["certificates"] if self.options.tls else ())
         # A rollback must be possible after an upgrade has broken a daemon.
         if not self.options.rollback or not self.serving:
-            unhealthy = [Fault(host, f"{'; '.join(state['problems'])}. Run the overlay.ovn.status playbook and repair the site first.")
-                         for host, state in self.states.items() if state["problems"]]
+            unhealthy = [
+                Fault(host, f"{'; '.join(state['problems'])}. Run the overlay.ovn.status playbook and repair the site first.")
+                for host, state in self.states.items()
+                if state["problems"]
+            ]
             if unhealthy:
                 yield from unhealthy
                 return
@@ -141,49 +155,70 @@ class Planner:
             yield Fault("ovn_upgrade_batch_size", f"{self.options.batch_size} is not a valid number of hosts. Use 1 or more.")
         yield from self._direction_errors()
         # Wrong package sources also cause conversion errors, whose remedy would mislead.
-        yield from (list(self._rollback_errors() if self.options.rollback else ())
-                    or [Fault(host, message) for host in self.states for message in self._host_errors(host)] or self._database_errors())
+        yield from (
+            list(self._rollback_errors() if self.options.rollback else ())
+            or [Fault(host, message) for host in self.states for message in self._host_errors(host)]
+            or self._database_errors()
+        )
 
     def _rollback_errors(self) -> Iterator[Fault]:
         """Yield an error if the site, or one of its hosts, has no earlier version to return to."""
         states = self.states.values()
         # The state lists no installed packages if ovn_manage_packages is false.
         recorded = {state["target_ovn"] for state in states if state["installed"] and state["progress"]["previous_packages"]}
-        downgraded = any(version and name in state["outdated"] and numbers(target_version(state, name)) <= numbers(version)
-                         for state in states for name, version in state["running"].items())
+        downgraded = any(
+            version and name in state["outdated"] and numbers(target_version(state, name)) <= numbers(version)
+            for state in states
+            for name, version in state["running"].items()
+        )
         if not any(state["progress"]["name"] for state in states):
             yield Fault("ovn_upgrade_rollback", "no host has a record of an upgrade, so there is nothing to roll back.")
         elif not (recorded or downgraded or any(state["progress"]["rollback"] for state in states)):
-            yield Fault("ovn_upgrade_rollback", "there are no earlier package versions to roll back to, because the playbook did not install the "
-                                                f"current packages or ovn_manage_packages is false. {DOWNGRADE_BY_HAND}")
+            yield Fault(
+                "ovn_upgrade_rollback",
+                "there are no earlier package versions to roll back to, because the playbook did not install the "
+                f"current packages or ovn_manage_packages is false. {DOWNGRADE_BY_HAND}",
+            )
         for host, state in self.states.items() if recorded else ():
             if not state["progress"]["previous_packages"] and state["target_ovn"] not in recorded:
-                yield Fault(host, (
-                    "this host has no record of earlier package versions, for example because it was added after the upgrade. Install OVN "
-                    f"{min(recorded, key=numbers)} and its Open vSwitch packages on it without restarting services, or remove the host from the site."
-                ))
+                yield Fault(
+                    host,
+                    (
+                        "this host has no record of earlier package versions, for example because it was added after the upgrade. Install OVN "
+                        f"{min(recorded, key=numbers)} and its Open vSwitch packages on it without restarting services, or remove the host from the site."
+                    ),
+                )
 
     def _direction_errors(self) -> Iterator[Fault]:
         if self.procedure[0] == FAIL_SAFE and any(release(version) < PINNING_SINCE for version in self._versions(CONTROLLER)):
-            yield Fault("ovn_upgrade_procedure", (
-                f"the fail-safe procedure is required because {self.procedure[1]}, but version pinning is not reliable before OVN 22.09. "
-                "First run a rolling upgrade to the next LTS release."
-            ))
+            yield Fault(
+                "ovn_upgrade_procedure",
+                (
+                    f"the fail-safe procedure is required because {self.procedure[1]}, but version pinning is not reliable before OVN 22.09. "
+                    "First run a rolling upgrade to the next LTS release."
+                ),
+            )
 
     def _database_errors(self) -> Iterator[Fault]:
         for name, database in self._databases():
             for problem in database["conversion_problems"]:
                 yield Fault(name, f"{problem}. Change or delete that data first.")
             if database["members"] != len(self.central):
-                yield Fault(name, f"the database has {database['members']} servers, but the inventory has {len(self.central)} central hosts. "
-                                  "Run the overlay.ovn.site or overlay.ovn.central_remove playbook first.")
+                yield Fault(
+                    name,
+                    f"the database has {database['members']} servers, but the inventory has {len(self.central)} central hosts. "
+                    "Run the overlay.ovn.site or overlay.ovn.central_remove playbook first.",
+                )
         registered = {name for host in self.serving for name in self.states[host]["registered"]}
         unknown = sorted(registered - {*self.chassis.values(), *self.options.ignore_chassis})
         if unknown and not self.options.rollback:
-            yield Fault("ovn_upgrade_ignore_chassis", (
-                f"these chassis are registered but not in the inventory, so the playbook cannot upgrade them: {first_few(unknown)}. "
-                "Add them to the inventory, decommission them, or list them in this variable if you upgrade them yourself."
-            ))
+            yield Fault(
+                "ovn_upgrade_ignore_chassis",
+                (
+                    f"these chassis are registered but not in the inventory, so the playbook cannot upgrade them: {first_few(unknown)}. "
+                    "Add them to the inventory, decommission them, or list them in this variable if you upgrade them yourself."
+                ),
+            )
 
     def _host_errors(self, host: str) -> Iterator[str]:
         state, first = self.states[host], self.central[0]
@@ -195,8 +230,10 @@ class Planner:
         for name, version in state["running"].items() if not self.options.rollback else ():
             target = target_version(state, name)
             if numbers(target) < numbers(version):
-                yield (f"{name} would be downgraded from {version} to {target}. Correct the package sources. "
-                       "To undo the last upgrade, add -e ovn_upgrade_rollback=true.")
+                yield (
+                    f"{name} would be downgraded from {version} to {target}. Correct the package sources. "
+                    "To undo the last upgrade, add -e ovn_upgrade_rollback=true."
+                )
                 break
         if "stt" in state["settings"].get("ovn-encap-type", "") and release(self.target) > release(STT_UNTIL):
             yield f"this chassis uses STT tunnels, which OVN {self.target} lacks. Set ovn_encap_type: geneve and run the overlay.ovn.site playbook."
@@ -206,7 +243,9 @@ class Planner:
 
     def _is_moved(self, port: Mapping[str, Any]) -> bool:
         """Return whether an evacuation moves a gateway port: the collection created it, or the user has listed it."""
-        return bool(port["managed"]) or gateway_name(port) in (self.options.ha_chassis_groups if port["group"] else self.options.router_ports)
+        return bool(port["managed"]) or gateway_name(port) in (
+            self.options.ha_chassis_groups if port["group"] else self.options.router_ports
+        )
 
     def _gateway_hosts(self, ports: Iterable[Mapping[str, Any]]) -> set[str]:
         """Return the hosts that are an active or standby gateway of one of the ports."""
@@ -219,14 +258,18 @@ class Planner:
         ports = list(filter(self._is_moved, self.membership["gateways"]))
         registered = {each["name"] for each in self.membership["chassis"] if each["registered"]}
         in_service = registered - set(self.membership["evacuated"])
-        groups = [{each["name"] for each in port["chassis"]} & registered | in_service.intersection(port.get("standby", ())) for port in ports]
+        groups = [
+            {each["name"] for each in port["chassis"]} & registered | in_service.intersection(port.get("standby", ())) for port in ports
+        ]
         members = {name for group in groups for name in group} - set(self.membership["evacuated"])
         unfinished = {host for host in self.chassis if self.states[host]["progress"]["evacuated"]}
         # A host that an interrupted run has evacuated returns to its groups before the next host leaves them.
         returning = {self.chassis[host] for host in unfinished}
         refilled = {name for each in self.membership["chassis"] if each["name"] in returning for name in each["left"]}
         refilled |= {gateway_name(port) for port in ports if returning.intersection(port.get("standby", ()))}
-        irreplaceable = {name for port, group in zip(ports, groups) for name in group if len(group) == 1 and gateway_name(port) not in refilled}
+        irreplaceable = {
+            name for port, group in zip(ports, groups) for name in group if len(group) == 1 and gateway_name(port) not in refilled
+        }
         alone = {host for host, name in self.chassis.items() if name in irreplaceable}
         return ({host for host, name in self.chassis.items() if name in members} - alone) | unfinished, alone
 
@@ -265,16 +308,26 @@ class Planner:
             "northd": [self._pending("ovn-", NORTHD)],
         }
         phases = {
-            "install": [[host for host, state in self.states.items() if state["changes"] or state["progress"]["step"] == "install"
-                         or self.overrides(host).items() - state["settings"].items()]],
+            "install": [
+                [
+                    host
+                    for host, state in self.states.items()
+                    if state["changes"]
+                    or state["progress"]["step"] == "install"
+                    or self.overrides(host).items() - state["settings"].items()
+                ]
+            ],
             **{step: work[step] for step in self._order()},
             "settings": [[host for host in self.chassis if self.overrides(host) or self.states[host]["progress"]["settings"]]],
         }
         switches = set(self._pending("openvswitch-", *SWITCH, *CHASSIS_SERVICES))
         tasks = self.options.tasks and not self.options.rollback and (self.active or switches or any(map(any, phases.values())))
         progress = {host: state["progress"] for host, state in self.states.items() if state["running"]}
-        hosts = [host for host, each in progress.items()
-                 if host in switches or each["maintenance"] == "started" or (tasks and (each["name"], each["maintenance"]) != (name, "done"))]
+        hosts = [
+            host
+            for host, each in progress.items()
+            if host in switches or each["maintenance"] == "started" or (tasks and (each["name"], each["maintenance"]) != (name, "done"))
+        ]
         hosts.sort(key=lambda host: (not progress[host]["evacuated"], progress[host]["maintenance"] != "started", self._leadership(host)))
         # Gateways that are not evacuated also restart one at a time, because each may be the last gateway of another host's networks.
         phases["hosts"] = self._batches(hosts, {*self.central, *self.gateways[0], *self._gateway_hosts(self.membership["gateways"])})
@@ -318,16 +371,22 @@ class Planner:
     def _phase(self, step: str, batches: list[list[str]]) -> dict[str, Any]:
         """Describe a phase for the playbook. The health check of a batch is listed under its first host."""
         return {
-            "step": step, "title": TITLES[step], "hosts": [host for batch in batches for host in batch], "serial": [*map(len, batches)] or [1],
+            "step": step,
+            "title": TITLES[step],
+            "hosts": [host for batch in batches for host in batch],
+            "serial": [*map(len, batches)] or [1],
             "verify": {batch[0]: self._verified_chassis(step, batch) for batch in batches},
-            "label": f"({step})", "northd_version": self.target if step == "northd" else "",
+            "label": f"({step})",
+            "northd_version": self.target if step == "northd" else "",
         }
 
     def _version_lines(self) -> Iterator[str]:
         hosts: dict[str, list[str]] = {}
         for host, state in self.states.items():
-            ovn, ovs = ("/".join(sorted({state["running"].get(name, "") for name in names} - {""})) or "-"
-                        for names in ((CONTROLLER, NORTHD), (*SWITCH, *DATABASE_SERVERS)))
+            ovn, ovs = (
+                "/".join(sorted({state["running"].get(name, "") for name in names} - {""})) or "-"
+                for names in ((CONTROLLER, NORTHD), (*SWITCH, *DATABASE_SERVERS))
+            )
             hosts.setdefault(f"OVN {ovn} -> {state['target_ovn']}, Open vSwitch {ovs} -> {state['target_ovs']}", []).append(host)
         yield from (f"{text} on {', '.join(names)}" for text, names in hosts.items())
         yield from dict.fromkeys(f"{name} schema {each['schema']} -> {each['target_schema']}" for name, each in self._databases())
@@ -342,8 +401,10 @@ class Planner:
         if self.procedure[0] != ROLLING and self._ovn_pending:
             yield "After ovn-northd has restarted, a chassis ignores ACL changes, new ports and gateway failover until its ovn-controller restarts."
             if self.frozen:
-                yield (f"ovn-controller on {', '.join(self.frozen)} does not run exactly the same version as ovn-northd. On these hosts, ACL changes, "
-                       "new ports and gateway failover do not work from the install phase until both daemons run the target version.")
+                yield (
+                    f"ovn-controller on {', '.join(self.frozen)} does not run exactly the same version as ovn-northd. On these hosts, ACL changes, "
+                    "new ports and gateway failover do not work from the install phase until both daemons run the target version."
+                )
         if len(self.central) < 3 and phases["databases"]:
             yield "With fewer than three central hosts, the databases are unavailable while a server restarts. Traffic is not affected."
         for host in sorted(self.gateways[1]) if phases["hosts"] else ():
@@ -351,14 +412,20 @@ class Planner:
         unmoved = [port for port in self.membership["gateways"] if not self._is_moved(port)]
         restarting = {host for batch in phases["hosts"] for host in batch}
         if names := sorted({gateway_name(port) for port in unmoved if self._gateway_hosts([port]) & restarting}):
-            yield ("The gateways of these HA chassis groups and router ports are not moved before a host restarts, because the collection did not "
-                   f"create them: {', '.join(names)}. To move them, list them in ovn_evacuate_ha_chassis_groups or ovn_evacuate_router_ports.")
+            yield (
+                "The gateways of these HA chassis groups and router ports are not moved before a host restarts, because the collection did not "
+                f"create them: {', '.join(names)}. To move them, list them in ovn_evacuate_ha_chassis_groups or ovn_evacuate_router_ports."
+            )
         for host, state in self.states.items():
-            yield from (f"Disk space is low on {host}: {disk['path']} has {disk['free'] >> 20} MiB free." for disk in state["disks"] if is_low(disk))
+            yield from (
+                f"Disk space is low on {host}: {disk['path']} has {disk['free'] >> 20} MiB free." for disk in state["disks"] if is_low(disk)
+            )
         for host in self.skipped:
             yield f"The packages of the interconnection database host {host} are not changed, because other sites depend on them."
         for key in KEYS:
-            users = (state for state in self.states.values() if key.key in state["settings"] and key.key not in state["progress"]["settings"])
+            users = (
+                state for state in self.states.values() if key.key in state["settings"] and key.key not in state["progress"]["settings"]
+            )
             if key.until and release(self.target) > release(key.until) and any(users):
                 yield f"OVN {self.target} ignores the chassis setting {key.option}: {key.instead}."
 
@@ -377,23 +444,38 @@ class Planner:
         name = max(unfinished, default=f"before-{'rollback' if self.options.rollback else 'upgrade'}-{timestamp}")
         phases = self.phases(name)
         needed, steps = bool(self.active) or any(phases.values()), list(phases)
-        postponed = steps[steps.index(self.options.stop_after) + 1:] if self.options.stop_after else []
+        postponed = steps[steps.index(self.options.stop_after) + 1 :] if self.options.stop_after else []
         backup = self._resumed_backup(phases, postponed, timestamp) if unfinished else name
-        summary = [
-            f"The procedure is {self.procedure[0]}, because {self.procedure[1]}.",
-            *([f"This run continues an earlier run, whose database backup is named {name}."] if unfinished else []),
-            *([f"The database backup is named {backup}."] if backup else []),
-            *(f"Phase {step}{' (postponed)' * (step in postponed)} - {TITLES[step]} - {', then '.join(map(' + '.join, batches))}"
-              for step, batches in phases.items() if batches),
-            *self._package_notes(), *self._notes(phases),
-        ] if needed else ["All hosts already run the target versions."]
+        summary = (
+            [
+                f"The procedure is {self.procedure[0]}, because {self.procedure[1]}.",
+                *([f"This run continues an earlier run, whose database backup is named {name}."] if unfinished else []),
+                *([f"The database backup is named {backup}."] if backup else []),
+                *(
+                    f"Phase {step}{' (postponed)' * (step in postponed)} - {TITLES[step]} - {', then '.join(map(' + '.join, batches))}"
+                    for step, batches in phases.items()
+                    if batches
+                ),
+                *self._package_notes(),
+                *self._notes(phases),
+            ]
+            if needed
+            else ["All hosts already run the target versions."]
+        )
         if self.options.tasks and (self.options.rollback or not needed):
             summary.append("The tasks in ovn_upgrade_tasks are skipped, because they run only as part of an upgrade.")
         return {
-            "errors": [], "name": name, "backup": backup, "procedure": self.procedure[0], "summary": [*self._version_lines(), *summary],
-            "hosts": list(self.states) if needed else [], "finish": list(self.states) if needed and not self.options.stop_after else [],
+            "errors": [],
+            "name": name,
+            "backup": backup,
+            "procedure": self.procedure[0],
+            "summary": [*self._version_lines(), *summary],
+            "hosts": list(self.states) if needed else [],
+            "finish": list(self.states) if needed and not self.options.stop_after else [],
             "phases": [self._phase(step, [] if step in postponed else batches) for step, batches in phases.items()],
-            "overrides": {host: self.overrides(host) for host in self.states}, "evacuate": sorted(self.gateways[0]), "serving": self.serving,
+            "overrides": {host: self.overrides(host) for host in self.states},
+            "evacuate": sorted(self.gateways[0]),
+            "serving": self.serving,
             "chassis": [each for each in self.chassis.values() if each],
             "pinned": [name for host, name in self.chassis.items() if name and PIN in self.overrides(host)],
             "verify_first": self._verified_first(bool(phases["schemas"])),

@@ -18,16 +18,37 @@ import yaml
 from conftest import HERE, comes_true, output, run
 
 INSTALL = HERE.parents[1] / "molecule/containers/files/install-runtimes"
-PACKAGES = {1: "busybox-static crun dnsmasq-base docker-cli docker-compose docker.io iptables nftables", 2: "busybox-static crun podman runc"}
+PACKAGES = {
+    1: "busybox-static crun dnsmasq-base docker-cli docker-compose docker.io iptables nftables",
+    2: "busybox-static crun podman runc",
+}
 # The kernel has no BPF for the control groups of a container.
-DOCKER_CONFIG = json.dumps({"storage-driver": "vfs", "default-runtime": "crun", "exec-opts": ["native.cgroupdriver=cgroupfs"],
-                            "runtimes": {"crun": {"path": "/usr/bin/crun", "runtimeArgs": ["--cgroup-manager=disabled"]}}})
+DOCKER_CONFIG = json.dumps(
+    {
+        "storage-driver": "vfs",
+        "default-runtime": "crun",
+        "exec-opts": ["native.cgroupdriver=cgroupfs"],
+        "runtimes": {"crun": {"path": "/usr/bin/crun", "runtimeArgs": ["--cgroup-manager=disabled"]}},
+    }
+)
 RUN = "run --detach --runtime crun --network net1"
-VARIABLES = {"ovn_container_pools": [
-    {"name": "apps", "host": "host1", "network": "net1", "ipv4_range": "10.173.1.64/26", "size": 6, "security_acls": ["web"],
-     "fixed_addresses": [{"name": "proxy", "ipv4_address": "10.173.1.200"}]}]}
-EXAMPLE = {**yaml.safe_load((HERE / "containers/example.yml").read_text(encoding="utf-8"))["all"]["vars"],
-           **yaml.safe_load(INSTALL.with_name("named_nics.yml").read_text(encoding="utf-8"))}
+VARIABLES = {
+    "ovn_container_pools": [
+        {
+            "name": "apps",
+            "host": "host1",
+            "network": "net1",
+            "ipv4_range": "10.173.1.64/26",
+            "size": 6,
+            "security_acls": ["web"],
+            "fixed_addresses": [{"name": "proxy", "ipv4_address": "10.173.1.200"}],
+        }
+    ]
+}
+EXAMPLE = {
+    **yaml.safe_load((HERE / "containers/example.yml").read_text(encoding="utf-8"))["all"]["vars"],
+    **yaml.safe_load(INSTALL.with_name("named_nics.yml").read_text(encoding="utf-8")),
+}
 VARIABLES |= {"ovn_networks": [*EXAMPLE["ovn_networks"], forgery.NETWORK], "ovn_instances": [*EXAMPLE["ovn_instances"], forgery.INSTANCE]}
 DNS = "10.173.0.1"
 PROJECTS = ("blog", "shop")
@@ -38,9 +59,22 @@ BASELINE = os.environ.get("KERNEL_BASELINE")
 
 def play(name: str) -> str:
     """Run a playbook of the collection and return its output."""
-    done = subprocess.run(["ansible-playbook", f"--inventory={HERE}/containers", f"overlay.ovn.{name}",
-                           "-e", f"@{INSTALL.with_name('named_nics.yml')}", "-e", json.dumps(VARIABLES)],
-                          stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=1500, check=False)
+    done = subprocess.run(
+        [
+            "ansible-playbook",
+            f"--inventory={HERE}/containers",
+            f"overlay.ovn.{name}",
+            "-e",
+            f"@{INSTALL.with_name('named_nics.yml')}",
+            "-e",
+            json.dumps(VARIABLES),
+        ],
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        timeout=1500,
+        check=False,
+    )
     assert done.returncode == 0, done.stdout[-4000:] + done.stderr
     return done.stdout
 
@@ -49,7 +83,9 @@ def test_install_runtimes() -> None:
     output("host1", f"mkdir -p /etc/docker && echo '{DOCKER_CONFIG}' > /etc/docker/daemon.json")
     for number, packages in PACKAGES.items():
         suite = output(f"host{number}", ". /etc/os-release && echo $VERSION_CODENAME").strip()
-        subprocess.run([HERE.parent / "tools/kernel-lab", "packages", str(number), suite, *packages.split()], check=True, capture_output=True)
+        subprocess.run(
+            [HERE.parent / "tools/kernel-lab", "packages", str(number), suite, *packages.split()], check=True, capture_output=True
+        )
         done = run(f"host{number}", f"sh -c {shlex.quote(INSTALL.read_text(encoding='utf-8'))} install {packages}", 900)
         assert done.returncode == 0, done.stderr
 
@@ -77,11 +113,18 @@ def test_update_of_the_collection_disturbs_no_workload() -> None:
     output("host1", "docker run --detach --runtime crun --network 0-apps --name pooled app")
     inspect = "docker inspect --format '{{ .State.Pid }} {{ json .NetworkSettings.Networks }}' web pooled"
     containers = output("host1", inspect)
-    output("host1", "systemd-run --unit update-ping --property KillSignal=SIGINT --property StandardOutput=file:/run/update-ping "
-                    "ip netns exec c1 ping -q -i 0.2 198.18.0.12")
+    output(
+        "host1",
+        "systemd-run --unit update-ping --property KillSignal=SIGINT --property StandardOutput=file:/run/update-ping "
+        "ip netns exec c1 ping -q -i 0.2 198.18.0.12",
+    )
     report = play("site")
-    sent, received = map(int, re.search(r"(\d+) packets transmitted, (\d+) received",
-                                        output("host1", "systemctl stop update-ping && cat /run/update-ping")).groups())
+    sent, received = map(
+        int,
+        re.search(
+            r"(\d+) packets transmitted, (\d+) received", output("host1", "systemctl stop update-ping && cat /run/update-ping")
+        ).groups(),
+    )
     print(f"{report[-3000:]}\nThe update lost {sent - received} of {sent} pings.")
     assert re.search("changed=[1-9]", report) and received > 20 and sent - received <= 5
     assert output("host1", inspect) == containers
@@ -106,9 +149,13 @@ def test_masqueraded_packets_enter_no_tunnel() -> None:
 
 
 def compose(project: str, services: dict) -> None:
-    file = {"services": {name: {"image": "app", "restart": "always", **each} for name, each in services.items()},
-            "networks": {"apps": {"external": True, "name": "0-apps"}}}
-    done = run("host1", f"mkdir {project} && cd {project} && echo {shlex.quote(json.dumps(file))} > compose.yml && docker compose up --detach", 600)
+    file = {
+        "services": {name: {"image": "app", "restart": "always", **each} for name, each in services.items()},
+        "networks": {"apps": {"external": True, "name": "0-apps"}},
+    }
+    done = run(
+        "host1", f"mkdir {project} && cd {project} && echo {shlex.quote(json.dumps(file))} > compose.yml && docker compose up --detach", 600
+    )
     assert done.returncode == 0, done.stderr
 
 
@@ -125,24 +172,51 @@ def assert_stacks_work() -> None:
 def test_compose_stacks() -> None:
     for project in PROJECTS:
         server = {"command": ["sh", "-c", f"echo {project} > /www/project; exec serve"]}
-        labels = {"traefik.enable": "true", f"traefik.http.routers.{project}.rule": f"Host(`{project}.test`)",
-                  f"traefik.http.services.{project}.loadbalancer.server.port": "80"}
+        labels = {
+            "traefik.enable": "true",
+            f"traefik.http.routers.{project}.rule": f"Host(`{project}.test`)",
+            f"traefik.http.services.{project}.loadbalancer.server.port": "80",
+        }
         compose(project, {"app": {**server, "networks": ["default", "apps"], "dns": DNS, "labels": labels}, "db": server})
     if TRAEFIK:
-        subprocess.run(["ansible", f"--inventory={HERE}/containers", "host1", "-m", "copy", "-a", f"src={TRAEFIK} dest=/srv/traefik mode=755"],
-                       stdin=subprocess.DEVNULL, capture_output=True, check=True)
-        compose("edge", {"traefik": {
-            "command": ["/traefik", "--providers.docker.network=0-apps", "--providers.docker.exposedByDefault=false", "--global.checkNewVersion=false"],
-            "volumes": ["/srv/traefik:/traefik:ro", "/run/docker.sock:/var/run/docker.sock", "/usr/lib:/lib:ro", "/usr/lib64:/lib64:ro"],
-            "networks": {"apps": {"ipv4_address": "10.173.1.200"}}, "dns": DNS}})
+        subprocess.run(
+            ["ansible", f"--inventory={HERE}/containers", "host1", "-m", "copy", "-a", f"src={TRAEFIK} dest=/srv/traefik mode=755"],
+            stdin=subprocess.DEVNULL,
+            capture_output=True,
+            check=True,
+        )
+        compose(
+            "edge",
+            {
+                "traefik": {
+                    "command": [
+                        "/traefik",
+                        "--providers.docker.network=0-apps",
+                        "--providers.docker.exposedByDefault=false",
+                        "--global.checkNewVersion=false",
+                    ],
+                    "volumes": [
+                        "/srv/traefik:/traefik:ro",
+                        "/run/docker.sock:/var/run/docker.sock",
+                        "/usr/lib:/lib:ro",
+                        "/usr/lib64:/lib64:ro",
+                    ],
+                    "networks": {"apps": {"ipv4_address": "10.173.1.200"}},
+                    "dns": DNS,
+                }
+            },
+        )
     assert_stacks_work()
 
 
 def test_everyday_commands() -> None:
     fetch = "timeout 20 wget -qO- db.ovn:6379"
-    for command in (f"docker run --rm --network 0-apps --dns {DNS} app", "cd shop && docker compose run --rm -T app",
-                    "cd shop && docker compose up --detach --no-recreate --scale app=2 && docker exec shop-app-2",
-                    f"docker run --detach --name old --dns {DNS} app && docker network connect 0-apps old && docker exec old"):
+    for command in (
+        f"docker run --rm --network 0-apps --dns {DNS} app",
+        "cd shop && docker compose run --rm -T app",
+        "cd shop && docker compose up --detach --no-recreate --scale app=2 && docker exec shop-app-2",
+        f"docker run --detach --name old --dns {DNS} app && docker network connect 0-apps old && docker exec old",
+    ):
         done = run("host1", f"{command} {fetch}", 300)
         assert "client 10.173.1." in done.stdout, done.stderr
 

@@ -13,8 +13,12 @@ from conftest import HERE, comes_true, output, run
 ROOT = HERE.parents[1]
 INTERVAL, COUNT = 0.2, 150
 # The host, namespace and destination of each flow, with the seconds that it may lose.
-LIMITS = {flow: limit for number, limit in ((1, 8), (2, 0)) for prefix in ("198.18.1.", "fd42:18:1::")
-          for flow in (("host1", f"c{number}", f"{prefix}1"), ("host3", "outside", f"{prefix}5{number}"))}
+LIMITS = {
+    flow: limit
+    for number, limit in ((1, 8), (2, 0))
+    for prefix in ("198.18.1.", "fd42:18:1::")
+    for flow in (("host1", f"c{number}", f"{prefix}1"), ("host3", "outside", f"{prefix}5{number}"))
+}
 
 
 def lost(flow, count=COUNT):
@@ -30,9 +34,14 @@ def gateway(network):
 
 
 def test_deployment():
-    output("host3", "set -e; ip netns add outside; ip link set eth2 netns outside; ip -n outside link set eth2 up; "
-                    "ip -n outside address add 198.18.1.1/24 dev eth2; ip -n outside address add fd42:18:1::1/64 dev eth2 nodad")
-    done = subprocess.run(["ansible-playbook", "-i", HERE / "failover", ROOT / "playbooks/site.yml"], capture_output=True, text=True, check=False)
+    output(
+        "host3",
+        "set -e; ip netns add outside; ip link set eth2 netns outside; ip -n outside link set eth2 up; "
+        "ip -n outside address add 198.18.1.1/24 dev eth2; ip -n outside address add fd42:18:1::1/64 dev eth2 nodad",
+    )
+    done = subprocess.run(
+        ["ansible-playbook", "-i", HERE / "failover", ROOT / "playbooks/site.yml"], capture_output=True, text=True, check=False
+    )
     assert done.returncode == 0, done.stdout[-4000:] + done.stderr
     assert "system@ovs-system" in output("host1", "ovs-appctl dpif/show")
     assert comes_true(lambda: (gateway("net1"), gateway("net2")) == ("host2", "host1"))

@@ -21,12 +21,22 @@ UFW = """rm /usr/sbin/iptables-restore
 printf '%s\\n' '#!/bin/sh' 'grep -v multiport | iptables-nft-restore "$@"' | install /dev/stdin /usr/sbin/iptables-restore
 sed -i s/^IPV6=.*/IPV6=no/ /etc/default/ufw; ufw logging off
 ufw allow 22/tcp; ufw allow from 198.18.0.12 to any port 6081 proto udp; ufw --force enable"""
-FIREWALLS = {"host1": ("ufw", UFW), "host2": ("firewalld", "systemctl enable --now dbus firewalld; firewall-cmd --add-port=8080/tcp"), "host3": ("ufw", UFW)}
+FIREWALLS = {
+    "host1": ("ufw", UFW),
+    "host2": ("firewalld", "systemctl enable --now dbus firewalld; firewall-cmd --add-port=8080/tcp"),
+    "host3": ("ufw", UFW),
+}
 LOGIN = """useradd --create-home --password '*' deploy; cp -r /root/.ssh /home/deploy; chown -R deploy /home/deploy
 printf '%s\\n' 'deploy ALL=(ALL) NOPASSWD: ALL' 'Defaults umask=0027, !fqdn' > /etc/sudoers.d/deploy"""
 SETTINGS = "apt-mark showhold; ufw show added || { firewall-cmd --list-all-zones; firewall-cmd --permanent --list-all-zones; }"
-INSTANCES = [{"name": f"c{number}", "host": f"host{number}",
-              "nics": [{"network": "net1", "netns": f"c{number}", "configure_netns": True, "ipv4_address": f"10.173.1.1{number}"}]} for number in (1, 2, 3)]
+INSTANCES = [
+    {
+        "name": f"c{number}",
+        "host": f"host{number}",
+        "nics": [{"network": "net1", "netns": f"c{number}", "configure_netns": True, "ipv4_address": f"10.173.1.1{number}"}],
+    }
+    for number in (1, 2, 3)
+]
 ORIGINAL = Path(os.environ.get("KERNEL_STATE", "")) / "original-settings"
 OFF = dict.fromkeys(("ovn_host_firewall", "ovn_package_holds", "ovn_dns_auto_update"), False)
 
@@ -39,9 +49,16 @@ def sh(host, command):
 
 def play(name, *options, **variables):
     command = ["ansible-playbook", f"--inventory={HERE}/hardened", "--timeout=60", f"overlay.ovn.{name}", *options]
-    done = subprocess.run([*command, "-e", json.dumps({"ovn_instances": INSTANCES} | variables)], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                          stderr=subprocess.STDOUT, env=os.environ | {"PATH": f"{os.environ['LAB_ANSIBLE_BIN']}:{os.environ['PATH']}"},
-                          text=True, timeout=2400, check=False)
+    done = subprocess.run(
+        [*command, "-e", json.dumps({"ovn_instances": INSTANCES} | variables)],
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        env=os.environ | {"PATH": f"{os.environ['LAB_ANSIBLE_BIN']}:{os.environ['PATH']}"},
+        text=True,
+        timeout=2400,
+        check=False,
+    )
     print(done.stdout.partition("Show the summary of changes")[2])
     assert done.returncode == 0, done.stdout[-6000:]
     return done.stdout
@@ -67,7 +84,9 @@ def _router():
     subprocess.run([*inside, "ip", "address", "replace", "198.18.0.1/24", "dev", "wire1"], check=True)
     with ExitStack() as stack:
         for server in (["-m", "http.server", "--bind", "198.18.0.1", "80"], [HERE.parents[1] / "extensions/lab/resolver.py", "198.18.0.1"]):
-            process = subprocess.Popen([*inside, sys.executable, *server], cwd=HERE / "hardened", stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+            process = subprocess.Popen(
+                [*inside, sys.executable, *server], cwd=HERE / "hardened", stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
+            )
             stack.callback(stack.enter_context(process).terminate)
         yield
 
@@ -75,10 +94,17 @@ def _router():
 def test_install():
     for host, (package, enable) in FIREWALLS.items():
         packages = [package, "busybox-static", "dbus", "dnsmasq-base", "sudo"]
-        subprocess.run([HERE.parent / "tools/kernel-lab", "packages", host[-1], os.environ["LAB_SUITE"], *packages, "nsd", "nftables"],
-                       stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=True)
+        subprocess.run(
+            [HERE.parent / "tools/kernel-lab", "packages", host[-1], os.environ["LAB_SUITE"], *packages, "nsd", "nftables"],
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.DEVNULL,
+            check=True,
+        )
         sh(host, f"DEBIAN_FRONTEND=noninteractive apt-get -qy install --no-install-recommends {' '.join(packages)}; {LOGIN}")
-        sh(host, f"ip route replace default via 198.18.0.1; echo nameserver 198.18.0.1 > /etc/resolv.conf; apt-mark hold ovn-common; {enable}")
+        sh(
+            host,
+            f"ip route replace default via 198.18.0.1; echo nameserver 198.18.0.1 > /etc/resolv.conf; apt-mark hold ovn-common; {enable}",
+        )
     ORIGINAL.write_text(json.dumps(settings()), encoding="utf-8")
 
 

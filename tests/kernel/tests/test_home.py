@@ -17,12 +17,21 @@ from conftest import HERE, comes_true, link, run
 from guides import GUIDES, blocks
 from test_containers import DOCKER_CONFIG, INSTALL
 
-PACKAGES = ("bridge-utils busybox-static crun dnsmasq-base docker-cli docker.io ifupdown iptables libnss-resolve linux-sysctl-defaults netplan.io "
-            "network-manager nftables systemd-resolved udev")
+PACKAGES = (
+    "bridge-utils busybox-static crun dnsmasq-base docker-cli docker.io ifupdown iptables libnss-resolve linux-sysctl-defaults netplan.io "
+    "network-manager nftables systemd-resolved udev"
+)
 SECTION = (GUIDES / "guide_uplinks.rst").read_text(encoding="utf-8").partition("Share the only interface with the host\n")[2]
 NETPLAN, LAN = blocks(SECTION, "yaml")[0], yaml.safe_load(blocks(SECTION, "yaml")[1])
-MANAGED = {"name": "ovnbr0", "type": "bridge", "managed": True, "ipv4_address": "10.173.0.1/24", "ipv4_nat": True,
-           "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"], "ipv6_address": "fd42:173::1/64"}
+MANAGED = {
+    "name": "ovnbr0",
+    "type": "bridge",
+    "managed": True,
+    "ipv4_address": "10.173.0.1/24",
+    "ipv4_nat": True,
+    "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"],
+    "ipv6_address": "fd42:173::1/64",
+}
 VARIABLES = {
     "ovn_docker_firewall": True,
     "ovn_uplinks": [MANAGED, *LAN["ovn_uplinks"]],
@@ -45,8 +54,15 @@ def lab(*arguments):
 
 
 def play(name, fails=False, **variables):
-    done = subprocess.run(["ansible-playbook", f"--inventory={HERE}/home", f"overlay.ovn.{name}", "-e", json.dumps(VARIABLES | variables)],
-                          stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=1500, check=False)
+    done = subprocess.run(
+        ["ansible-playbook", f"--inventory={HERE}/home", f"overlay.ovn.{name}", "-e", json.dumps(VARIABLES | variables)],
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        timeout=1500,
+        check=False,
+    )
     assert bool(done.returncode) == fails, done.stdout[-5000:]
     return " ".join(done.stdout.split())
 
@@ -79,8 +95,12 @@ def assert_uplink_returns(command):
 def _router():
     inside = ["nsenter", f"--net=/run/netns/{os.environ['LAB_NAME']}-kernel"]
     subprocess.run([*inside, "ip", "address", "replace", "198.18.0.1/24", "dev", "wire1"], check=True)
-    with subprocess.Popen([*inside, sys.executable, "-m", "http.server", "--bind", "198.18.0.1", "80"], cwd=HERE / "home",
-                          stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as server:
+    with subprocess.Popen(
+        [*inside, sys.executable, "-m", "http.server", "--bind", "198.18.0.1", "80"],
+        cwd=HERE / "home",
+        stdout=subprocess.DEVNULL,
+        stderr=subprocess.DEVNULL,
+    ) as server:
         yield
         server.terminate()
 
@@ -124,7 +144,10 @@ def test_ifupdown_recreates_the_bridge():
 def test_reboot_causes_no_drift():
     reboot()
     assert_bridge_works()
-    assert "pool" not in sh("systemctl show --property After network.target") and len(sh("ls /etc/systemd/system/overlay-ovn-nic-*").split()) == 1
+    assert (
+        "pool" not in sh("systemctl show --property After network.target")
+        and len(sh("ls /etc/systemd/system/overlay-ovn-nic-*").split()) == 1
+    )
     assert "pool" in sh("systemctl show --property Before networking.service")
     # udev applies the defaults to each new interface, but may or may not be the last writer.
     sh("systemctl restart systemd-sysctl")
@@ -135,7 +158,9 @@ def test_site_and_status_name_a_detached_port():
     port = sh("ls /sys/class/net/br0/brif | grep ovn")
     sh(f"ip link set {port} nomaster")
     report = play("status", fails=True)
-    assert set(re.findall(r"(?:ERROR|WARNING) ([a-z-]+):", report)) - {"container-resolver"} == {"uplink-down"} and port in report, report[-5000:]
+    assert set(re.findall(r"(?:ERROR|WARNING) ([a-z-]+):", report)) - {"container-resolver"} == {"uplink-down"} and port in report, report[
+        -5000:
+    ]
     assert f"{port} was no longer" in play("site")
     assert_bridge_works()
 
@@ -166,5 +191,7 @@ def test_netplan():
 
 def test_teardown():
     play("teardown")
-    assert not re.findall(r".*(?:overlay-ovn-(?:uplink|pool|docker)|br0\.device).*", sh("iptables -S; ip6tables -S; find /etc/systemd /usr/local"))
+    assert not re.findall(
+        r".*(?:overlay-ovn-(?:uplink|pool|docker)|br0\.device).*", sh("iptables -S; ip6tables -S; find /etc/systemd /usr/local")
+    )
     assert reaches_router("")

@@ -84,7 +84,10 @@ def interruption(label: str) -> Iterator[None]:
 @contextmanager
 def dropping_esp(host: str) -> Iterator[None]:
     """Drop incoming ESP packets, but let the key exchange pass."""
-    output(host, "nft 'add table inet lab; add chain inet lab in { type filter hook input priority 0; }; add rule inet lab in meta l4proto esp drop'")
+    output(
+        host,
+        "nft 'add table inet lab; add chain inet lab in { type filter hook input priority 0; }; add rule inet lab in meta l4proto esp drop'",
+    )
     try:
         yield
     finally:
@@ -98,7 +101,9 @@ def leftovers(host: str) -> str:
 
 def test_site_starts_unencrypted() -> None:
     for host in ADDRESSES:
-        subprocess.run([HERE.parent / "tools/kernel-lab", "packages", host[-1], os.environ["LAB_SUITE"], *PACKAGES], check=True, capture_output=True)
+        subprocess.run(
+            [HERE.parent / "tools/kernel-lab", "packages", host[-1], os.environ["LAB_SUITE"], *PACKAGES], check=True, capture_output=True
+        )
     for host in BOTH:
         output(host, f"systemctl start instance@c{host[-1]}")
     play("site")
@@ -186,11 +191,15 @@ def test_status_names_flushed_policies_and_the_remedy_restores_them(tmp_path: Pa
     assert traffic() == {"esp"}
 
 
-@pytest.mark.parametrize("command", [
-    "systemctl restart openvswitch-ipsec",
-    "systemctl restart strongswan-starter",
-    "systemctl kill --signal=KILL strongswan-starter; ip xfrm state flush",
-], ids=["monitor", "strongswan", "crash"])
+@pytest.mark.parametrize(
+    "command",
+    [
+        "systemctl restart openvswitch-ipsec",
+        "systemctl restart strongswan-starter",
+        "systemctl kill --signal=KILL strongswan-starter; ip xfrm state flush",
+    ],
+    ids=["monitor", "strongswan", "crash"],
+)
 def test_traffic_resumes_after_a_restart(command: str) -> None:
     with underlay() as seen, interruption(command):
         output("host2", f"{command}; sleep 5")

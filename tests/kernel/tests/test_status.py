@@ -16,7 +16,11 @@ def status(folder: Path) -> tuple[str, list[dict]]:
     """Return the output, and the errors that are not consequences of others."""
     command = ["ansible-playbook", f"--inventory={HERE}/inventory", "overlay.ovn.status", f"-eovn_status_json={folder}/health.json"]
     text = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=500, check=False).stdout
-    errors = [each for each in json.loads((folder / "health.json").read_text())["findings"] if each["severity"] != "warning" and not each["caused_by"]]
+    errors = [
+        each
+        for each in json.loads((folder / "health.json").read_text())["findings"]
+        if each["severity"] != "warning" and not each["caused_by"]
+    ]
     # The inventory gives the VLAN uplink a smaller MTU than its network has, to test that option.
     return text, [each for each in errors if not (each["id"] == "uplink-mtu" and "eth4.100" in each["message"])]
 

@@ -21,18 +21,55 @@ NETNS = f"{os.environ.get('LAB_NAME')}-kernel"
 INVENTORY = re.search(r"```yaml\n(.*?)```", (HERE.parents[1] / "README.md").read_text(encoding="utf-8"), re.DOTALL)[1]
 CONTENT = os.urandom(2_000_000)
 MACHINE = [
-    "timeout", "7200", "qemu-system-x86_64", "-accel", "kvm", "-accel", "tcg", "-m", "2048", "-nodefaults", "-display", "none",
-    "-serial", f"file:{STATE}/console", "-kernel", FILES / "tree/vmlinuz", "-initrd", FILES / "tree/initrd.img",
-    "-append", "root=/dev/vda rw console=ttyS0 net.ifnames=0 mitigations=off", "-drive", f"file={FILES}/root.ext4,format=raw,if=virtio,snapshot=on",
-    "-nic", "tap,ifname=wire,script=no,downscript=no,model=virtio-net-pci", "-device", "virtio-rng-pci",
+    "timeout",
+    "7200",
+    "qemu-system-x86_64",
+    "-accel",
+    "kvm",
+    "-accel",
+    "tcg",
+    "-m",
+    "2048",
+    "-nodefaults",
+    "-display",
+    "none",
+    "-serial",
+    f"file:{STATE}/console",
+    "-kernel",
+    FILES / "tree/vmlinuz",
+    "-initrd",
+    FILES / "tree/initrd.img",
+    "-append",
+    "root=/dev/vda rw console=ttyS0 net.ifnames=0 mitigations=off",
+    "-drive",
+    f"file={FILES}/root.ext4,format=raw,if=virtio,snapshot=on",
+    "-nic",
+    "tap,ifname=wire,script=no,downscript=no,model=virtio-net-pci",
+    "-device",
+    "virtio-rng-pci",
 ]
-RESOLVER = ["chroot", FILES / "tree", "dnsmasq", "--no-daemon", "--no-resolv", "--no-hosts", "--local=/#/", "--host-record=www.example.com,198.18.0.1"]
+RESOLVER = [
+    "chroot",
+    FILES / "tree",
+    "dnsmasq",
+    "--no-daemon",
+    "--no-resolv",
+    "--no-hosts",
+    "--local=/#/",
+    "--host-record=www.example.com,198.18.0.1",
+]
 WEB_SERVER = [sys.executable, "-m", "http.server", "--bind", "198.18.0.1", "--directory", STATE, "80"]
 
 
 def ssh(script):
-    return subprocess.run([HERE / "ssh", "-i", FILES / "key", "-o", "ConnectTimeout=60", "admin@198.18.0.11", "sudo sh -e"],
-                          input=script, capture_output=True, text=True, timeout=900, check=False)
+    return subprocess.run(
+        [HERE / "ssh", "-i", FILES / "key", "-o", "ConnectTimeout=60", "admin@198.18.0.11", "sudo sh -e"],
+        input=script,
+        capture_output=True,
+        text=True,
+        timeout=900,
+        check=False,
+    )
 
 
 def sh(script):
@@ -42,16 +79,37 @@ def sh(script):
 
 
 def play(name):
-    connection = {"ANSIBLE_SSH_EXECUTABLE": str(HERE / "ssh"), "ANSIBLE_SSH_TRANSFER_METHOD": "piped", "ANSIBLE_SSH_CONTROL_PATH_DIR": str(STATE)}
-    done = subprocess.run(["ansible-playbook", "-i", STATE / "inventory.yml", "--user=admin", f"--private-key={FILES}/key", "--timeout=120",
-                           f"overlay.ovn.{name}"], env=os.environ | connection, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                          stderr=subprocess.STDOUT, text=True, timeout=3000, check=False)
+    connection = {
+        "ANSIBLE_SSH_EXECUTABLE": str(HERE / "ssh"),
+        "ANSIBLE_SSH_TRANSFER_METHOD": "piped",
+        "ANSIBLE_SSH_CONTROL_PATH_DIR": str(STATE),
+    }
+    done = subprocess.run(
+        [
+            "ansible-playbook",
+            "-i",
+            STATE / "inventory.yml",
+            "--user=admin",
+            f"--private-key={FILES}/key",
+            "--timeout=120",
+            f"overlay.ovn.{name}",
+        ],
+        env=os.environ | connection,
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        timeout=3000,
+        check=False,
+    )
     assert done.returncode == 0, done.stdout[-5000:]
 
 
 def wait_for_boot():
     ready = "test ! -e /run/previous-boot; systemctl is-system-running --wait"
-    assert comes_true(lambda: ssh(ready).stdout.strip() in ("running", "degraded"), 1200), (STATE / "console").read_text(errors="replace")[-3000:]
+    assert comes_true(lambda: ssh(ready).stdout.strip() in ("running", "degraded"), 1200), (STATE / "console").read_text(errors="replace")[
+        -3000:
+    ]
     # ifupdown-pre only waits for udev, and its time limit is too short for a busy emulator.
     assert [line for line in sh("systemctl --failed --no-legend").splitlines() if "ifupdown-pre" not in line] == []
 
@@ -67,8 +125,12 @@ def _machine():
     (STATE / "file").write_bytes(CONTENT)
     (STATE / "inventory.yml").write_text(INVENTORY, encoding="utf-8")
     subprocess.run(["ip", "netns", "add", NETNS], check=True)
-    subprocess.run(["ip", "-n", NETNS, "-batch", "-"], text=True, check=True,
-                   input="link set lo up\ntuntap add wire mode tap\naddress add 198.18.0.1/24 dev wire\nlink set wire up\n")
+    subprocess.run(
+        ["ip", "-n", NETNS, "-batch", "-"],
+        text=True,
+        check=True,
+        input="link set lo up\ntuntap add wire mode tap\naddress add 198.18.0.1/24 dev wire\nlink set wire up\n",
+    )
     with ExitStack() as stack:
         for command in (MACHINE, RESOLVER, WEB_SERVER):
             process = stack.enter_context(subprocess.Popen(["nsenter", f"--net=/run/netns/{NETNS}", *command], stdin=subprocess.DEVNULL))

@@ -18,7 +18,9 @@ PING, INTERVAL = "ip netns exec c1 ping -n 10.10.1.12", 0.05
 
 
 def play(name: str, *options: str) -> None:
-    done = subprocess.run(["ansible-playbook", "-i", HERE / "upgrade", ROOT / "playbooks" / name, *options], capture_output=True, text=True, check=False)
+    done = subprocess.run(
+        ["ansible-playbook", "-i", HERE / "upgrade", ROOT / "playbooks" / name, *options], capture_output=True, text=True, check=False
+    )
     assert done.returncode == 0, done.stdout[-4000:] + done.stderr
 
 
@@ -59,7 +61,9 @@ def test_open_vswitch_restart_interrupts_traffic_for_at_most_one_second() -> Non
 
 def test_plain_package_upgrade_loses_packets() -> None:
     def upgrade() -> None:
-        command = f"DEBIAN_FRONTEND=noninteractive apt-get -qy -o DPkg::Options::=--force-confold --only-upgrade install {' '.join(PACKAGES)}"
+        command = (
+            f"DEBIAN_FRONTEND=noninteractive apt-get -qy -o DPkg::Options::=--force-confold --only-upgrade install {' '.join(PACKAGES)}"
+        )
         for host in reversed(HOSTS):
             done = run(host, command, 900)
             assert done.returncode == 0, done.stdout + done.stderr

@@ -21,13 +21,21 @@ from published import ASK, FORWARD, SERVE
 ROOT, FILES = HERE.parents[1], Path(os.environ["KERNEL_FILES"])
 STATE = Path(os.environ["KERNEL_STATE"])
 KERNEL_LAB = ROOT / "tests/tools/kernel-lab"
-NAMESPACES = [{"name": name, "host": host, "nics": [{"network": "net1", "netns": name, "configure_netns": True, "security_acls": acls}]}
-              for name, host, acls in (("client", "host1", []), ("c1", "host2", []), ("open", "host2", ["ssh"]), ("closed", "host2", ["closed"]))]
-MACHINE = {"name": "vm1", "host": "host1", "migrate_to": "host2",
-           "nics": [{"network": "net1", "type": "tap", "host_name": "tap-vm1", "hwaddr": "02:42:0e:00:00:21", "ipv4_address": ADDRESS}]}
+NAMESPACES = [
+    {"name": name, "host": host, "nics": [{"network": "net1", "netns": name, "configure_netns": True, "security_acls": acls}]}
+    for name, host, acls in (("client", "host1", []), ("c1", "host2", []), ("open", "host2", ["ssh"]), ("closed", "host2", ["closed"]))
+]
+MACHINE = {
+    "name": "vm1",
+    "host": "host1",
+    "migrate_to": "host2",
+    "nics": [{"network": "net1", "type": "tap", "host_name": "tap-vm1", "hwaddr": "02:42:0e:00:00:21", "ipv4_address": ADDRESS}],
+}
 # The host that crashes comes first, because OVN does not document a list whose first chassis lacks the port.
 LISTED = {"name": "vm1", "host": ["host2", "host1"], "nics": [{**MACHINE["nics"][0], "type": "link"}]}
-JUMP, GUEST_VARIABLES = map(yaml.safe_load, blocks((GUIDES / "guide_instances.rst").read_text().partition("Reach instances with Ansible")[2], "yaml"))
+JUMP, GUEST_VARIABLES = map(
+    yaml.safe_load, blocks((GUIDES / "guide_instances.rst").read_text().partition("Reach instances with Ansible")[2], "yaml")
+)
 
 
 def sh(host: str, command: str) -> str:
@@ -37,10 +45,19 @@ def sh(host: str, command: str) -> str:
 
 
 def play(name: str, *arguments: str, machine: dict | None = None, succeeds: bool = True) -> str:
-    variables = json.dumps({"ovn_instances": [machine or MACHINE, *NAMESPACES, *JUMP["ovn_instances"]], "ovn_network_forwards": [FORWARD],
-                            "ovn_network_acls": [*JUMP["ovn_network_acls"], {"name": "closed"}]})
-    done = subprocess.run(["ansible-playbook", "-i", HERE / "workloads", "-e", variables, ROOT / "playbooks" / name, *arguments],
-                          capture_output=True, text=True, check=False)
+    variables = json.dumps(
+        {
+            "ovn_instances": [machine or MACHINE, *NAMESPACES, *JUMP["ovn_instances"]],
+            "ovn_network_forwards": [FORWARD],
+            "ovn_network_acls": [*JUMP["ovn_network_acls"], {"name": "closed"}],
+        }
+    )
+    done = subprocess.run(
+        ["ansible-playbook", "-i", HERE / "workloads", "-e", variables, ROOT / "playbooks" / name, *arguments],
+        capture_output=True,
+        text=True,
+        check=False,
+    )
     assert (done.returncode == 0) == succeeds, done.stdout[-4000:] + done.stderr
     return done.stdout
 
@@ -69,16 +86,33 @@ def test_ansible_reaches_instances_as_in_the_manual(tmp_path: Path) -> None:
     sh("host2", "systemctl mask ssh.service ssh.socket && apt-get -qy install --no-install-recommends openssh-server && mkdir -p /run/sshd")
     for name in names:
         sh("host2", f"ip netns exec {name} /usr/sbin/sshd -o PidFile=none")
-    (tmp_path / "config").write_text(f"User root\nIdentityFile {FILES}/key\nStrictHostKeyChecking no\nUserKnownHostsFile /dev/null\n"
-                                     f"Host host1\nHostName {ADDRESSES['host1']}\n")
+    (tmp_path / "config").write_text(
+        f"User root\nIdentityFile {FILES}/key\nStrictHostKeyChecking no\nUserKnownHostsFile /dev/null\n"
+        f"Host host1\nHostName {ADDRESSES['host1']}\n"
+    )
     (tmp_path / "ssh").write_text(f'#!/bin/sh\nexec {shutil.which("ssh")} -F {tmp_path}/config "$@"\n')
     # c1 has no ACLs, and needs a jump namespace without any.
     hosts = {**dict.fromkeys(names), "c1": {name: value.replace("jump", "client") for name, value in GUEST_VARIABLES.items()}}
     (tmp_path / "hosts.yml").write_text(yaml.safe_dump({"all": {"hosts": hosts, "vars": GUEST_VARIABLES}}))
     (tmp_path / "ssh").chmod(0o755)
-    done = subprocess.run(["nsenter", f"--net=/run/netns/{os.environ['LAB_NAME']}-kernel", "ansible", "all", "-i", tmp_path / "hosts.yml",
-                           "--connection=ssh", "--timeout=60", "-a", "ip netns identify"],
-                          env={**os.environ, "PATH": f"{tmp_path}:{os.environ['PATH']}"}, capture_output=True, text=True, check=False)
+    done = subprocess.run(
+        [
+            "nsenter",
+            f"--net=/run/netns/{os.environ['LAB_NAME']}-kernel",
+            "ansible",
+            "all",
+            "-i",
+            tmp_path / "hosts.yml",
+            "--connection=ssh",
+            "--timeout=60",
+            "-a",
+            "ip netns identify",
+        ],
+        env={**os.environ, "PATH": f"{tmp_path}:{os.environ['PATH']}"},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
     assert dict(re.findall(r"(\w+) \| CHANGED.*\n(\w+)", done.stdout)) == {"c1": "c1", "open": "open"}, done.stdout + done.stderr
     assert "closed | UNREACHABLE" in done.stdout
     for name in names:
@@ -90,7 +124,9 @@ def test_libvirt_installation() -> None:
     for number in "12":
         guest.install(f"host{number}", f"kernel:{number}", FILES.name)
         for name in ("vmlinuz", "guest.cpio.gz"):
-            subprocess.run([KERNEL_LAB, "exec", number, "dd", f"of=/srv/{name}", "status=none"], input=(FILES / name).read_bytes(), check=True)
+            subprocess.run(
+                [KERNEL_LAB, "exec", number, "dd", f"of=/srv/{name}", "status=none"], input=(FILES / name).read_bytes(), check=True
+            )
 
 
 def test_live_migration() -> None:
@@ -116,6 +152,7 @@ def test_migration_in_both_directions_without_a_playbook() -> None:
 
 def test_first_host_shuts_down_without_disturbing_the_guest() -> None:
     """While the first chassis is not registered, OVN makes the second one the main chassis."""
+
     def restart() -> None:
         for action, is_main in (("stop", True), ("start", False)):
             sh("host2", f"systemctl {action} ovn-controller")

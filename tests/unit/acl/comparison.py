@@ -27,15 +27,24 @@ PORTS = (80, 81)
 BATCH = 40
 # The seconds to wait for a batch in each attempt. Only an expected packet that is missing makes a test wait.
 ATTEMPTS = (0.5, 3, 15)
-GROUP_MACS = {"224.0.0.251": "01:00:5e:00:00:fb", "239.1.1.1": "01:00:5e:01:01:01", "ff02::1": "33:33:00:00:00:01", "ff05::3": "33:33:00:00:00:03"}
+GROUP_MACS = {
+    "224.0.0.251": "01:00:5e:00:00:fb",
+    "239.1.1.1": "01:00:5e:01:01:01",
+    "ff02::1": "33:33:00:00:00:01",
+    "ff05::3": "33:33:00:00:00:03",
+}
 # One probe in this many also becomes a whole negative expectation, which takes dozens of traces.
 EXPECTATION_RATE = 10
 
 
 def own_addresses(nic: Resource, version: int) -> list[str]:
     """Return the assigned, link-local and shared addresses of a NIC, and one from each routed prefix."""
-    found = [nic[f"ipv{version}_address"], *([link_local(nic)] if nic["network"] else []), *nic.get("shared_addresses", ()),
-             *(str(ip_network(prefix)[5]) for prefix in nic.get(f"ipv{version}_routes", ()))]
+    found = [
+        nic[f"ipv{version}_address"],
+        *([link_local(nic)] if nic["network"] else []),
+        *nic.get("shared_addresses", ()),
+        *(str(ip_network(prefix)[5]) for prefix in nic.get(f"ipv{version}_routes", ())),
+    ]
     return [each for each in found if (":" in each) == (version == 6)]
 
 
@@ -45,7 +54,10 @@ def destinations(sender: Resource, receiver: Resource, version: int, protocol: s
     if sender["network"] != receiver["network"]:
         return [(each, ROUTED) for each in unicast if not each.startswith("fe80")]
     groups = [] if protocol == "tcp" else [*GROUP_MACS, "255.255.255.255", f"10.0.{sender['network'][1]}.255"]
-    return [*((each, way) for each in unicast for way in (DIRECT, ROUTED)), *((each, FLOODED) for each in groups if (":" in each) == (version == 6))]
+    return [
+        *((each, way) for each in unicast for way in (DIRECT, ROUTED)),
+        *((each, FLOODED) for each in groups if (":" in each) == (version == 6)),
+    ]
 
 
 def plain(model: Model, sender: Resource, receiver: Resource, version: int) -> Probe:
@@ -59,9 +71,20 @@ def snapshot(fabric: Fabric) -> Survey:
 
 
 def _segment(probe: Probe) -> Segment:
-    next_hops = {DIRECT: probe.receiver["hwaddr"], ROUTED: network(probe.sender["network"] or "a1")["bridge_hwaddr"],
-                 FLOODED: GROUP_MACS.get(probe.destination, "ff:ff:ff:ff:ff:ff")}
-    return Segment(probe.forged_mac or probe.sender["hwaddr"], next_hops[probe.way], probe.source, probe.destination, 0, probe.port, protocol=probe.protocol)
+    next_hops = {
+        DIRECT: probe.receiver["hwaddr"],
+        ROUTED: network(probe.sender["network"] or "a1")["bridge_hwaddr"],
+        FLOODED: GROUP_MACS.get(probe.destination, "ff:ff:ff:ff:ff:ff"),
+    }
+    return Segment(
+        probe.forged_mac or probe.sender["hwaddr"],
+        next_hops[probe.way],
+        probe.source,
+        probe.destination,
+        0,
+        probe.port,
+        protocol=probe.protocol,
+    )
 
 
 @dataclass
@@ -90,8 +113,14 @@ class Comparison:
         if probe.way == ROUTED:
             probe = replace(probe, receiver=self.holders.get((probe.receiver["network"], probe.destination), probe.receiver))
         ends = (probe.sender, probe.source), (probe.receiver, probe.destination)
-        has_reply = not probe.forged_mac and all(owns(nic, address) for nic, address in ends) and (probe.way == DIRECT or all(
-            self.holders.get((nic["network"], address), nic) is nic and not address.startswith("fe80") for nic, address in ends))
+        has_reply = (
+            not probe.forged_mac
+            and all(owns(nic, address) for nic, address in ends)
+            and (
+                probe.way == DIRECT
+                or all(self.holders.get((nic["network"], address), nic) is nic and not address.startswith("fe80") for nic, address in ends)
+            )
+        )
         verdict = self.model.verdict(probe)
         if verdict == "reject" and (probe.protocol != "tcp" or not has_reply or self.model.may_lose_reset(probe)):
             return Case(probe, {"reject", "drop"}, False)
@@ -105,14 +134,16 @@ class Comparison:
         survey = snapshot(self.fabric)
         traced = [*self._wrong_traces(cases, survey), *self._wrong_expectations(probes[::EXPECTATION_RATE], survey)]
         self.fabric.wait(lambda: False, 0.2)  # a packet that should have been dropped may still be under way
-        return [f"{each.probe}: packets {self._outcome(each)}, model {' or '.join(sorted(each.accepted))}" for each in self._unexpected(cases)] + traced
+        return [
+            f"{each.probe}: packets {self._outcome(each)}, model {' or '.join(sorted(each.accepted))}" for each in self._unexpected(cases)
+        ] + traced
 
     def _send(self, cases: list[Case]) -> None:
         """Send all requests and replies. Missing packets are retried, but a packet that should not have arrived stays on record."""
         for seconds in ATTEMPTS:
             for start in range(0, len(cases), BATCH):
-                self._exchange(cases[start:start + BATCH], seconds)
-            cases = self._unexpected(cases)[:BATCH * 5]
+                self._exchange(cases[start : start + BATCH], seconds)
+            cases = self._unexpected(cases)[: BATCH * 5]
 
     def _exchange(self, batch: list[Case], seconds: float) -> None:
         fabric = self.fabric
@@ -132,7 +163,9 @@ class Comparison:
 
     def _outcome(self, case: Case) -> str:
         probe = case.probe
-        requests, replies, resets = ({name for name, _frame in self.fabric.seen(case.number, flags)} for flags in (SYN, SYN | ACK, RST | ACK))
+        requests, replies, resets = (
+            {name for name, _frame in self.fabric.seen(case.number, flags)} for flags in (SYN, SYN | ACK, RST | ACK)
+        )
         audience = self.model.nics(probe.sender["network"]) if probe.way == FLOODED else [probe.receiver]
         if strays := requests - {nic["instance"] for nic in audience}:
             return f"delivered to {sorted(strays)}"
@@ -152,7 +185,9 @@ class Comparison:
     def _pair(self, probe: Probe, survey: Survey) -> Pair:
         usual = replace(plain(self.model, probe.sender, probe.receiver, probe.version), protocol=probe.protocol, port=probe.port)
         ports = {port.instance: port for port in survey.topology.ports.values()}
-        source, target = (Spot(ip_address(nic[f"ipv{probe.version}_address"]), ports.get(nic["instance"])) for nic in (probe.sender, probe.receiver))
+        source, target = (
+            Spot(ip_address(nic[f"ipv{probe.version}_address"]), ports.get(nic["instance"])) for nic in (probe.sender, probe.receiver)
+        )
         service = Service(probe.protocol, None if probe.protocol == "icmp" else probe.port)
         hop = _segment(probe).destination_mac if source.port else survey.topology.doors[0]
         path = Path("probe", ip_address(probe.destination), service, hop=hop, source=ip_address(probe.source))
@@ -161,15 +196,30 @@ class Comparison:
 
     def _wrong_expectations(self, probes: list[Probe], survey: Survey) -> Iterator[str]:
         """A negative expectation must pass exactly if the model blocks all packets from the sender's own addresses."""
+
         def names(end: Resource) -> list[str]:
             return [end["instance"]] if end["network"] else [end["ipv4_address"], end["ipv6_address"]]
 
-        findings = survey.evaluate([{"from": names(each.sender), "to": names(each.receiver), "protocol": each.protocol, "reachable": False,
-                                     "port": None if each.protocol == "icmp" else each.port} for each in probes])
+        findings = survey.evaluate(
+            [
+                {
+                    "from": names(each.sender),
+                    "to": names(each.receiver),
+                    "protocol": each.protocol,
+                    "reachable": False,
+                    "port": None if each.protocol == "icmp" else each.port,
+                }
+                for each in probes
+            ]
+        )
         for each, finding in zip(probes, findings):
-            variants = (replace(each, source=source, destination=destination, way=way, forged_mac="", client_port=client_port)
-                        for client_port in (0, *PORTS) for version in (4, 6) for source in own_addresses(each.sender, version)
-                        for destination, way in destinations(each.sender, each.receiver, version, each.protocol))
+            variants = (
+                replace(each, source=source, destination=destination, way=way, forged_mac="", client_port=client_port)
+                for client_port in (0, *PORTS)
+                for version in (4, 6)
+                for source in own_addresses(each.sender, version)
+                for destination, way in destinations(each.sender, each.receiver, version, each.protocol)
+            )
             leak = next((variant for variant in variants if self.model.verdict(variant) == "allow"), None)
             if finding.is_met == bool(leak):
                 yield f"{finding.expectation.text}: open paths {[verdict.via for verdict in finding.broken]}, model {leak}"

@@ -43,11 +43,15 @@ class Probe:
         return 6 if ":" in self.source else 4
 
     def reversed(self) -> Probe:
-        return replace(self, sender=self.receiver, receiver=self.sender, source=self.destination, destination=self.source, is_reply=not self.is_reply)
+        return replace(
+            self, sender=self.receiver, receiver=self.sender, source=self.destination, destination=self.source, is_reply=not self.is_reply
+        )
 
     def __str__(self) -> str:
-        return (f"{self.sender['instance']} ({self.source}{self.forged_mac and ', forged MAC'}) to {self.receiver['instance']} ({self.destination}), "
-                f"{self.way}, {self.protocol} {self.port}")
+        return (
+            f"{self.sender['instance']} ({self.source}{self.forged_mac and ', forged MAC'}) to {self.receiver['instance']} ({self.destination}), "
+            f"{self.way}, {self.protocol} {self.port}"
+        )
 
 
 class Check(NamedTuple):
@@ -64,7 +68,11 @@ class Check(NamedTuple):
 
 def prefixes(nic: Resource) -> list[str]:
     """Return the assigned addresses, shared addresses and routed prefixes of a NIC."""
-    return [nic["ipv4_address"], nic["ipv6_address"], *(each for option in ("shared_addresses", "ipv4_routes", "ipv6_routes") for each in nic.get(option, ()))]
+    return [
+        nic["ipv4_address"],
+        nic["ipv6_address"],
+        *(each for option in ("shared_addresses", "ipv4_routes", "ipv6_routes") for each in nic.get(option, ())),
+    ]
 
 
 def owns(nic: Resource, address: str) -> bool:
@@ -117,7 +125,11 @@ class Model:
         sender, receiver = probe.sender, probe.receiver
         if probe.way != ROUTED:
             return [Check(probe, sender["network"], sender, receiver)]
-        return [each for each in (Check(probe, sender["network"], sender, None), Check(probe, receiver["network"], None, receiver)) if each.network]
+        return [
+            each
+            for each in (Check(probe, sender["network"], sender, None), Check(probe, receiver["network"], None, receiver))
+            if each.network
+        ]
 
     def _is_routed(self, probe: Probe) -> bool:
         origin, network = probe.sender["network"], probe.receiver["network"]
@@ -146,7 +158,11 @@ class Model:
         if check.entry or not check.exit:
             return
         if self._is_inside(check.probe.source, check.network):
-            yield from (each for each in self._matching(check, check.exit, "egress", self._uniform_acls(check.network)) if each[0].startswith("allow"))
+            yield from (
+                each
+                for each in self._matching(check, check.exit, "egress", self._uniform_acls(check.network))
+                if each[0].startswith("allow")
+            )
         for nic in (each for each in self.config["network_nics"] if _within(check.probe.source, prefixes(each))):
             if nic["network"] == check.network:
                 yield from (each for each in self._matching(check, nic, "egress", self._acls(nic)) if each[0].startswith("allow"))
@@ -156,8 +172,10 @@ class Model:
     def _matching(self, check: Check, nic: Resource, direction: str, acls: set[str]) -> list[tuple[str, bool]]:
         return [
             (rule["action"], acl["flavor"] == "incus" and self._default(nic, direction) == "allow")
-            for acl in self.config["network_acls"] if acl["name"] in acls
-            for rule in acl.get(direction, ()) if _covers_service(rule, check.probe) and self._covers_ends(rule, check, nic["network"] != check.network)
+            for acl in self.config["network_acls"]
+            if acl["name"] in acls
+            for rule in acl.get(direction, ())
+            if _covers_service(rule, check.probe) and self._covers_ends(rule, check, nic["network"] != check.network)
         ]
 
     def _covers_ends(self, rule: Resource, check: Check, in_peer: bool) -> bool:
@@ -175,7 +193,11 @@ class Model:
         if subject.startswith("@"):
             return not nic and self._is_inside(address, subject.partition("/")[2])
         if self.named("network_acls", subject):
-            nics = [nic] if nic else [each for name in (network, *self._peers(network)) for each in self.nics(name) if _within(address, prefixes(each))]
+            nics = (
+                [nic]
+                if nic
+                else [each for name in (network, *self._peers(network)) for each in self.nics(name) if _within(address, prefixes(each))]
+            )
             return any(subject in self._acls(each) for each in nics)
         return _within(address, self.named("network_address_sets", subject[1:])["addresses"] if subject.startswith("$") else [subject])
 
@@ -191,8 +213,11 @@ class Model:
     def _uniform_acls(self, network: str) -> set[str]:
         """Return the network's own ACLs whose egress rules have the same precedence for all of its NICs."""
         is_mixed = len({self._default(nic, "egress") == "allow" for nic in self.nics(network)}) > 1
-        return {name for name in self.named("networks", network).get("security_acls", ())
-                if not (is_mixed and self.named("network_acls", name)["flavor"] == "incus")}
+        return {
+            name
+            for name in self.named("networks", network).get("security_acls", ())
+            if not (is_mixed and self.named("network_acls", name)["flavor"] == "incus")
+        }
 
     def _option(self, nic: Resource, option: str) -> Any:
         return nic.get(option, self.named("networks", nic["network"]).get(option))

@@ -22,9 +22,15 @@ A2_ONLY = "peer"
 ADDRESSES = ("10.0.1.10", "10.0.2.0/24", "fd42:10:1::/64", "fe80::/10", "224.0.0.0/4", "$some")
 ACTIONS = ("allow", "allow", "allow", "reject", "drop")
 SERVICES: list[Resource] = [
-    *({"protocol": protocol, option: [str(port)]} for protocol in ("tcp", "udp") for option in ("destination_port", "source_port") for port in PORTS),
+    *(
+        {"protocol": protocol, option: [str(port)]}
+        for protocol in ("tcp", "udp")
+        for option in ("destination_port", "source_port")
+        for port in PORTS
+    ),
     *({"protocol": protocol} for protocol in ("tcp", "udp", "icmp4", "icmp6")),
-    {"protocol": "icmp4", "icmp_type": 8}, {"protocol": "icmp6", "icmp_type": 129},
+    {"protocol": "icmp4", "icmp_type": 8},
+    {"protocol": "icmp6", "icmp_type": 129},
 ]
 
 
@@ -45,12 +51,14 @@ class RandomSite:
     def change(self) -> dict:
         """Create, change or delete one resource in `config`, and return the arguments of the task that does the same."""
         choice = self.random.choice
-        kind, key, resource, deletion_rate = choice([
-            ("network_acls", "name", self._acl(choice(ACLS)), 0),
-            ("networks", "name", self._network(choice(NETWORKS)), 0),
-            ("network_peers", "network", dict(zip(("network", "target_network"), choice(PEERINGS))), 0.6),
-            *2 * [("network_nics", "instance", self._nic(choice(NETWORKS), choice(HOSTS)), 0.3)],
-        ])
+        kind, key, resource, deletion_rate = choice(
+            [
+                ("network_acls", "name", self._acl(choice(ACLS)), 0),
+                ("networks", "name", self._network(choice(NETWORKS)), 0),
+                ("network_peers", "network", dict(zip(("network", "target_network"), choice(PEERINGS))), 0.6),
+                *2 * [("network_nics", "instance", self._nic(choice(NETWORKS), choice(HOSTS)), 0.3)],
+            ]
+        )
         self.config[kind] = [each for each in self.config[kind] if each[key] != resource[key]]
         if self.random.random() < deletion_rate:
             return {kind: [resource], "state": "absent"}
@@ -66,13 +74,18 @@ class RandomSite:
             return replace(plain(model, sender, receiver, version), protocol=protocol, port=port)
         near = choice(model.nics(sender["network"] or receiver["network"]))
         unused = f"{near[f'ipv{version}_address'][:-2]}99"
-        forged = [unused, {4: "198.19.0.9", 6: "fd42:19::9"}[version],
-                  *(choice(own_addresses(each, version)) for each in (near, near, choice(self.config["network_nics"])))]
+        forged = [
+            unused,
+            {4: "198.19.0.9", 6: "fd42:19::9"}[version],
+            *(choice(own_addresses(each, version)) for each in (near, near, choice(self.config["network_nics"]))),
+        ]
         targets = destinations(sender, receiver, version, protocol)
         if sender["network"] == receiver["network"]:
             targets.append((f"{unused[:-1]}8", DIRECT))
         destination, way = choice(targets)
-        source = choice([each for each in (forged if self.random.random() < 0.4 else own_addresses(sender, version)) if each != destination])
+        source = choice(
+            [each for each in (forged if self.random.random() < 0.4 else own_addresses(sender, version)) if each != destination]
+        )
         forged_mac = choice((near["hwaddr"], "02:00:00:00:00:99")) if sender["network"] and self.random.random() < 0.1 else ""
         return Probe(sender, receiver, source, destination, way, protocol, port, "" if forged_mac == sender["hwaddr"] else forged_mac)
 
@@ -98,15 +111,21 @@ class RandomSite:
         return nic(name, host, **options)
 
     def _security(self, network_name: str, rate: float) -> Resource:
-        options = {"port_security": self.random.random() < 0.6,
-                   **{f"security_acls_default_{side}_action": self.random.choice(ACTIONS) for side in ("ingress", "egress")}}
+        options = {
+            "port_security": self.random.random() < 0.6,
+            **{f"security_acls_default_{side}_action": self.random.choice(ACTIONS) for side in ("ingress", "egress")},
+        }
         acls = [name for name in ((*ACLS, A2_ONLY) if network_name == "a2" else ACLS) if self.random.random() < rate]
         return {"security_acls": acls, **{option: value for option, value in options.items() if self.random.random() < 0.4}}
 
     def _acl(self, name: str) -> Resource:
         selectors = ["@a2/a1"] if name == A2_ONLY else [*ACLS, "@internal", "@external"]
-        return {"name": name, "flavor": self.random.choice(self.flavors),
-                "ingress": self._rules("source", "destination", selectors), "egress": self._rules("destination", "source", selectors)}
+        return {
+            "name": name,
+            "flavor": self.random.choice(self.flavors),
+            "ingress": self._rules("source", "destination", selectors),
+            "egress": self._rules("destination", "source", selectors),
+        }
 
     def _rules(self, remote: str, own: str, selectors: list[str]) -> list[Resource]:
         choice, rules = self.random.choice, {}

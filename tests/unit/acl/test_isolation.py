@@ -33,8 +33,11 @@ RECORDING = json.loads(Path(__file__).with_name("written_by_1ff2070.json").read_
 
 @pytest.mark.parametrize("seed", seeds(rounds(1, 6)))
 @pytest.mark.parametrize("flavors", [("lxd",), ("incus",), pytest.param(("lxd", "incus"), marks=pytest.mark.long)], ids="+".join)
-@pytest.mark.parametrize(("bucket_size", "shared"), [(splitting.LONGEST_LIST, False), (1, False), pytest.param(1, True, marks=pytest.mark.long)],
-                         ids=["whole", "split", "shared"])
+@pytest.mark.parametrize(
+    ("bucket_size", "shared"),
+    [(splitting.LONGEST_LIST, False), (1, False), pytest.param(1, True, marks=pytest.mark.long)],
+    ids=["whole", "split", "shared"],
+)
 def test_random_sites_follow_the_model_after_single_resource_tasks(site, fabric, monkeypatch, flavors, seed, bucket_size, shared):
     monkeypatch.setattr(splitting, "LONGEST_LIST", bucket_size)
     monkeypatch.setattr(splitting, "BUCKET_SIZE", bucket_size)
@@ -58,8 +61,13 @@ def test_acls_of_other_nics_do_not_change_a_verdict(site, fabric, flavor):
     closed, shared, unprotected = nic("a2", 11, "closed"), nic("a2", 13, "out", "in"), nic("a2", 15)
     peer_database, peer_only = nic("a2", 17, "from-out"), nic("a2", 19, "from-a1")
     twin_of_bare = nic("b1", 12, "out")
-    rules = {"out": {"egress": [ALLOW]}, "in": {}, "closed": {}, "from-out": {"ingress": [{**ALLOW, "source": ["out"]}]},
-             "from-a1": {"ingress": [{**ALLOW, "source": ["@a2/a1"]}]}}
+    rules = {
+        "out": {"egress": [ALLOW]},
+        "in": {},
+        "closed": {},
+        "from-out": {"ingress": [{**ALLOW, "source": ["out"]}]},
+        "from-a1": {"ingress": [{**ALLOW, "source": ["@a2/a1"]}]},
+    }
     config = {
         "uplinks": [WAN],
         "networks": [network("a1", **uplinked(nat=False)), network("a2"), network("b1")],
@@ -68,15 +76,25 @@ def test_acls_of_other_nics_do_not_change_a_verdict(site, fabric, flavor):
         "network_nics": [client, lenient, bare, database, neighbor, closed, shared, unprotected, peer_database, peer_only, twin_of_bare],
     }
     expected = [
-        (client, neighbor, "allow"), (client, shared, "allow"), (client, closed, "reject"), (lenient, unprotected, "allow"),
-        (client, peer_database, "allow"), (bare, peer_database, "reject"), (bare, database, "reject"), (bare, neighbor, "reject"),
-        (bare, peer_only, "allow"), (unprotected, peer_only, "reject"),
+        (client, neighbor, "allow"),
+        (client, shared, "allow"),
+        (client, closed, "reject"),
+        (lenient, unprotected, "allow"),
+        (client, peer_database, "allow"),
+        (bare, peer_database, "reject"),
+        (bare, database, "reject"),
+        (bare, neighbor, "reject"),
+        (bare, peer_only, "allow"),
+        (unprotected, peer_only, "reject"),
     ]
     site.document(**config)
     model = Model(config)
     probes = [(plain(model, one, two, version), verdict) for one, two, verdict in expected for version in (4, 6)]
-    probes += [(replace(plain(model, OUTSIDE_HOST, target, version), source=client[f"ipv{version}_address"]), "drop")
-               for target in (neighbor, database) for version in (4, 6)]
+    probes += [
+        (replace(plain(model, OUTSIDE_HOST, target, version), source=client[f"ipv{version}_address"]), "drop")
+        for target in (neighbor, database)
+        for version in (4, 6)
+    ]
     assert [str(probe) for probe, verdict in probes if model.verdict(probe) != verdict] == []
     assert Comparison(fabric, model).disagreements([probe for probe, _verdict in probes]) == []
 
@@ -86,13 +104,27 @@ def test_reachability_agrees_with_hairpin_packets(site: Site, fabric: Fabric) ->
     dropped = {10: "@internal", 11: "@external", 12: "10.0.1.0/24", 13: "198.18.1.0/24", 14: "acl14"}
     nics = {host: nic("a1", host, f"acl{host}", port_security=host > 11) for host in dropped}
     site.document(
-        uplinks=[WAN], networks=[network("a1", **uplinked(nat=True))], network_nics=list(nics.values()),
-        network_acls=[{"name": f"acl{host}", "ingress": [ALLOW, {"action": "drop", "source": [source]}]} for host, source in dropped.items()],
-        network_forwards=[{"network": "a1", "listen_address": f"198.18.1.2{host}",
-                           "ports": [{"protocol": "tcp", "listen_port": "80", "target_address": f"10.0.1.{host}"}]} for host in nics])
+        uplinks=[WAN],
+        networks=[network("a1", **uplinked(nat=True))],
+        network_nics=list(nics.values()),
+        network_acls=[
+            {"name": f"acl{host}", "ingress": [ALLOW, {"action": "drop", "source": [source]}]} for host, source in dropped.items()
+        ],
+        network_forwards=[
+            {
+                "network": "a1",
+                "listen_address": f"198.18.1.2{host}",
+                "ports": [{"protocol": "tcp", "listen_port": "80", "target_address": f"10.0.1.{host}"}],
+            }
+            for host in nics
+        ],
+    )
     fabric.attach(list(nics.values()))
     numbers = [fabric.connect(each["instance"], syn(each, each, 4, 80, f"198.18.1.2{host}")) for host, each in nics.items()]
-    traced = [each.is_met for each in snapshot(fabric).evaluate([{"from": [f"a1h{host}"], "to": [f"198.18.1.2{host}"], "port": 80} for host in nics])]
+    traced = [
+        each.is_met
+        for each in snapshot(fabric).evaluate([{"from": [f"a1h{host}"], "to": [f"198.18.1.2{host}"], "port": 80} for host in nics])
+    ]
     assert traced[2:4] == [True, False]
     assert fabric.wait(lambda: [bool(fabric.seen(number, SYN)) for number in numbers] == traced), traced
 
@@ -111,8 +143,10 @@ def test_next_run_corrects_rows_of_the_previous_release(site, fabric):
     number = fabric.connect(client["instance"], syn(client, server, 4, 80))
     assert fabric.wait(lambda: fabric.seen(number, SYN)) and model.verdict(plain(model, client, server, 4)) == "reject"
     assert site.document(**config)["changed"]
-    probes = [replace(plain(model, *ends, version), port=port)
-              for ends, version, port in product(permutations([*model.nics("a1"), *model.nics("a2")], 2), (4, 6), PORTS)]
+    probes = [
+        replace(plain(model, *ends, version), port=port)
+        for ends, version, port in product(permutations([*model.nics("a1"), *model.nics("a2")], 2), (4, 6), PORTS)
+    ]
     assert Comparison(fabric, model).disagreements(probes) == []
     assert not site.document(**config)["changed"]
 

@@ -38,8 +38,23 @@ vrrp_instance vip{number} {{
 @pytest.fixture
 def programs(tmp_path: Path) -> str:
     """Unpack keepalived and BusyBox without installing a service, and return the prefix for their commands."""
-    subprocess.run(["apt-get", "install", "-qqy", "--download-only", "--reinstall", "--no-install-recommends", "-o", "Debug::NoLocking=1",
-                    "-o", f"Dir::Cache::archives={tmp_path}", "keepalived", "busybox"], check=True)
+    subprocess.run(
+        [
+            "apt-get",
+            "install",
+            "-qqy",
+            "--download-only",
+            "--reinstall",
+            "--no-install-recommends",
+            "-o",
+            "Debug::NoLocking=1",
+            "-o",
+            f"Dir::Cache::archives={tmp_path}",
+            "keepalived",
+            "busybox",
+        ],
+        check=True,
+    )
     for package in tmp_path.glob("*.deb"):
         subprocess.run(["dpkg-deb", "--extract", package, tmp_path], check=True)
     libraries = ":".join(f"{tmp_path}/{directory}/{sysconfig.get_config_var('MULTIARCH')}" for directory in ("lib", "usr/lib"))
@@ -54,15 +69,25 @@ def wait_for_output(guest: Guest, command: str, expected: str) -> None:
 
 
 def test_keepalived_fails_over_between_two_chassis(site: Site, fabric: Fabric, programs: str, tmp_path: Path) -> None:
-    nics = [*(nic("a1", host, "lb", ipv6_address=None, shared_addresses=list(FORWARDS)) for host in (10, 11)), nic("a1", 12, "client", ipv6_address=None)]
+    nics = [
+        *(nic("a1", host, "lb", ipv6_address=None, shared_addresses=list(FORWARDS)) for host in (10, 11)),
+        nic("a1", 12, "client", ipv6_address=None),
+    ]
     site.document(
-        uplinks=[WAN], networks=[network("a1", **uplinked(nat=True), ipv6_dhcp_stateful=False, port_security=True)], network_nics=nics,
-        network_acls=[{"name": "lb", "ingress": [{**ALLOW, "source": ["lb", "@external"]}]}, {"name": "client", "egress": [{**ALLOW, "destination": ["lb"]}]}],
-        network_forwards=[{"network": "a1", "listen_address": listen, "target_address": target} for target, listen in FORWARDS.items()])
+        uplinks=[WAN],
+        networks=[network("a1", **uplinked(nat=True), ipv6_dhcp_stateful=False, port_security=True)],
+        network_nics=nics,
+        network_acls=[
+            {"name": "lb", "ingress": [{**ALLOW, "source": ["lb", "@external"]}]},
+            {"name": "client", "egress": [{**ALLOW, "destination": ["lb"]}]},
+        ],
+        network_forwards=[{"network": "a1", "listen_address": listen, "target_address": target} for target, listen in FORWARDS.items()],
+    )
     fabric.attach(nics)
     with ExitStack() as stack:
-        first, second, client, outside = guests = [Guest(fabric.chassis_of(each["instance"]), each["instance"], each["hwaddr"], stack)
-                                                   for each in (*nics, OUTSIDE_HOST)]
+        first, second, client, outside = guests = [
+            Guest(fabric.chassis_of(each["instance"]), each["instance"], each["hwaddr"], stack) for each in (*nics, OUTSIDE_HOST)
+        ]
         outside.run("ip address add 198.18.1.1/24 dev eth0; ip address add fd42:18:1::1/64 dev eth0 nodad")
         for guest, each in zip(guests, nics):
             assert f"lease of {each['ipv4_address']}" in guest.run(f"{programs} busybox udhcpc -fnq -s /bin/true 2>&1")
@@ -70,8 +95,12 @@ def test_keepalived_fails_over_between_two_chassis(site: Site, fabric: Fabric, p
             wait_for_output(guest, "ip -6 address show -tentative", "fd42:10:1:")
         for guest, name, priority in ((first, "first", 200), (second, "second", 100)):
             config = tmp_path / name
-            config.write_text("".join(VRRP.format(number=number, priority=priority, address=address) for number, address in enumerate(FORWARDS, 1)))
-            guest.start(f"{programs} keepalived --dont-fork --vrrp --log-console --no-syslog -f {config} -p {config}.pid -r {config}.vrrp.pid")
+            config.write_text(
+                "".join(VRRP.format(number=number, priority=priority, address=address) for number, address in enumerate(FORWARDS, 1))
+            )
+            guest.start(
+                f"{programs} keepalived --dont-fork --vrrp --log-console --no-syslog -f {config} -p {config}.pid -r {config}.vrrp.pid"
+            )
             guest.start(f"{programs} busybox nc -ll -p 80 -e echo {name}")
 
         def wait_for_holder(name: str) -> None:

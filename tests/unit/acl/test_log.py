@@ -22,13 +22,18 @@ from ...support.frames import SYN, Segment
 from ..document.conftest import Site
 from .conftest import UPLINK, network, nic
 
-WEB = {"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": port, "state": "logged"} for port in ("80", "443")]}
+WEB = {
+    "name": "web",
+    "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": port, "state": "logged"} for port in ("80", "443")],
+}
 FILTERS = {"acls": [], "instances": [], "since": "", "until": "", "limit": 1000}
 
 
 def line(second: int) -> str:
-    return (f'2020-01-01T00:00:{second:02}.000Z|00007|acl_log(ovn_pinctrl0)|INFO|name="a\\"b", verdict=drop, severity=info, direction=to-lport: '
-            f"udp6,vlan_tci=0x0000,dl_src=02:00:00:00:00:01,dl_dst=02:00:00:00:00:02,ipv6_src=fd42::1,ipv6_dst=fd42::2,tp_src=9,tp_dst={second}\n")
+    return (
+        f'2020-01-01T00:00:{second:02}.000Z|00007|acl_log(ovn_pinctrl0)|INFO|name="a\\"b", verdict=drop, severity=info, direction=to-lport: '
+        f"udp6,vlan_tci=0x0000,dl_src=02:00:00:00:00:01,dl_dst=02:00:00:00:00:02,ipv6_src=fd42::1,ipv6_dst=fd42::2,tp_src=9,tp_dst={second}\n"
+    )
 
 
 def read(path: Path, **options) -> dict:
@@ -39,11 +44,21 @@ def test_packets_are_logged_with_names_and_a_rate_limit(northbound, fabric, shor
     site = Site(northbound)
     # net3 reuses the subnet of net2, so only the peering tells which instance has 10.10.2.11.
     networks = [network(security_acls_default_ingress_logged=True), network("net2", 2), network("net3", 2)]
-    nics = [nic("c1", 11, requested_chassis="hv0", security_acls=["web"], security_acls_default_egress_action="allow"),
-            nic("www", 12, requested_chassis="hv1", security_acls=["web"]),
-            nic("peer", 11, "net2", requested_chassis="hv1"), nic("twin", 11, "net3", ipv4_address="10.10.2.11", requested_chassis="hv0")]
-    site.apply({"uplinks": [UPLINK], "networks": networks, "network_acls": [{**WEB, "log_rate_limit": 5}], "network_nics": nics,
-                "network_peers": [{"network": "net1", "target_network": "net2"}]})
+    nics = [
+        nic("c1", 11, requested_chassis="hv0", security_acls=["web"], security_acls_default_egress_action="allow"),
+        nic("www", 12, requested_chassis="hv1", security_acls=["web"]),
+        nic("peer", 11, "net2", requested_chassis="hv1"),
+        nic("twin", 11, "net3", ipv4_address="10.10.2.11", requested_chassis="hv0"),
+    ]
+    site.apply(
+        {
+            "uplinks": [UPLINK],
+            "networks": networks,
+            "network_acls": [{**WEB, "log_rate_limit": 5}],
+            "network_nics": nics,
+            "network_peers": [{"network": "net1", "target_network": "net2"}],
+        }
+    )
     fabric.attach(nics)
     site.apply({"network_acls": [{**WEB, "name": "front", "renamed_from": "web", "log_rate_limit": 5}]})
     info = site.info()
@@ -52,8 +67,10 @@ def test_packets_are_logged_with_names_and_a_rate_limit(northbound, fabric, shor
     def entries(**filters) -> list[tuple]:
         options = acl_log_query(info, {**FILTERS, **filters})["options"]
         results = {host: read(short_path / host / "controller.log", **options) for host in ("hv0", "hv1")}
-        return [tuple(each[key] for key in ("host", "acl", "direction", "rule", "verdict", "source_instance", "destination_instance"))
-                for each in acl_log_report(info, results, 1000)["json"]["entries"]]
+        return [
+            tuple(each[key] for key in ("host", "acl", "direction", "rule", "verdict", "source_instance", "destination_instance"))
+            for each in acl_log_report(info, results, 1000)["json"]["entries"]
+        ]
 
     allowed, rejected = ("hv1", "front", "ingress", 0, "allow", "c1", "www"), ("hv0", None, "ingress", None, "reject", "peer", "c1")
     syn = Segment(macs["c1"], macs["www"], "10.10.1.11", "10.10.1.12", 0, 80)
@@ -62,7 +79,12 @@ def test_packets_are_logged_with_names_and_a_rate_limit(northbound, fabric, shor
     fabric.connect("peer", Segment(macs["peer"], macs["net2"], "10.10.2.11", "10.10.1.11", 0, 22))
     fabric.wait(lambda: len(entries()) == 2)
     assert entries() == entries(since="1h") == [allowed, rejected]
-    assert (entries(acls=["front"]), entries(instances=["peer"]), entries(instances=["twin"]), entries(until="1h")) == ([allowed], [rejected], [], [])
+    assert (entries(acls=["front"]), entries(instances=["peer"]), entries(instances=["twin"]), entries(until="1h")) == (
+        [allowed],
+        [rejected],
+        [],
+        [],
+    )
 
     started = time.monotonic()
     burst = [fabric.connect("c1", syn) for dummy in range(80)]
@@ -74,8 +96,12 @@ def test_packets_are_logged_with_names_and_a_rate_limit(northbound, fabric, shor
 @pytest.mark.once
 def test_rate_limits_can_be_changed_and_removed(site, four_steps):
     def document(rate: int | None, **acl) -> dict:
-        return {"networks": [network(security_acls=["web"], security_acls_default_egress_logged=True, security_acls_default_log_rate_limit=rate)],
-                "network_acls": [{**WEB, "egress": WEB["ingress"], "log_rate_limit": rate, **acl}]}
+        return {
+            "networks": [
+                network(security_acls=["web"], security_acls_default_egress_logged=True, security_acls_default_log_rate_limit=rate)
+            ],
+            "network_acls": [{**WEB, "egress": WEB["ingress"], "log_rate_limit": rate, **acl}],
+        }
 
     site.document(**document(None), network_nics=[nic("c1", 11)])
     for rate, acl in ((10, {}), (20, {}), (20, {"base_name": "other"}), (None, {}), (5, {})):
@@ -84,7 +110,10 @@ def test_rate_limits_can_be_changed_and_removed(site, four_steps):
         assert {rule["meter"] for rule in site.rows("ACL") if rule["log"]} == ({meter["name"] for meter in site.rows("Meter")} or {None})
     with pytest.raises(InvalidInput) as error:
         site.document(**document(0))
-    assert {fault.path for fault in error.value.faults} == {"networks[0].security_acls_default_log_rate_limit", "network_acls[0].log_rate_limit"}
+    assert {fault.path for fault in error.value.faults} == {
+        "networks[0].security_acls_default_log_rate_limit",
+        "network_acls[0].log_rate_limit",
+    }
     site.document(purge=True, allow_empty=True)
     assert not site.rows("Meter")
 
@@ -92,7 +121,9 @@ def test_rate_limits_can_be_changed_and_removed(site, four_steps):
 def test_rotated_and_damaged_logs(tmp_path):
     log = tmp_path / "ovn.log"
     log.write_bytes(b"\xff\0 other message\n" + (line(4) + line(5) + line(6)[:-2]).encode())
-    for age, (suffix, data) in enumerate((("1", line(3).encode()), ("2.gz", gzip.compress((line(1) + line(2)).encode())), ("3.gz", b"corrupt"))):
+    for age, (suffix, data) in enumerate(
+        (("1", line(3).encode()), ("2.gz", gzip.compress((line(1) + line(2)).encode())), ("3.gz", b"corrupt"))
+    ):
         (tmp_path / f"ovn.log.{suffix}").write_bytes(data)
         os.utime(tmp_path / f"ovn.log.{suffix}", (0, time.time() - age - 1))
     for options, ports, truncated in (
@@ -122,19 +153,40 @@ def test_memory_does_not_grow_with_the_log(tmp_path):
         tracemalloc.stop()
 
 
-@pytest.mark.parametrize("filters", [{"since": "yesterday"}, {"until": "99999999999d"}, {"since": "1m", "until": "1h"}, {"limit": 0},
-                                     {"acls": ["nope"]}, {"instances": ["nope"]}])
+@pytest.mark.parametrize(
+    "filters",
+    [
+        {"since": "yesterday"},
+        {"until": "99999999999d"},
+        {"since": "1m", "until": "1h"},
+        {"limit": 0},
+        {"acls": ["nope"]},
+        {"instances": ["nope"]},
+    ],
+)
 def test_invalid_filters_are_rejected(filters):
     assert f"ovn_acl_log_{next(iter(filters))}:" in acl_log_query({"document": {}}, {**FILTERS, **filters})["error"]
 
 
-@pytest.mark.parametrize("before", [
-    "", "\0" * 4000, line(1)[:150], line(1)[:10],
-], ids=["nothing", "nul", "cut entry", "cut time"])
-@pytest.mark.parametrize("start", [
-    "2020-01-01T00:00:02.000Z", "2020-01-01T01:00:02.000123+01:00 host1 ovn-controller[7]: ovs",
-    time.strftime("%b %e %T host1 ovn-controller[7]: ovs", time.localtime(1577836802)),
-], ids=["native", "rfc3339", "traditional"])
+@pytest.mark.parametrize(
+    "before",
+    [
+        "",
+        "\0" * 4000,
+        line(1)[:150],
+        line(1)[:10],
+    ],
+    ids=["nothing", "nul", "cut entry", "cut time"],
+)
+@pytest.mark.parametrize(
+    "start",
+    [
+        "2020-01-01T00:00:02.000Z",
+        "2020-01-01T01:00:02.000123+01:00 host1 ovn-controller[7]: ovs",
+        time.strftime("%b %e %T host1 ovn-controller[7]: ovs", time.localtime(1577836802)),
+    ],
+    ids=["native", "rfc3339", "traditional"],
+)
 def test_log_formats_and_damaged_lines(tmp_path, before, start):
     log = tmp_path / "log"
     log.write_text(f"{before}{start}|{line(2).partition('|')[2]}")

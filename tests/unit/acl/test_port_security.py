@@ -31,20 +31,44 @@ def advertisement(sender: dict, lifetime: int) -> bytes:
 @pytest.mark.each_release
 def test_a_secured_nic_can_use_only_its_own_addresses(site: Site, fabric: Fabric) -> None:
     options = {"ipv4_routes": ["10.77.0.0/24"], "shared_addresses": [VIP]}
-    secured, exempt, receiver, peer = nics = [nic("a1", 10, "lb"), nic("a1", 12, port_security=False), nic("a1", 11), nic("a2", 11, "from-lb")]
-    site.document(networks=[network("a1", port_security=True), network("a2")], network_peers=[{"network": "a1", "target_network": "a2"}],
-                  network_acls=[{"name": "lb", "egress": [ALLOW]}, {"name": "from-lb", "ingress": [{**ALLOW, "source": ["lb"]}]}], network_nics=nics)
+    secured, exempt, receiver, peer = nics = [
+        nic("a1", 10, "lb"),
+        nic("a1", 12, port_security=False),
+        nic("a1", 11),
+        nic("a2", 11, "from-lb"),
+    ]
+    site.document(
+        networks=[network("a1", port_security=True), network("a2")],
+        network_peers=[{"network": "a1", "target_network": "a2"}],
+        network_acls=[{"name": "lb", "egress": [ALLOW]}, {"name": "from-lb", "ingress": [{**ALLOW, "source": ["lb"]}]}],
+        network_nics=nics,
+    )
     site.document(network_nics=[{**secured, **options}])
     fabric.attach(nics)
     local = {"source": link_local(secured), "destination": link_local(receiver)}
     own = [{}, {"source": VIP}, {"source": "10.77.0.5"}]
-    forged = [{"source": exempt["ipv4_address"]}, {"source": "10.0.1.99"}, {"source_mac": "02:00:00:00:00:99"}, {**local, "source": "fe80::99"},
-              {**local, "source": "fd42:10:1::99"}, {**BROADCAST, "port": 68}, {"port": 68}, {**local, "port": 546}]
-    assert misdelivered(fabric, [
-        *(probe(secured, receiver, True, **fields) for fields in (*own, local, BROADCAST)),
-        *(probe(secured, peer, True, **fields) for fields in own), probe(exempt, peer, False),
-        *(probe(sender, receiver, sender is exempt, **fields) for sender in (secured, exempt) for fields in forged),
-    ]) == []
+    forged = [
+        {"source": exempt["ipv4_address"]},
+        {"source": "10.0.1.99"},
+        {"source_mac": "02:00:00:00:00:99"},
+        {**local, "source": "fe80::99"},
+        {**local, "source": "fd42:10:1::99"},
+        {**BROADCAST, "port": 68},
+        {"port": 68},
+        {**local, "port": 546},
+    ]
+    assert (
+        misdelivered(
+            fabric,
+            [
+                *(probe(secured, receiver, True, **fields) for fields in (*own, local, BROADCAST)),
+                *(probe(secured, peer, True, **fields) for fields in own),
+                probe(exempt, peer, False),
+                *(probe(sender, receiver, sender is exempt, **fields) for sender in (secured, exempt) for fields in forged),
+            ],
+        )
+        == []
+    )
 
     capture = fabric.chassis_of(receiver["instance"]).folder / f"{receiver['instance']}.pcap"
     for lifetime in range(8):
@@ -91,18 +115,27 @@ def test_a_shared_address_is_reserved(site: Site) -> None:
     site.document(network_nics=[{"network": "a1", "instance": "auto"}])
     (addresses,) = next(row["addresses"] for row in site.rows("Logical_Switch_Port") if "auto" in row["name"])
     assert addresses.split()[1] == "10.0.1.3"
-    for kind, option, resource in (("network_nics", "ipv4_address", nic("a1", 11)), ("network_forwards", "listen_address", {"network": "a1"})):
+    for kind, option, resource in (
+        ("network_nics", "ipv4_address", nic("a1", 11)),
+        ("network_forwards", "listen_address", {"network": "a1"}),
+    ):
         with pytest.raises(InvalidInput) as error:
             site.document(**{kind: [{**resource, option: VIP}]})
         assert [fault.path for fault in error.value.faults] == [f"{kind}[0].{option}"]
 
 
-@pytest.mark.parametrize(("of_network", "of_nic", "path"), [
-    *(({}, {"shared_addresses": [text]}, "shared_addresses[0]") for text in ("10.0.1.1", "10.0.1.10", "10.0.1.255", "10.0.2.5", "10.0.1.5/24")),
-    ({"ipv4_l3only": True}, {"shared_addresses": [VIP]}, "shared_addresses[0]"),
-    ({"port_security": True}, {"security_promiscuous": True}, "port_security"),
-    ({"ipv4_dhcp": False}, {"port_security": True, "ipv4_address": None, "ipv6_address": None}, "port_security"),
-])
+@pytest.mark.parametrize(
+    ("of_network", "of_nic", "path"),
+    [
+        *(
+            ({}, {"shared_addresses": [text]}, "shared_addresses[0]")
+            for text in ("10.0.1.1", "10.0.1.10", "10.0.1.255", "10.0.2.5", "10.0.1.5/24")
+        ),
+        ({"ipv4_l3only": True}, {"shared_addresses": [VIP]}, "shared_addresses[0]"),
+        ({"port_security": True}, {"security_promiscuous": True}, "port_security"),
+        ({"ipv4_dhcp": False}, {"port_security": True, "ipv4_address": None, "ipv6_address": None}, "port_security"),
+    ],
+)
 def test_unusable_options_are_rejected(site: Site, of_network: dict, of_nic: dict, path: str) -> None:
     with pytest.raises(InvalidInput) as error:
         site.document(networks=[network("a1", **of_network)], network_nics=[nic("a1", 10, **of_nic)])

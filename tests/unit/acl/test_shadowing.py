@@ -18,21 +18,24 @@ def hidden(*acls: dict, **resources: list[dict]) -> list[str]:
     return [each.split()[1] for each in compiled({"uplinks": [UPLINK], "network_acls": list(acls), **resources}).document.notices]
 
 
-@pytest.mark.parametrize(("weak", "strong", "is_hidden"), [
-    (WEB, {**DROP, "state": "logged"}, True),
-    (WEB, {**DROP, "state": "disabled"}, False),
-    (WEB, ALLOW, False),
-    ({**WEB, "action": "reject"}, DROP, True),
-    (WEB, {**DROP, "protocol": "udp"}, False),
-    (WEB, {**WEB, **DROP, "destination_port": ["1-8004", "8005-9000"]}, True),
-    (WEB, {**WEB, **DROP, "destination_port": ["1-8009"]}, False),
-    (WEB, {**DROP, "source": ["0.0.0.0/0"]}, False),
-    (WEB, {**DROP, "source": ["0.0.0.0/0", "::/0"]}, True),
-    ({**WEB, "source": ["10.0.0.5-10.0.0.9"]}, {**DROP, "source": ["10.0.0.0/24"]}, True),
-    ({**WEB, "source": ["@external"]}, {**DROP, "source": ["@internal"]}, False),
-    ({**WEB, "source": ["@external"]}, {**DROP, "source": ["@external"]}, True),
-    ({**ALLOW, "protocol": "icmp4"}, {**DROP, "protocol": "icmp4", "icmp_type": 0}, False),
-])
+@pytest.mark.parametrize(
+    ("weak", "strong", "is_hidden"),
+    [
+        (WEB, {**DROP, "state": "logged"}, True),
+        (WEB, {**DROP, "state": "disabled"}, False),
+        (WEB, ALLOW, False),
+        ({**WEB, "action": "reject"}, DROP, True),
+        (WEB, {**DROP, "protocol": "udp"}, False),
+        (WEB, {**WEB, **DROP, "destination_port": ["1-8004", "8005-9000"]}, True),
+        (WEB, {**WEB, **DROP, "destination_port": ["1-8009"]}, False),
+        (WEB, {**DROP, "source": ["0.0.0.0/0"]}, False),
+        (WEB, {**DROP, "source": ["0.0.0.0/0", "::/0"]}, True),
+        ({**WEB, "source": ["10.0.0.5-10.0.0.9"]}, {**DROP, "source": ["10.0.0.0/24"]}, True),
+        ({**WEB, "source": ["@external"]}, {**DROP, "source": ["@internal"]}, False),
+        ({**WEB, "source": ["@external"]}, {**DROP, "source": ["@external"]}, True),
+        ({**ALLOW, "protocol": "icmp4"}, {**DROP, "protocol": "icmp4", "icmp_type": 0}, False),
+    ],
+)
 def test_rules_of_one_acl(weak, strong, is_hidden):
     assert hidden({"name": "web", "ingress": [weak, strong], "egress": [{**ALLOW}]}) == ["ingress[0]"] * is_hidden
 
@@ -51,6 +54,8 @@ def test_incus_precedence_follows_the_default_action(default, expected):
 
 
 def test_editing_an_assigned_acl_warns_even_with_strict(site):
-    site.document(networks=[network()], network_acls=[{"name": "web", "flavor": "incus"}], network_nics=[nic("c1", 10, security_acls=["web"])])
+    site.document(
+        networks=[network()], network_acls=[{"name": "web", "flavor": "incus"}], network_nics=[nic("c1", 10, security_acls=["web"])]
+    )
     (warning,) = site.acl(flavor="incus", ingress=[WEB, DROP], strict=True)["warnings"]
     assert "security_acls_default_ingress_action" in warning

@@ -24,7 +24,11 @@ def member(host, routed=False):
 
 
 def config(rules, routed=False):
-    return {"networks": [network("a1")], "network_acls": [{"name": "web", **rules}], "network_nics": [member(host, routed) for host in range(10, 70)]}
+    return {
+        "networks": [network("a1")],
+        "network_acls": [{"name": "web", **rules}],
+        "network_nics": [member(host, routed) for host in range(10, 70)],
+    }
 
 
 def rule_matches(site):

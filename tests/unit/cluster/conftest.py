@@ -32,9 +32,15 @@ class Host:
     def start(self) -> None:
         control = self.socket.with_suffix(".ctl")
         control.unlink(missing_ok=True)
-        self.process = subprocess.Popen([
-            "ovsdb-server", "-vconsole:off", f"--remote=punix:{self.socket}", f"--unixctl={control}", self.file,
-        ])
+        self.process = subprocess.Popen(
+            [
+                "ovsdb-server",
+                "-vconsole:off",
+                f"--remote=punix:{self.socket}",
+                f"--unixctl={control}",
+                self.file,
+            ]
+        )
         deadline = time.monotonic() + 20
         while not control.exists():
             assert time.monotonic() < deadline and self.process.poll() is None

@@ -36,9 +36,17 @@ def _host(members):
     host = members[1]
     file = host.folder / "ovnsb_db.db"
     subprocess.run(["ovsdb-tool", "create", file, host.schemas / "ovn-sb.ovsschema"], check=True)
-    command = ["ovsdb-server", "-vconsole:off", f"--remote=punix:{file.with_suffix('.sock')}", f"--unixctl={file.with_suffix('.ctl')}", file]
+    command = [
+        "ovsdb-server",
+        "-vconsole:off",
+        f"--remote=punix:{file.with_suffix('.sock')}",
+        f"--unixctl={file.with_suffix('.ctl')}",
+        file,
+    ]
     with subprocess.Popen(command) as server:
-        subprocess.run(["ovsdb-client", "--timeout=20", "wait", f"unix:{file.with_suffix('.sock')}", "OVN_Southbound", "connected"], check=False)
+        subprocess.run(
+            ["ovsdb-client", "--timeout=20", "wait", f"unix:{file.with_suffix('.sock')}", "OVN_Southbound", "connected"], check=False
+        )
         yield host
         server.kill()
 
@@ -75,8 +83,12 @@ def test_an_invalid_backup_is_rejected_while_the_server_keeps_running(host, tmp_
     folder, bad = Path(back_up(host)["path"]), tmp_path / "bad"
     good = (folder / host.file.name).read_bytes()
     for text, words in (
-        (good[:-10], "truncated"), (good.replace(b'"kept"', b'"kepd"'), "checksum"), (good[:good.rindex(b"OVSDB JSON")], "truncated"),
-        (b"", "truncated"), (b"words\n", "not an OVSDB"), ((folder / "ovnsb_db.db").read_bytes(), "a backup of OVN_Southbound"),
+        (good[:-10], "truncated"),
+        (good.replace(b'"kept"', b'"kepd"'), "checksum"),
+        (good[: good.rindex(b"OVSDB JSON")], "truncated"),
+        (b"", "truncated"),
+        (b"words\n", "not an OVSDB"),
+        ((folder / "ovnsb_db.db").read_bytes(), "a backup of OVN_Southbound"),
         (host.file.read_bytes(), "cluster-to-standalone"),
     ):
         bad.write_bytes(text)
@@ -104,7 +116,10 @@ def test_the_preview_lists_changed_rows_without_restoring(host):
         host.run([*nbctl, *command.split()])
     before, found = host.run(ROW), restore(host, source, preview=True, force=True)
     assert found["preview"] == [
-        f"{NAME} Logical_Router: 1 to revert (edge)", f"{NAME} Logical_Switch: 1 to delete (later)", f"{NAME} Logical_Switch: 1 to recreate (kept)"]
+        f"{NAME} Logical_Router: 1 to revert (edge)",
+        f"{NAME} Logical_Switch: 1 to delete (later)",
+        f"{NAME} Logical_Switch: 1 to recreate (kept)",
+    ]
     assert not found["changed"] and not found["tls"] and host.run(ROW) == before
     host.stop()
     assert "cannot be compared" in restore(host, source, preview=True)["preview"][0]

@@ -17,15 +17,26 @@ pytestmark = pytest.mark.once
 
 def results(*looks: dict | None, scheme: str = "tcp") -> list[dict]:
     """Both databases are alike."""
+
     def moved(server: dict, port: str) -> dict:
         return {**server, "address": server["address"].replace("6643", port).replace("tcp", scheme)}
 
     def databases(look: dict) -> list[dict]:
-        return [{"name": name, "remotes": [], "connections": [], **moved(look, port), "servers": [moved(each, port) for each in look["servers"]]}
-                for name, port in (("OVN_Northbound", "6643"), ("OVN_Southbound", "6644"))]
+        return [
+            {
+                "name": name,
+                "remotes": [],
+                "connections": [],
+                **moved(look, port),
+                "servers": [moved(each, port) for each in look["servers"]],
+            }
+            for name, port in (("OVN_Northbound", "6643"), ("OVN_Southbound", "6644"))
+        ]
 
-    return [{"item": host, **({"databases": databases(look), "behind": ["ovn-northd"], "sources": []} if look else {"unreachable": True})}
-            for host, look in zip(HOSTS, looks)]
+    return [
+        {"item": host, **({"databases": databases(look), "behind": ["ovn-northd"], "sources": []} if look else {"unreachable": True})}
+        for host, look in zip(HOSTS, looks)
+    ]
 
 
 def test_members_change_to_tls_one_by_one_and_the_leader_last():
@@ -48,24 +59,34 @@ def test_a_host_whose_lost_server_was_removed_joins_in_a_limited_run():
     assert not cluster_plan([{**each, "admitted": list(ADDRESSES.values())} for each in seen], ADDRESSES, HOSTS[2:], True)["faults"]
 
 
-@pytest.mark.parametrize(("scheme", "tls", "third", "running", "said"), [
-    ("tcp", True, None, HOSTS[:2], "this run does not reach host3"),
-    ("ssl", True, NOTHING, HOSTS[2:], "the firewalls of host1 and host2"),
-    ("ssl", False, NOTHING, HOSTS, "host3 cannot join over plain TCP"),
-])
+@pytest.mark.parametrize(
+    ("scheme", "tls", "third", "running", "said"),
+    [
+        ("tcp", True, None, HOSTS[:2], "this run does not reach host3"),
+        ("ssl", True, NOTHING, HOSTS[2:], "the firewalls of host1 and host2"),
+        ("ssl", False, NOTHING, HOSTS, "host3 cannot join over plain TCP"),
+    ],
+)
 def test_a_change_that_would_split_the_cluster_is_rejected(scheme, tls, third, running, said):
     two = counted("host1", "host2")
-    assert said in cluster_plan(results(member("host1", two), member("host2", two), third, scheme=scheme), ADDRESSES, running, tls)["faults"]
+    assert (
+        said in cluster_plan(results(member("host1", two), member("host2", two), third, scheme=scheme), ADDRESSES, running, tls)["faults"]
+    )
 
 
 def test_unmanaged_listeners_are_kept_and_a_removed_role_is_restored():
-    rows = [{"target": target, "owner": owner, "role": "", "inactivity_probe": 60000}
-            for target, owner in (("pssl:6642:0.0.0.0", OWNER), ("pssl:6642:198.18.0.11", OWNER), ("ptcp:7000", None))]
+    rows = [
+        {"target": target, "owner": owner, "role": "", "inactivity_probe": 60000}
+        for target, owner in (("pssl:6642:0.0.0.0", OWNER), ("pssl:6642:198.18.0.11", OWNER), ("ptcp:7000", None))
+    ]
     plan = cluster_plan(results(member("host1", connections=rows), member("host2"), member("host3")), ADDRESSES, HOSTS, True)
     assert "ptcp:7000 allows access" in plan["faults"]
     assert [(each["state"], each["target"], each["role"]) for each in plan["listeners"] if each["name"] == "OVN_Southbound"] == [
-        ("absent", "pssl:6642:0.0.0.0", ""), ("absent", "pssl:6642:198.18.0.11", ""),
-        ("present", "pssl:6642:0.0.0.0", "ovn-controller"), ("present", "pssl:16642:0.0.0.0", "")]
+        ("absent", "pssl:6642:0.0.0.0", ""),
+        ("absent", "pssl:6642:198.18.0.11", ""),
+        ("present", "pssl:6642:0.0.0.0", "ovn-controller"),
+        ("present", "pssl:16642:0.0.0.0", ""),
+    ]
 
 
 def test_a_later_term_beats_a_longer_log():
@@ -88,8 +109,10 @@ def test_the_last_backup_is_the_newest_complete_one_of_any_host():
 
 
 def test_disabling_rbac_recreates_only_the_chassis_listener():
-    rows = [{"target": f"pssl:{port}:0.0.0.0", "owner": OWNER, "role": role, "inactivity_probe": 60000}
-            for port, role in ((6642, "ovn-controller"), (16642, ""))]
+    rows = [
+        {"target": f"pssl:{port}:0.0.0.0", "owner": OWNER, "role": role, "inactivity_probe": 60000}
+        for port, role in ((6642, "ovn-controller"), (16642, ""))
+    ]
     seen = results(*(member(host, connections=rows) for host in HOSTS), scheme="ssl")
     for rbac, expected in ((True, []), (False, [("absent", "ovn-controller"), ("present", "")])):
         listeners = cluster_plan(seen, ADDRESSES, HOSTS, True, rbac=rbac)["listeners"]

@@ -43,20 +43,35 @@ class Host:
     def join(self, remote, *peers):
         self.switch = self._start(self.folder, "Open_vSwitch", None)
         settings = {"system-id": f"h{self.number}", "ovn-encap-ip": f"198.18.0.{self.number}", "ovn-remote": remote}
-        command = "init -- add-br br-int -- set Open_vSwitch . " + " ".join(f'external_ids:{key}="{value}"' for key, value in settings.items())
-        command += "".join(f' -- add-port br-int t{each} external_ids:ovn-chassis-id="h{each}@198.18.0.{each}%198.18.0.{self.number}"' for each in peers)
+        command = "init -- add-br br-int -- set Open_vSwitch . " + " ".join(
+            f'external_ids:{key}="{value}"' for key, value in settings.items()
+        )
+        command += "".join(
+            f' -- add-port br-int t{each} external_ids:ovn-chassis-id="h{each}@198.18.0.{each}%198.18.0.{self.number}"' for each in peers
+        )
         subprocess.run(["ovs-vsctl", f"--db={self.switch.endpoint}", "--no-wait", *command.split()], check=True)
         return self
 
     def report(self, endpoints, backup=None):
-        return run_deployment({**dict.fromkeys(ARGUMENTS), "timeout": 10, "sb_connection": endpoints, "backup": backup, "run_folder": self.folder,
-                               "database_folder": self.folder, "ovs_connection": [f"unix:{self.folder}/Open_vSwitch.sock"],
-                               "ovs_file": f"{self.folder}/Open_vSwitch.db"}, True)
+        return run_deployment(
+            {
+                **dict.fromkeys(ARGUMENTS),
+                "timeout": 10,
+                "sb_connection": endpoints,
+                "backup": backup,
+                "run_folder": self.folder,
+                "database_folder": self.folder,
+                "ovs_connection": [f"unix:{self.folder}/Open_vSwitch.sock"],
+                "ovs_file": f"{self.folder}/Open_vSwitch.db",
+            },
+            True,
+        )
 
 
 @pytest.fixture
 def hosts(short_path, schema_root, request):
     """Return a deployment's central host, two of its chassis, and a new host."""
+
     def start(folder, database, source):
         server = Server(folder, schema_root, database, source)
         request.addfinalizer(server.stop)
@@ -67,9 +82,16 @@ def hosts(short_path, schema_root, request):
 
 
 def rejected(central, chassis, clients=(), endpoints=None, limit=None, backup=None):
-    reports = {f"h{each.number}": each.report(endpoints or [one.endpoint for one in central], backup) for each in limit or (*central, *chassis, *clients)}
-    deployment = Deployment(reports, *([f"h{each.number}" for each in group] for group in (central, chassis)),
-                            lambda: [f"198.18.0.{each.number}" for each in chassis], bool(endpoints))
+    reports = {
+        f"h{each.number}": each.report(endpoints or [one.endpoint for one in central], backup)
+        for each in limit or (*central, *chassis, *clients)
+    }
+    deployment = Deployment(
+        reports,
+        *([f"h{each.number}" for each in group] for group in (central, chassis)),
+        lambda: [f"198.18.0.{each.number}" for each in chassis],
+        bool(endpoints),
+    )
     return [name for name in reports if deployment.conflict(name)]
 
 
@@ -129,7 +151,9 @@ def test_a_restore_on_a_new_host_is_accepted(hosts, old_host_runs):
 def test_a_stopped_raft_member_has_the_same_identity(hosts):
     central, two, _three, new = hosts
     central.southbound.stop()
-    subprocess.run(["ovsdb-tool", "create-cluster", new.folder / "raft", central.southbound.file, f"unix:{new.folder}/raft.sock"], check=True)
+    subprocess.run(
+        ["ovsdb-tool", "create-cluster", new.folder / "raft", central.southbound.file, f"unix:{new.folder}/raft.sock"], check=True
+    )
     new.serve(5, source=new.folder / "raft").sbctl("chassis-del h3")
     running = new.report([])["database"]
     new.southbound.stop()
@@ -147,7 +171,9 @@ def test_a_rebuild_without_a_backup_needs_all_chassis(hosts):
 
 def test_every_playbook_that_changes_hosts_checks_them():
     others = {"site", "restore", "awx", "acl_log", "drift", "explain", "graph", "import_lxd", "status", "support", "validate"}
-    assert {path.stem for path in PLACE.glob("playbooks/*.yml") if "check_deployment" not in str(yaml.safe_load(path.read_text()))} == others
+    assert {
+        path.stem for path in PLACE.glob("playbooks/*.yml") if "check_deployment" not in str(yaml.safe_load(path.read_text()))
+    } == others
 
 
 ROLE = [{"hosts": "ovn_chassis", "roles": ["overlay.ovn.chassis"]}]

@@ -26,24 +26,44 @@ def options(tls: bool) -> str:
     return f'{HEADER}OVN_CTL_OPTS="{" ".join(central_arguments("198.18.0.11", ["198.18.0.12"], "/etc/ovn/pki/central/current/", tls))}"\n'
 
 
-@pytest.mark.parametrize(("text", "transport"), [
-    (f'{HEADER}OVN_CTL_OPTS="{FIRST_RELEASE}"', "tcp"), (f'{HEADER}OVN_CTL_OPTS="{FIRST_RELEASE}{CLOSED}"', "custom"),
-    (options(True), "tls"), (options(False), "tcp"), (f"{HEADER}# transport: tls\n", "tls"), (f"{HEADER}# transport: tcp\n", "tcp"),
-    (f'OVN_CTL_OPTS="{FIRST_RELEASE}"', "tcp"), (f'OVN_CTL_OPTS="{CLOSED}"', None), (f'# OVN_CTL_OPTS="{FIRST_RELEASE}"', None), ("", None),
-], ids=range(10))
+@pytest.mark.parametrize(
+    ("text", "transport"),
+    [
+        (f'{HEADER}OVN_CTL_OPTS="{FIRST_RELEASE}"', "tcp"),
+        (f'{HEADER}OVN_CTL_OPTS="{FIRST_RELEASE}{CLOSED}"', "custom"),
+        (options(True), "tls"),
+        (options(False), "tcp"),
+        (f"{HEADER}# transport: tls\n", "tls"),
+        (f"{HEADER}# transport: tcp\n", "tcp"),
+        (f'OVN_CTL_OPTS="{FIRST_RELEASE}"', "tcp"),
+        (f'OVN_CTL_OPTS="{CLOSED}"', None),
+        (f'# OVN_CTL_OPTS="{FIRST_RELEASE}"', None),
+        ("", None),
+    ],
+    ids=range(10),
+)
 def test_the_options_file_determines_the_transport(tmp_path, text, transport):
     (tmp_path / "options").write_text(text)
     given = {"configuration_only": True, "options_file": tmp_path / "options", "database_folder": tmp_path}
     assert info.run_cluster_info(params(info.ARGUMENTS, given), False)["configuration"]["transport"] == transport
 
 
-@pytest.mark.parametrize(("transports", "new_site_tls", "expected"), [
-    ([None, None], True, (True, "", False)), ([None], False, (False, "", True)), (["down", None], True, (True, "", True)),
-    (["down", None, "tcp"], True, (False, "h2", True)), (["tcp", "tls"], False, (True, "h1", False)), (["custom"], True, (False, "h0", False)),
-])
+@pytest.mark.parametrize(
+    ("transports", "new_site_tls", "expected"),
+    [
+        ([None, None], True, (True, "", False)),
+        ([None], False, (False, "", True)),
+        (["down", None], True, (True, "", True)),
+        (["down", None, "tcp"], True, (False, "h2", True)),
+        (["tcp", "tls"], False, (True, "h1", False)),
+        (["custom"], True, (False, "h0", False)),
+    ],
+)
 def test_configured_hosts_decide_and_tls_wins(transports, new_site_tls, expected):
-    results = [{"item": f"h{number}", **({"unreachable": True} if each == "down" else {"configuration": {"transport": each, "root": True}})}
-               for number, each in enumerate(transports)]
+    results = [
+        {"item": f"h{number}", **({"unreachable": True} if each == "down" else {"configuration": {"transport": each, "root": True}})}
+        for number, each in enumerate(transports)
+    ]
     site = detect_site(results, new_site_tls)
     assert (site["tls"], site["host"], bool(site["warning"])) == expected
 

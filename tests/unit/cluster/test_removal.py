@@ -17,19 +17,33 @@ ADDRESSES = {host: f"198.18.0.1{host[-1]}" for host in HOSTS}
 def look(host: str, down: tuple[str, ...] = (), leader: str = "aaa1", more: tuple[str, ...] = ()) -> dict:
     """Return a member's view of both clusters, which host1 leads."""
     addresses = {**ADDRESSES, **{each: f"198.18.0.1{each[-1]}" for each in more}}
-    return {"databases": [{
-        "name": name, "model": "clustered", "status": "cluster member", "role": "leader" if leader == f"aaa{host[-1]}" else "follower",
-        "term": 3, "leader": leader, "cluster_id": "1111", "server_id": f"aaa{host[-1]}0000",
-        "servers": [{"id": f"aaa{each[-1]}", "address": f"tcp:{address}:{port}", "connected": each not in down}
-                    for each, address in addresses.items()],
-    } for name, port in {"OVN_Northbound": 6643, "OVN_Southbound": 6644}.items()]}
+    return {
+        "databases": [
+            {
+                "name": name,
+                "model": "clustered",
+                "status": "cluster member",
+                "role": "leader" if leader == f"aaa{host[-1]}" else "follower",
+                "term": 3,
+                "leader": leader,
+                "cluster_id": "1111",
+                "server_id": f"aaa{host[-1]}0000",
+                "servers": [
+                    {"id": f"aaa{each[-1]}", "address": f"tcp:{address}:{port}", "connected": each not in down}
+                    for each, address in addresses.items()
+                ],
+            }
+            for name, port in {"OVN_Northbound": 6643, "OVN_Southbound": 6644}.items()
+        ]
+    }
 
 
 def removed(looks: tuple, *asked: str) -> tuple[str, list[str], list[tuple[str, str]]]:
     """Return the errors, the removed hosts, and each removed server with the member that removes it. Both databases must agree."""
     faults, hosts, steps = cluster_removal(dict(zip(HOSTS, looks)), ADDRESSES, list(asked))
-    north, south = ([(each["server_id"], each["member"]) for each in steps if each["name"] == name]
-                    for name in ("OVN_Northbound", "OVN_Southbound"))
+    north, south = (
+        [(each["server_id"], each["member"]) for each in steps if each["name"] == name] for name in ("OVN_Northbound", "OVN_Southbound")
+    )
     assert north == south
     return " ".join(fault.message for fault in faults), hosts, north
 
@@ -46,7 +60,10 @@ def test_a_host_missing_from_the_inventory_is_removed_by_address():
 
 def test_dead_members_are_removed_first_and_the_leader_last():
     assert removed((look("host1", ("host3",)), look("host2", ("host3",)), None), "host1", "host3") == (
-        "", ["host1", "host3"], [("aaa3", "host2"), ("aaa1", "host2")])
+        "",
+        ["host1", "host3"],
+        [("aaa3", "host2"), ("aaa1", "host2")],
+    )
 
 
 def test_removal_is_idempotent():
@@ -59,21 +76,27 @@ def test_removal_is_idempotent():
 
 def own(**more) -> dict:
     """Return the state of a host that has its own databases."""
-    return {"databases": [{**each, "model": "standalone", "has_rows": True, "status": None, "leader": None, "cluster_id": None, "servers": [], **more}
-                          for each in look("host3")["databases"]]}
+    return {
+        "databases": [
+            {**each, "model": "standalone", "has_rows": True, "status": None, "leader": None, "cluster_id": None, "servers": [], **more}
+            for each in look("host3")["databases"]
+        ]
+    }
 
 
-@pytest.mark.parametrize(("looks", "asked", "said"), [
-    ((look("host1"), look("host2"), own()), ("host3",), "host3 has data"),
-    ((look("host1"), look("host2"), own(model="clustered", cluster_id="2222")), ("host3",), "would delete that data"),
-    ((look("host1"), look("host2"), own(model="clustered", cluster_id="1111")), ("host1",), "1 of the 2"),
-    (tuple(map(look, HOSTS)), (), "ovn_hosts=HOST"),
-    (tuple(map(look, HOSTS)), ("host9",), "host9"),
-    (tuple(map(look, HOSTS)), HOSTS, "ovn_teardown_central"),
-    ((look("host1", ("host2", "host3"), leader=""), None, None), ("host3",), "central_recover"),
-    ((look("host1", ("host4", "host5"), more=("host4", "host5")), look("host2"), look("host3")), ("host2", "host3"),
-     "1 of the 3"),
-])
+@pytest.mark.parametrize(
+    ("looks", "asked", "said"),
+    [
+        ((look("host1"), look("host2"), own()), ("host3",), "host3 has data"),
+        ((look("host1"), look("host2"), own(model="clustered", cluster_id="2222")), ("host3",), "would delete that data"),
+        ((look("host1"), look("host2"), own(model="clustered", cluster_id="1111")), ("host1",), "1 of the 2"),
+        (tuple(map(look, HOSTS)), (), "ovn_hosts=HOST"),
+        (tuple(map(look, HOSTS)), ("host9",), "host9"),
+        (tuple(map(look, HOSTS)), HOSTS, "ovn_teardown_central"),
+        ((look("host1", ("host2", "host3"), leader=""), None, None), ("host3",), "central_recover"),
+        ((look("host1", ("host4", "host5"), more=("host4", "host5")), look("host2"), look("host3")), ("host2", "host3"), "1 of the 3"),
+    ],
+)
 def test_a_removal_that_would_lose_data_or_the_leader_is_rejected(looks, asked, said):
     assert said in removed(looks, *asked)[0]
 

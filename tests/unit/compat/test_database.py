@@ -34,8 +34,10 @@ def assert_as_recorded(release, run) -> None:
         expected = sorted(old[kind], key=lambda each, key=key: each[key])
         fields = expected[0].keys() - {"up"}
         assert [{name: each[name] for name in fields} for each in new[kind]] == [{name: each[name] for name in fields} for each in expected]
-    now, then = ({kind: rows for kind, rows in info["topology"].items() if rows}  # newer schemas add empty lists
-                 for info in (run("topology_info", owner="topology"), release.facts["topology_info"]))
+    now, then = (
+        {kind: rows for kind, rows in info["topology"].items() if rows}  # newer schemas add empty lists
+        for info in (run("topology_info", owner="topology"), release.facts["topology_info"])
+    )
     assert now == then
 
 
@@ -85,8 +87,21 @@ def test_splitting_long_lists_is_a_format_update(release, site, database, monkey
 
 def test_manual_changes_are_drift_before_the_update(site, database):
     rule = next(row for row in database.rows("ACL") if "partners" in row["match"])
-    database.nbctl("remove", "Port_Group", "overlay_acl_web", "acls", rule["_uuid"], "--", "ls-lb-del", "overlay-red-ls-int",
-                   "--", "set", "Logical_Switch", "overlay-green-ls-int", "other_config:exclude_ips=10.3.0.99")
+    database.nbctl(
+        "remove",
+        "Port_Group",
+        "overlay_acl_web",
+        "acls",
+        rule["_uuid"],
+        "--",
+        "ls-lb-del",
+        "overlay-red-ls-int",
+        "--",
+        "set",
+        "Logical_Switch",
+        "overlay-green-ls-int",
+        "other_config:exclude_ips=10.3.0.99",
+    )
     drift = {each["after_header"]: set(each["before"]) for each in site.info()["drift"]}
     assert drift == {
         f"ACL to-lport {rule['priority']} {rule['match']}": set(),
@@ -97,11 +112,31 @@ def test_manual_changes_are_drift_before_the_update(site, database):
 
 def test_deleting_rows_of_the_new_format_is_drift_after_the_update(release, site, database):
     site.apply(release.facts["document"])
-    database.nbctl("lr-policy-del", "overlay-red-lr", "510", "--", "acl-del", "overlay_acl_web", "--", "acl-del", "overlay-red-ls-int",
-                   "--", "lb-del", "overlay-green-lb-198.18.2.30-default", "--", "ls-lb-del", "overlay-grey-ls-int")
+    database.nbctl(
+        "lr-policy-del",
+        "overlay-red-lr",
+        "510",
+        "--",
+        "acl-del",
+        "overlay_acl_web",
+        "--",
+        "acl-del",
+        "overlay-red-ls-int",
+        "--",
+        "lb-del",
+        "overlay-green-lb-198.18.2.30-default",
+        "--",
+        "ls-lb-del",
+        "overlay-grey-ls-int",
+    )
     info = site.info()
     assert info["format_updates"] == []
-    assert {each["after_header"].split()[0] for each in info["drift"]} == {"ACL", "Load_Balancer", "Logical_Router_Policy", "Logical_Switch"}
+    assert {each["after_header"].split()[0] for each in info["drift"]} == {
+        "ACL",
+        "Load_Balancer",
+        "Logical_Router_Policy",
+        "Logical_Switch",
+    }
 
 
 @pytest.mark.long
@@ -129,7 +164,13 @@ def test_stored_values_that_newer_checks_reject_are_warnings(release, site):
     release.load(site.server, "questionable.db")
     with pytest.raises(InvalidInput) as caught:
         site.apply(release.facts["questionable"], strict=True)
-    paths = {"uplinks[0].name", "uplinks[1].ipv4_ovn_ranges[0]", "networks[0].ipv6_dhcp", "networks[1].bridge_mtu", "networks[2].ipv6_address"}
+    paths = {
+        "uplinks[0].name",
+        "uplinks[1].ipv4_ovn_ranges[0]",
+        "networks[0].ipv6_dhcp",
+        "networks[1].bridge_mtu",
+        "networks[2].ipv6_address",
+    }
     assert {fault.path for fault in caught.value.faults} == paths
     exported = site.info()["document"]
     assert sum("ipv4_nat_routes" not in each for each in site.apply(exported)["warnings"]) == len(paths)
@@ -153,7 +194,11 @@ def test_recorded_changes_can_be_undone(release, site, database, run, request, s
 
 @pytest.mark.parametrize("release", LATER, indirect=True)
 def test_a_recorded_backup_can_be_restored(release, northbound, southbound, run):
-    places = {"database_folder": str(release.folder), "run_folder": str(release.folder), "schema_folder": str(release.schemas / "usr/share/ovn")}
+    places = {
+        "database_folder": str(release.folder),
+        "run_folder": str(release.folder),
+        "schema_folder": str(release.schemas / "usr/share/ovn"),
+    }
     for server, file in ((northbound, "ovnnb_db.db"), (southbound, "ovnsb_db.db")):
         assert run("database_restore", name=server.database, src=str(release.folder / "backup" / file), convert=True, **places)["changed"]
         release.load(server, file)

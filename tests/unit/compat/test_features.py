@@ -37,12 +37,16 @@ def test_recorded_addresses_stay_allocated_and_origins_allow_pruning(release: Re
 
 def test_a_recorded_peering_is_kept_and_can_be_pruned(release: Release, short_path: Path) -> None:
     with ExitStack() as stack:
-        shared = [Server(short_path, release.schemas, database, release.converted(file, database))
-                  for file, database in (("ic_nb.db", "OVN_IC_Northbound"), ("ic_sb.db", "OVN_IC_Southbound"))]
+        shared = [
+            Server(short_path, release.schemas, database, release.converted(file, database))
+            for file, database in (("ic_nb.db", "OVN_IC_Northbound"), ("ic_sb.db", "OVN_IC_Southbound"))
+        ]
         for server in shared:
             stack.callback(server.stop)
-        sites = [Site(number, short_path, release.schemas, shared, stack, release.converted(file, "OVN_Northbound"))
-                 for number, file in ((1, "east.db"), (2, "west.db"))]
+        sites = [
+            Site(number, short_path, release.schemas, shared, stack, release.converted(file, "OVN_Northbound"))
+            for number, file in ((1, "east.db"), (2, "west.db"))
+        ]
         for site in sites:
             site.add_gateway(1)
             result = site.run("interconnect", site=site.name, peers=[site.entry], origin="inventory")
@@ -64,8 +68,10 @@ def test_a_recorded_upgrade_can_be_resumed_or_rolled_back(release: Release, run:
 def test_recorded_features_belong_to_their_inventories(release: Release, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(survey, "OPTIONAL_ROLES_FILE", release.folder / "optional-roles")
     lines = run("survey", checks=[])["optional_roles"]
-    own, other = ([step for each in features(Settings(Variables({"ovn_origin": origin}))) for step in removal_steps(each, {"host1": lines})]
-                  for origin in ("inventory", "team b"))
+    own, other = (
+        [step for each in features(Settings(Variables({"ovn_origin": origin}))) for step in removal_steps(each, {"host1": lines})]
+        for origin in ("inventory", "team b")
+    )
     assert [step.options["pattern"] for step in own if step.options] == lines[:-1]
     assert [step.role for step in own if not step.options] == [line for line in lines if "metrics" not in line]
     # These features belong to the whole site. Each has a step for its role and one for its record.

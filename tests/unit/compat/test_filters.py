@@ -20,14 +20,20 @@ pytestmark = pytest.mark.once
 RECORDED = {call: each["result"] for call, each in json.loads(RESULTS.read_text()).items()}
 # Deliberate corrections and additions, as (filter, recorded JSON text, current JSON text, reason). Any other difference breaks a user's playbook.
 CORRECTIONS = [
-    ("chassis_faults", "the central host, because its ansible_host is not an IP address and no facts were gathered",
-     "a central host, because its ansible_host is not an IP address and no default IPv4 address is known from facts",
-     "The message named the wrong cause for a host that has facts but no default route."),
+    (
+        "chassis_faults",
+        "the central host, because its ansible_host is not an IP address and no facts were gathered",
+        "a central host, because its ansible_host is not an IP address and no default IPv4 address is known from facts",
+        "The message named the wrong cause for a host that has facts but no default route.",
+    ),
     ("status", '"not_checked":', '"tunnel_sample": {}, "not_checked":', "A new key reports which tunnels were tested on a large site."),
-    ("status", "end its evacuation with the overlay.ovn.return_to_service playbook and -e ovn_hosts=HOST.",
-     "end its evacuation with the overlay.ovn.return_to_service playbook and -e ovn_hosts=HOST. "
-     "If another gateway is running, run the overlay.ovn.evacuate playbook for each gateway that is down.",
-     "The remedy did not help when the last running gateway had stopped serving the network."),
+    (
+        "status",
+        "end its evacuation with the overlay.ovn.return_to_service playbook and -e ovn_hosts=HOST.",
+        "end its evacuation with the overlay.ovn.return_to_service playbook and -e ovn_hosts=HOST. "
+        "If another gateway is running, run the overlay.ovn.evacuate playbook for each gateway that is down.",
+        "The remedy did not help when the last running gateway had stopped serving the network.",
+    ),
 ]
 
 
@@ -41,8 +47,11 @@ def lines(result):
 
 def test_each_released_filter_has_a_recorded_result():
     version = Version(yaml.safe_load((ROOT / "galaxy.yml").read_text())["version"])
-    released = {file.stem for file in ROOT.glob("plugins/filter/[!_]*.yml")
-                if Version(yaml.safe_load(file.read_text())["DOCUMENTATION"]["version_added"]) <= version}
+    released = {
+        file.stem
+        for file in ROOT.glob("plugins/filter/[!_]*.yml")
+        if Version(yaml.safe_load(file.read_text())["DOCUMENTATION"]["version_added"]) <= version
+    }
     recorded = {filter_of(call) for call, result in RECORDED.items() if result and not (isinstance(result, dict) and "error" in result)}
     assert released == recorded, "Add a call with a non-empty result to filters.yml, and run tests/tools/record_filters.py."
 

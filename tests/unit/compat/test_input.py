@@ -17,13 +17,28 @@ SESSION = {"logical_port": "up", "dst_ip": "10.0.0.9"}
 PORT = {"router": "r", "name": "up"}
 TOPOLOGY = {
     "address_sets": [{"name": "office"}],
-    "switches": [{
-        "name": "s", "other_config": {"subnet": "10.0.0.0/24", "exclude_ips": "10.0.0.2"},
-        "ports": [{"name": "outer"}, {"name": "inner", "parent_name": "outer", "tag_request": 5}],
-        "acls": [{"direction": "to-lport", "priority": 1, "match": "ip4.src == $office", "action": "drop"}],
-    }],
-    "routers": [{"name": "r", "nat": [NAT], "ports": [
-        {"name": "up", "mac": "00:16:3e:00:00:01", "networks": ["10.0.0.1/24"], "gateway_chassis": [{"chassis_name": "c1", "priority": 1}]}]}],
+    "switches": [
+        {
+            "name": "s",
+            "other_config": {"subnet": "10.0.0.0/24", "exclude_ips": "10.0.0.2"},
+            "ports": [{"name": "outer"}, {"name": "inner", "parent_name": "outer", "tag_request": 5}],
+            "acls": [{"direction": "to-lport", "priority": 1, "match": "ip4.src == $office", "action": "drop"}],
+        }
+    ],
+    "routers": [
+        {
+            "name": "r",
+            "nat": [NAT],
+            "ports": [
+                {
+                    "name": "up",
+                    "mac": "00:16:3e:00:00:01",
+                    "networks": ["10.0.0.1/24"],
+                    "gateway_chassis": [{"chassis_name": "c1", "priority": 1}],
+                }
+            ],
+        }
+    ],
     "bfd": [SESSION],
 }
 # The table, the task's options, and a value that the warning names.
@@ -61,7 +76,12 @@ def test_a_network_in_which_only_ipv4_works_is_created(northbound, options, path
 
 
 def test_commas_in_dhcp_lists_are_optional(database):
-    options = {"server_id": "10.0.0.1", "server_mac": "00:16:3e:00:00:01", "lease_time": "60", "dns_server": "{10.0.0.2, 10.0.0.3,}",
-               "classless_static_route": "{10.1.0.0/16,10.0.0.9 0.0.0.0/0,10.0.0.1}"}
+    options = {
+        "server_id": "10.0.0.1",
+        "server_mac": "00:16:3e:00:00:01",
+        "lease_time": "60",
+        "dns_server": "{10.0.0.2, 10.0.0.3,}",
+        "classless_static_route": "{10.1.0.0/16,10.0.0.9 0.0.0.0/0,10.0.0.1}",
+    }
     database.task(nb.DHCP_OPTIONS, name="d", cidr="10.0.0.0/24", options=options, strict=True)
     assert database.row("DHCP_Options")["options"] == options

@@ -29,7 +29,10 @@ def records(release):
 def test_a_cold_standby_hands_back_and_the_next_witness_takes_over(release, northbound, database, run):
     def state():
         networks = {each["name"]: each for each in run("networks_info")["networks"]}
-        return [each["name"] for each in networks["cold"]["chassis"]], {row["chassis_name"] for row in database.rows("HA_Chassis")} & {"host4", "host5"}
+        return [each["name"] for each in networks["cold"]["chassis"]], {row["chassis_name"] for row in database.rows("HA_Chassis")} & {
+            "host4",
+            "host5",
+        }
 
     release.load(northbound, "northbound.db")
     assert state() == (["host1"], {"host4"})
@@ -70,7 +73,9 @@ def test_firewalld_rules_are_kept_and_can_be_deleted(records, monkeypatch):
     monkeypatch.setattr(firewalld_config, "RECORD", records / firewalld_config.RECORD.name)
     assert firewalld_config.update({"198.18.0.12": ["6081/udp"]}, ["br1"], lambda _rule: False, True) == []
     assert firewalld_config.update({}, [], lambda _rule: False, True)[-2:] == [
-        "firewall-cmd --zone=trusted --remove-interface=br1", f"firewall-cmd --zone=work '--remove-rich-rule={rule}'"]
+        "firewall-cmd --zone=trusted --remove-interface=br1",
+        f"firewall-cmd --zone=work '--remove-rich-rule={rule}'",
+    ]
 
 
 def test_zones_are_written_from_their_stored_options(release, records, northbound, run, monkeypatch):

@@ -78,8 +78,10 @@ def tasks(release, host, monkeypatch):
     daemon = Vswitchd(host.folder, release.schemas, host.server)
     try:
         start(host)
-        yield [(module, options if module in WITHOUT_DATABASE else {**options, "ovs_connection": [host.server.endpoint]})
-               for module, options in facts["host_tasks"][1:]]
+        yield [
+            (module, options if module in WITHOUT_DATABASE else {**options, "ovs_connection": [host.server.endpoint]})
+            for module, options in facts["host_tasks"][1:]
+        ]
     finally:
         daemon.stop()
         for name in holding_namespaces:
@@ -91,7 +93,9 @@ def test_a_recorded_host_serves_containers_and_can_be_cleaned_up(release, host, 
     container = namespaces.add()
     request = {"container_name": "s2", "network": {"name": "secure"}, "network_options": {"interface_name": "eth0"}}
     assert podman_plugin.setup(request, f"/run/netns/{container}")["dns_server_ips"] == ["10.8.0.1"]
-    endpoint = docker_driver.Driver(host.folder).answer("CreateEndpoint", {"NetworkID": "a", "EndpointID": "1", "Options": {"instance": "s1"}})
+    endpoint = docker_driver.Driver(host.folder).answer(
+        "CreateEndpoint", {"NetworkID": "a", "EndpointID": "1", "Options": {"instance": "s1"}}
+    )
     assert endpoint["Interface"]["Address"] == "10.7.0.2/24"
     if release.name in WITH_POOLS:
         pooled = {**request, "network": {"name": "apps"}}, f"/run/netns/{namespaces.add()}"
@@ -101,7 +105,10 @@ def test_a_recorded_host_serves_containers_and_can_be_cleaned_up(release, host, 
         assert (reserved.compose_project, reserved.order, reserved.isolated) == ("shop", 1, True)
     if release.name in WITH_RESERVES:
         assert "198.18.0.12" in sh("nft list table inet overlay_ovn_underlay")
-        assert run("_underlay_firewall", **{**dict(tasks)["_underlay_firewall"], "hosts": []}, keep_hosts=True)["hosts"] == ["198.18.0.11", "198.18.0.12"]
+        assert run("_underlay_firewall", **{**dict(tasks)["_underlay_firewall"], "hosts": []}, keep_hosts=True)["hosts"] == [
+            "198.18.0.11",
+            "198.18.0.12",
+        ]
 
     links = interfaces()
     for module, options in tasks:

@@ -24,7 +24,10 @@ REGISTRY = referencing.Registry().with_contents(SCHEMAS.items())
 
 
 def errors(data, schema="variables"):
-    return [(each.json_path, each.validator) for each in jsonschema.Draft7Validator(SCHEMAS[f"{schema}.json"], registry=REGISTRY).iter_errors(data)]
+    return [
+        (each.json_path, each.validator)
+        for each in jsonschema.Draft7Validator(SCHEMAS[f"{schema}.json"], registry=REGISTRY).iter_errors(data)
+    ]
 
 
 def test_the_schemas_are_current():
@@ -47,30 +50,48 @@ def test_the_examples_are_accepted():
         assert not errors(data, "inventory" if is_inventory else "variables"), text
 
 
-@pytest.mark.parametrize("text", [
-    "{ovn_networks: '{{ a + b }}', ovn_tls: '{{ tls }}', ovn_wait: '{% if a %}hv{% endif %}', ovn_chassis_settings: '{{ settings }}'}",
-    "ovn_networks: ['{{ first }}', {name: a, bridge_mtu: '{{ mtu }}', state: '{{ state }}'}]",
-    "ovn_uplinks: [{name: a, bgp_peers: [{address: 198.18.0.1, asn: '$ANSIBLE_VAULT;1.1;AES256'}]}]",
-    "{ansible_host: a, nginx_sites: [{a: b}], ovn_networks_east: [1], ovn_backup_keep: 5, ovn_instances: null}",
-    "ovn_ovs_bonds: [{name: a, lacp: off}]",
-])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "{ovn_networks: '{{ a + b }}', ovn_tls: '{{ tls }}', ovn_wait: '{% if a %}hv{% endif %}', ovn_chassis_settings: '{{ settings }}'}",
+        "ovn_networks: ['{{ first }}', {name: a, bridge_mtu: '{{ mtu }}', state: '{{ state }}'}]",
+        "ovn_uplinks: [{name: a, bgp_peers: [{address: 198.18.0.1, asn: '$ANSIBLE_VAULT;1.1;AES256'}]}]",
+        "{ansible_host: a, nginx_sites: [{a: b}], ovn_networks_east: [1], ovn_backup_keep: 5, ovn_instances: null}",
+        "ovn_ovs_bonds: [{name: a, lacp: off}]",
+    ],
+)
 def test_templates_aliases_and_other_variables_are_accepted(text):
     assert not errors(yaml.safe_load(text))
 
 
-@pytest.mark.parametrize(("variable", "item", "error"), [
-    ("networks", "{name: 102, ipv4.nat: 'true', IPv6_NAT: y, user.team: x, bridge_mtu: '1400', security_acls: 'a, b', ipv6_address: false}", None),
-    ("networks", "{name: a, type: ovn, managed: true, status: Created, used_by: [], config: {ipv4.nat: 'true'}, tunnel.a.protocol: gre}", None),
-    ("uplinks", "{name: a, bgp.peers.a.asn: 1, vlan: '', mtu: null}", None),
-    ("instances", "{name: a, host: h, nics: [{network: n, attached: false}]}", None),
-    ("network_forwards", "{network: a, listen-address: 198.18.0.1, ports: [{protocol: TCP, listen_port: 80, target_address: 10.0.0.2, snat: false}]}", None),
-    ("networks", "{name: a, ipv4_adress: auto}", ("", "additionalProperties")),
-    ("networks", "{name: a, ipv4.adress: auto}", ("", "additionalProperties")),
-    ("networks", "{name: a, ipv4_nat: ture}", (".ipv4_nat", "pattern")),
-    ("networks", "{ipv4_nat: true}", ("", "required")),
-    ("instances", "{name: a, host: h, nics: {network: n}}", (".nics", "type")),
-    ("network_acls", "{name: a, ingress: [{action: alow}]}", (".ingress[0].action", "pattern")),
-])
+@pytest.mark.parametrize(
+    ("variable", "item", "error"),
+    [
+        (
+            "networks",
+            "{name: 102, ipv4.nat: 'true', IPv6_NAT: y, user.team: x, bridge_mtu: '1400', security_acls: 'a, b', ipv6_address: false}",
+            None,
+        ),
+        (
+            "networks",
+            "{name: a, type: ovn, managed: true, status: Created, used_by: [], config: {ipv4.nat: 'true'}, tunnel.a.protocol: gre}",
+            None,
+        ),
+        ("uplinks", "{name: a, bgp.peers.a.asn: 1, vlan: '', mtu: null}", None),
+        ("instances", "{name: a, host: h, nics: [{network: n, attached: false}]}", None),
+        (
+            "network_forwards",
+            "{network: a, listen-address: 198.18.0.1, ports: [{protocol: TCP, listen_port: 80, target_address: 10.0.0.2, snat: false}]}",
+            None,
+        ),
+        ("networks", "{name: a, ipv4_adress: auto}", ("", "additionalProperties")),
+        ("networks", "{name: a, ipv4.adress: auto}", ("", "additionalProperties")),
+        ("networks", "{name: a, ipv4_nat: ture}", (".ipv4_nat", "pattern")),
+        ("networks", "{ipv4_nat: true}", ("", "required")),
+        ("instances", "{name: a, host: h, nics: {network: n}}", (".nics", "type")),
+        ("network_acls", "{name: a, ingress: [{action: alow}]}", (".ingress[0].action", "pattern")),
+    ],
+)
 def test_the_schema_agrees_with_the_roles(variable, item, error):
     name, value = f"ovn_{variable}", [yaml.safe_load(item)]
     assert bool(resource_list(value, name)[1]) == bool(error)

@@ -26,7 +26,19 @@ from ...support.servers import Server
 pytestmark = pytest.mark.once
 
 ROOT = Path(__file__).parents[3]
-PAGES = ("tutorial", "networks", "uplinks", "managed_bridge", "instances", "acls", "forwards", "dns", "modules", "installation", "failure_detection")
+PAGES = (
+    "tutorial",
+    "networks",
+    "uplinks",
+    "managed_bridge",
+    "instances",
+    "acls",
+    "forwards",
+    "dns",
+    "modules",
+    "installation",
+    "failure_detection",
+)
 SYSTEM_IDS = {"host1": "host1", "host2": "host2"}
 
 

@@ -40,12 +40,16 @@ def test_the_table_of_contents_lists_each_guide_and_links_lead_to_one():
 def test_each_documented_entry_point_of_a_role_exists():
     for specs in ROOT.glob("roles/*/meta/argument_specs.yml"):
         for entry in re.findall(r"^  (\w+):$", specs.read_text(), re.MULTILINE):
-            assert (specs.parents[1] / "tasks" / f"{entry}.yml").exists(), f"{specs} tells of {entry}. Call it as its file in tasks/ is called."
+            assert (specs.parents[1] / "tasks" / f"{entry}.yml").exists(), (
+                f"{specs} tells of {entry}. Call it as its file in tasks/ is called."
+            )
 
 
 def test_each_variable_that_a_role_reads_is_documented():
     documented = guide("playbooks") + "".join(specs.read_text() for specs in ROOT.glob("roles/*/meta/argument_specs.yml"))
-    read = {name for file in ROOT.glob("roles/*/*/**/*.*") for name in re.findall(r"(?<!facts\.)\bovn_\w+(?= \| default)", file.read_text())}
+    read = {
+        name for file in ROOT.glob("roles/*/*/**/*.*") for name in re.findall(r"(?<!facts\.)\bovn_\w+(?= \| default)", file.read_text())
+    }
     read |= {name for file in ROOT.glob("roles/*/defaults/*.yml") for name in re.findall(r"^ovn_\w+", file.read_text(), re.MULTILINE)}
     left = sorted(read - set(re.findall(r"\w+", documented)))
     assert not left, f"Say what {left} are in meta/argument_specs.yml of their roles; those of one playbook alone in guide_playbooks.rst."

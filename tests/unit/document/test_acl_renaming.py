@@ -35,7 +35,12 @@ def test_references_follow_and_the_rename_can_be_rolled_back(site, four_steps, a
 def test_invalid_renames_change_nothing(site):
     site.apply(WHOLE)
     before = site.rows()
-    for name, old, option in (("db", "web", "renamed_from"), ("new", "net1", "renamed_from"), ("web", "web", "renamed_from"), ("a b", "web", "name")):
+    for name, old, option in (
+        ("db", "web", "renamed_from"),
+        ("new", "net1", "renamed_from"),
+        ("web", "web", "renamed_from"),
+        ("a b", "web", "name"),
+    ):
         with pytest.raises(InvalidInput) as error:
             site.apply({"network_acls": [{"name": name, "renamed_from": old}]})
         assert [fault.path for fault in error.value.faults] == [f"network_acls[0].{option}"]

@@ -14,10 +14,14 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks import connectio
 NIC = {"networks": [{"name": "n1", "ipv4_address": "10.0.0.1/24"}], "network_nics": [{"network": "n1", "instance": "c1"}]}
 
 
-@pytest.mark.parametrize("work, arguments, options", [
-    (networks.run_networks, networks.ARGUMENTS, {**NIC, "wait": "sb", "wait_timeout": 1}),
-    (connection.run_nb_connection, connection.NB_TASK.argument_spec, {"target": "ptcp:6641:127.0.0.1"}),
-], ids=["waiting for ovn-northd", "looking whether it listens"])
+@pytest.mark.parametrize(
+    "work, arguments, options",
+    [
+        (networks.run_networks, networks.ARGUMENTS, {**NIC, "wait": "sb", "wait_timeout": 1}),
+        (connection.run_nb_connection, connection.NB_TASK.argument_spec, {"target": "ptcp:6641:127.0.0.1"}),
+    ],
+    ids=["waiting for ovn-northd", "looking whether it listens"],
+)
 def test_a_server_that_dies_afterwards_has_the_rows(database, monkeypatch, work, arguments, options):
     commit = Session.commit
 

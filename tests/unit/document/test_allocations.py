@@ -24,7 +24,11 @@ def usage(info: dict) -> dict[str, tuple[int, int, int]]:
 def test_every_address_is_listed_with_its_user(site):
     site.apply({**WHOLE, "networks": [*WHOLE["networks"], network("net3", 3, ipv4_nat=False)]})
     info = site.info(names=["net1"])
-    assert [(each["address"], each["type"], each["used_by"], each["uplink"], each["nat"]) for each in info["allocations"] if "." in each["address"]] == [
+    assert [
+        (each["address"], each["type"], each["used_by"], each["uplink"], each["nat"])
+        for each in info["allocations"]
+        if "." in each["address"]
+    ] == [
         ("10.10.1.0/24", "subnet", "net1", None, True),
         ("10.10.1.1", "router", "net1", None, True),
         ("10.10.1.11", "nic", "c1 eth0", None, True),
@@ -34,13 +38,16 @@ def test_every_address_is_listed_with_its_user(site):
         ("198.18.1.100", "router", "net1", "UPLINK", False),
         ("198.18.2.10", "forward", "net1", "UPLINK", False),
     ]
-    assert usage(info).items() >= {
-        "10.10.1.2-10.10.1.254": (253, 2, 251),
-        "198.18.1.100-198.18.1.199": (100, 3, 97),
-        "198.18.2.0/24": (254, 2, 252),
-        "10.0.0.0/8": (2**24 - 2, 256, 2**24 - 258),
-        "fd42:18:1::100-fd42:18:1::199": (154, 3, 151),
-    }.items()
+    assert (
+        usage(info).items()
+        >= {
+            "10.10.1.2-10.10.1.254": (253, 2, 251),
+            "198.18.1.100-198.18.1.199": (100, 3, 97),
+            "198.18.2.0/24": (254, 2, 252),
+            "10.0.0.0/8": (2**24 - 2, 256, 2**24 - 258),
+            "fd42:18:1::100-fd42:18:1::199": (154, 3, 151),
+        }.items()
+    )
 
 
 def test_status_shows_allocations_and_ranges(site):
@@ -48,7 +55,7 @@ def test_status_shows_allocations_and_ranges(site):
     info = site.info()
     rows = [re.split("  +", line.strip()) for line in status({**info, "chassis": []}, [], [])["lines"]]
     first, second, end = (rows.index([title]) for title in ("Allocated addresses:", "Address ranges:", "Pings: none"))
-    allocations, ranges = rows[first + 2:second], rows[second + 2:end]
+    allocations, ranges = rows[first + 2 : second], rows[second + 2 : end]
     assert (len(allocations), len(ranges)) == (len(info["allocations"]), len(info["address_ranges"]))
     assert ["10.10.1.11", "nic", "c1 eth0", "net1", "yes"] in allocations
     assert ["198.18.1.1", "gateway", "UPLINK", "UPLINK", "no"] in allocations
@@ -58,8 +65,24 @@ def test_status_shows_allocations_and_ranges(site):
 def test_the_free_space_is_exactly_what_can_be_allocated(site, database):
     uplink = {**UPLINK, "ipv4_ovn_ranges": ["198.18.1.0-198.18.1.5"], "ipv4_routes": ["198.18.2.0/30"]}
     site.apply({"uplinks": [uplink], "networks": [network(ipv4_address="10.10.1.3/29", flavor="incus")]})
-    database.nbctl("lsp-add", "overlay-net1-ls-int", "probe", "--", "lsp-set-addresses", "probe", "02:00:00:00:00:01 10.10.1.4",
-                   "--", "lr-add", "other", "--", "lrp-add", "other", "other-ext", "02:00:00:00:00:02", "198.18.1.4/24")
+    database.nbctl(
+        "lsp-add",
+        "overlay-net1-ls-int",
+        "probe",
+        "--",
+        "lsp-set-addresses",
+        "probe",
+        "02:00:00:00:00:01 10.10.1.4",
+        "--",
+        "lr-add",
+        "other",
+        "--",
+        "lrp-add",
+        "other",
+        "other-ext",
+        "02:00:00:00:00:02",
+        "198.18.1.4/24",
+    )
     info = site.info()
     assert [each["used_by"] for each in info["allocations"] if each["type"] == "unmanaged"] == ["probe", "other-ext"]
     for span, kind, resource in (

@@ -32,12 +32,16 @@ PUBLISHER = {"network_nics": [nic("c2", 12, "net2", ipv4_routes_external=["198.1
 
 
 def web(port: str, source: str | None = None) -> dict:
-    return {"network_acls": [{"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": port, "source": source}]}]}
+    return {
+        "network_acls": [{"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": port, "source": source}]}]
+    }
 
 
 def networks(numbers: range) -> dict:
-    return {"networks": [network(f"net{number}", number, security_acls=["web"]) for number in numbers],
-            "network_nics": [nic("c1", 11, f"net{number}") for number in numbers]}
+    return {
+        "networks": [network(f"net{number}", number, security_acls=["web"]) for number in numbers],
+        "network_nics": [nic("c1", 11, f"net{number}") for number in numbers],
+    }
 
 
 @pytest.fixture
@@ -54,22 +58,28 @@ def passes(cloud, monkeypatch) -> Counter:
 
     def counting(self, method, params, deadline):
         params = list(params)
-        counted.update(each["table"] for each in params[1:] if "where" in each and [list(one[:2]) for one in each["where"][:1]] != [["_uuid", "=="]])
+        counted.update(
+            each["table"] for each in params[1:] if "where" in each and [list(one[:2]) for one in each["where"][:1]] != [["_uuid", "=="]]
+        )
         return send(self, method, params, deadline)
 
     monkeypatch.setattr(Transport, "send", counting)
     return counted
 
 
-@pytest.mark.parametrize("document", [
-    {"network_nics": [nic("c2", 12)]},
-    {"network_nics": [nic("c1", 11)]},
-    {"network_nics": [nic("c1", 13)]},
-    GONE,
-    {"networks": [network(security_acls=["web"], dns_domain="other")]},
-    web("443"),
-    FORWARD,
-], ids=["NIC made", "NIC unchanged", "NIC changed", "NIC removed", "network changed", "rule changed", "forward made"])
+@pytest.mark.parametrize(
+    "document",
+    [
+        {"network_nics": [nic("c2", 12)]},
+        {"network_nics": [nic("c1", 11)]},
+        {"network_nics": [nic("c1", 13)]},
+        GONE,
+        {"networks": [network(security_acls=["web"], dns_domain="other")]},
+        web("443"),
+        FORWARD,
+    ],
+    ids=["NIC made", "NIC unchanged", "NIC changed", "NIC removed", "network changed", "rule changed", "forward made"],
+)
 def test_changing_one_resource_scans_no_large_table(cloud, passes, document):
     cloud.apply(document)
     assert passes and not passes.keys() & LARGE
@@ -117,8 +127,12 @@ def test_a_port_that_also_belongs_to_a_second_switch_is_kept(cloud, check):
 def test_an_unowned_rule_with_two_parents_is_always_evaluated_by_the_same_one(cloud, check):
     rule = _add_rule(cloud, "overlay_net1", {"overlay_nic": PORT})
     disowned = [["external_ids", "delete", ["set", ["overlay_owner"]]], ["external_ids", "insert", ["map", [["neutron:id", "1"]]]]]
-    cloud.write([op.mutate("Port_Group", [["name", "==", "overlay_net1"]], disowned),
-                 op.insert("Port_Group", "ffffffff-ffff-4fff-bfff-ffffffffffff", {"name": "second", "acls": ["uuid", rule]})])
+    cloud.write(
+        [
+            op.mutate("Port_Group", [["name", "==", "overlay_net1"]], disowned),
+            op.insert("Port_Group", "ffffffff-ffff-4fff-bfff-ffffffffffff", {"name": "second", "acls": ["uuid", rule]}),
+        ]
+    )
     with pytest.raises(InvalidInput, match="is in use by Port_Group overlay_net1"):
         cloud.apply(GONE, check)
 
@@ -165,7 +179,12 @@ def test_routes_are_deleted_with_their_nic_from_a_renamed_adopted_router(cloud):
     cloud.apply({"network_nics": [nic("c1", 11, ipv4_routes=["10.20.0.0/24"])]})
     router = cloud.row("Logical_Router", "overlay-net1-lr")
     held = {column: ["set", [["uuid", each] for each in router[column]]] for column in ("ports", "static_routes", "nat", "policies")}
-    cloud.write([op.delete("Logical_Router", [op.by_uuid(router["_uuid"])]), op.insert("Logical_Router", str(uuid.uuid4()), {"name": "by-hand", **held})])
+    cloud.write(
+        [
+            op.delete("Logical_Router", [op.by_uuid(router["_uuid"])]),
+            op.insert("Logical_Router", str(uuid.uuid4()), {"name": "by-hand", **held}),
+        ]
+    )
     assert "10.20.0.0/24" in str(cloud.rows("Logical_Router_Static_Route"))
     cloud.apply(GONE)
     assert "10.20.0.0/24" not in str(cloud.rows("Logical_Router_Static_Route"))
@@ -183,8 +202,12 @@ def test_a_rule_is_deleted_from_a_group_that_is_kept_for_another_owner(cloud):
 
 def test_a_new_nic_takes_over_existing_records_with_its_name(cloud):
     made = str(uuid.uuid4())
-    cloud.write([op.insert("DNS", made, {"external_ids": ["map", [["overlay_name", "overlay-net1-instance-c2-eth0"]]]}),
-                 op.mutate("Logical_Switch", [["name", "==", "overlay-net1-ls-int"]], [["dns_records", "insert", ["uuid", made]]])])
+    cloud.write(
+        [
+            op.insert("DNS", made, {"external_ids": ["map", [["overlay_name", "overlay-net1-instance-c2-eth0"]]]}),
+            op.mutate("Logical_Switch", [["name", "==", "overlay-net1-ls-int"]], [["dns_records", "insert", ["uuid", made]]]),
+        ]
+    )
     cloud.apply({"network_nics": [nic("c2", 12)]})
     assert [key for key, row in cloud.rows("DNS")["DNS"].items() if any(name.startswith("c2.") for name in row["records"])] == [made]
 
@@ -206,5 +229,7 @@ def test_document_only_cannot_list_unmanaged_rows(cloud):
 def test_a_network_is_processed_once_for_all_its_nics_with_published_addresses(cloud, monkeypatch):
     lists, nics_of = [], Document.nics_of
     monkeypatch.setattr(Document, "nics_of", lambda document, name: lists.append(name) or nics_of(document, name))
-    cloud.apply({"network_nics": [nic(f"p{number}", 20 + number, ipv4_routes_external=[f"198.18.2.{100 + number}/32"]) for number in range(60)]})
+    cloud.apply(
+        {"network_nics": [nic(f"p{number}", 20 + number, ipv4_routes_external=[f"198.18.2.{100 + number}/32"]) for number in range(60)]}
+    )
     assert len(lists) < 45

@@ -52,8 +52,13 @@ def hub(site: Site) -> None:
     """Peer hub with red and blue. The network green is isolated."""
     green = network("green", 4, network=None, ipv4_nat=False, ipv6_nat=False)
     red, blue = network("red", 2, ipv4_nat_routes=True), network("blue", 3, ipv4_nat_routes=False)
-    site.apply({"uplinks": [UPLINK], "networks": [network("hub", 1), red, blue, green],
-                "network_peers": peer("red")["network_peers"] + peer("blue")["network_peers"]})
+    site.apply(
+        {
+            "uplinks": [UPLINK],
+            "networks": [network("hub", 1), red, blue, green],
+            "network_peers": peer("red")["network_peers"] + peer("blue")["network_peers"],
+        }
+    )
 
 
 @pytest.mark.parametrize("order", [1, -1])
@@ -84,8 +89,11 @@ def test_one_task_gets_one_error_at_the_route(site: Site) -> None:
 
 def test_anycast_and_nested_routes_of_one_network_are_accepted(site: Site) -> None:
     site.apply({"uplinks": [{**UPLINK, "ovn_ingress_mode": "routed", "ipv4_routes_anycast": True}]})
-    for change in (*(route(name, "198.18.2.0/28", "ipv4_routes_external") for name in ("hub", "red", "blue")),
-                   route("red", "10.20.0.0/16", instance="y"), route("red", "10.20.1.0/24", instance="z")):
+    for change in (
+        *(route(name, "198.18.2.0/28", "ipv4_routes_external") for name in ("hub", "red", "blue")),
+        route("red", "10.20.0.0/16", instance="y"),
+        route("red", "10.20.1.0/24", instance="z"),
+    ):
         result = site.apply(change)
         assert result["changed"] and not result.get("warnings")
 
@@ -103,7 +111,13 @@ def test_a_stored_conflict_is_a_warning(site: Site, monkeypatch: pytest.MonkeyPa
 
 def test_an_overlap_with_a_manual_route_is_a_warning(site: Site, capsys: pytest.CaptureFixture[str]) -> None:
     def add(prefix: str) -> dict[str, Any]:
-        options = {"router": "overlay-hub-lr", "ip_prefix": prefix, "nexthop": "10.10.1.9", "nb_connection": [site.server.endpoint], "strict": True}
+        options = {
+            "router": "overlay-hub-lr",
+            "ip_prefix": prefix,
+            "nexthop": "10.10.1.9",
+            "nb_connection": [site.server.endpoint],
+            "strict": True,
+        }
         return as_module(capsys, "static_route", options)
 
     assert "10.10.3.0/24" in add("10.10.3.8/29")["msg"]

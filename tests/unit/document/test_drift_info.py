@@ -25,13 +25,19 @@ def test_nothing_is_reported_without_drift(site):
 def test_each_difference_is_reported_and_nothing_is_written(site):
     site.apply(WHOLE)
     probe = str(uuid.uuid4())
-    site.write([
-        op.insert("Logical_Switch_Port", probe, {"name": "probe"}),
-        op.mutate("Logical_Switch", [["name", "==", "overlay-net1-ls-int"]], [["ports", "insert", ["uuid", probe]]]),
-    ])
+    site.write(
+        [
+            op.insert("Logical_Switch_Port", probe, {"name": "probe"}),
+            op.mutate("Logical_Switch", [["name", "==", "overlay-net1-ls-int"]], [["ports", "insert", ["uuid", probe]]]),
+        ]
+    )
     before = site.rows()
-    meant = {**WHOLE, "networks": [WHOLE["networks"][0], network("net2", 2, dns_domain="example")], "network_nics": [*WHOLE["network_nics"], nic("c9", 19)],
-             "network_forwards": []}
+    meant = {
+        **WHOLE,
+        "networks": [WHOLE["networks"][0], network("net2", 2, dns_domain="example")],
+        "network_nics": [*WHOLE["network_nics"], nic("c9", 19)],
+        "network_forwards": [],
+    }
     assert sorted(site.drift(document=meant)["differences"]) == [
         "Logical_Switch_Port probe is attached to Logical_Switch overlay-net1-ls-int and is unmanaged.",
         "NIC net1 c9 eth0 is in the inventory but not in the database.",
@@ -52,7 +58,12 @@ def test_missing_and_leftover_managed_rows_are_reported(site):
     assert [line for line in site.drift(owner=None)["differences"] if "owner" not in line], "an unknown owner is omitted"
     site.apply(WHOLE)
     other = {"ip_prefix": "10.21.0.0/24", "nexthop": route["nexthop"], "external_ids": ["map", list(route["external_ids"].items())]}
-    site.write([op.insert("Logical_Router_Static_Route", copy, other), op.mutate("Logical_Router", router, [["static_routes", "insert", ["uuid", copy]]])])
+    site.write(
+        [
+            op.insert("Logical_Router_Static_Route", copy, other),
+            op.mutate("Logical_Router", router, [["static_routes", "insert", ["uuid", copy]]]),
+        ]
+    )
     (left,) = site.drift()["differences"]
     assert "10.21.0.0/24" in left and left.endswith(" is not part of any configured resource."), left
 

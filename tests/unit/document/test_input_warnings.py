@@ -55,23 +55,35 @@ def test_automatic_subnets_avoid_hosts(site):
 
 
 def test_automatic_nic_and_listen_addresses_skip_hosts(site):
-    forwards = [{"network": "net1", "listen_address": listen, "target_address": target}
-                for listen, target in (("0.0.0.0", "10.10.1.9"), ("::", "fd42:10:1::9"))]
+    forwards = [
+        {"network": "net1", "listen_address": listen, "target_address": target}
+        for listen, target in (("0.0.0.0", "10.10.1.9"), ("::", "fd42:10:1::9"))
+    ]
     document = {**ONE, "network_forwards": forwards, "network_nics": [{"network": "net1", "instance": "c1"}]}
     assert apply(site, document, ["198.18.2.1", "fd42::1", "10.10.1.2"])[0]["network_nics"][0]["ipv4_address"] == "10.10.1.3"
-    assert {vip.strip("[]") for row in site.rows("Load_Balancer")["Load_Balancer"].values() for vip in row["vips"]} == {"198.18.2.2", "fd42::2"}
+    assert {vip.strip("[]") for row in site.rows("Load_Balancer")["Load_Balancer"].values() for vip in row["vips"]} == {
+        "198.18.2.2",
+        "fd42::2",
+    }
 
 
-@pytest.mark.parametrize(("document", "address", "option"), [
-    (WHOLE, "10.10.2.77", "ipv4_address"),
-    (WHOLE, "fd42:10:2::77", "ipv6_address"),
-    (WHOLE, "198.18.2.10", "listen_address"),
-    (WHOLE, "198.18.2.20", "listen_address"),
-    (WHOLE, "198.18.1.199", "ipv4_ovn_ranges"),
-    ({"networks": [network(volatile_network_ipv4_address="198.18.1.150")]}, "198.18.1.150", "volatile_network_ipv4_address"),
-    ({"uplinks": [{**UPLINK, "ovn_ingress_mode": "routed"}], "networks": [network(ipv4_nat_address="198.18.2.5")]}, "198.18.2.5", "ipv4_nat_address"),
-    ({"network_nics": [nic("c1", 11, ipv4_routes_external=["198.18.2.64/30"])]}, "198.18.2.66", "ipv4_routes_external"),
-])
+@pytest.mark.parametrize(
+    ("document", "address", "option"),
+    [
+        (WHOLE, "10.10.2.77", "ipv4_address"),
+        (WHOLE, "fd42:10:2::77", "ipv6_address"),
+        (WHOLE, "198.18.2.10", "listen_address"),
+        (WHOLE, "198.18.2.20", "listen_address"),
+        (WHOLE, "198.18.1.199", "ipv4_ovn_ranges"),
+        ({"networks": [network(volatile_network_ipv4_address="198.18.1.150")]}, "198.18.1.150", "volatile_network_ipv4_address"),
+        (
+            {"uplinks": [{**UPLINK, "ovn_ingress_mode": "routed"}], "networks": [network(ipv4_nat_address="198.18.2.5")]},
+            "198.18.2.5",
+            "ipv4_nat_address",
+        ),
+        ({"network_nics": [nic("c1", 11, ipv4_routes_external=["198.18.2.64/30"])]}, "198.18.2.66", "ipv4_routes_external"),
+    ],
+)
 def test_explicit_values_are_applied_and_reported(site, document, address, option):
     for changed in (True, False):
         result, warnings = apply(site, {**ONE, **document}, [address])
@@ -79,7 +91,10 @@ def test_explicit_values_are_applied_and_reported(site, document, address, optio
 
 
 def test_a_host_may_be_the_gateway_a_neighbor_or_a_nic(site):
-    uplinks, addresses = [{**UPLINK, "ipv4_ovn_ranges": ["198.18.1.1-198.18.1.9"]}], ["198.18.1.1", "198.18.1.10", "198.18.2.99", "10.10.1.11"]
+    uplinks, addresses = (
+        [{**UPLINK, "ipv4_ovn_ranges": ["198.18.1.1-198.18.1.9"]}],
+        ["198.18.1.1", "198.18.1.10", "198.18.2.99", "10.10.1.11"],
+    )
     assert not apply(site, {**WHOLE, "uplinks": uplinks}, addresses)[1]
     assert not apply(site, {"networks": WHOLE["networks"]}, addresses)[1]
 
@@ -93,7 +108,9 @@ def test_invalid_host_addresses_are_rejected(site):
 @pytest.mark.parametrize("option", ["source", "destination", "source_port", "destination_port"])
 def test_empty_lists_in_rules(site, direction, action, option):
     def warns(value, state="enabled"):
-        result = site.apply({"network_acls": [{"name": "a", direction: [{"action": action, "protocol": "tcp", "state": state, option: value}]}]})
+        result = site.apply(
+            {"network_acls": [{"name": "a", direction: [{"action": action, "protocol": "tcp", "state": state, option: value}]}]}
+        )
         return f"{direction}[0].{option} " in str(result.get("warnings"))
 
     assert all(map(warns, ([], [], [""], ["", " "], ",")))

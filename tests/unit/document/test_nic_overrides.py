@@ -25,7 +25,7 @@ def test_own_dhcp_options_follow_the_uplink_and_are_deleted(site, four_steps):
     site.apply(SITE)
     before = site.rows()
     options = {"mtu": 1300, "ipv4_gateway": "10.10.1.9", "ipv6_gateway": "none", "configure_netns": True}
-    facts, = four_steps(site.apply, document={"network_nics": [nic("c1", 11, **options)]})["network_nics"]
+    (facts,) = four_steps(site.apply, document={"network_nics": [nic("c1", 11, **options)]})["network_nics"]
     assert (facts["mtu"], facts["guest_config"]["routes"]) == (1300, [{"to": "0.0.0.0/0", "via": "10.10.1.9"}])
     site.apply({"uplinks": [{**UPLINK, "dns_nameservers": ["198.18.1.53"]}]})
     assert [offer(site, "c1"), offer(site, "c2")] == [("1300", "10.10.1.9", "{198.18.1.53}"), ("1442", "10.10.1.1", "{198.18.1.53}")]
@@ -47,9 +47,17 @@ def test_only_a_disconnected_nic_keeps_its_dns_record(site):
 
 
 def test_invalid_overrides_are_rejected(site):
-    for option, value in (("mtu", 0), ("mtu", 1279), ("mtu", 1443), ("ipv4_gateway", "10.10.2.1"), ("ipv4_gateway", "10.10.1.255"),
-                          ("ipv4_gateway", "10.10.1.11"), ("ipv4_gateway", "fd42::1"), ("ipv6_gateway", "fd42:10:1::9")):
+    for option, value in (
+        ("mtu", 0),
+        ("mtu", 1279),
+        ("mtu", 1443),
+        ("ipv4_gateway", "10.10.2.1"),
+        ("ipv4_gateway", "10.10.1.255"),
+        ("ipv4_gateway", "10.10.1.11"),
+        ("ipv4_gateway", "fd42::1"),
+        ("ipv6_gateway", "fd42:10:1::9"),
+    ):
         with pytest.raises(InvalidInput) as error:
             site.apply({**SITE, "network_nics": [nic("c1", 11, **{option: value})]})
-        fault, = error.value.faults
+        (fault,) = error.value.faults
         assert fault.path == f"network_nics[0].{option}" and str(value) in fault.message

@@ -17,16 +17,42 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries 
 
 from ...support.long import rounds, run_seed
 
-VALUES = ["x", "", "5", "yes", "present", "allow", "a,b", 5, 0, -1, 1.5, True, False, None, [], ["a", "b"], ["a", 1], [None], {}, {"a": 1},
-          [{"action": "allow"}], [{"action": "allow", "protocol": "tcp"}], [{"listen_address": "10.0.0.1"}], ("a", "b")]
+VALUES = [
+    "x",
+    "",
+    "5",
+    "yes",
+    "present",
+    "allow",
+    "a,b",
+    5,
+    0,
+    -1,
+    1.5,
+    True,
+    False,
+    None,
+    [],
+    ["a", "b"],
+    ["a", 1],
+    [None],
+    {},
+    {"a": 1},
+    [{"action": "allow"}],
+    [{"action": "allow", "protocol": "tcp"}],
+    [{"listen_address": "10.0.0.1"}],
+    ("a", "b"),
+]
 RIGHT = {"str": ["x", "10.0.0.1"], "bool": [True, False], "int": [0, 7], "list": [["a"], []], "dict": [{"a": "b"}]}
 
 
 def entry(chance: random.Random, options: dict) -> dict:
     """Generate options with values that mostly have the right type. Sometimes one is unknown, or a required one is missing."""
     names = [name for name, spec in options.items() if chance.random() < (0.95 if spec.get("required") else 0.3)]
-    found = {name: chance.choice(options[name].get("choices") or RIGHT[options[name]["type"]] if chance.random() < 0.95 else VALUES)
-             for name in names}
+    found = {
+        name: chance.choice(options[name].get("choices") or RIGHT[options[name]["type"]] if chance.random() < 0.95 else VALUES)
+        for name in names
+    }
     return {**found, **({"nothing_like_it": "x"} if chance.random() < 0.05 else {})}
 
 

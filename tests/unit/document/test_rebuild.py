@@ -26,10 +26,16 @@ def mac(site, instance):
 
 def test_a_renamed_site_is_rebuilt_with_the_same_names(site):
     def state():
-        return site.info()["document"], {table: sorted(str(row.get("name")) for row in rows.values()) for table, rows in site.rows().items()}
+        return site.info()["document"], {
+            table: sorted(str(row.get("name")) for row in rows.values()) for table, rows in site.rows().items()
+        }
 
     site.apply({"networks": [{**NETWORK, "name": "old", "security_acls": ["a"]}], "network_acls": [{"name": "a"}]})
-    renamed = {"networks": [{**NETWORK, "renamed_from": "old", "security_acls": ["b"]}], "network_acls": [{"name": "b", "renamed_from": "a"}], **nics("c1")}
+    renamed = {
+        "networks": [{**NETWORK, "renamed_from": "old", "security_acls": ["b"]}],
+        "network_acls": [{"name": "b", "renamed_from": "a"}],
+        **nics("c1"),
+    }
     site.apply(renamed)
     deployed = state()
     site.apply({}, purge=True, allow_empty=True)
@@ -39,10 +45,20 @@ def test_a_renamed_site_is_rebuilt_with_the_same_names(site):
 
 def test_targets_may_name_an_absent_instance(site):
     pool = {"name": "p", "target_port": 80, "instances": [{"name": "gone"}, {"name": "c1"}], "healthcheck_timeout": True}
-    balancer = {"network": "n", "listen_address": "10.1.0.201", "pools": [pool], "ports": [{"protocol": "tcp", "listen_port": "80", "target_pool": "p"}]}
-    listeners = {"networks": [NETWORK], "network_load_balancers": [balancer],
-                 "network_forwards": [{"network": "n", "listen_address": "10.1.0.200", "target_instance": "gone"}]}
-    four_steps(site.apply, document={**listeners, "network_nics": nics("c1")["network_nics"] + nics("gone", state="absent")["network_nics"]})
+    balancer = {
+        "network": "n",
+        "listen_address": "10.1.0.201",
+        "pools": [pool],
+        "ports": [{"protocol": "tcp", "listen_port": "80", "target_pool": "p"}],
+    }
+    listeners = {
+        "networks": [NETWORK],
+        "network_load_balancers": [balancer],
+        "network_forwards": [{"network": "n", "listen_address": "10.1.0.200", "target_instance": "gone"}],
+    }
+    four_steps(
+        site.apply, document={**listeners, "network_nics": nics("c1")["network_nics"] + nics("gone", state="absent")["network_nics"]}
+    )
     assert sum("'gone'" in text for text in site.apply(listeners)["warnings"]) == 2
 
 
@@ -57,7 +73,9 @@ def test_only_the_new_nic_gets_another_mac_address_and_keeps_it(site, first, sec
 
 
 def test_the_result_does_not_depend_on_the_order_of_new_nics(site):
-    results = [site.apply({"networks": [NETWORK], **nics(*order)}, check=True)["network_nics"] for order in (("i101", "i2809"), ("i2809", "i101"))]
+    results = [
+        site.apply({"networks": [NETWORK], **nics(*order)}, check=True)["network_nics"] for order in (("i101", "i2809"), ("i2809", "i101"))
+    ]
     first, second = ({each["instance"]: each["hwaddr"] for each in result} for result in results)
     assert first == second and first["i101"] == SHARED_MAC != first["i2809"]
 

@@ -14,16 +14,33 @@ PROBED = {**WHOLE, "network_load_balancers": [{**WHOLE["network_load_balancers"]
 
 
 def run_release(site, release):
-    site.write([{"op": "update", "table": "NB_Global", "where": [], "row": {"options": ["map", [["northd_internal_version", f"{release}.0-20.0.0-70.0"]]]}}])
+    site.write(
+        [
+            {
+                "op": "update",
+                "table": "NB_Global",
+                "where": [],
+                "row": {"options": ["map", [["northd_internal_version", f"{release}.0-20.0.0-70.0"]]]},
+            }
+        ]
+    )
 
 
 def sources(site):
-    return {value.rpartition(":")[2] for row in site.rows("Load_Balancer")["Load_Balancer"].values() for value in row["ip_port_mappings"].values()}
+    return {
+        value.rpartition(":")[2]
+        for row in site.rows("Load_Balancer")["Load_Balancer"].values()
+        for value in row["ip_port_mappings"].values()
+    }
 
 
 @pytest.mark.parametrize(("l3only", "former"), [(False, {"10.10.2.254"}), (True, set())])
 def test_health_checks_follow_an_upgrade_and_a_rollback(site, l3only, former):
-    resources = {**PROBED, "networks": [WHOLE["networks"][0], network("net2", 2, ipv4_l3only=l3only, chassis=["h1", "h2"])], "origin": "inventory"}
+    resources = {
+        **PROBED,
+        "networks": [WHOLE["networks"][0], network("net2", 2, ipv4_l3only=l3only, chassis=["h1", "h2"])],
+        "origin": "inventory",
+    }
     run_release(site, "25.03")
     site.apply(resources)
     for release, expected in (("26.03", {"10.10.2.1"}), ("25.03", former)):
@@ -35,8 +52,11 @@ def test_health_checks_follow_an_upgrade_and_a_rollback(site, l3only, former):
 
 
 def test_options_that_became_available_are_set(site, monkeypatch):
-    resources = {**WHOLE, "networks": [*WHOLE["networks"], {"name": "alone", "ipv6_address": "none"}],
-                 "network_nics": [*WHOLE["network_nics"], {"network": "alone", "instance": "c9"}]}
+    resources = {
+        **WHOLE,
+        "networks": [*WHOLE["networks"], {"name": "alone", "ipv6_address": "none"}],
+        "network_nics": [*WHOLE["network_nics"], {"network": "alone", "instance": "c9"}],
+    }
     with monkeypatch.context() as patch:
         patch.setattr(recollection, "is_older", lambda *_arguments: True)
         site.apply(resources)

@@ -20,16 +20,36 @@ from .conftest import UPLINK, WHOLE, network, nic
 
 CHANGES = {
     "entries that come": {"network_nics": [nic("c9", 19)], "network_acls": [{"name": "other", "egress": [{"action": "allow"}]}]},
-    "entries that change": {"network_acls": [{**WHOLE["network_acls"][0], "egress": [{"action": "drop"}]}],
-                            "network_nics": [nic("c1", 77, security_acls=["db"])], "networks": [network("net2", 2, bridge_mtu=1400)]},
-    "entries that go": {"networks": [{"name": "net2", "state": "absent"}], "network_nics": [{**nic("c1", 11), "state": "absent"}], "force": True},
-    "another name": {"networks": [network("first", 1, security_acls=["web"], renamed_from="net1")], "network_nics": [nic("c8", 18, "first")]},
+    "entries that change": {
+        "network_acls": [{**WHOLE["network_acls"][0], "egress": [{"action": "drop"}]}],
+        "network_nics": [nic("c1", 77, security_acls=["db"])],
+        "networks": [network("net2", 2, bridge_mtu=1400)],
+    },
+    "entries that go": {
+        "networks": [{"name": "net2", "state": "absent"}],
+        "network_nics": [{**nic("c1", 11), "state": "absent"}],
+        "force": True,
+    },
+    "another name": {
+        "networks": [network("first", 1, security_acls=["web"], renamed_from="net1")],
+        "network_nics": [nic("c8", 18, "first")],
+    },
     "another uplink, with other gateways": {
-        "uplinks": [{**UPLINK, "name": "OTHER", "ipv4_gateway": "198.18.2.1/24", "ipv4_ovn_ranges": ["198.18.2.100-198.18.2.199"],
-                     "ipv6_gateway": "fd42:18:2::1/64", "ipv6_ovn_ranges": ["fd42:18:2::100-fd42:18:2::199"]}],
-        "networks": [network("net2", 2, network="OTHER", chassis=["host9"])]},
+        "uplinks": [
+            {
+                **UPLINK,
+                "name": "OTHER",
+                "ipv4_gateway": "198.18.2.1/24",
+                "ipv4_ovn_ranges": ["198.18.2.100-198.18.2.199"],
+                "ipv6_gateway": "fd42:18:2::1/64",
+                "ipv6_ovn_ranges": ["fd42:18:2::100-fd42:18:2::199"],
+            }
+        ],
+        "networks": [network("net2", 2, network="OTHER", chassis=["host9"])],
+    },
     "gateways that join, the first ones too": {
-        "networks": [network("net1", 1, security_acls=["web"], chassis=["host2"]), network("net2", 2, chassis=["host3"])]},
+        "networks": [network("net1", 1, security_acls=["web"], chassis=["host2"]), network("net2", 2, chassis=["host3"])]
+    },
     "a gateway for another": {"networks": [network("net2", 2, chassis=["host3"], chassis_absent=["host1"])]},
     "all that is not named": {"uplinks": [UPLINK], "networks": [network("net2", 2)], "purge": True},
 }
@@ -129,7 +149,9 @@ def test_rollback_restores_the_uplink_addresses_of_routers(site):
     site.apply({"uplinks": [UPLINK], "networks": [network("net2", 2)]})
     site.apply({"networks": [network("net1", 1)]})
     before = site.rows()
-    for change in ({"uplinks": [{**UPLINK, "ipv4_ovn_ranges": ["198.18.1.50-198.18.1.60"]}]},
-                   {"networks": [{"name": name, "state": "absent"} for name in ("net1", "net2")]}):
+    for change in (
+        {"uplinks": [{**UPLINK, "ipv4_ovn_ranges": ["198.18.1.50-198.18.1.60"]}]},
+        {"networks": [{"name": name, "state": "absent"} for name in ("net1", "net2")]},
+    ):
         site.apply(site.apply(change, return_previous=True)["previous"])
         assert site.rows() == before

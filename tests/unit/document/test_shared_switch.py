@@ -28,8 +28,11 @@ def forward(address, **options):
     return {"network": "a1", "listen_address": address, "target_instance": "a1h10", **options}
 
 
-CONFIG = {"networks": [network("a1", **uplinked(nat=True)), network("a2", **uplinked(nat=False), flavor="incus")],
-          "network_nics": [nic("a1", 10), nic("a2", 10)], "network_forwards": [forward(each) for each in ("198.18.7.9", "fd42:18:7::9", "10.0.1.200")]}
+CONFIG = {
+    "networks": [network("a1", **uplinked(nat=True)), network("a2", **uplinked(nat=False), flavor="incus")],
+    "network_nics": [nic("a1", 10), nic("a2", 10)],
+    "network_forwards": [forward(each) for each in ("198.18.7.9", "fd42:18:7::9", "10.0.1.200")],
+}
 
 
 @pytest.fixture(name="site")

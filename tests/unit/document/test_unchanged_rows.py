@@ -29,30 +29,42 @@ PORT = "overlay-net1-instance-m20-eth0"
 def planned(monkeypatch) -> list[str]:
     """The rows that were planned one by one."""
     make_plan, rows = engine.make_plan, []
-    monkeypatch.setattr(engine, "make_plan", lambda want, have, **how: rows.extend(str(row.ref) for row in want.rows) or make_plan(want, have, **how))
+    monkeypatch.setattr(
+        engine, "make_plan", lambda want, have, **how: rows.extend(str(row.ref) for row in want.rows) or make_plan(want, have, **how)
+    )
     return rows
 
 
-@pytest.mark.parametrize("entry", [None, nic("new", 19), nic("m20", 19), nic("m20", 20, state="absent")], ids=["none", "comes", "changes", "goes"])
+@pytest.mark.parametrize(
+    "entry", [None, nic("new", 19), nic("m20", 19), nic("m20", 20, state="absent")], ids=["none", "comes", "changes", "goes"]
+)
 def test_only_the_changed_nic_of_a_large_configuration_is_planned(site, planned, entry):
     site.apply(LARGE)
-    others = [each for each in LARGE["network_nics"] if not entry or (each["network"], each["instance"]) != (entry["network"], entry["instance"])]
+    others = [
+        each for each in LARGE["network_nics"] if not entry or (each["network"], each["instance"]) != (entry["network"], entry["instance"])
+    ]
     document = {**LARGE, "network_nics": [*others, entry] if entry else others}
     planned.clear()
     predicted, done = site.apply(document, check=True), site.apply(document)
     assert predicted["diff"] == done["diff"] and done["changed"] is bool(entry)
     assert not site.apply(document)["changed"]
-    assert planned and not [row for row in planned if "-m21-" in row and not row.startswith("ACL ")]  # a rule with @internal lists other ports
+    assert planned and not [
+        row for row in planned if "-m21-" in row and not row.startswith("ACL ")
+    ]  # a rule with @internal lists other ports
 
 
-@pytest.mark.parametrize("table, where, edit", [
-    ("Logical_Switch_Port", ["name", "==", PORT], {"addresses": "unknown"}),
-    ("Logical_Switch_Port", ["name", "==", PORT], {"options": ["map", [["requested-chassis", "other"]]]}),
-    ("Logical_Switch_Port", ["name", "==", PORT], {"dhcpv6_options": ["set", []]}),
-    ("DNS", ["external_ids", "includes", ["map", [["overlay_nic", PORT]]]], {"records": ["map", [["other", "10.0.0.1"]]]}),
-    ("ACL", ["match", "==", f'inport == "{PORT}"'], {"action": "allow"}),
-    ("Port_Group", ["name", "==", "overlay_acl_web"], {"ports": ["set", []]}),
-], ids=["a set", "a key that should not be there", "a reference", "a map", "a text", "members"])
+@pytest.mark.parametrize(
+    "table, where, edit",
+    [
+        ("Logical_Switch_Port", ["name", "==", PORT], {"addresses": "unknown"}),
+        ("Logical_Switch_Port", ["name", "==", PORT], {"options": ["map", [["requested-chassis", "other"]]]}),
+        ("Logical_Switch_Port", ["name", "==", PORT], {"dhcpv6_options": ["set", []]}),
+        ("DNS", ["external_ids", "includes", ["map", [["overlay_nic", PORT]]]], {"records": ["map", [["other", "10.0.0.1"]]]}),
+        ("ACL", ["match", "==", f'inport == "{PORT}"'], {"action": "allow"}),
+        ("Port_Group", ["name", "==", "overlay_acl_web"], {"ports": ["set", []]}),
+    ],
+    ids=["a set", "a key that should not be there", "a reference", "a map", "a text", "members"],
+)
 def test_manual_changes_in_a_large_configuration_are_repaired(site, table, where, edit):
     site.apply(LARGE)
     before = site.rows()
@@ -63,8 +75,18 @@ def test_manual_changes_in_a_large_configuration_are_repaired(site, table, where
 def test_a_row_that_unchanged_ports_reference_is_not_deleted_as_a_leftover_of_another_network(site):
     site.apply(LARGE)
     (options,) = [uuid for uuid, row in site.rows("DHCP_Options")["DHCP_Options"].items() if row["cidr"] == "10.10.1.0/24"]
-    site.write([op.mutate("DHCP_Options", [op.by_uuid(options)], [["external_ids", "delete", ["set", ["overlay_network"]]],
-                                                                  ["external_ids", "insert", ["map", [["overlay_network", "overlay-net2"]]]]])])
+    site.write(
+        [
+            op.mutate(
+                "DHCP_Options",
+                [op.by_uuid(options)],
+                [
+                    ["external_ids", "delete", ["set", ["overlay_network"]]],
+                    ["external_ids", "insert", ["map", [["overlay_network", "overlay-net2"]]]],
+                ],
+            )
+        ]
+    )
     with pytest.raises(InvalidInput, match="is deleted by the same task"):
         site.apply({"networks": [network("net2", 2)], "network_nics": NICS})
 
@@ -73,7 +95,9 @@ class Mover(Vandal):
     """A vandal that also clears columns, moves rows to other parents and duplicates names."""
 
     def act(self) -> None:
-        act = self.chance.choice((self.reset_column, self.reset_column, self.move, self.twin, self.delete, self.unmark, self.scribble, self.copy))
+        act = self.chance.choice(
+            (self.reset_column, self.reset_column, self.move, self.twin, self.delete, self.unmark, self.scribble, self.copy)
+        )
         with suppress(OvnError, IndexError, UnicodeEncodeError):
             act({table: sorted(rows.values(), key=lambda row: row["_uuid"]) for table, rows in self.site.rows().items() if rows})
 
@@ -87,8 +111,14 @@ class Mover(Vandal):
         table = self.chance.choice([table for table in rows if TABLES[table].parents])
         child, parents = ["uuid", self.chance.choice(rows[table])["_uuid"]], TABLES[table].parents
         new = self.chance.choice([parent for parent in parents if parent.table in rows])
-        leaving = [op.mutate(each.table, [], [[each.column, "delete", child]]) for each in parents if each.table in rows and self.chance.random() < 0.8]
-        self.site.write([*leaving, op.mutate(new.table, [op.by_uuid(self.chance.choice(rows[new.table])["_uuid"])], [[new.column, "insert", child]])])
+        leaving = [
+            op.mutate(each.table, [], [[each.column, "delete", child]])
+            for each in parents
+            if each.table in rows and self.chance.random() < 0.8
+        ]
+        self.site.write(
+            [*leaving, op.mutate(new.table, [op.by_uuid(self.chance.choice(rows[new.table])["_uuid"])], [[new.column, "insert", child]])]
+        )
 
     def twin(self, rows: dict) -> None:
         table = self.chance.choice(["Logical_Switch", "Logical_Router"])

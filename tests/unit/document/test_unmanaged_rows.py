@@ -15,9 +15,13 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.drift import d
 from .conftest import WHOLE
 
 MARKS = {
-    "": {}, "OpenStack (external_ids:neutron:port_name)": {"neutron:port_name": "p"}, "LXD (external_ids:lxd_switch)": {"lxd_switch": "x"},
-    "Incus (external_ids:incus_switch)": {"incus_switch": "x"}, "OVN-Kubernetes (external_ids:k8s.ovn.org/id)": {"k8s.ovn.org/id": "x"},
-    "Kube-OVN (external_ids:vendor)": {"vendor": "kube-ovn"}, "Kubernetes (external_ids:namespace)": {"namespace": "a", "pod": "b"},
+    "": {},
+    "OpenStack (external_ids:neutron:port_name)": {"neutron:port_name": "p"},
+    "LXD (external_ids:lxd_switch)": {"lxd_switch": "x"},
+    "Incus (external_ids:incus_switch)": {"incus_switch": "x"},
+    "OVN-Kubernetes (external_ids:k8s.ovn.org/id)": {"k8s.ovn.org/id": "x"},
+    "Kube-OVN (external_ids:vendor)": {"vendor": "kube-ovn"},
+    "Kubernetes (external_ids:namespace)": {"namespace": "a", "pod": "b"},
 }
 
 
@@ -33,7 +37,9 @@ def test_an_unmanaged_port_is_reported_with_the_system_that_created_it(site, who
     site.apply(WHOLE)
     assert site.info(strangers=True)["strangers"] == [], "all that we make bears our mark"
     switch = "Logical_Switch", "overlay-net1-ls-int"
-    add_child(site, "Logical_Switch_Port", "ports", switch, {"name": "probe", "external_ids": ["map", list(map(list, MARKS[whose].items()))]})
+    add_child(
+        site, "Logical_Switch_Port", "ports", switch, {"name": "probe", "external_ids": ["map", list(map(list, MARKS[whose].items()))]}
+    )
     info = site.info(strangers=True)
     assert info["strangers"] == [{"row": "Logical_Switch_Port probe", "at": " ".join(switch), "whose": whose}]
     assert info["drift"] == [] and "strangers" not in site.info()
@@ -49,8 +55,12 @@ def test_an_unmanaged_allow_rule_is_reported(site):
 def test_a_modified_row_is_reported_with_its_owner_and_resource(site):
     site.apply(WHOLE)
     port = site.row("Logical_Router_Port", "overlay-net1-lr-lrp-int")
-    site.write([op.update("Logical_Router_Port", [op.by_uuid(port["_uuid"])], {"mac": "00:00:00:00:00:99"}),
-                op.mutate("Logical_Router_Port", [op.by_uuid(port["_uuid"])], [["external_ids", "insert", ["map", [["neutron:x", "y"]]]]])])
+    site.write(
+        [
+            op.update("Logical_Router_Port", [op.by_uuid(port["_uuid"])], {"mac": "00:00:00:00:00:99"}),
+            op.mutate("Logical_Router_Port", [op.by_uuid(port["_uuid"])], [["external_ids", "insert", ["map", [["neutron:x", "y"]]]]]),
+        ]
+    )
     (row,) = site.info()["drift"]
     assert row["whose"] == "network overlay-net1, owner ansible, OpenStack (external_ids:neutron:x)"
 
@@ -70,4 +80,5 @@ def test_settings_derived_from_hosts_are_not_drift_when_the_hosts_are_not_read(s
     compared = site.apply(inventory, check=True, purge=True, force=True)
     compared["diff"] = [*compared["entries"], *compared["diff"]]
     assert drift(site.info(strangers=True), compared, {}, {})["differences"] == [
-        "network net1: ipv4_nat is true in the database, false in the inventory."]
+        "network net1: ipv4_nat is true in the database, false in the inventory."
+    ]

@@ -54,8 +54,10 @@ def test_the_plan_id_covers_the_zones():
 
 
 def test_keys_are_compared_but_not_sent():
-    first, second = (feature(with_server(ovn_dns_zones=[{**ZONE, "peers": [{"name": "a", "key": key}]}]).site("h1"), "dns_zone").checks()
-                     for key in ("c2VjcmV0", "b3RoZXIh"))
+    first, second = (
+        feature(with_server(ovn_dns_zones=[{**ZONE, "peers": [{"name": "a", "key": key}]}]).site("h1"), "dns_zone").checks()
+        for key in ("c2VjcmV0", "b3RoZXIh")
+    )
     assert first != second and "c2VjcmV0" not in str(first)
 
 

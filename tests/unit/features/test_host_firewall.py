@@ -30,9 +30,14 @@ def test_every_peer_is_admitted_and_only_a_complete_run_deletes_rules():
     site.variables["ovn_host_firewall"] = True
     site.differing = {"h0": "host_firewall"}
     plays = site.plan().plays
-    assert [step.entry for name in ("first_features", "late_features") for step in plays[name].steps if step.role == "host_firewall"] == ["main", "refresh"]
+    assert [step.entry for name in ("first_features", "late_features") for step in plays[name].steps if step.role == "host_firewall"] == [
+        "main",
+        "refresh",
+    ]
     planned = HostFirewall(site.site()).planned
-    assert planned["ports"] == {f"198.18.4.{number}": ["6642/tcp", "6081/udp"] for number in range(2, 14)} and planned["keep"] == ["unlisted_bridges"]
+    assert planned["ports"] == {f"198.18.4.{number}": ["6642/tcp", "6081/udp"] for number in range(2, 14)} and planned["keep"] == [
+        "unlisted_bridges"
+    ]
     site.active.pop()
     site.plan()
     assert {"databases", "tunnels"} < set(HostFirewall(site.site()).planned["keep"])
@@ -54,9 +59,13 @@ def test_a_chassis_behind_nat_reaches_the_database_from_its_public_address():
     assert HostFirewall(site.site()).planned["ports"] == {"198.19.0.2": ["6642/tcp"], "198.18.4.2": ["6081/udp", "6642/tcp"]}
 
 
-@pytest.mark.parametrize(("keep", "deleted"), [
-    (["databases"], "ufw route delete allow in on lo"), (["tunnels", "unlisted_bridges"], "ufw delete allow from 198.18.0.14 to any port 6642 proto tcp"),
-])
+@pytest.mark.parametrize(
+    ("keep", "deleted"),
+    [
+        (["databases"], "ufw route delete allow in on lo"),
+        (["tunnels", "unlisted_bridges"], "ufw delete allow from 198.18.0.14 to any port 6642 proto tcp"),
+    ],
+)
 def test_ufw_rules_of_the_user_stay(monkeypatch, keep, deleted):
     monkeypatch.setattr(ufw_config, "find_program", str)
     monkeypatch.setattr(ufw_config, "run", lambda *_command, **_options: UFW)
@@ -73,15 +82,24 @@ def test_firewalld_rules_of_the_user_stay(tmp_path, monkeypatch):
     monkeypatch.setattr(firewalld_config, "RECORD", tmp_path / "record")
     firewalld_config.RECORD.write_text(json.dumps([["work", "rich-rule", RULE.format(13)]]))
     changes = firewalld_config.update(dict.fromkeys(["198.18.0.12", "198.18.0.14"], ["6081/udp"]), ["ovnbr0"], lambda _rule: False, False)
-    assert changes == [f"firewall-cmd{scope} --zone=work '--{verb}-rich-rule={RULE.format(number)}'"
-                       for scope in (" --permanent", "") for verb, number in (("add", 14), ("remove", 13))]
+    assert changes == [
+        f"firewall-cmd{scope} --zone=work '--{verb}-rich-rule={RULE.format(number)}'"
+        for scope in (" --permanent", "")
+        for verb, number in (("add", 14), ("remove", 13))
+    ]
     assert json.loads(firewalld_config.RECORD.read_text()) == [["work", "rich-rule", RULE.format(14)]]
 
 
 def test_an_approver_sees_the_deleted_firewalld_rules(monkeypatch):
     monkeypatch.setattr(ufw_config, "update", lambda *_arguments: [])
-    monkeypatch.setattr(firewalld_config, "update", lambda *_arguments: [
-        f"firewall-cmd --zone=work '--add-rich-rule={RULE.format(14)}'", f"firewall-cmd --zone=work '--remove-rich-rule={RULE.format(13)}'",
-        "firewall-cmd --zone=trusted --remove-interface=ovnbr0"])
+    monkeypatch.setattr(
+        firewalld_config,
+        "update",
+        lambda *_arguments: [
+            f"firewall-cmd --zone=work '--add-rich-rule={RULE.format(14)}'",
+            f"firewall-cmd --zone=work '--remove-rich-rule={RULE.format(13)}'",
+            "firewall-cmd --zone=trusted --remove-interface=ovnbr0",
+        ],
+    )
     result = run_host_firewall({"ports": {}, "uplinks": [], "forwards": [], "keep": []}, True)
     assert disruptions(describe("h1", "_host_firewall", {}, result)) == ["h1: delete firewalld rules for 198.18.0.13, ovnbr0."]

@@ -36,7 +36,9 @@ class WithFeatures(SurveyedSite):
     def __init__(self) -> None:
         super().__init__(chassis=2, instances=0)
         self.peer = {"address": "198.18.0.1", "asn": 65001, "password": PASSWORD}
-        self.variables.update(ovn_metrics=True, ovn_central_backup_schedule=True, ovn_bgp_asn=65000, ovn_uplinks=[{**UPLINK, "bgp_peers": [self.peer]}])
+        self.variables.update(
+            ovn_metrics=True, ovn_central_backup_schedule=True, ovn_bgp_asn=65000, ovn_uplinks=[{**UPLINK, "bgp_peers": [self.peer]}]
+        )
         self.checks: list[dict[str, Any]] = []
 
     def _survey(self, host: str, arguments: dict[str, Any]) -> dict[str, Any]:
@@ -112,13 +114,16 @@ def test_order_of_removal() -> None:
     assert removed("teardown", record, ovn_teardown_central=True)["steps"] == ["lxd", "metrics", "bgp", "interconnect"]
 
 
-@pytest.mark.parametrize(("origin", "record", "expected"), [
-    ("team b", ["bgp"], []),
-    ("inventory", ["bgp@team%20b"], []),
-    ("inventory", ["bgp"], ["absent", "bgp"]),
-    ("team b", ["bgp@team%20b"], ["absent", "bgp@team%20b"]),
-    ("team b", ["bgp", "bgp@team%20b"], ["bgp@team%20b"]),
-])
+@pytest.mark.parametrize(
+    ("origin", "record", "expected"),
+    [
+        ("team b", ["bgp"], []),
+        ("inventory", ["bgp@team%20b"], []),
+        ("inventory", ["bgp"], ["absent", "bgp"]),
+        ("team b", ["bgp@team%20b"], ["absent", "bgp@team%20b"]),
+        ("team b", ["bgp", "bgp@team%20b"], ["bgp@team%20b"]),
+    ],
+)
 def test_feature_of_another_inventory_is_kept(origin: str, record: list[str], expected: list[str]) -> None:
     work = FeaturePlanner(Inventory({"h0": {}}, ovn_origin=origin).site(), SITE_TAGS, {"bgp": []}, {"h0": record}).plan()
     assert [step.options.get("pattern", step.entry) for step in work.late] == expected
@@ -126,7 +131,9 @@ def test_feature_of_another_inventory_is_kept(origin: str, record: list[str], ex
     assert removed("decommission", record, ovn_origin=origin)["steps"] == ["bgp"]
 
 
-@pytest.mark.parametrize(("tag", "stays"), [("all", False), ("chassis", False), ("ovn_ipsec", False), ("nics", True), ("ovn_external_ports", True)])
+@pytest.mark.parametrize(
+    ("tag", "stays"), [("all", False), ("chassis", False), ("ovn_ipsec", False), ("nics", True), ("ovn_external_ports", True)]
+)
 def test_the_mtu_is_raised_only_by_a_run_that_can_disable_ipsec(tag: str, stays: bool) -> None:
     inventory = Inventory({"h0": {}}, ovn_ipsec=False)
     inventory.play["ansible_run_tags"] = ["networks", tag]

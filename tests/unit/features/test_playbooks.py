@@ -50,7 +50,9 @@ def test_unused_features_run_no_module(cloud: Cloud) -> None:
     for playbook in ("site.yml", "status.yml", "backup.yml"):
         run = cloud.play(playbook)
         assert run.modules and (run.status == 0 or playbook == "status.yml"), run.text
-        assert not [each for each in run.modules if re.search(r"overlay\.ovn\.(bgp|ipsec|interconnect)", f"{each['module']} {each['within']}")]
+        assert not [
+            each for each in run.modules if re.search(r"overlay\.ovn\.(bgp|ipsec|interconnect)", f"{each['module']} {each['within']}")
+        ]
 
 
 def test_ipsec_is_validated_before_the_mtu_is_lowered(cloud: Cloud) -> None:
@@ -64,8 +66,11 @@ def test_ipsec_is_validated_before_the_mtu_is_lowered(cloud: Cloud) -> None:
 def test_rotation_requires_the_interconnection_database_hosts(cloud: Cloud, force: bool) -> None:
     plays = yaml.safe_load((PLACE / "playbooks/rotate.yml").read_text())
     added = {"ansible.builtin.add_host": {"name": "lost", "groups": "ovn_interconnect", **DOWN}}
-    run = cloud.play([{**plays[2], "tasks": [added, plays[2]["tasks"][-1]]}],
-                     "-e", json.dumps({"ovn_interconnect_site": "east", "ovn_interconnect_force": force}))
+    run = cloud.play(
+        [{**plays[2], "tasks": [added, plays[2]["tasks"][-1]]}],
+        "-e",
+        json.dumps({"ovn_interconnect_site": "east", "ovn_interconnect_force": force}),
+    )
     assert (run.status == 0, "ovn_interconnect_force=true" in run.text) == (force, not force), run.text
 
 
@@ -78,15 +83,30 @@ def test_teardown_removes_the_features_of_different_hosts_in_order(cloud: Cloud)
 
 
 def test_a_rollback_publishes_the_stored_ports_although_a_gateway_is_down(cloud: Cloud) -> None:
-    bridge = {"name": "br0", "type": "bridge", "managed": True, "ipv4_address": "10.173.0.1/24", "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"]}
+    bridge = {
+        "name": "br0",
+        "type": "bridge",
+        "managed": True,
+        "ipv4_address": "10.173.0.1/24",
+        "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"],
+    }
     ports = [{"protocol": "tcp", "listen_port": "80", "target_address": "10.173.1.2"}]
-    stored = {"nb_connection": [cloud.northbound.endpoint], "uplinks": [bridge],
-              "networks": [{"name": "web", "network": "br0", "ipv4_address": "10.173.1.1/24", "ipv4_nat": True, "ipv6_address": "none"}],
-              "network_forwards": [{"network": "web", "host": f"h{n}", "listen_address": f"198.18.4.{n + 1}", "ports": ports} for n in (0, 1)]}
+    stored = {
+        "nb_connection": [cloud.northbound.endpoint],
+        "uplinks": [bridge],
+        "networks": [{"name": "web", "network": "br0", "ipv4_address": "10.173.1.1/24", "ipv4_nat": True, "ipv6_address": "none"}],
+        "network_forwards": [{"network": "web", "host": f"h{n}", "listen_address": f"198.18.4.{n + 1}", "ports": ports} for n in (0, 1)],
+    }
     play = yaml.safe_load((PLACE / "playbooks/undo.yml").read_text())[2]
-    tasks = [{"overlay.ovn.networks": stored}, {"ansible.builtin.add_host": {"name": "h0", **DOWN}}, play["tasks"][2],
-             {"overlay.ovn.networks": {**stored, "state": "absent"}}]
-    run = cloud.play([{**play, "tasks": tasks, "any_errors_fatal": True}], "-e", json.dumps({"ovn_undo_confirm": True, "ovn_uplinks": [bridge]}))
+    tasks = [
+        {"overlay.ovn.networks": stored},
+        {"ansible.builtin.add_host": {"name": "h0", **DOWN}},
+        play["tasks"][2],
+        {"overlay.ovn.networks": {**stored, "state": "absent"}},
+    ]
+    run = cloud.play(
+        [{**play, "tasks": tasks, "any_errors_fatal": True}], "-e", json.dumps({"ovn_undo_confirm": True, "ovn_uplinks": [bridge]})
+    )
     published = [forward["listen_address"] for each in run.modules for forward in each["args"].get("forwards", ())]
     assert (run.status, published, len(run.on("lineinfile"))) == (0, ["198.18.4.2"], 1) and "ports of h0" in run.text, run.text
 
@@ -94,8 +114,16 @@ def test_a_rollback_publishes_the_stored_ports_although_a_gateway_is_down(cloud:
 @pytest.mark.long
 def test_site_and_rotate_include_a_dedicated_dns_server(cloud: Cloud, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(cloud, "strangers", ["ns"])
-    variables = json.dumps({"ovn_dns_group": "others", "ovn_dns_auto_update": True, "ovn_dns_zones": [], "ovn_tls": True, "scale_tls": True,
-                            "scale_converged": ["central", *cloud.hosts]})
+    variables = json.dumps(
+        {
+            "ovn_dns_group": "others",
+            "ovn_dns_auto_update": True,
+            "ovn_dns_zones": [],
+            "ovn_tls": True,
+            "scale_tls": True,
+            "scale_converged": ["central", *cloud.hosts],
+        }
+    )
     run = cloud.play("site.yml", "-e", variables)
     assert run.status == 0 and "ns" in run.on("_certificates") and "ns" in run.on("_host_config"), run.text
     run = cloud.play("rotate.yml", "-e", variables)

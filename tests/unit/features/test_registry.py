@@ -20,8 +20,12 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables imp
 pytestmark = pytest.mark.once
 ROOT = Path(__file__).parents[3]
 # dns.yml and import_lxd.yml each belong to one feature.
-SHARED = [file for pattern in ("playbooks/*.yml", "roles/*/tasks/*.yml", "roles/*/vars/**/*.yml") for file in ROOT.glob(pattern)
-          if file.relative_to(ROOT).parts[1] not in (*FEATURES, "dns.yml", "import_lxd.yml")]
+SHARED = [
+    file
+    for pattern in ("playbooks/*.yml", "roles/*/tasks/*.yml", "roles/*/vars/**/*.yml")
+    for file in ROOT.glob(pattern)
+    if file.relative_to(ROOT).parts[1] not in (*FEATURES, "dns.yml", "import_lxd.yml")
+]
 
 
 def test_the_site_playbook_has_exactly_the_registered_tags() -> None:
@@ -31,9 +35,14 @@ def test_the_site_playbook_has_exactly_the_registered_tags() -> None:
 
 def test_shared_playbooks_roles_and_plans_name_no_feature() -> None:
     code = {file: re.sub(r"&stages\s+\[[^]]*\]|Run the planned roles \([^)]*\)|#.*", "", file.read_text()) for file in SHARED}
-    code |= {file: re.sub(r'(?s:""".*?""")|#.*|"ovn_dns_zones"', "", file.read_text())
-             for package in ("contract", "plan", "settings") for file in (ROOT / "plugins/plugin_utils" / package).glob("*.py")}
-    assert {str(file.relative_to(ROOT)): names for file, text in code.items() if (names := [name for name in FEATURES if name in text.lower()])} == {}
+    code |= {
+        file: re.sub(r'(?s:""".*?""")|#.*|"ovn_dns_zones"', "", file.read_text())
+        for package in ("contract", "plan", "settings")
+        for file in (ROOT / "plugins/plugin_utils" / package).glob("*.py")
+    }
+    assert {
+        str(file.relative_to(ROOT)): names for file, text in code.items() if (names := [name for name in FEATURES if name in text.lower()])
+    } == {}
 
 
 def test_features_declare_their_own_units_and_causes() -> None:
@@ -43,7 +52,9 @@ def test_features_declare_their_own_units_and_causes() -> None:
 
 
 def test_every_event_is_raised() -> None:
-    assert {name for file in SHARED for name in re.findall(r"^ +common_event: (\w+)", file.read_text(), re.MULTILINE)} == {each.value for each in Event}
+    assert {name for file in SHARED for name in re.findall(r"^ +common_event: (\w+)", file.read_text(), re.MULTILINE)} == {
+        each.value for each in Event
+    }
 
 
 def test_every_feature_has_its_task_files() -> None:

@@ -41,7 +41,9 @@ def play(cloud: Cloud, hosts: str, tasks: list[dict[str, Any]], answers: dict[st
 
 def playbook(cloud: Cloud, book: str | list[dict[str, Any]], answers: dict[str, Any], **variables: Any) -> Run:
     """Run a playbook on hosts whose modules all give the same `answers`."""
-    by_host = {name if "." in name else f"overlay.ovn.{name}": dict.fromkeys(["central", "h0", "h1"], result) for name, result in answers.items()}
+    by_host = {
+        name if "." in name else f"overlay.ovn.{name}": dict.fromkeys(["central", "h0", "h1"], result) for name, result in answers.items()
+    }
     return cloud.play(book, "-e", json.dumps({"scale_answers": by_host, **variables}))
 
 
@@ -51,8 +53,11 @@ def calls(run: Run, module: str, *keys: str) -> list[list[Any]]:
 
 def ipsec_steps(run: Run) -> list[str | bool]:
     """Return the checks and states of the first chassis, and the changes of the database."""
-    return [each["args"].get("check", each["args"].get("ipsec", each["args"].get("state", "present"))) for each in run.modules
-            if each["host"] == "h0" and each["module"].endswith(("ipsec_info", "ipsec_host", "nb_global"))]
+    return [
+        each["args"].get("check", each["args"].get("ipsec", each["args"].get("state", "present")))
+        for each in run.modules
+        if each["host"] == "h0" and each["module"].endswith(("ipsec_info", "ipsec_host", "nb_global"))
+    ]
 
 
 def membership(ipsec: dict[str, bool]) -> dict[str, Any]:
@@ -61,7 +66,9 @@ def membership(ipsec: dict[str, bool]) -> dict[str, Any]:
 
 @pytest.mark.parametrize("works", [True, pytest.param(False, marks=pytest.mark.long)])
 def test_clear_text_is_blocked_only_after_the_encrypted_tunnels_work(cloud: Cloud, works: bool) -> None:
-    run = play(cloud, "ovn_chassis", [role("ipsec")], {**membership({}), "ipsec_info": {} if works else {"msg": "No packets."}}, ovn_ipsec=True)
+    run = play(
+        cloud, "ovn_chassis", [role("ipsec")], {**membership({}), "ipsec_info": {} if works else {"msg": "No packets."}}, ovn_ipsec=True
+    )
     last = ["sending", "receiving", "present"] if works else ["receiving", False]
     assert (run.status == 0, ipsec_steps(run)) == (works, ["requirements", "prepared", True, "sending", *last]), run.text
     assert ["198.18.4.1", ["198.18.4.2"]] in calls(run, "ipsec_info", "address", "peers")
@@ -69,8 +76,13 @@ def test_clear_text_is_blocked_only_after_the_encrypted_tunnels_work(cloud: Clou
 
 @pytest.mark.long
 def test_clear_text_is_allowed_before_encryption_is_disabled(cloud: Cloud) -> None:
-    run = play(cloud, "ovn_chassis", [{"ansible.builtin.setup": {}}, role("ipsec")], {**membership(ENCRYPTED), "ansible.builtin.setup": VERIFIED},
-               ovn_ipsec=False)
+    run = play(
+        cloud,
+        "ovn_chassis",
+        [{"ansible.builtin.setup": {}}, role("ipsec")],
+        {**membership(ENCRYPTED), "ansible.builtin.setup": VERIFIED},
+        ovn_ipsec=False,
+    )
     assert (run.status, ipsec_steps(run), run.on("lineinfile")) == (0, ["prepared", False, "absent"], ["h0", "h1"]), run.text
 
 
@@ -81,9 +93,13 @@ def test_ipsec_is_removed_from_all_chassis_or_none(cloud: Cloud, hosts: str, exp
     assert (run.status == 0, ipsec_steps(run)) == (bool(expected), expected), run.text
 
 
-@pytest.mark.parametrize(("peers", "expected"), [
-    (["198.18.4.2", "198.18.4.3"], ["sending", "receiving", "receiving", "present"]), pytest.param(["198.18.4.3"], [], marks=pytest.mark.long),
-])
+@pytest.mark.parametrize(
+    ("peers", "expected"),
+    [
+        (["198.18.4.2", "198.18.4.3"], ["sending", "receiving", "receiving", "present"]),
+        pytest.param(["198.18.4.3"], [], marks=pytest.mark.long),
+    ],
+)
 def test_returning_chassis_is_tested_with_a_reachable_chassis(cloud: Cloud, peers: list[str], expected: list[str]) -> None:
     added = {"ansible.builtin.add_host": {"name": "lost", "groups": "ovn_chassis", "ovn_encap_ip": "198.18.4.3", **DOWN}}
     run = play(cloud, "h0", [added, role("ipsec", "return_to_service")], {**membership(ENCRYPTED), "ipsec_host": {"peers_to_test": peers}})
@@ -97,7 +113,9 @@ def test_a_site_joins_and_leaves_the_interconnection(cloud: Cloud) -> None:
     assert run.status == 0, run.text
     assert calls(run, "interconnect_database", "address", "state") == [["198.18.0.1", None], [None, "absent"]]
     assert calls(run, "interconnect", "site", "gateways", "ic_nb_connection", "state") == [
-        ["east", ["h0"], ["ssl:198.18.0.1:6645"], None], [None, None, None, "absent"]]
+        ["east", ["h0"], ["ssl:198.18.0.1:6645"], None],
+        [None, None, None, "absent"],
+    ]
     # First the former gateway is disabled, then both.
     assert len(run.on("command")) == 3
 
@@ -132,15 +150,23 @@ def test_an_external_interface_is_not_the_parent_of_an_uplink(cloud: Cloud, inte
 def test_bgp_withdraws_from_evacuated_gateways_and_reports_unreachable_ones(cloud: Cloud) -> None:
     added = {"ansible.builtin.add_host": {"name": "lost", "groups": ["ovn_chassis", "ovn_gateways"], **DOWN}}
     routes = {"UPLINK": {"10.1.0.0/24": "198.18.1.100"}}
-    run = play(cloud, "central:h0", [added, role("bgp", "refresh")], {"bgp_info": {"routes": routes, "evacuated": ["h1"]}},
-               ovn_uplinks=[{**UPLINK, "bgp_peers": [{"address": "198.18.0.1", "asn": 65001}]}])
+    run = play(
+        cloud,
+        "central:h0",
+        [added, role("bgp", "refresh")],
+        {"bgp_info": {"routes": routes, "evacuated": ["h1"]}},
+        ovn_uplinks=[{**UPLINK, "bgp_peers": [{"address": "198.18.0.1", "asn": 65001}]}],
+    )
     assert (run.status, calls(run, "bgp_speaker", "routes")) == (0, [[routes], [{}]]) and "Cannot reach lost" in run.text, run.text
 
 
 @pytest.mark.long
 def test_status_reports_ipsec_and_the_interconnection_despite_a_failed_task(cloud: Cloud) -> None:
-    answers = {"networks_info": {"failed": True, "msg": "Down."}, "interconnect_database_info": {**state(1), "databases": [], "findings": []},
-               "ipsec_info": {"counters": {"sa": 7}, "address": "198.18.4.9", "lines": ["encrypted"], "findings": []}}
+    answers = {
+        "networks_info": {"failed": True, "msg": "Down."},
+        "interconnect_database_info": {**state(1), "databases": [], "findings": []},
+        "ipsec_info": {"counters": {"sa": 7}, "address": "198.18.4.9", "lines": ["encrypted"], "findings": []},
+    }
     run = playbook(cloud, "status.yml", answers, **INTERCONNECT, ovn_ipsec=True, scale_failing="overlay.ovn.interconnect_info")
     assert all(text in run.text for text in ("h1: encrypted", "central: ovn-ic: active", "interconnect-peering")), run.text
     assert calls(run, "ipsec_info", "since", "peers")[-1] == [{"sa": 7}, ["198.18.4.9"] * 2]
@@ -149,12 +175,21 @@ def test_status_reports_ipsec_and_the_interconnection_despite_a_failed_task(clou
 @pytest.mark.long
 def test_a_returning_host_loads_new_certificates_and_a_restore_keeps_the_encryption(cloud: Cloud) -> None:
     """The pki role raises its event while the first event is being handled."""
-    events = [{"ansible.builtin.import_role": {"name": "overlay.ovn.common", "tasks_from": "feature_event"}, "vars": {"common_event": name}}
-              for name in ("host_returning", "restored")]
+    events = [
+        {"ansible.builtin.import_role": {"name": "overlay.ovn.common", "tasks_from": "feature_event"}, "vars": {"common_event": name}}
+        for name in ("host_returning", "restored")
+    ]
     outdated = {"request": None, "differs": True, "changed": True, "usable": True, "reason": "", "common_name": "h0"}
-    run = play(cloud, "h0", [{"ansible.builtin.setup": {}}, *events], {
-        **membership(ENCRYPTED), "ansible.builtin.setup": VERIFIED,
-        "_certificates": {"changed": True, "certificates": dict.fromkeys(("chassis", "ipsec"), outdated)}})
+    run = play(
+        cloud,
+        "h0",
+        [{"ansible.builtin.setup": {}}, *events],
+        {
+            **membership(ENCRYPTED),
+            "ansible.builtin.setup": VERIFIED,
+            "_certificates": {"changed": True, "certificates": dict.fromkeys(("chassis", "ipsec"), outdated)},
+        },
+    )
     assert (run.status, ipsec_steps(run)) == (0, ["requirements", "reloaded", "reloaded", "present", True]), run.text
     assert "already in use" not in run.text
 
@@ -164,7 +199,13 @@ def test_site_validates_and_applies_ipsec_and_lxd_before_the_uplinks(cloud: Clou
     run = playbook(cloud, "site.yml", {}, ansible_become=False, scale_tls=True, ovn_ipsec=True, ovn_lxd_group="ovn_chassis")
     modules = [each["module"].rpartition(".")[2] for each in run.modules]
     assert run.status == 0 and [step for step in ipsec_steps(run) if step is not True] == [
-        "requirements", "prepared", "sending", "sending", "receiving", "present"], run.text
+        "requirements",
+        "prepared",
+        "sending",
+        "sending",
+        "receiving",
+        "present",
+    ], run.text
     assert calls(run, "lxd_connection", "state") == [["prepared"]] * 4 + [["present"]] * 2
     assert modules.index("lxd_connection") < modules.index("chassis") < modules.index("ipsec_host") < modules.index("uplink")
 

@@ -30,8 +30,17 @@ class WithFeature(SurveyedSite):
         super().__init__(chassis=2, instances=0)
         self.name, self.database = name, {**state(1, east=EAST), "installed": True}
         self.ipsec = dict.fromkeys(("requested", "enabled"), name == "ipsec")
-        self.results = {host: {"server": SERVER, "required_members": [], "attached": {}, "enabled_gateways": ["h0"], "trusted": {"central": [EAST]},
-                               "retired": []} for host in self.hosts}
+        self.results = {
+            host: {
+                "server": SERVER,
+                "required_members": [],
+                "attached": {},
+                "enabled_gateways": ["h0"],
+                "trusted": {"central": [EAST]},
+                "retired": [],
+            }
+            for host in self.hosts
+        }
         self.play.update(ansible_check_mode=True, ansible_run_tags=[f"ovn_{name}"])
         self.variables.update(ovn_tls=True, ovn_manage_packages=False)
         del self.inventory.get_host("h0").vars["ovn_manage_services"]
@@ -69,6 +78,7 @@ class WithFeature(SurveyedSite):
 @pytest.fixture(autouse=True)
 def _with_delegates(monkeypatch):
     """Run the step like the loop in the survey role."""
+
     def loop(context, select=survey.select):
         for delegate in ({}, *Hooks(context.site).delegates):
             select(Context(context.site, context.try_module, {"delegate": delegate}))
@@ -76,23 +86,29 @@ def _with_delegates(monkeypatch):
     monkeypatch.setattr(survey, "select", loop)
 
 
-@pytest.mark.parametrize(("name", "change"), [
-    ("external_ports", lambda site: site.differing.update(h1="external_ports")),
-    ("external_ports", lambda site: site.inventory.get_host("h1").vars.update(ovn_uplink_parents={"UPLINK": "eth9"})),
-    ("lxd", lambda site: site.differing.update(h1="lxd_connection")),
-    ("lxd", lambda site: site.results["h1"].update(server={**SERVER, "fingerprint": "b"})),
-    ("ipsec", lambda site: site.differing.update(h1="ipsec_host")),
-    ("ipsec", lambda site: site.differing.update(h1="ipsec_info")),
-    ("ipsec", lambda site: site.ipsec.update(enabled=False)),
-    ("ipsec", lambda site: site.variables.update(ovn_ipsec=False)),
-    ("ipsec", lambda site: site.variables.update(ovn_encap_type="vxlan")),
-    ("interconnect", lambda site: site.differing.update(h0="interconnect_daemon")),
-    ("interconnect", lambda site: site.differing.update(h0="interconnect")),
-    ("interconnect", lambda site: site.database.update(outdated=True)),
-    ("interconnect", lambda site: setattr(site, "database", {"unreachable": True})),
-    ("interconnect", lambda site: site.add_group("ovn_interconnect_gateways", ["h0"]) or site.results["h0"].update(enabled_gateways=["h0", "h1"])),
-    ("interconnect", lambda site: site.change.update(plan=summary([("add", "NAT", "rule")]))),
-])
+@pytest.mark.parametrize(
+    ("name", "change"),
+    [
+        ("external_ports", lambda site: site.differing.update(h1="external_ports")),
+        ("external_ports", lambda site: site.inventory.get_host("h1").vars.update(ovn_uplink_parents={"UPLINK": "eth9"})),
+        ("lxd", lambda site: site.differing.update(h1="lxd_connection")),
+        ("lxd", lambda site: site.results["h1"].update(server={**SERVER, "fingerprint": "b"})),
+        ("ipsec", lambda site: site.differing.update(h1="ipsec_host")),
+        ("ipsec", lambda site: site.differing.update(h1="ipsec_info")),
+        ("ipsec", lambda site: site.ipsec.update(enabled=False)),
+        ("ipsec", lambda site: site.variables.update(ovn_ipsec=False)),
+        ("ipsec", lambda site: site.variables.update(ovn_encap_type="vxlan")),
+        ("interconnect", lambda site: site.differing.update(h0="interconnect_daemon")),
+        ("interconnect", lambda site: site.differing.update(h0="interconnect")),
+        ("interconnect", lambda site: site.database.update(outdated=True)),
+        ("interconnect", lambda site: setattr(site, "database", {"unreachable": True})),
+        (
+            "interconnect",
+            lambda site: site.add_group("ovn_interconnect_gateways", ["h0"]) or site.results["h0"].update(enabled_gateways=["h0", "h1"]),
+        ),
+        ("interconnect", lambda site: site.change.update(plan=summary([("add", "NAT", "rule")]))),
+    ],
+)
 def test_the_role_runs_only_after_a_change_and_the_plan_id_differs(name, change):
     site = WithFeature(name)
     assert site.work() == []
@@ -114,14 +130,17 @@ def test_a_port_without_a_host_is_reported_although_the_role_is_skipped():
     assert "ovn_networks[0].bridge_external_interfaces[0]" in str(journal.read().notices)
 
 
-@pytest.mark.parametrize(("name", "result", "findings"), [
-    ("external_ports", {"changed": False}, []),
-    ("external_ports", {"changed": True}, ["external-port-drift"]),
-    ("external_ports", {"failed": True, "faults": [{"path": "name", "message": "missing"}]}, ["external-port-drift"]),
-    ("lxd", {"restarted": False}, []),
-    ("lxd", {"restarted": True, "diff": [{"before": {}, "after": {"incus.service": "restarted"}}]}, ["lxd-restart"]),
-    ("lxd", {"restarted": False, "diff": [{"before": {}, "after": {"/etc/ovn/key_host": "key.pem"}}]}, ["lxd-connection"]),
-])
+@pytest.mark.parametrize(
+    ("name", "result", "findings"),
+    [
+        ("external_ports", {"changed": False}, []),
+        ("external_ports", {"changed": True}, ["external-port-drift"]),
+        ("external_ports", {"failed": True, "faults": [{"path": "name", "message": "missing"}]}, ["external-port-drift"]),
+        ("lxd", {"restarted": False}, []),
+        ("lxd", {"restarted": True, "diff": [{"before": {}, "after": {"incus.service": "restarted"}}]}, ["lxd-restart"]),
+        ("lxd", {"restarted": False, "diff": [{"before": {}, "after": {"/etc/ovn/key_host": "key.pem"}}]}, ["lxd-connection"]),
+    ],
+)
 def test_health(name, result, findings):
     inventory = WithFeature(name)
     inventory.plan()

@@ -28,7 +28,9 @@ class Protected(SurveyedSite):
         super().__init__(chassis=3, instances=0)
         del self.variables["ovn_underlay_firewall"]
         self.variables.update(variables)
-        self.reports = {host: {"addresses": own, "hosts": ALL, "forwards": True, "changed": False} for host, own in (("h1", ALL[1:2]), ("h2", ALL[2:]))}
+        self.reports = {
+            host: {"addresses": own, "hosts": ALL, "forwards": True, "changed": False} for host, own in (("h1", ALL[1:2]), ("h2", ALL[2:]))
+        }
         self.registered = {}
 
     def _networks_info(self, host, arguments):
@@ -36,7 +38,9 @@ class Protected(SurveyedSite):
         return {**result, "membership": {**result["membership"], "tunnel_addresses": self.registered}}
 
     def _survey(self, host, arguments):
-        reports = [{**each, "result": self.reports[host]} if each["type"] == NAME else each for each in super()._survey(host, arguments)["checks"]]
+        reports = [
+            {**each, "result": self.reports[host]} if each["type"] == NAME else each for each in super()._survey(host, arguments)["checks"]
+        ]
         return {"checks": reports, "optional_roles": [NAME] if host in self.reports else []}
 
     def work(self):
@@ -108,12 +112,25 @@ def test_gateways_and_databases_of_other_sites_are_protected():
     assert site.inspect().planned["hosts"] == [*ALL, "198.19.0.1", "198.19.0.2"]
 
 
-@pytest.mark.parametrize(("variables", "additional"), [
-    ({"ovn_tls": True}, set()), ({"ovn_tls": False}, {"6641/tcp", "6642/tcp"}), ({"ovn_tls": True, "ovn_encap_type": ["geneve", "vxlan"]}, {"4789/udp"}),
-    ({"ovn_northbound_connection": "tcp:198.18.0.1:7641", "ovn_southbound_connection": ["ssl:198.18.0.1:6642"]}, {"7641/tcp"}),
-])
+@pytest.mark.parametrize(
+    ("variables", "additional"),
+    [
+        ({"ovn_tls": True}, set()),
+        ({"ovn_tls": False}, {"6641/tcp", "6642/tcp"}),
+        ({"ovn_tls": True, "ovn_encap_type": ["geneve", "vxlan"]}, {"4789/udp"}),
+        ({"ovn_northbound_connection": "tcp:198.18.0.1:7641", "ovn_southbound_connection": ["ssl:198.18.0.1:6642"]}, {"7641/tcp"}),
+    ],
+)
 def test_ports(variables, additional):
-    assert set(Protected(**variables).inspect().planned["ports"]) == {"6081/udp", "6643/tcp", "6644/tcp", "6647/tcp", "6648/tcp", "16642/tcp", *additional}
+    assert set(Protected(**variables).inspect().planned["ports"]) == {
+        "6081/udp",
+        "6643/tcp",
+        "6644/tcp",
+        "6647/tcp",
+        "6648/tcp",
+        "16642/tcp",
+        *additional,
+    }
 
 
 @pytest.mark.parametrize(("tls", "inventory_clients"), [(True, []), (False, ["10.9.0.7"])])
@@ -123,18 +140,27 @@ def test_clients(tls, inventory_clients):
     assert site.inspect().planned["clients"] == ["10.9.0.2/31", *inventory_clients, "10.9.0.5/32"]
 
 
-@pytest.mark.parametrize(("key", "value"), [("hosts", "relay"), ("clients", "10.0.0.1/8"), ("clients", "fd42::1%}"), ("bridges", 'br0" accept')])
+@pytest.mark.parametrize(
+    ("key", "value"), [("hosts", "relay"), ("clients", "10.0.0.1/8"), ("clients", "fd42::1%}"), ("bridges", 'br0" accept')]
+)
 def test_invalid_lists(key, value):
     with pytest.raises(InvalidInput) as raised:
         feature.validate(Context(Protected(**{feature.LISTS[key]: [value]}).site("h1"), None))
     assert raised.value.faults[0].path == f"ovn_underlay_firewall_{key}[0]"
 
 
-@pytest.mark.parametrize(("host", "report", "expected"), [
-    ("h1", {}, []), ("h1", {"hosts": [*ALL, "198.18.9.9"]}, []), ("h1", {"changed": True}, ["error"]), ("h1", {"hosts": ALL[:3]}, ["error"]),
-    ("h1", {"changed": True, "forwards": False}, ["warning"]), ("h2", {"addresses": ["fd42:18::3"]}, ["warning"]),
-    ("h1", {"hosts": ["198.18.0.0/16"]}, []),
-])
+@pytest.mark.parametrize(
+    ("host", "report", "expected"),
+    [
+        ("h1", {}, []),
+        ("h1", {"hosts": [*ALL, "198.18.9.9"]}, []),
+        ("h1", {"changed": True}, ["error"]),
+        ("h1", {"hosts": ALL[:3]}, ["error"]),
+        ("h1", {"changed": True, "forwards": False}, ["warning"]),
+        ("h2", {"addresses": ["fd42:18::3"]}, ["warning"]),
+        ("h1", {"hosts": ["198.18.0.0/16"]}, []),
+    ],
+)
 def test_status(host, report, expected):
     site = Protected()
     site.reports[host].update(report)
@@ -148,9 +174,13 @@ def test_status_fails_for_a_new_gateway_of_another_site():
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize(("book", "hosts"), [
-    ("site.yml", ["central", "h0", "h1"]), ([{"hosts": "ovn_chassis", "roles": ["overlay.ovn.chassis"]}], ["h0", "h1"]),
-])
+@pytest.mark.parametrize(
+    ("book", "hosts"),
+    [
+        ("site.yml", ["central", "h0", "h1"]),
+        ([{"hosts": "ovn_chassis", "roles": ["overlay.ovn.chassis"]}], ["h0", "h1"]),
+    ],
+)
 def test_the_playbook_and_the_chassis_role_load_the_rules(tmp_path, schema_root, book, hosts):
     cloud = Cloud(tmp_path, schema_root, hosts=2, instances=0, networks=1)
     try:

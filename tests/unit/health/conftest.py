@@ -51,8 +51,11 @@ def health(site: Deployment) -> dict[str, Any]:
     for results in observed.values():  # the dummy underlay cannot be pinged, and the kernel does not know its addresses
         results["health"].pop("paths", None)
         results["health"].get("switch", {})["foreign_addresses"] = []
-    observed["central"] = {"health": inspect(site.folder, "northd"), "sync": run("sync_info", wait_timeout=0, **databases),
-                           "members": run("cluster_info", database_folder=site.folder, run_folder=site.folder)}
+    observed["central"] = {
+        "health": inspect(site.folder, "northd"),
+        "sync": run("sync_info", wait_timeout=0, **databases),
+        "members": run("cluster_info", database_folder=site.folder, run_folder=site.folder),
+    }
     return site_status(run("networks_info", **databases), observed, ["central"], ["hv0", "hv1"])["health"]
 
 

@@ -127,7 +127,9 @@ def test_read_only_connection(site: Deployment) -> None:
 @pytest.mark.root
 def test_cut_underlay_takes_bfd_down(site: Deployment) -> None:
     for each in site.chassis:
-        each.vsctl("add-br br-ext", "set Bridge br-ext datapath_type=dummy", "set Open_vSwitch . external_ids:ovn-bridge-mappings=UPLINK:br-ext")
+        each.vsctl(
+            "add-br br-ext", "set Bridge br-ext datapath_type=dummy", "set Open_vSwitch . external_ids:ovn-bridge-mappings=UPLINK:br-ext"
+        )
     network = {"name": "net1", "network": "UPLINK", "ipv4_address": "10.10.1.1/24", "ipv6_address": "none", "chassis": ["hv0", "hv1"]}
     run("networks", nb_connection=[site.northbound.endpoint], uplinks=[UPLINK], networks=[network])
     for each, other in zip(site.chassis, reversed(site.chassis)):

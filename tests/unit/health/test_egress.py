@@ -46,8 +46,12 @@ def _gateway(host, fabric):
     """The uplink is the Linux bridge br0, and eth0 leads to the upstream router."""
     with ExitStack() as stack:
         gateway = Gateway(fabric, stack)
-        sh("ip link add br0 up type bridge", f"ip link add {INNER} up master br0 type veth peer {OUTER}", f"ip link set {OUTER} up arp off",
-           f"ip link add eth0 up type veth peer lan netns {gateway.upstream.netns}")
+        sh(
+            "ip link add br0 up type bridge",
+            f"ip link add {INNER} up master br0 type veth peer {OUTER}",
+            f"ip link set {OUTER} up arp off",
+            f"ip link add eth0 up type veth peer lan netns {gateway.upstream.netns}",
+        )
         gateway.upstream.run("ip address flush dev eth0", "ip link set lan up", "ip address add 198.18.1.1/24 dev lan")
         gateway.chassis.vsctl("del-port outside", "set Port up tag=9", f"add-port br-ext {OUTER}")
         yield gateway
@@ -77,10 +81,20 @@ def test_the_path_through_a_managed_bridge(gateway):
     def check(**options):
         return summary(gateway.status(gateway.plan(**options)))
 
-    sh("ip address add 10.173.0.1/24 dev br0", "ip address add 198.18.1.11/24 dev eth0", "ip route add default via 198.18.1.1",
-       "sysctl -qw net.ipv4.ip_forward=1")
-    gateway.deploy(network(1, ipv6_address="none"), **{**dict.fromkeys(UPLINK.keys() - {"name"}), "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"]},
-                   type="bridge", managed=True, ipv4_address="10.173.0.1/24", ipv4_nat=True)
+    sh(
+        "ip address add 10.173.0.1/24 dev br0",
+        "ip address add 198.18.1.11/24 dev eth0",
+        "ip route add default via 198.18.1.1",
+        "sysctl -qw net.ipv4.ip_forward=1",
+    )
+    gateway.deploy(
+        network(1, ipv6_address="none"),
+        **{**dict.fromkeys(UPLINK.keys() - {"name"}), "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"]},
+        type="bridge",
+        managed=True,
+        ipv4_address="10.173.0.1/24",
+        ipv4_nat=True,
+    )
     assert check() == DEAD
     sh("nft 'table ip test { chain out { type nat hook postrouting priority 100; oifname eth0 masquerade; }; }'")
     assert check(answering=["UPLINK"]) == []

@@ -48,7 +48,11 @@ def _underlay() -> Iterator[None]:
             stack.callback(ip, f"netns delete {name}")
         ip(f"-n {NEAR} link add eth0 type veth peer name eth0 netns {FAR}")
         for number, name in enumerate((NEAR, FAR), 1):
-            for command in (f"address add 198.18.0.{number}/24 dev eth0", f"address add fd42::{number}/64 dev eth0 nodad", "link set eth0 up"):
+            for command in (
+                f"address add 198.18.0.{number}/24 dev eth0",
+                f"address add fd42::{number}/64 dev eth0 nodad",
+                "link set eth0 up",
+            ):
                 ip(f"-n {name} {command}")
         netns.pushns(NEAR)
         stack.callback(netns.popns)
@@ -61,8 +65,12 @@ def _underlay() -> Iterator[None]:
 def test_path_mtu(peer: str, largest: int) -> None:
     def check(mtu: int, users: str = "ab") -> list[str]:
         paths = probe_paths([{"chassis": "b", "type": "geneve", "local_ip": "", "remote_ip": peer}], [mtu])
-        network = {**dict.fromkeys(("ipv4_address", "ipv6_address", "uplink_ipv4_address", "uplink_ipv6_address", "active_chassis")),
-                   "name": "net1", "mtu": mtu, "chassis": [{"name": name} for name in users]}
+        network = {
+            **dict.fromkeys(("ipv4_address", "ipv6_address", "uplink_ipv4_address", "uplink_ipv6_address", "active_chassis")),
+            "name": "net1",
+            "mtu": mtu,
+            "chassis": [{"name": name} for name in users],
+        }
         info = {**EMPTY, "networks": [network], "chassis": [{"name": name, "hostname": name, "tunnels": []} for name in "ab"]}
         return summary(site_status(info, {"a": {"health": {"paths": paths}}, "b": {}}, [], ["a", "b"])["health"])
 
@@ -111,7 +119,12 @@ def test_certificate_expiry(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> 
     Pki(tmp_path).served(folder=str(tmp_path / "chassis"))
     folders = {"folder": tmp_path, "authorities_folder": tmp_path / "none"}
     expiry = time.time() + 86400 * run("pki_info", **folders)["ends"][0]["days"]
-    for days, expected in ((70, []), (45, ["warning certificate-expiring a"]), (10, ["error certificate-expiring a"]), (-2, ["error certificate-expired a"])):
+    for days, expected in (
+        (70, []),
+        (45, ["warning certificate-expiring a"]),
+        (10, ["error certificate-expiring a"]),
+        (-2, ["error certificate-expired a"]),
+    ):
         monkeypatch.setattr(time, "time", lambda days=days: expiry - 86400 * days)
         assert findings({"certificates": run("pki_info", **folders)}) == expected
 
@@ -122,7 +135,9 @@ def test_address_exhaustion(northbound: Server) -> None:
         report = site_status(run("networks_info", nb_connection=[northbound.endpoint]), {}, [], [])["health"]
         return sorted(each["message"].split()[0] for each in report["findings"] if each["id"] == "address-range")
 
-    networks = [{"name": f"net{number}", "network": "UPLINK", "ipv4_address": f"10.10.{number}.1/29", "ipv6_address": "none"} for number in (1, 2)]
+    networks = [
+        {"name": f"net{number}", "network": "UPLINK", "ipv4_address": f"10.10.{number}.1/29", "ipv6_address": "none"} for number in (1, 2)
+    ]
     nics = [{"network": "net1", "instance": f"c{number}", "ipv4_address": f"10.10.1.{number}"} for number in range(2, 7)]
     assert exhausted(uplinks=[UPLINK], networks=networks[:1], network_nics=nics[:3]) == []
     assert exhausted(networks=networks) == ["ipv4_ovn_ranges"]
@@ -155,10 +170,18 @@ def test_ignored_findings_stay_visible() -> None:
     assert not report["faults"] and [each["id"] for each in report["health"]["ignored"]] == ["database-down"]
 
 
-@pytest.mark.parametrize("result, expected", [
-    ({"findings": []}, []), ({}, ["unknown feature-status a"]), (FAILED, ["unknown feature-status a"]),
-    ({"findings": [{"id": "timer-failed", "severity": "error", "message": "failed", "remedy": "Restart it."}]}, ["error timer-failed a"]),
-])
+@pytest.mark.parametrize(
+    "result, expected",
+    [
+        ({"findings": []}, []),
+        ({}, ["unknown feature-status a"]),
+        (FAILED, ["unknown feature-status a"]),
+        (
+            {"findings": [{"id": "timer-failed", "severity": "error", "message": "failed", "remedy": "Restart it."}]},
+            ["error timer-failed a"],
+        ),
+    ],
+)
 def test_feature_results(result: dict[str, Any], expected: list[str]) -> None:
     assert findings({"features": {"metrics": result}}) == expected
 

@@ -30,9 +30,15 @@ def expect(site, metric, label, values):
 
 def test_gateways(site):
     north = {"nb_connection": [site.northbound.endpoint]}
-    run("networks", **north, uplinks=[UPLINK], networks=[
-        {**NETWORK, "base_name": "lxd-net7", "chassis": ["hv0"], "chassis_standby": ["hv1"], "chassis_witnesses": ["witness"]},
-        {"name": "isolated", "ipv4_address": "10.10.2.1/24", "ipv6_address": "none"}])
+    run(
+        "networks",
+        **north,
+        uplinks=[UPLINK],
+        networks=[
+            {**NETWORK, "base_name": "lxd-net7", "chassis": ["hv0"], "chassis_standby": ["hv1"], "chassis_witnesses": ["witness"]},
+            {"name": "isolated", "ipv4_address": "10.10.2.1/24", "ipv6_address": "none"},
+        ],
+    )
     expect(site, "network_gateway_active", "network", {"net1": 1})
     expect(site, "gateway_registered", "chassis", {"hv0": 1, "hv1": 1})
     expect(site, "gateway_demoted", "chassis", {"hv0": 0, "hv1": 0})
@@ -45,25 +51,49 @@ def test_gateways(site):
     expect(site, "network_gateway_active", "network", {"net1": 1})
     expect(site, "gateway_registered", "chassis", {"hv1": 1})
 
-    site.nbctl("--id=@new create HA_Chassis chassis_name=hv2 priority=0 external_ids:overlay_priority=9 -- add HA_Chassis_Group lxd-net7 ha_chassis @new")
+    site.nbctl(
+        "--id=@new create HA_Chassis chassis_name=hv2 priority=0 external_ids:overlay_priority=9 -- add HA_Chassis_Group lxd-net7 ha_chassis @new"
+    )
     expect(site, "gateway_demoted", "chassis", {"hv1": 0, "hv2": 1})
 
 
 def test_backends(site):
     """Nothing answers on the dummy interfaces, so the test writes the results of the health checks."""
-    nics = [{"network": "net1", "instance": f"c{each}", "ipv4_address": f"10.10.1.1{each}", "ipv6_address": f"fd42:1::1{each}"} for each in (1, 2)]
-    balancers = [{"network": "net1", "listen_address": listen, "healthcheck": checked,
-                  "backends": [{"name": nic["instance"], "target_address": nic[family]} for nic in nics],
-                  "ports": [{"protocol": "tcp", "listen_port": port, "target_backend": ["c1", "c2"]}]}
-                 for listen, family, port, checked in (("198.18.2.1", "ipv4_address", "80", True), ("fd42:3::1", "ipv6_address", "80", True),
-                                                       ("198.18.2.2", "ipv4_address", "81", False))]
-    run("networks", nb_connection=[site.northbound.endpoint], network_nics=nics, network_load_balancers=balancers,
+    nics = [
+        {"network": "net1", "instance": f"c{each}", "ipv4_address": f"10.10.1.1{each}", "ipv6_address": f"fd42:1::1{each}"}
+        for each in (1, 2)
+    ]
+    balancers = [
+        {
+            "network": "net1",
+            "listen_address": listen,
+            "healthcheck": checked,
+            "backends": [{"name": nic["instance"], "target_address": nic[family]} for nic in nics],
+            "ports": [{"protocol": "tcp", "listen_port": port, "target_backend": ["c1", "c2"]}],
+        }
+        for listen, family, port, checked in (
+            ("198.18.2.1", "ipv4_address", "80", True),
+            ("fd42:3::1", "ipv6_address", "80", True),
+            ("198.18.2.2", "ipv4_address", "81", False),
+        )
+    ]
+    run(
+        "networks",
+        nb_connection=[site.northbound.endpoint],
+        network_nics=nics,
+        network_load_balancers=balancers,
         uplinks=[{**UPLINK, "ipv4_routes": ["198.18.2.0/24"], "ipv6_gateway": "fd42:2::1/64", "ipv6_routes": ["fd42:3::/124"]}],
-        networks=[{**NETWORK, "ipv6_address": "fd42:1::1/64", "ipv6_nat": True, "ipv6_dhcp_stateful": True}])
+        networks=[{**NETWORK, "ipv6_address": "fd42:1::1/64", "ipv6_nat": True, "ipv6_dhcp_stateful": True}],
+    )
     site.nbctl("--wait=sb sync")
     appctl(site.folder, "ovn-northd", "pause")
     expect(site, "network_gateway_active", "network", {"net1": 0})
     for status, value in (("online", 1), ("offline", 0)):
         with site.southbound.session() as session:
             session.commit([op.update("Service_Monitor", [["logical_port", "==", "overlay-net1-instance-c1-eth0"]], {"status": status})])
-        expect(site, "load_balancer_backend_up", "backend", {"10.10.1.11:80": value, "[fd42:1::11]:80": value, "10.10.1.12:80": 0, "[fd42:1::12]:80": 0})
+        expect(
+            site,
+            "load_balancer_backend_up",
+            "backend",
+            {"10.10.1.11:80": value, "[fd42:1::11]:80": value, "10.10.1.12:80": 0, "[fd42:1::12]:80": 0},
+        )

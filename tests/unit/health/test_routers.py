@@ -25,16 +25,31 @@ from .conftest import inspect, run, summary
 from .upstream import Upstream
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0 or not os.path.exists("/dev/net/tun"), reason="needs root and /dev/net/tun")
-UPLINK = {"name": "UPLINK", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.199"], "ipv4_routes": ["10.10.0.0/16"],
-          "ipv6_gateway": "fd42:18:1::1/64", "ipv6_ovn_ranges": ["fd42:18:1::100-fd42:18:1::1ff"], "ipv6_routes": ["fd42:10::/32"]}
+UPLINK = {
+    "name": "UPLINK",
+    "ipv4_gateway": "198.18.1.1/24",
+    "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.199"],
+    "ipv4_routes": ["10.10.0.0/16"],
+    "ipv6_gateway": "fd42:18:1::1/64",
+    "ipv6_ovn_ranges": ["fd42:18:1::100-fd42:18:1::1ff"],
+    "ipv6_routes": ["fd42:10::/32"],
+}
 NIC = {"network": "net1", "instance": "vm", "ipv4_address": "10.10.1.5", "requested_chassis": "hv0"}
 IGNORE_PINGS = "echo 1 > /proc/sys/net/ipv4/icmp_echo_ignore_all; echo 1 > /proc/sys/net/ipv6/icmp/echo_ignore_all"
 IGNORE_TCP = "ip rule add ipproto tcp blackhole; ip -6 rule add ipproto tcp blackhole"
 
 
 def network(number, nat=True, **options):
-    return {"name": f"net{number}", "network": "UPLINK", "ipv4_address": f"10.10.{number}.1/24", "ipv6_address": f"fd42:10:{number}::1/64",
-            "ipv4_nat": nat, "ipv6_nat": nat, "chassis": ["hv0"], **options}
+    return {
+        "name": f"net{number}",
+        "network": "UPLINK",
+        "ipv4_address": f"10.10.{number}.1/24",
+        "ipv6_address": f"fd42:10:{number}::1/64",
+        "ipv4_nat": nat,
+        "ipv6_nat": nat,
+        "chassis": ["hv0"],
+        **options,
+    }
 
 
 class Gateway:
@@ -50,7 +65,9 @@ class Gateway:
     def deploy(self, *networks, **uplink):
         uplink = {name: value for name, value in {**UPLINK, **uplink}.items() if value}
         run("networks", uplinks=[uplink], networks=list(networks), network_nics=[NIC], **self.north)
-        self.chassis.vsctl(*(f"wait-until Interface patch-br-int-to-overlay-{each['name']}-ls-ext-lsp-provider ofport>0" for each in networks))
+        self.chassis.vsctl(
+            *(f"wait-until Interface patch-br-int-to-overlay-{each['name']}-ls-ext-lsp-provider ofport>0" for each in networks)
+        )
         self.fabric.attach([NIC])
 
     def ctl(self, command):
@@ -67,7 +84,13 @@ class Gateway:
     def plan(self, **options):
         wait_for_chassis(self.fabric.northbound)
         databases = {**self.north, "sb_connection": [self.fabric.southbound.endpoint]}
-        site = Site(run("networks_info", **databases), {}, {"central": ""}, {"hv0": "hv0"}, {"sync": run("sync_info", diagnostics=True, **databases)})
+        site = Site(
+            run("networks_info", **databases),
+            {},
+            {"central": ""},
+            {"hv0": "hv0"},
+            {"sync": run("sync_info", diagnostics=True, **databases)},
+        )
         site.shared["probes"] = list(router_plan.plan_probes(site, **options))
         return site
 
@@ -85,7 +108,12 @@ class Gateway:
         return report
 
     def temporary_flows(self):
-        return [line for bridge in ("br-int", "br-ext") for line in self.chassis.appctl("bridge/dump-flows", bridge).splitlines() if "id=28534" in line]
+        return [
+            line
+            for bridge in ("br-int", "br-ext")
+            for line in self.chassis.appctl("bridge/dump-flows", bridge).splitlines()
+            if "id=28534" in line
+        ]
 
 
 @pytest.fixture(name="gateway")
@@ -145,7 +173,9 @@ def test_a_routed_network_needs_a_return_route(gateway):
 @pytest.mark.once
 def test_another_device_has_the_address_of_a_router(gateway):
     gateway.deploy(network(1))
-    Upstream("dup", gateway.chassis, gateway.stack, "198.18.1.100/24", "fd42:18:1::100/64").run("ip link set eth0 address 02:00:00:00:00:77")
+    Upstream("dup", gateway.chassis, gateway.stack, "198.18.1.100/24", "fd42:18:1::100/64").run(
+        "ip link set eth0 address 02:00:00:00:00:77"
+    )
     gateway.upstream.run(*(f"ip neighbor replace {each} lladdr 02:00:00:00:00:77 dev eth0" for each in ("198.18.1.100", "fd42:18:1::100")))
     report = gateway.expect("SENT SENT", "error address-conflict hv0", "error address-conflict hv0")
     assert all("02:00:00:00:00:77" in each["message"] for each in report["findings"])
@@ -155,7 +185,15 @@ def test_another_device_has_the_address_of_a_router(gateway):
 def test_declared_policies_excuse_the_loss(gateway):
     gateway.deploy(network(1))
     run("router_policy", router="overlay-net1-lr", priority=900, match="ip6.dst == fd42:18:1::/64", action="drop", **gateway.north)
-    run("router_policy", router="overlay-net1-lr", priority=900, match="ip4.dst == 198.18.1.1", action="reroute", nexthops=["10.10.1.5"], **gateway.north)
+    run(
+        "router_policy",
+        router="overlay-net1-lr",
+        priority=900,
+        match="ip4.dst == 198.18.1.1",
+        action="reroute",
+        nexthops=["10.10.1.5"],
+        **gateway.north,
+    )
     gateway.expect("DIVERTED ROUTED")
     assert b"overlay.ovn" not in (gateway.chassis.folder / "vm.pcap").read_bytes()
 
@@ -165,7 +203,9 @@ def test_host_faults_are_named_first(gateway):
     gateway.deploy(network(1))
     gateway.chassis.appctl("dpctl/ct-set-maxconns", "0")
     gateway.chassis.plug({"stale": "overlay-net1-instance-vm-eth0", "left": "deleted", "foreign": "unknown"})
-    gateway.chassis.vsctl("set Port vm external_ids:overlay_nic=overlay-net1-instance-vm-eth0", "set Port left external_ids:overlay_nic=deleted")
+    gateway.chassis.vsctl(
+        "set Port vm external_ids:overlay_nic=overlay-net1-instance-vm-eth0", "set Port left external_ids:overlay_nic=deleted"
+    )
     report = gateway.status()
     assert summary(report) == ["error conntrack-full hv0", "error port-duplicate", "warning nic-orphaned hv0"]
     assert ("router-path", "conntrack-full") in [(each["id"], each["caused_by"]) for each in report["findings"]]

@@ -35,8 +35,12 @@ class Cloud(Gateway):
 
     def start(self, first=None, nics=(), **resources):
         nics = [NIC, FAR, *nics]
-        run("networks", **{"uplinks": [{**UPLINK, "dns_nameservers": SERVERS}], "networks": [first or network(1)], **resources},
-            network_nics=nics, **self.north)
+        run(
+            "networks",
+            **{"uplinks": [{**UPLINK, "dns_nameservers": SERVERS}], "networks": [first or network(1)], **resources},
+            network_nics=nics,
+            **self.north,
+        )
         self.chassis.vsctl("wait-until Interface patch-br-int-to-overlay-net1-ls-ext-lsp-provider ofport>0")
         self.fabric.attach(nics)
         other = self.fabric.chassis_of("far")
@@ -61,8 +65,9 @@ class Cloud(Gateway):
             observed[chassis.name] = {"tests": tests, "health": inspect(chassis.folder, "forwarding", **tests)}
         site = Site(known.info, observed, known.central, HOSTS, known.shared)
         if expectations := Services(site).expectations():
-            site.shared["resolver_traces"] = run("reachability", expectations=expectations, details=True,
-                                                 sb_connection=[self.fabric.southbound.endpoint], **self.north)
+            site.shared["resolver_traces"] = run(
+                "reachability", expectations=expectations, details=True, sb_connection=[self.fabric.southbound.endpoint], **self.north
+            )
         report = build_report(site)
         assert summary(report["health"]) == list(findings), report["problems"]
         return {**report["health"], "results": [each for nics in site.subsets("services").values() for tests in nics for each in tests]}
@@ -91,8 +96,11 @@ def test_services_work_behind_a_default_deny_acl_and_the_instance_gets_no_reply(
 
 @pytest.mark.once
 def test_independent_outages_are_all_named(cloud):
-    cloud.start(network(1, ipv6_address="none"), uplinks=[{**UPLINK, "dns_nameservers": SERVERS, "ipv4_routes": ["198.18.1.48/28"]}],
-                network_forwards=[{"network": "net1", "listen_address": "198.18.1.50", "target_address": NIC["ipv4_address"]}])
+    cloud.start(
+        network(1, ipv6_address="none"),
+        uplinks=[{**UPLINK, "dns_nameservers": SERVERS, "ipv4_routes": ["198.18.1.48/28"]}],
+        network_forwards=[{"network": "net1", "listen_address": "198.18.1.50", "target_address": NIC["ipv4_address"]}],
+    )
     cloud.ctl("ovn-nbctl acl-add overlay-net1-ls-int from-lport 900 'udp.src == 68 && udp.dst == 67' drop")
     Upstream("dup", cloud.chassis, cloud.stack, "198.18.1.50/24")
     cloud.upstream.largest = 1300
@@ -101,7 +109,9 @@ def test_independent_outages_are_all_named(cloud):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("options", [{}, {"nat": False}, {"ipv4_l3only": True, "ipv6_l3only": True, "ipv6_dhcp_stateful": True}, {"flavor": "incus"}], ids=str)
+@pytest.mark.parametrize(
+    "options", [{}, {"nat": False}, {"ipv4_l3only": True, "ipv6_l3only": True, "ipv6_dhcp_stateful": True}, {"flavor": "incus"}], ids=str
+)
 def test_healthy_networks(cloud, options):
     cloud.serve(*SERVERS)
     cloud.upstream.run("ip route add 10.10.1.0/24 via 198.18.1.100", "ip route add fd42:10:1::/64 via fd42:18:1::100")
@@ -124,7 +134,15 @@ def test_the_severity_of_a_silent_resolver(cloud):
 def test_only_declared_rules_excuse_a_loss(cloud):
     cloud.serve(*SERVERS)
     cloud.start(network(1, security_acls=["closed"]), network_acls=[{"name": "closed", "egress": [{"action": "drop"}]}])
-    run("acl", switch="overlay-net1-ls-int", direction="from-lport", priority=900, match="udp.dst == {67, 547}", action="drop", **cloud.north)
+    run(
+        "acl",
+        switch="overlay-net1-ls-int",
+        direction="from-lport",
+        priority=900,
+        match="udp.dst == {67, 547}",
+        action="drop",
+        **cloud.north,
+    )
     assert works(cloud.check(skip=["vm"]))[:5] == [False, False, True, False, False]
     cloud.start()
     cloud.ctl("ovn-nbctl acl-add overlay-net1-ls-int to-lport 900 'udp.dst == 53' drop")
@@ -136,7 +154,11 @@ def test_drift_explains_a_lost_lease_and_name(cloud):
     cloud.serve(*SERVERS)
     cloud.start()
     cloud.ctl("ovn-nbctl lsp-set-dhcpv4-options overlay-net1-instance-far-eth0 -- clear Logical_Switch overlay-net1-ls-int dns_records")
-    assert {each["id"] for each in cloud.check("error configuration-drift")["findings"]} == {"configuration-drift", "dhcp-failed", "name-failed"}
+    assert {each["id"] for each in cloud.check("error configuration-drift")["findings"]} == {
+        "configuration-drift",
+        "dhcp-failed",
+        "name-failed",
+    }
 
 
 @pytest.mark.long
@@ -144,13 +166,25 @@ def test_packet_too_big_is_no_fault_if_it_is_correct(cloud):
     targets = ["198.18.9.2", "fd42:18:9::2"]
     cloud.serve(*SERVERS)
     remote = Upstream("remote", cloud.chassis, cloud.stack)
-    cloud.upstream.run(f"ip link add wan mtu 1350 up type veth peer wan mtu 1350 netns {remote.netns}", "ip address add 198.18.9.1/24 dev wan",
-                       "ip address add fd42:18:9::1/64 dev wan nodad", "sysctl -qw net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1")
-    remote.run("ip link set wan up", "ip address add 198.18.9.2/24 dev wan", "ip address add fd42:18:9::2/64 dev wan nodad",
-               "ip route add default via 198.18.9.1", "ip route add default via fd42:18:9::1")
+    cloud.upstream.run(
+        f"ip link add wan mtu 1350 up type veth peer wan mtu 1350 netns {remote.netns}",
+        "ip address add 198.18.9.1/24 dev wan",
+        "ip address add fd42:18:9::1/64 dev wan nodad",
+        "sysctl -qw net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1",
+    )
+    remote.run(
+        "ip link set wan up",
+        "ip address add 198.18.9.2/24 dev wan",
+        "ip address add fd42:18:9::2/64 dev wan nodad",
+        "ip route add default via 198.18.9.1",
+        "ip route add default via fd42:18:9::1",
+    )
     cloud.start()
     cloud.upstream.run(f"ping -qc1 -w20 {targets[1]}")
-    assert [(each["works"], each["size"]) for each in cloud.check(outside=targets)["results"] if "size" in each] == [(True, 1442), (True, 1350)] * 4
+    assert [(each["works"], each["size"]) for each in cloud.check(outside=targets)["results"] if "size" in each] == [
+        (True, 1442),
+        (True, 1350),
+    ] * 4
     remote.run("ip link set wan mtu 1290")
     cloud.check("error packet-size", "error packet-size", outside=targets, skip=["vm"])
 
@@ -161,8 +195,13 @@ def test_samples_are_reported_and_an_arp_proxy_is_no_duplicate(cloud, monkeypatc
     for module in (service_plan, sys.modules[Services.__module__]):
         monkeypatch.setattr(module, "MAX_NETWORKS", 1)
     cloud.upstream.run("ip link set lo up", "ip route add local 10.10.9.0/24 dev lo")
-    cloud.start(networks=[network(1), network(2, network="none", chassis=[])], nics=[{**FAR, "network": "net2", "instance": "more"}],
-                network_forwards=[{"network": "net1", "listen_address": f"10.10.9.{last}", "target_address": NIC["ipv4_address"]} for last in range(1, 23)])
+    cloud.start(
+        networks=[network(1), network(2, network="none", chassis=[])],
+        nics=[{**FAR, "network": "net2", "instance": "more"}],
+        network_forwards=[
+            {"network": "net1", "listen_address": f"10.10.9.{last}", "target_address": NIC["ipv4_address"]} for last in range(1, 23)
+        ],
+    )
     assert sum("random sample" in each for each in cloud.check()["not_checked"]) == 2
 
 

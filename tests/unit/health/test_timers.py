@@ -58,11 +58,20 @@ def test_metrics_follow_the_daemons(site: Deployment, schema_root: Path) -> None
     while not (values := both()).get("ovn_northd_stream_open") and time.monotonic() < deadline:
         time.sleep(0.5)
     assert not failed_collectors(values)
-    for series in (*states, "ovn_db_nb_cfg", 'ovn_db_chassis_nb_cfg{chassis="hv1"}', "ovn_controller_integration_bridge_geneve_ports",
-                   'ovn_controller_encap_ip{ipaddress="198.18.0.1"}'):
+    for series in (
+        *states,
+        "ovn_db_nb_cfg",
+        'ovn_db_chassis_nb_cfg{chassis="hv1"}',
+        "ovn_controller_integration_bridge_geneve_ports",
+        'ovn_controller_encap_ip{ipaddress="198.18.0.1"}',
+    ):
         assert values[series] == 1, series
-    for series in ("ovn_controller_integration_bridge_openflow_total", "ovn_controller_integration_bridge_default_flows",
-                   "ovn_controller_flow_generation_total_samples", "ovn_northd_stream_open"):
+    for series in (
+        "ovn_controller_integration_bridge_openflow_total",
+        "ovn_controller_integration_bridge_default_flows",
+        "ovn_controller_flow_generation_total_samples",
+        "ovn_northd_stream_open",
+    ):
         assert values[series] > 0, series
     assert "ovn_northd_ovn_northd_loop_95th_percentile" in values
 
@@ -100,7 +109,14 @@ def test_scheduled_backups_rotate_only_after_success(site: Deployment, schema_ro
     site.nbctl("ls-add saved")
     subprocess.run(command, check=True)
     (new,) = folder.iterdir()
-    run("database_restore", name="OVN_Northbound", src=new / "ovnnb_db.db", database_folder=folder, run_folder=folder, schema_folder=schema_root)
+    run(
+        "database_restore",
+        name="OVN_Northbound",
+        src=new / "ovnnb_db.db",
+        database_folder=folder,
+        run_folder=folder,
+        schema_folder=schema_root,
+    )
     assert '"saved"' in (folder / "ovnnb_db.db").read_text()
 
 
@@ -125,14 +141,28 @@ def test_a_missed_backup_is_overdue(tmp_path: Path, schedule: str, overdue: bool
 
 
 @needs_systemd
-@pytest.mark.parametrize("option, value", [
-    ("schedule", "0 2 * * *"), ("schedule", "2020-01-01"), ("schedule", "--help"), ("schedule", "daily\nUnit=other.service"), ("schedule", ""),
-    ("schedule", "750"), ("keep", 0), ("folder", "backups"), ("folder", __file__), ("interval", 0),
-    pytest.param("schedule", "x" * 10**6, id="long schedule"), pytest.param("folder", "/" + "x" * 300, id="long folder"),
-])
+@pytest.mark.parametrize(
+    "option, value",
+    [
+        ("schedule", "0 2 * * *"),
+        ("schedule", "2020-01-01"),
+        ("schedule", "--help"),
+        ("schedule", "daily\nUnit=other.service"),
+        ("schedule", ""),
+        ("schedule", "750"),
+        ("keep", 0),
+        ("folder", "backups"),
+        ("folder", __file__),
+        ("interval", 0),
+        pytest.param("schedule", "x" * 10**6, id="long schedule"),
+        pytest.param("folder", "/" + "x" * 300, id="long folder"),
+    ],
+)
 @pytest.mark.integration
 def test_invalid_options(option: str, value: Any) -> None:
-    arguments, work = (metrics.ARGUMENTS, metrics.run_metrics_timer) if option == "interval" else (backup.ARGUMENTS, backup.run_backup_timer)
+    arguments, work = (
+        (metrics.ARGUMENTS, metrics.run_metrics_timer) if option == "interval" else (backup.ARGUMENTS, backup.run_backup_timer)
+    )
     with pytest.raises(InvalidInput) as error:
         work(params(arguments, {option: value}), True)
     assert [fault.path for fault in error.value.faults] == [option]

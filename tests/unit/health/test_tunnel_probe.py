@@ -32,14 +32,18 @@ def exchange(chassis: list[DummyChassis], seconds: int) -> list[dict[str, Any]]:
 
 @pytest.mark.each_release
 @pytest.mark.root
-def test_a_tunnel_that_worked_earlier_fails_when_it_is_cut(northbound: Server, short_path: Path, schema_root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_tunnel_that_worked_earlier_fails_when_it_is_cut(
+    northbound: Server, short_path: Path, schema_root: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     # The tunnel addresses exist only in the dummy datapath, so the machine must not ping them.
     monkeypatch.setattr(tunnel_probe, "answered", lambda probes: set())
     with ExitStack() as stack:
         northd = Northd(northbound, short_path, schema_root)
         stack.callback(northd.stop)
-        chassis = [DummyChassis(number, short_path, schema_root, northd.southbound, stack, f"{stream}:{short_path}/wire")
-                   for number, stream in enumerate(("pstream=punix", "stream=unix"))]
+        chassis = [
+            DummyChassis(number, short_path, schema_root, northd.southbound, stack, f"{stream}:{short_path}/wire")
+            for number, stream in enumerate(("pstream=punix", "stream=unix"))
+        ]
         assert exchange(chassis, 10) == [{"hv1": {"receiving": True}}, {"hv0": {"receiving": True}}]
         chassis[1].vsctl("del-port wire")
         for each in chassis:

@@ -54,7 +54,9 @@ def test_the_veth_pair_of_a_linux_bridge_is_created_at_boot(host):
 
 def test_a_vlan_is_created_at_boot(host):
     host.card("eth1", up=False)
-    if subprocess.run(["ip", "link", "add", "link", "eth1", "name", "probe", "type", "vlan", "id", "9"], check=False, capture_output=True).returncode:
+    if subprocess.run(
+        ["ip", "link", "add", "link", "eth1", "name", "probe", "type", "vlan", "id", "9"], check=False, capture_output=True
+    ).returncode:
         pytest.skip("this kernel has no VLAN interfaces")
     ip("link", "delete", "probe")
     host.four_steps("uplink", **PHYSICAL, vlan=7, gvrp=True)
@@ -125,5 +127,7 @@ def test_a_vlan_that_becomes_the_parent_is_recreated_at_boot(host):
     with Links() as links:
         vlan = replace(links.get("eth1"), name="eth1.7", kind="vlan", vlan=7, peer=links.get("eth1").index, alias=ALIAS)
         uplink = Uplink("UPLINK", parent="eth1.7")
-        wire = physical_wire(links, uplink, UplinkParent("physical", "eth1.7", vlan, links.get("eth1")), read_wiring(host.server.session(), uplink))
+        wire = physical_wire(
+            links, uplink, UplinkParent("physical", "eth1.7", vlan, links.get("eth1")), read_wiring(host.server.session(), uplink)
+        )
     assert "ip link add link eth1 name eth1.7 type vlan id 7" in boot.unit_text(wire.at_boot)

@@ -16,16 +16,24 @@ from .conftest import reaches
 from .test_managed_bridge import _server, uplink  # noqa: F401  # pylint: disable=unused-import
 
 pytestmark = pytest.mark.once
-INFO = {"document": {"uplinks": [{"name": "UP0"}], "networks": [{"name": "n", "network": "UP0"}]},
-        "networks": [{"name": "n", "mtu": 1442, "chassis": [{"name": "gw"}]}]}
-FIREWALL = ("nft 'table inet own; delete table inet own; table inet own {{ set lan {{ type ifname; elements = {{ br0 }}; }}; "
-            "chain through {{ type filter hook forward priority 0; ct state established,related accept; {}; }}; }}'")
+INFO = {
+    "document": {"uplinks": [{"name": "UP0"}], "networks": [{"name": "n", "network": "UP0"}]},
+    "networks": [{"name": "n", "mtu": 1442, "chassis": [{"name": "gw"}]}],
+}
+FIREWALL = (
+    "nft 'table inet own; delete table inet own; table inet own {{ set lan {{ type ifname; elements = {{ br0 }}; }}; "
+    "chain through {{ type filter hook forward priority 0; ct state established,related accept; {}; }}; }}'"
+)
 
 
 def findings(server, chassis="gw", **options):
     check = {"type": "managed_bridges", "args": {"uplinks": [uplink(**options)], "outages": True}, "stage": None, "item": {}}
     reports = run_survey({"checks": [check], "timeout": 60}, True)["checks"]
-    return list(bridge_findings([*reports, {"item": {"name": "UP0"}, "result": server.run("uplink", check=True, **uplink(**options))}], chassis, INFO))
+    return list(
+        bridge_findings(
+            [*reports, {"item": {"name": "UP0"}, "result": server.run("uplink", check=True, **uplink(**options))}], chassis, INFO
+        )
+    )
 
 
 def severities(server, **options):
@@ -47,9 +55,12 @@ def _client(server, namespaces):
 def test_lost_traffic_is_an_error_with_a_working_remedy(server, client):
     egress = "egress gw UP0 IPv4"
     for fault, check, location in [
-        ("nft flush ruleset", "bridge-drift", egress), ("sysctl -w net.ipv4.ip_forward=0", "bridge-drift", egress),
-        ("sysctl -w net.ipv4.conf.br0.forwarding=0", "bridge-drift", egress), ("ip link set br0 down", "bridge-drift", "gw"),
-        (FIREWALL.format("drop"), "bridge-firewall", egress), ("iptables -P FORWARD DROP", "bridge-firewall", egress),
+        ("nft flush ruleset", "bridge-drift", egress),
+        ("sysctl -w net.ipv4.ip_forward=0", "bridge-drift", egress),
+        ("sysctl -w net.ipv4.conf.br0.forwarding=0", "bridge-drift", egress),
+        ("ip link set br0 down", "bridge-drift", "gw"),
+        (FIREWALL.format("drop"), "bridge-firewall", egress),
+        ("iptables -P FORWARD DROP", "bridge-firewall", egress),
     ]:
         sh(fault)
         assert not reaches(client, "198.18.0.1", 0.5), fault
@@ -63,8 +74,13 @@ def test_lost_traffic_is_an_error_with_a_working_remedy(server, client):
 
 def test_a_working_bridge_has_no_error(server, client):
     assert severities(server, ipv6_address="fd42:9::1/64", ipv6_nat=True, dns_nameservers=["10.9.0.1"]) == {"warning"}
-    for rule in ("iifname != @lan drop", "ct state new limit rate over 500/second drop",
-                 "iifname @lan accept; drop", "ip saddr 10.9.0.2 accept; drop", "iifname br0 return; drop"):
+    for rule in (
+        "iifname != @lan drop",
+        "ct state new limit rate over 500/second drop",
+        "iifname @lan accept; drop",
+        "ip saddr 10.9.0.2 accept; drop",
+        "iifname br0 return; drop",
+    ):
         sh(FIREWALL.format(rule))
         assert reaches(client, "198.18.0.1") and "error" not in severities(server), rule
 

@@ -42,7 +42,13 @@ def _netns(host: Host, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
 
 
 def nic(port: str, runtime: str = "podman") -> dict[str, Any]:
-    return {"iface_id": port, "hwaddr": MAC, "mtu": 1400, "guest_config": CONFIG, "container": {"runtime": runtime, "name": "web", "network": "net1"}}
+    return {
+        "iface_id": port,
+        "hwaddr": MAC,
+        "mtu": 1400,
+        "guest_config": CONFIG,
+        "container": {"runtime": runtime, "name": "web", "network": "net1"},
+    }
 
 
 def request(name: str = "web", **options: Any) -> dict[str, Any]:
@@ -64,8 +70,11 @@ def test_podman_container_has_the_nic_until_teardown(host: Host, netns: str) -> 
         podman_plugin.setup(request("other", aliases=["web"], interface_name="eth1"), path)
     podman_plugin.teardown(request(), path)
     assert host.run("nics", nics=[])["busy"] == []
-    for rejected, value in ((request("typo"), "typo"), (request(static_ips=["10.9.0.7"]), "10.9.0.7"),
-                            ({**request(), "port_mappings": [{"host_port": 80}]}, "-p")):
+    for rejected, value in (
+        (request("typo"), "typo"),
+        (request(static_ips=["10.9.0.7"]), "10.9.0.7"),
+        ({**request(), "port_mappings": [{"host_port": 80}]}, "-p"),
+    ):
         with pytest.raises(DriverError, match=value):
             podman_plugin.setup(rejected, path)
     assert "eth0" not in ip("-n", netns, "link")
@@ -91,11 +100,17 @@ def test_docker_endpoint(host: Host, netns: str) -> None:
     driver = docker_driver.Driver(host.folder)
 
     def call(method: str, endpoint: str = "1", **options: Any) -> Any:
-        return driver.answer(method, {"NetworkID": "a", "EndpointID": endpoint, "SandboxKey": f"/var/run/netns/{netns}", "Options": options})
+        return driver.answer(
+            method, {"NetworkID": "a", "EndpointID": endpoint, "SandboxKey": f"/var/run/netns/{netns}", "Options": options}
+        )
 
     call("CreateNetwork", **{"com.docker.network.generic": {"network": "net1"}})
     assert "typo" in call("CreateEndpoint", instance="typo")["Err"]
-    assert call("CreateEndpoint", instance="web")["Interface"] == {"Address": "10.9.0.2/32", "AddressIPv6": "fd42:9::2/64", "MacAddress": MAC}
+    assert call("CreateEndpoint", instance="web")["Interface"] == {
+        "Address": "10.9.0.2/32",
+        "AddressIPv6": "fd42:9::2/64",
+        "MacAddress": MAC,
+    }
     assert MAC in ip("link", "show", call("Join")["InterfaceName"]["SrcName"])
     call("CreateEndpoint", "2", instance="web")
     assert "in use" in call("Join", "2")["Err"]
@@ -125,7 +140,12 @@ def test_podman_prefers_the_nic_to_a_later_bridge_but_not_to_a_tunnel(host: Host
 
 
 def add_bridge_network(netns: str, metric: int = 0) -> None:
-    for command in ("link add other up type veth", "link set veth0 up", "address add 10.8.0.2/24 dev other", f"route add default via 10.8.0.1 metric {metric}"):
+    for command in (
+        "link add other up type veth",
+        "link set veth0 up",
+        "address add 10.8.0.2/24 dev other",
+        f"route add default via 10.8.0.1 metric {metric}",
+    ):
         ip("-n", netns, *command.split())
 
 
@@ -156,10 +176,21 @@ def test_container_excludes_netns(host: Host, netns: str) -> None:
 
 def test_docker_pool(host: Host, netns: str) -> None:
     defaults = {"state": "present", **{name: option.get("default") for name, option in OPTIONS.items()}}
-    nics = [{**defaults, "iface_id": f"{netns}-10-9-0-{number}-pool.{netns}", "hwaddr": f"00:16:3e:00:00:0{number}",
-             "guest_config": {**CONFIG, "addresses": [f"10.9.0.{number}/24"]},
-             "container": {"runtime": "docker", "name": f"{netns}-10-9-0-{number}", "network": "0-apps", "pool": netns}} for number in (2, 3)]
-    assert [host.run("nics", check=check, nics=nics)["plan"]["kinds"].get("pool") for check in (True, False, False)] == [{"add": 1}, {"add": 1}, None]
+    nics = [
+        {
+            **defaults,
+            "iface_id": f"{netns}-10-9-0-{number}-pool.{netns}",
+            "hwaddr": f"00:16:3e:00:00:0{number}",
+            "guest_config": {**CONFIG, "addresses": [f"10.9.0.{number}/24"]},
+            "container": {"runtime": "docker", "name": f"{netns}-10-9-0-{number}", "network": "0-apps", "pool": netns},
+        }
+        for number in (2, 3)
+    ]
+    assert [host.run("nics", check=check, nics=nics)["plan"]["kinds"].get("pool") for check in (True, False, False)] == [
+        {"add": 1},
+        {"add": 1},
+        None,
+    ]
     assert len(units(host)) == 1
     for each in nics:
         ip("link", "delete", nic_link(each["iface_id"]))
@@ -173,7 +204,11 @@ def test_docker_pool(host: Host, netns: str) -> None:
     def call(method: str, **fields: Any) -> Any:
         return driver.answer(method, {"NetworkID": "a", "EndpointID": "1", "SandboxKey": f"/run/netns/{netns}", **fields})
 
-    call("CreateNetwork", Options={"com.docker.network.generic": {"network": "0-apps", "pool": "true"}}, IPv4Data=[{"AddressSpace": "LocalDefault"}])
+    call(
+        "CreateNetwork",
+        Options={"com.docker.network.generic": {"network": "0-apps", "pool": "true"}},
+        IPv4Data=[{"AddressSpace": "LocalDefault"}],
+    )
     assert "size: 2" in call("CreateEndpoint", Interface={"Address": "10.9.0.4/24"})["Err"]
     assert "10.9.0.77" in (undeclared := call("CreateEndpoint", Interface={"Address": "10.9.0.77/24"})["Err"]) and "full" not in undeclared
     assert call("CreateEndpoint", Interface={"Address": "10.9.0.3/24"})["Interface"]["MacAddress"] == nics[1]["hwaddr"]

@@ -36,13 +36,16 @@ def test_fake_bridges_are_rejected(host):
     assert host.names("Port") == {"br0", "v10"}
 
 
-@pytest.mark.parametrize(("column", "key", "hint"), [
-    ("external_ids", "ovn-bridge-mapping", "bridge_mappings"),
-    ("external_ids", "ovn-encap-port", "option encap_"),
-    ("external_ids", "ovn_remote", "ovn-remote"),
-    ("external_ids", "hw-offload", "hw_offload"),
-    ("other_config", "ovn-monitor-all", "monitor_all"),
-])
+@pytest.mark.parametrize(
+    ("column", "key", "hint"),
+    [
+        ("external_ids", "ovn-bridge-mapping", "bridge_mappings"),
+        ("external_ids", "ovn-encap-port", "option encap_"),
+        ("external_ids", "ovn_remote", "ovn-remote"),
+        ("external_ids", "hw-offload", "hw_offload"),
+        ("other_config", "ovn-monitor-all", "monitor_all"),
+    ],
+)
 def test_unknown_chassis_keys_get_a_suggestion(column, key, hint):
     (warning,) = unknown_key_warnings({"external_ids": None, "other_config": None, column: {key: "x"}}, "host1")
     assert warning.startswith(f"{column}.{key}: ") and hint in warning

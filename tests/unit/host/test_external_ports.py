@@ -34,17 +34,25 @@ def attach(host):
     return lambda check=False, **options: run_external_ports({**defaults, **options}, check)
 
 
-@pytest.mark.parametrize(("options", "far_end"), [
-    ({"remote": ["198.18.0.10", "198.18.0.2"], "id": 42, "port": 4789}, "id 42 remote 198.18.0.1 dstport 4789"),
-    pytest.param({"remote": None}, "id 1 group 239.0.0.1 dev wan-wire dstport 8472", marks=pytest.mark.long),
-    pytest.param({"remote": ["fd42::10", "fd42::2"], "local": "fd42::1"}, "id 1 remote fd42::1 dstport 8472", marks=pytest.mark.long),
-])
+@pytest.mark.parametrize(
+    ("options", "far_end"),
+    [
+        ({"remote": ["198.18.0.10", "198.18.0.2"], "id": 42, "port": 4789}, "id 42 remote 198.18.0.1 dstport 4789"),
+        pytest.param({"remote": None}, "id 1 group 239.0.0.1 dev wan-wire dstport 8472", marks=pytest.mark.long),
+        pytest.param({"remote": ["fd42::10", "fd42::2"], "local": "fd42::1"}, "id 1 remote fd42::1 dstport 8472", marks=pytest.mark.long),
+    ],
+)
 def test_packets_pass_from_an_interface_through_a_tunnel(host, attach, namespaces, options, far_end):
     machine, office = namespaces.add(), namespaces.add()
-    for command in (f"link set lan-wire netns {machine} up", f"-n {machine} address add 10.0.0.1/24 dev lan-wire",
-                    f"link set wan-wire netns {office} up", f"-n {office} address add 198.18.0.2/24 dev wan-wire",
-                    f"-n {office} address add fd42::2/64 dev wan-wire nodad",
-                    f"-n {office} link add far up type vxlan {far_end}", f"-n {office} address add 10.0.0.2/24 dev far"):
+    for command in (
+        f"link set lan-wire netns {machine} up",
+        f"-n {machine} address add 10.0.0.1/24 dev lan-wire",
+        f"link set wan-wire netns {office} up",
+        f"-n {office} address add 198.18.0.2/24 dev wan-wire",
+        f"-n {office} address add fd42::2/64 dev wan-wire nodad",
+        f"-n {office} link add far up type vxlan {far_end}",
+        f"-n {office} address add 10.0.0.2/24 dev far",
+    ):
         ip(*command.split())
     converge = partial(four_steps, attach, tells_of_the_host=True)
     attach(tunnels=[{**VXLAN, **options, "ttl": 9}])

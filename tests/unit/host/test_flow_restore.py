@@ -25,7 +25,9 @@ def run_drop_in(host, state):
     (host.folder / "db.sock").symlink_to(host.server.socket)
     for command in DROP_IN.split("ExecStartPre=-")[1:]:
         shell, option, script = shlex.split(command.replace("\\\n", " "), comments=True)
-        subprocess.run([shell, option, f"systemctl() {{ echo {state}; }}; {script}"], env={**os.environ, "OVS_RUNDIR": str(host.folder)}, check=True)
+        subprocess.run(
+            [shell, option, f"systemctl() {{ echo {state}; }}; {script}"], env={**os.environ, "OVS_RUNDIR": str(host.folder)}, check=True
+        )
 
 
 def has_flag(host):
@@ -48,8 +50,12 @@ def test_removing_the_chassis_deletes_the_flag_of_ovn_controller(host, by_contro
 
 @pytest.mark.parametrize("state, kept", [("inactive", {"other"}), ("reloading", {"other", "ovn-a-0", "ovn-b-0"})])
 def test_the_drop_in_disables_bfd_only_on_the_tunnels_of_ovn(host, state, kept):
-    commands = ["add-br br0", *(f"add-port br0 ovn-{name}-0 external_ids:ovn-chassis-id={name}@198.18.0.1" for name in "ab"), "add-port br0 other",
-                *(f"set Interface {name} bfd:enable=true" for name in ("other", "ovn-a-0", "ovn-b-0"))]
+    commands = [
+        "add-br br0",
+        *(f"add-port br0 ovn-{name}-0 external_ids:ovn-chassis-id={name}@198.18.0.1" for name in "ab"),
+        "add-port br0 other",
+        *(f"set Interface {name} bfd:enable=true" for name in ("other", "ovn-a-0", "ovn-b-0")),
+    ]
     subprocess.run(["ovs-vsctl", f"--db={host.server.endpoint}", "--no-wait", *" -- ".join(commands).split()], check=True)
     run_drop_in(host, state)
     assert {row["name"] for row in host.rows("Interface", "name", "bfd") if row["bfd"]} == kept

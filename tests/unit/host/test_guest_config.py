@@ -20,8 +20,10 @@ from .conftest import Host, ip, reaches
 
 pytestmark = pytest.mark.once
 CONFIG = {
-    "addresses": ["10.9.0.2/32", "fd42:9::2/64"], "routes": [{"to": "0.0.0.0/0", "via": "10.9.0.1"}, {"to": "::/0", "via": "fd42:9::1"}],
-    "nameservers": ["10.9.0.1"], "search": ["ovn"],
+    "addresses": ["10.9.0.2/32", "fd42:9::2/64"],
+    "routes": [{"to": "0.0.0.0/0", "via": "10.9.0.1"}, {"to": "::/0", "via": "fd42:9::1"}],
+    "nameservers": ["10.9.0.1"],
+    "search": ["ovn"],
 }
 
 

@@ -71,7 +71,9 @@ def test_harmless_sysctls_are_no_drift(host):
 def test_later_interface_ignores_advertisements(host):
     options = uplink(ipv6_address="fd42:9::1/64")
     (host.folder / "etc/overlay-ovn/bridges").mkdir(parents=True)
-    (host.folder / "etc/overlay-ovn/bridges/forwarding.json").write_text('{"ipv6": {"uplinks": ["UP0"], "original": {"all/forwarding": "0"}, "bridges": []}}')
+    (host.folder / "etc/overlay-ovn/bridges/forwarding.json").write_text(
+        '{"ipv6": {"uplinks": ["UP0"], "original": {"all/forwarding": "0"}, "bridges": []}}'
+    )
     sh("sysctl -w net.ipv6.conf.all.forwarding=1; ip link add lan up type bridge; ip route add default dev lan")
     for value in (0, 1, 2):
         sh(f"sysctl -w net.ipv6.conf.lan.accept_ra={value}")

@@ -40,33 +40,55 @@ def _firewall_cmd(monkeypatch, tmp_path):
     return lambda code: program.write_text(f"#!/bin/sh\n{code}\n")
 
 
-@pytest.mark.parametrize(("trusted", "source", "blocked"), [
-    ("interfaces: virbr0", "198.18.0.12", ["16642"]), ("interfaces: eth0", "198.18.0.12", []), ("sources: 198.18.0.0/24", "198.18.0.12", []),
-    ("sources: 198.18.0.0/24", "198.18.5.12", ["16642", "6081"]), ("sources: ipset:ovn", "198.18.5.12", []), ("sources:", "198.18.0.11", []),
-    ("sources:", firewalld.ANY_CLIENT, ["16642"]),
-])
+@pytest.mark.parametrize(
+    ("trusted", "source", "blocked"),
+    [
+        ("interfaces: virbr0", "198.18.0.12", ["16642"]),
+        ("interfaces: eth0", "198.18.0.12", []),
+        ("sources: 198.18.0.0/24", "198.18.0.12", []),
+        ("sources: 198.18.0.0/24", "198.18.5.12", ["16642", "6081"]),
+        ("sources: ipset:ovn", "198.18.5.12", []),
+        ("sources:", "198.18.0.11", []),
+        ("sources:", firewalld.ANY_CLIENT, ["16642"]),
+    ],
+)
 def test_firewalld_is_opened_only_for_other_hosts(firewall_cmd, trusted, source, blocked):
-    firewall_cmd(f"case $1 in --list-all-zones) echo '{ZONES}  {trusted}';; --get-default-zone) echo public;; *=ssh) echo 'ports: 22/tcp';; esac")
+    firewall_cmd(
+        f"case $1 in --list-all-zones) echo '{ZONES}  {trusted}';; --get-default-zone) echo public;; *=ssh) echo 'ports: 22/tcp';; esac"
+    )
     warnings = firewalld.firewalld_warnings({source: ["22/tcp", "6643/tcp", "16642/tcp", "6081/udp"]}, "198.18.0.11")
     assert len(warnings) == bool(blocked) and re.findall(rf"source address={source} port port=(\d+)", " ".join(warnings)) == blocked
 
 
-@pytest.mark.parametrize(("code", "timeout", "warnings"), [
-    ("exec sleep 60", 0.1, 1), ("echo 'Error: DBUS_ERROR' >&2; exit 36", 60, 1), ("echo 'FirewallD is not running' >&2; exit 252", 60, 0),
-])
+@pytest.mark.parametrize(
+    ("code", "timeout", "warnings"),
+    [
+        ("exec sleep 60", 0.1, 1),
+        ("echo 'Error: DBUS_ERROR' >&2; exit 36", 60, 1),
+        ("echo 'FirewallD is not running' >&2; exit 252", 60, 0),
+    ],
+)
 def test_a_firewalld_that_does_not_answer_is_not_a_stopped_one(firewall_cmd, monkeypatch, code, timeout, warnings):
     firewall_cmd(code)
     monkeypatch.setattr(firewalld, "PROBE_TIMEOUT", timeout)
     assert len(firewalld.firewalld_warnings({"198.18.0.12": ["6081/udp"]})) == warnings
 
 
-@pytest.mark.parametrize(("device", "profile", "warnings"), [
-    ("10 (unmanaged)\n\n", "", 0),
-    ("30 (disconnected)\n\n", "", 1),
-    *(("100 (connected)\n/org/freedesktop/NetworkManager/ActiveConnection/3\n", *case) for case in (
-        ("disabled\ndisabled\nauto\n", 0), ("disabled\ndisabled\n9000\n", 1), ("auto\ndisabled\nauto\n", 1),
-    )),
-])
+@pytest.mark.parametrize(
+    ("device", "profile", "warnings"),
+    [
+        ("10 (unmanaged)\n\n", "", 0),
+        ("30 (disconnected)\n\n", "", 1),
+        *(
+            ("100 (connected)\n/org/freedesktop/NetworkManager/ActiveConnection/3\n", *case)
+            for case in (
+                ("disabled\ndisabled\nauto\n", 0),
+                ("disabled\ndisabled\n9000\n", 1),
+                ("auto\ndisabled\nauto\n", 1),
+            )
+        ),
+    ],
+)
 def test_network_manager(monkeypatch, tmp_path, device, profile, warnings):
     (tmp_path / "NetworkManager").mkdir()
     monkeypatch.setattr(network_managers, "RUN", tmp_path)

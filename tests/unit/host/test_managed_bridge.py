@@ -25,8 +25,13 @@ pytestmark = pytest.mark.once
 
 
 def uplink(number: int = 0, **options: Any) -> dict[str, Any]:
-    bridge = {"ipv4_address": f"10.9.{number}.1/24", "ipv4_ovn_ranges": [f"10.9.{number}.100-10.9.{number}.199"], "ipv4_nat": True,
-              "dns_nameservers": ["198.18.0.1"], **options}
+    bridge = {
+        "ipv4_address": f"10.9.{number}.1/24",
+        "ipv4_ovn_ranges": [f"10.9.{number}.100-10.9.{number}.199"],
+        "ipv4_nat": True,
+        "dns_nameservers": ["198.18.0.1"],
+        **options,
+    }
     return {"name": f"UP{number}", "parent": f"br{number}", "datapath_type": "netdev", "managed_bridge": bridge}
 
 
@@ -75,9 +80,13 @@ def test_last_bridge_restores_forwarding(server: Host) -> None:
     assert not forwarding() and not server.names("Bridge")
 
 
-@pytest.mark.parametrize(("before", "after"), [
-    ("echo 1 > /proc/sys/net/ipv4/ip_forward", ""), ("", "ip link add docker0 type bridge; ip address add 10.8.0.1/24 dev docker0"),
-])
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        ("echo 1 > /proc/sys/net/ipv4/ip_forward", ""),
+        ("", "ip link add docker0 type bridge; ip address add 10.8.0.1/24 dev docker0"),
+    ],
+)
 def test_forwarding_that_others_need_stays_enabled(server: Host, before: str, after: str) -> None:
     sh(before)
     server.run("uplink", **uplink())
@@ -115,7 +124,13 @@ def test_boot_and_repair(server: Host) -> None:
     sh("ip link delete br0; nft flush ruleset; echo 0 > /proc/sys/net/ipv4/ip_forward")
     start(server)
     assert not server.run("uplink", **options)["changed"]
-    for damage in ("ip link set br0 down", "ip link set br0 mtu 1300", "ip address flush br0", "nft flush $(nft list tables)", "ip link delete br0"):
+    for damage in (
+        "ip link set br0 down",
+        "ip link set br0 mtu 1300",
+        "ip address flush br0",
+        "nft flush $(nft list tables)",
+        "ip link delete br0",
+    ):
         sh(damage)
         server.four_steps("uplink", **options)
 
@@ -172,13 +187,16 @@ def test_dns_server_on_all_addresses_is_a_conflict() -> None:
     assert [fault.where for fault in error.value.faults] == ["dns_nameservers (UP1)"]
 
 
-@pytest.mark.parametrize("firewall", [
-    "iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -A FORWARD -i docker0 ! -o docker0 -j ACCEPT; iptables -P FORWARD DROP",
-    "nft 'table inet host { chain through { type filter hook forward priority 0; ct state vmap { established : accept }; reject; }; }'",
-    "nft 'table ip filter { chain FORWARD { type filter hook forward priority 0; policy drop; ct state established,related accept; }; }'",
-    "nft 'table ip host { chain FORWARD { type filter hook forward priority 0; policy drop; }; }'",
-    "nft 'table inet host { chain through { type filter hook forward priority 0; meta nfproto ipv4 drop; }; }'",
-])
+@pytest.mark.parametrize(
+    "firewall",
+    [
+        "iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -A FORWARD -i docker0 ! -o docker0 -j ACCEPT; iptables -P FORWARD DROP",
+        "nft 'table inet host { chain through { type filter hook forward priority 0; ct state vmap { established : accept }; reject; }; }'",
+        "nft 'table ip filter { chain FORWARD { type filter hook forward priority 0; policy drop; ct state established,related accept; }; }'",
+        "nft 'table ip host { chain FORWARD { type filter hook forward priority 0; policy drop; }; }'",
+        "nft 'table inet host { chain through { type filter hook forward priority 0; meta nfproto ipv4 drop; }; }'",
+    ],
+)
 def test_firewall_warning_ends_with_its_remedy(server: Host, firewall: str) -> None:
     sh(firewall)
     (warning,) = server.run("uplink", check=True, **uplink())["warnings"]

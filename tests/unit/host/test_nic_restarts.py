@@ -83,7 +83,10 @@ def test_a_process_in_a_persistent_namespace_keeps_its_nic_when_it_moves(ready, 
 
 def test_every_nic_in_a_persistent_namespace_is_persistent(ready, persistent_netns):
     """Setting the option on one NIC is enough for all NICs of the instance."""
-    nics = [{**DEFAULTS, "iface_id": f"{LSP}{number}", "netns": persistent_netns, "guest_name": f"eth{number}", "persistent": not number} for number in (1, 0)]
+    nics = [
+        {**DEFAULTS, "iface_id": f"{LSP}{number}", "netns": persistent_netns, "guest_name": f"eth{number}", "persistent": not number}
+        for number in (1, 0)
+    ]
     ready.four_steps("nics", nics=nics)
     assert len(units(ready)) == 2
 

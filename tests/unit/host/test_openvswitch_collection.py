@@ -28,8 +28,18 @@ OURS = (
     ("bridge", {"name": "br-ex", "datapath_type": "netdev", "fail_mode": "secure", "external_ids": {"bridge-id": "br-ex"}}),
     ("port", {"bridge": "br-ex", "name": "eth2", "tag": 10, "mtu_request": 1400, "external_ids": {"note": "x"}}),
     ("port", {"bridge": "br-ex", "name": "probe0", "type": "internal", "interface_external_ids": {"iface-id": "probe"}}),
-    ("bond", {"bridge": "br-ex", "name": "bond1", "interfaces": ["eth4", "eth5"], "bond_mode": "active-backup", "lacp": "active",
-              "bond_updelay": 100, "other_config": {"bond-miimon-interval": 100}}),
+    (
+        "bond",
+        {
+            "bridge": "br-ex",
+            "name": "bond1",
+            "interfaces": ["eth4", "eth5"],
+            "bond_mode": "active-backup",
+            "lacp": "active",
+            "bond_updelay": 100,
+            "other_config": {"bond-miimon-interval": 100},
+        },
+    ),
     ("mapping", {"network": "physnet1", "bridge": "br-ex"}),
     ("chassis", {"system_id": "host1", "encap_ip": ["198.18.0.11"], "other_config": {"max-idle": 50000}}),
 )

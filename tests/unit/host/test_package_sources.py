@@ -24,15 +24,22 @@ def _apt(tmp_path, monkeypatch):
     """The root directory of an apt that has no package lists."""
     for name in ("etc/apt/apt.conf.d", "var/lib/apt/lists", "var/cache/apt/archives/partial"):
         (tmp_path / name).mkdir(parents=True)
-    (tmp_path / "Packages").write_text("Package: ovn-host\nVersion: 1\nArchitecture: all\nProvides: virtual\nSuggests: named\nFilename: ./a.deb\nSize: 1\n")
+    (tmp_path / "Packages").write_text(
+        "Package: ovn-host\nVersion: 1\nArchitecture: all\nProvides: virtual\nSuggests: named\nFilename: ./a.deb\nSize: 1\n"
+    )
     (tmp_path / "etc/apt/sources.list").write_text(f"deb [trusted=yes] file:{tmp_path} ./\n")
-    (tmp_path / "apt.conf").write_text(f'Dir "{tmp_path}"; Dir::State::status "/dev/null"; APT::Update::Post-Invoke-Success {{"touch {tmp_path}/stamp";}};')
+    (tmp_path / "apt.conf").write_text(
+        f'Dir "{tmp_path}"; Dir::State::status "/dev/null"; APT::Update::Post-Invoke-Success {{"touch {tmp_path}/stamp";}};'
+    )
     monkeypatch.setenv("APT_CONFIG", str(tmp_path / "apt.conf"))
     return tmp_path
 
 
 def test_apt_reads_current_lists_without_storing_them(apt):
-    assert repositories.unavailable("apt", ["ovn-host", "virtual", "ovn26.03-host", "named", "pinned=1", "/srv/own.deb"]) == ["ovn26.03-host", "named"]
+    assert repositories.unavailable("apt", ["ovn-host", "virtual", "ovn26.03-host", "named", "pinned=1", "/srv/own.deb"]) == [
+        "ovn26.03-host",
+        "named",
+    ]
     assert not list((apt / "var/lib/apt/lists").iterdir()) and not (apt / "stamp").exists()
 
 
@@ -55,10 +62,17 @@ def test_private_libraries_are_complete_or_absent(tmp_path, monkeypatch):
         pypi.run_pypi_libraries({"state": "present"}, False)
     assert not target.parent.exists()
     digest = urlsafe_b64encode(sha256(b"pass").digest()).decode().rstrip("=")
-    for name, version, module in (("ovsdbapp", "2.0", "backend/ovs_idl/connection"), ("pyroute2", "0.8", "netns"), ("ovs", "3.0", "poller")):
+    for name, version, module in (
+        ("ovsdbapp", "2.0", "backend/ovs_idl/connection"),
+        ("pyroute2", "0.8", "netns"),
+        ("ovs", "3.0", "poller"),
+    ):
         with zipfile.ZipFile(tmp_path / f"{name}-{version}-py3-none-any.whl", "w") as wheel:
-            metadata = {"METADATA": f"Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n", "WHEEL": "Wheel-Version: 1.0\n",
-                        "RECORD": f"{name}/{module}.py,sha256={digest},4\n"}
+            metadata = {
+                "METADATA": f"Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n",
+                "WHEEL": "Wheel-Version: 1.0\n",
+                "RECORD": f"{name}/{module}.py,sha256={digest},4\n",
+            }
             for file, text in metadata.items():
                 wheel.writestr(f"{name}-{version}.dist-info/{file}", text)
             for file in ("__init__", module):

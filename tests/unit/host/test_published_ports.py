@@ -28,8 +28,13 @@ peer = s.recvfrom(9)[1]; s.sendto(peer[0].encode(), peer)"""
 
 
 def publish(address: str = "198.18.0.11", protocol: str = "udp", check: bool = False, **options: Any) -> dict[str, Any]:
-    forward = {"listen_address": address, "bridge": "br0", "router_address": "fd42:9::100" if ":" in address else "10.9.0.100",
-               "ports": [{"protocol": protocol, "listen_port": ["80-82", "443"]}], **options}
+    forward = {
+        "listen_address": address,
+        "bridge": "br0",
+        "router_address": "fd42:9::100" if ":" in address else "10.9.0.100",
+        "ports": [{"protocol": protocol, "listen_port": ["80-82", "443"]}],
+        **options,
+    }
     return run_published_ports({"forwards": [forward], "timeout": 60}, check)
 
 
@@ -50,7 +55,9 @@ def _spaces(host: Host, namespaces: Namespaces) -> tuple[str, str]:
 def seen_as(client: str, router: str, address: str = "198.18.0.11") -> str:
     with subprocess.Popen(["ip", "netns", "exec", router, sys.executable, "-c", SERVER], stdout=subprocess.PIPE) as server:
         assert server.stdout and server.stdout.readline()
-        return sh(f"ip netns exec {client} timeout 20 bash -c 'exec 3<>/dev/udp/{address}/81; echo >&3; dd count=1 <&3'").removeprefix("::ffff:")
+        return sh(f"ip netns exec {client} timeout 20 bash -c 'exec 3<>/dev/udp/{address}/81; echo >&3; dd count=1 <&3'").removeprefix(
+            "::ffff:"
+        )
 
 
 @pytest.mark.parametrize(("outer", "inner"), [("198.18.0.", "10.9.0."), ("fd42:18::", "fd42:9::")])
@@ -86,7 +93,9 @@ def test_a_running_udp_stream_follows_the_rules(spaces: tuple[str, str], outer: 
 @pytest.mark.usefixtures("spaces")
 @pytest.mark.parametrize(("protocol", "bound"), [("tcp", "0.0.0.0"), ("tcp", "::"), ("udp", "198.18.0.11"), ("udp", "::ffff:198.18.0.11")])
 def test_port_of_the_host_is_rejected(protocol: str, bound: str) -> None:
-    with socket.socket(socket.AF_INET6 if ":" in bound else socket.AF_INET, socket.SOCK_STREAM if protocol == "tcp" else socket.SOCK_DGRAM) as service:
+    with socket.socket(
+        socket.AF_INET6 if ":" in bound else socket.AF_INET, socket.SOCK_STREAM if protocol == "tcp" else socket.SOCK_DGRAM
+    ) as service:
         service.bind((bound, 81))
         if protocol == "tcp":
             service.listen()
@@ -106,10 +115,14 @@ def test_other_conflicts() -> None:
         assert "port 80" in publish(protocol="tcp")["conflicts"][0]
 
 
-@pytest.mark.parametrize("firewall", [
-    "nft 'table inet own { chain through { type filter hook forward priority 0; policy drop; iifname br0 accept; }; }'",
-    "iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -A FORWARD -i br0 -j ACCEPT; iptables -P FORWARD DROP",
-], ids=["nftables", "docker"])
+@pytest.mark.parametrize(
+    "firewall",
+    [
+        "nft 'table inet own { chain through { type filter hook forward priority 0; policy drop; iifname br0 accept; }; }'",
+        "iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -A FORWARD -i br0 -j ACCEPT; iptables -P FORWARD DROP",
+    ],
+    ids=["nftables", "docker"],
+)
 def test_firewall_remedy(spaces: tuple[str, str], firewall: str) -> None:
     if not shutil.which(firewall.split()[0]):
         pytest.skip("the firewall is not installed")

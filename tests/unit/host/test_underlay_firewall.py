@@ -68,9 +68,13 @@ class Lab:
 
     def connect(self, bridge):
         sh("sysctl -w net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1 net.ipv6.conf.default.accept_dad=0; ip link set lo up")
-        sh("sysctl -w net.ipv4.conf.all.rp_filter=2; nft 'table inet own { chain nat { type nat hook postrouting priority 100; "
-           "ip saddr 10.9.0.0/24 oifname eth0 masquerade; ip6 saddr fd42:9::/64 oifname eth0 masquerade; }; }'")
-        sh(f"ip link add {bridge} up type bridge mcast_snooping 0; ip link add port up master {bridge} type veth peer name eth0 netns {self.guest}")
+        sh(
+            "sysctl -w net.ipv4.conf.all.rp_filter=2; nft 'table inet own { chain nat { type nat hook postrouting priority 100; "
+            "ip saddr 10.9.0.0/24 oifname eth0 masquerade; ip6 saddr fd42:9::/64 oifname eth0 masquerade; }; }'"
+        )
+        sh(
+            f"ip link add {bridge} up type bridge mcast_snooping 0; ip link add port up master {bridge} type veth peer name eth0 netns {self.guest}"
+        )
         sh(f"ip link add eth0 up type veth peer name eth0 netns {self.peer}")
         for space, link, four, six in ((self.peer, "eth0", "198.18.0.", "fd42:18::"), (self.guest, bridge, "10.9.0.", "fd42:9::")):
             sh(f"ip netns exec {space} sysctl -w net.ipv6.conf.eth0.accept_dad=0; ip -n {space} link set eth0 up")
@@ -83,12 +87,20 @@ class Lab:
     def exposures(self, lan, inner):
         """Return the ways in which the guest reaches a protected port."""
         guest, peer = self.guest, self.peer
-        return {name for name, arguments in {
-            "tunnel": (guest, peer, f"{lan}12", 6081), "vxlan": (guest, peer, f"{lan}12", 4789), "cluster": (guest, peer, f"{lan}12", 6643, TCP),
-            "source port": (guest, peer, f"{lan}12", 50000, UDP, ("", 6081)),
-            "forged": (guest, peer, f"{lan}12", 6081, UDP, (f"{lan}13", 0)), "own host forged": (guest, None, f"{lan}11", 6081, UDP, (f"{lan}12", 0)),
-            "own host": (guest, None, f"{lan}11", 6081), "own bridge": (guest, None, f"{inner}11", 6643, TCP),
-        }.items() if seen_as(*arguments)}
+        return {
+            name
+            for name, arguments in {
+                "tunnel": (guest, peer, f"{lan}12", 6081),
+                "vxlan": (guest, peer, f"{lan}12", 4789),
+                "cluster": (guest, peer, f"{lan}12", 6643, TCP),
+                "source port": (guest, peer, f"{lan}12", 50000, UDP, ("", 6081)),
+                "forged": (guest, peer, f"{lan}12", 6081, UDP, (f"{lan}13", 0)),
+                "own host forged": (guest, None, f"{lan}11", 6081, UDP, (f"{lan}12", 0)),
+                "own host": (guest, None, f"{lan}11", 6081),
+                "own bridge": (guest, None, f"{inner}11", 6643, TCP),
+            }.items()
+            if seen_as(*arguments)
+        }
 
 
 @pytest.fixture(name="lab")
@@ -157,7 +169,12 @@ def test_rules_are_installed_repaired_and_removed(host):
     many = [f"198.18.{number // 100}.{number % 100 * 2}" for number in range(1000)] + ["198.18.0.0/28"]
     assert [apply(check, hosts=many)["changed"] for check in (True, False, False)] == [True, True, False]
     table = "inet overlay_ovn_underlay"
-    for damage in (f"flush chain {table} trusted", f"insert rule {table} postrouting accept", f"add table {table} {{ flags dormant; }}", "flush ruleset"):
+    for damage in (
+        f"flush chain {table} trusted",
+        f"insert rule {table} postrouting accept",
+        f"add table {table} {{ flags dormant; }}",
+        "flush ruleset",
+    ):
         sh(f"nft '{damage}'")
         assert [apply(check, hosts=[], keep_hosts=True)["changed"] for check in (True, False, False)] == [True, True, False], damage
     assert apply(hosts=many[1:])["changes"] == ["update the underlay firewall (remove 198.18.0.0)"]

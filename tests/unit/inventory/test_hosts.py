@@ -15,14 +15,20 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks impo
 FACTS = {"ansible_facts": {"default_ipv4": {"address": "198.18.0.1"}}}
 
 
-@pytest.mark.parametrize(("variables", "expected"), [
-    ({}, []), (FACTS, ["198.18.0.1"]), ({**FACTS, "ansible_host": "host.example"}, ["198.18.0.1"]),
-    ({**FACTS, "ansible_host": "198.18.0.2"}, ["198.18.0.2"]), ({**FACTS, "ansible_host": "fd42::2"}, ["fd42::2"]),
-    ({**FACTS, "ovn_encap_ip": "198.18.0.3", "ansible_host": "198.18.0.2"}, ["198.18.0.3"]),
-    ({"ovn_encap_ip": ["198.18.0.3", "fd42::3"]}, ["198.18.0.3", "fd42::3"]),
-])
+@pytest.mark.parametrize(
+    ("variables", "expected"),
+    [
+        ({}, []),
+        (FACTS, ["198.18.0.1"]),
+        ({**FACTS, "ansible_host": "host.example"}, ["198.18.0.1"]),
+        ({**FACTS, "ansible_host": "198.18.0.2"}, ["198.18.0.2"]),
+        ({**FACTS, "ansible_host": "fd42::2"}, ["fd42::2"]),
+        ({**FACTS, "ovn_encap_ip": "198.18.0.3", "ansible_host": "198.18.0.2"}, ["198.18.0.3"]),
+        ({"ovn_encap_ip": ["198.18.0.3", "fd42::3"]}, ["198.18.0.3", "fd42::3"]),
+    ],
+)
 def test_the_tunnel_address_comes_from_variables_or_facts(variables, expected):
-    identity, = chassis_identities({"h1": variables}, ["h1"], ["h1"])
+    (identity,) = chassis_identities({"h1": variables}, ["h1"], ["h1"])
     assert identity == {"host": "h1", "system_id": "h1", "encap_ips": expected, "running": True}
 
 
@@ -36,8 +42,12 @@ def test_a_number_is_a_name_like_any_other():
 
 def test_only_a_host_that_attached_all_its_uplinks_can_be_a_gateway():
     results = [{"item": {"name": "UP"}}, {"item": {"name": "OTHER"}, "skipped": True}]
-    hosts = {"h1": {"ovn_system_id": "node1", "__uplink_wired": {"results": results}}, "h2": {},
-             "h3": {"__uplink_wired": {"failed": True, "results": results}}, "lost": {"__uplink_wired": {"unreachable": True, "results": results}}}
+    hosts = {
+        "h1": {"ovn_system_id": "node1", "__uplink_wired": {"results": results}},
+        "h2": {},
+        "h3": {"__uplink_wired": {"failed": True, "results": results}},
+        "lost": {"__uplink_wired": {"unreachable": True, "results": results}},
+    }
     assert attached_gateways(hosts, hosts) == {"UP": ["node1"]}
 
 

@@ -22,22 +22,50 @@ def machine(hosts: str, **nic: Any) -> dict[str, Any]:
 
 
 def stored(hosts: str) -> dict[str, Any]:
-    return {"document": {"network_nics": [{"network": "net1", "instance": "vm", **dict(zip(("requested_chassis", "migrate_to"), hosts.upper()))}]}}
+    return {
+        "document": {
+            "network_nics": [{"network": "net1", "instance": "vm", **dict(zip(("requested_chassis", "migrate_to"), hosts.upper()))}]
+        }
+    }
 
 
-@pytest.mark.parametrize(("before", "desired", "runs_on", "reached", "after", "detached"), [
-    ("a", "ab", "a", "abc", "ab", ""), ("ab", "ab", "b", "abc", "ab", ""), ("ab", "b", "b", "abc", "b", "a"), ("ab", "a", "a", "abc", "a", "b"),
-    ("ab", "ba", "b", "abc", "ba", ""), ("ab", "ac", "a", "abc", "ac", "b"), ("ab", "b", "b", "b", "b", ""), ("ab", "a", "", "abc", "a", "b"),
-    # The rest are refused.
-    ("ab", "b", "a", "abc", "ab", ""), ("ab", "a", "b", "abc", "ab", ""), ("ab", "a", "ab", "abc", "ab", ""), ("ab", "a", "b", "a", "ab", ""),
-    ("ab", "b", "a", "b", "ab", ""), ("ab", "ba", "a", "abc", "ab", ""), ("a", "ba", "a", "abc", "a", ""), ("a", "ab", "a", "a", "a", ""),
-])
+@pytest.mark.parametrize(
+    ("before", "desired", "runs_on", "reached", "after", "detached"),
+    [
+        ("a", "ab", "a", "abc", "ab", ""),
+        ("ab", "ab", "b", "abc", "ab", ""),
+        ("ab", "b", "b", "abc", "b", "a"),
+        ("ab", "a", "a", "abc", "a", "b"),
+        ("ab", "ba", "b", "abc", "ba", ""),
+        ("ab", "ac", "a", "abc", "ac", "b"),
+        ("ab", "b", "b", "b", "b", ""),
+        ("ab", "a", "", "abc", "a", "b"),
+        # The rest are refused.
+        ("ab", "b", "a", "abc", "ab", ""),
+        ("ab", "a", "b", "abc", "ab", ""),
+        ("ab", "a", "ab", "abc", "ab", ""),
+        ("ab", "a", "b", "a", "ab", ""),
+        ("ab", "b", "a", "b", "ab", ""),
+        ("ab", "ba", "a", "abc", "ab", ""),
+        ("a", "ba", "a", "abc", "a", ""),
+        ("a", "ab", "a", "a", "a", ""),
+    ],
+)
 def test_transitions(before: str, desired: str, runs_on: str, reached: str, after: str, detached: str) -> None:
     every, places = nics.instance_nics([machine(desired)], NETWORKS, HOSTS, None, stored(before)), nics.nic_places(stored(before), NETWORKS)
     assert set(nics.nics_to_attach(every, [{"lsp": PORT, "hwaddr": "", "mtu": 1442}], False)) == set(desired)
-    assert set(nics.hosts_of_nics(every, places, [{"host": host, "system_id": name} for host, name in HOSTS.items()])) == {*before, *desired}
-    results = {host: {"chassis": HOSTS[host], "others": [PORT] * (host in before and host not in desired),
-                      "open" if host in desired else "busy": [PORT] * (host in runs_on)} for host in reached}
+    assert set(nics.hosts_of_nics(every, places, [{"host": host, "system_id": name} for host, name in HOSTS.items()])) == {
+        *before,
+        *desired,
+    }
+    results = {
+        host: {
+            "chassis": HOSTS[host],
+            "others": [PORT] * (host in before and host not in desired),
+            "open" if host in desired else "busy": [PORT] * (host in runs_on),
+        }
+        for host in reached
+    }
     moves = nics.nics_that_moved(every, results, places)
     (port,) = moves["moving"] or nics.nic_ports(every, places, HOSTS, reached, False)
     assert port["requested_chassis"] + port.get("migrate_to", "") == after.upper()

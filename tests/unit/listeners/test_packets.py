@@ -19,23 +19,43 @@ from ..acl.conftest import Site
 # Neither is on the gateway: crossing two routers and both switches on one chassis exceeds the recirculation limit of the userspace datapath.
 DEFAULT_TARGET, PORT_TARGET = nic("a1", 11), nic("a1", 13)
 NEARBY = {
-    "default target": DEFAULT_TARGET, "port target": PORT_TARGET, "neighbor": nic("a1", 12),
-    "peer with NAT": nic("a2", 11), "peer with NAT, on the gateway": nic("a2", 10), "peer without NAT": nic("a3", 11),
+    "default target": DEFAULT_TARGET,
+    "port target": PORT_TARGET,
+    "neighbor": nic("a1", 12),
+    "peer with NAT": nic("a2", 11),
+    "peer with NAT, on the gateway": nic("a2", 10),
+    "peer without NAT": nic("a3", 11),
 }
 CLIENTS = {**NEARBY, "other network": nic("b4", 11), "outside": OUTSIDE_HOST}
 PREFIXES = {("internal", 4): "10.0.1.", ("internal", 6): "fd42:10:1::", ("external", 4): "198.18.1.", ("external", 6): "fd42:18:1::"}
 # The end of the listen address, the listen port, and the NIC and port that must receive the connection.
-SERVICES = {"default target": (200, 22, DEFAULT_TARGET, 22), "port": (200, 8080, PORT_TARGET, 80), "load balancer": (201, 8080, PORT_TARGET, 80)}
+SERVICES = {
+    "default target": (200, 22, DEFAULT_TARGET, 22),
+    "port": (200, 8080, PORT_TARGET, 80),
+    "load balancer": (201, 8080, PORT_TARGET, 80),
+}
 
 
 def configuration(flavor: str) -> dict:
     forwards, balancers, listen = [], [], {"protocol": "tcp", "listen_port": ["8080"]}
     for (_place, version), prefix in PREFIXES.items():
         target = {"target_address": PORT_TARGET[f"ipv{version}_address"], "target_port": ["80"]}
-        forwards.append({"network": "a1", "listen_address": f"{prefix}200", "target_address": DEFAULT_TARGET[f"ipv{version}_address"],
-                         "ports": [{**listen, **target}]})
-        balancers.append({"network": "a1", "listen_address": f"{prefix}201", "backends": [{"name": "one", **target}],
-                          "ports": [{**listen, "target_backend": ["one"]}]})
+        forwards.append(
+            {
+                "network": "a1",
+                "listen_address": f"{prefix}200",
+                "target_address": DEFAULT_TARGET[f"ipv{version}_address"],
+                "ports": [{**listen, **target}],
+            }
+        )
+        balancers.append(
+            {
+                "network": "a1",
+                "listen_address": f"{prefix}201",
+                "backends": [{"name": "one", **target}],
+                "ports": [{**listen, "target_backend": ["one"]}],
+            }
+        )
     return {
         "uplinks": [WAN],
         "networks": [network(name, flavor=flavor, **uplinked(nat=name != "a3")) for name in ("a1", "a2", "a3", "b4")],
@@ -76,7 +96,8 @@ def test_listen_addresses_answer_every_documented_client(northbound, fabric, fla
         for ((place, version), prefix), service in product(PREFIXES.items(), SERVICES)
         for name, client in (NEARBY if place == "internal" else CLIENTS).items()
         # A second attempt is allowed, because a router can lose a packet while it resolves its next hop.
-        if handshake(fabric, client, version, prefix, service) != "ok" and (result := handshake(fabric, client, version, prefix, service)) != "ok"
+        if handshake(fabric, client, version, prefix, service) != "ok"
+        and (result := handshake(fabric, client, version, prefix, service)) != "ok"
     ]
     assert not failures, "\n".join(failures)
 
@@ -85,10 +106,17 @@ def test_listen_addresses_answer_every_documented_client(northbound, fabric, fla
 def test_named_targets_answer_and_do_not_receive_the_ports_of_a_deleted_one(northbound, fabric, flavor):
     site, config, gone = Site(northbound), configuration(flavor), nic("a1", 20)
     for forward in config["network_forwards"]:
-        forward.update(target_address=None, target_instance=DEFAULT_TARGET["instance"], ports=[
-            {"protocol": "tcp", "listen_port": [port], "target_instance": target["instance"], "target_port": ["80"]}
-            for port, target in (("8080", PORT_TARGET), ("8081", gone))])
-    site.document(**{**config, "network_nics": [gone, {**PORT_TARGET, "ipv4_address": "10.0.1.99", "ipv6_address": "fd42:10:1::99"}, DEFAULT_TARGET]})
+        forward.update(
+            target_address=None,
+            target_instance=DEFAULT_TARGET["instance"],
+            ports=[
+                {"protocol": "tcp", "listen_port": [port], "target_instance": target["instance"], "target_port": ["80"]}
+                for port, target in (("8080", PORT_TARGET), ("8081", gone))
+            ],
+        )
+    site.document(
+        **{**config, "network_nics": [gone, {**PORT_TARGET, "ipv4_address": "10.0.1.99", "ipv6_address": "fd42:10:1::99"}, DEFAULT_TARGET]}
+    )
     site.document(uplinks=[], network_nics=[{**gone, "state": "absent"}, *config["network_nics"]])
     fabric.attach(config["network_nics"])
     for client, version in product((OUTSIDE_HOST, NEARBY["neighbor"]), (4, 6)):

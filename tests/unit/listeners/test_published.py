@@ -17,19 +17,22 @@ from .conftest import SITE as PHYSICAL
 from .conftest import Tasks, faults
 
 
-@pytest.mark.parametrize(("site", "forwards", "option", "value"), [
-    (SITE, [forward(target_instance="www1")], "target_instance", "198.18.0.11"),
-    (SITE, [forward(target_address="10.9.1.2", ports=[])], "target_address", "10.9.1.2"),
-    (SITE, [forward(ports=[])], "ports", "host"),
-    (SITE, [forward("6642")], "ports", "6642"),
-    *((SITE, [forward(listen_address=each)], "listen_address", each) for each in ("0.0.0.0", "127.0.0.1", "10.9.0.1", "10.9.1.9")),
-    ({**SITE, "uplinks": [{**BRIDGE, "ipv4_routing": False}]}, [forward()], "listen_address", "ipv4_routing"),
-    (PHYSICAL, [forward()], "host", "h1"),
-    (SITE, [forward(), forward(network="net2")], "ports", "80"),
-    (SITE, [forward(), forward("80", "81", host="h2", listen_address="198.18.0.12")], "ports", "80"),
-    (SITE, [forward("80", "81", host=None, listen_address="10.9.0.100"), forward()], "ports", "80"),
-    (SITE, [forward(host=None)], "listen_address", "host option"),
-])
+@pytest.mark.parametrize(
+    ("site", "forwards", "option", "value"),
+    [
+        (SITE, [forward(target_instance="www1")], "target_instance", "198.18.0.11"),
+        (SITE, [forward(target_address="10.9.1.2", ports=[])], "target_address", "10.9.1.2"),
+        (SITE, [forward(ports=[])], "ports", "host"),
+        (SITE, [forward("6642")], "ports", "6642"),
+        *((SITE, [forward(listen_address=each)], "listen_address", each) for each in ("0.0.0.0", "127.0.0.1", "10.9.0.1", "10.9.1.9")),
+        ({**SITE, "uplinks": [{**BRIDGE, "ipv4_routing": False}]}, [forward()], "listen_address", "ipv4_routing"),
+        (PHYSICAL, [forward()], "host", "h1"),
+        (SITE, [forward(), forward(network="net2")], "ports", "80"),
+        (SITE, [forward(), forward("80", "81", host="h2", listen_address="198.18.0.12")], "ports", "80"),
+        (SITE, [forward("80", "81", host=None, listen_address="10.9.0.100"), forward()], "ports", "80"),
+        (SITE, [forward(host=None)], "listen_address", "host option"),
+    ],
+)
 def test_invalid_forwards(site: dict[str, Any], forwards: list[dict[str, Any]], option: str, value: str) -> None:
     assert value in faults(site, {"network_forwards": forwards})[f"network_forwards[0].{option}"]
 
@@ -38,7 +41,11 @@ def test_invalid_forwards(site: dict[str, Any], forwards: list[dict[str, Any]], 
 def test_a_publishing_host_is_the_active_gateway(northbound: Server, first: str, second: str) -> None:
     tasks, site = Tasks(northbound), {kind: items[:1] for kind, items in SITE.items()}
     tasks.networks(site)
-    for change, active in ((forward(host=first), first), (forward(host=second, listen_address="198.18.0.12"), first), (forward(state="absent"), second)):
+    for change, active in (
+        (forward(host=first), first),
+        (forward(host=second, listen_address="198.18.0.12"), first),
+        (forward(state="absent"), second),
+    ):
         assert [tasks.forward(check, **change)["changed"] for check in (True, False, False)] == [True, True, False]
         assert max(tasks.rows("HA_Chassis"), key=lambda row: row["priority"])["chassis_name"] == active
         assert not tasks.networks(site)["changed"]

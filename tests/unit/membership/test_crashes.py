@@ -23,7 +23,10 @@ from ...support.northd import Northd
 pytestmark = [pytest.mark.integration, pytest.mark.root, pytest.mark.each_release]
 ROUTER = "02:00:00:00:01:01"
 STATIC_UPLINK = {**UPLINK, "ipv4_gateway_hwaddr": "02:00:00:00:02:01"}
-NICS = [{"network": "web", "instance": f"c{number}", "hwaddr": f"02:00:00:00:00:1{number}", "ipv4_address": f"10.10.0.1{number}"} for number in range(2)]
+NICS = [
+    {"network": "web", "instance": f"c{number}", "hwaddr": f"02:00:00:00:00:1{number}", "ipv4_address": f"10.10.0.1{number}"}
+    for number in range(2)
+]
 
 
 def until(condition):
@@ -40,12 +43,20 @@ class Hosts(GatewaySite):
         northd = Northd(northbound, folder, root)
         stack.callback(northd.stop)
         super().__init__(northbound, northd.southbound, ["hv0", "hv1", "hv2"], ["hv0", "hv1"])
-        self.variables.update(ovn_uplinks=[STATIC_UPLINK], ovn_networks=[{**NETWORK, "bridge_hwaddr": ROUTER, "chassis_order": self.gateways}])
+        self.variables.update(
+            ovn_uplinks=[STATIC_UPLINK], ovn_networks=[{**NETWORK, "bridge_hwaddr": ROUTER, "chassis_order": self.gateways}]
+        )
         third = DummyChassis(2, folder, root, northd.southbound, stack, f"pstream=punix:{folder}/wire0")
         third.vsctl("add-port br-phys wire1", f"set Interface wire1 type=dummy options:pstream=punix:{folder}/wire1")
-        self.hosts = [DummyChassis(number, folder, root, northd.southbound, stack, f"stream=unix:{folder}/wire{number}") for number in range(2)]
+        self.hosts = [
+            DummyChassis(number, folder, root, northd.southbound, stack, f"stream=unix:{folder}/wire{number}") for number in range(2)
+        ]
         for host, nic in zip(self.hosts, NICS):
-            host.vsctl("add-br br-ext", "set Bridge br-ext datapath_type=dummy", "set Open_vSwitch . external_ids:ovn-bridge-mappings=UPLINK:br-ext")
+            host.vsctl(
+                "add-br br-ext",
+                "set Bridge br-ext datapath_type=dummy",
+                "set Open_vSwitch . external_ids:ovn-bridge-mappings=UPLINK:br-ext",
+            )
             host.plug({OUTSIDE: OUTSIDE}, "br-ext")
             host.plug({"vm": f"overlay-web-instance-{nic['instance']}-eth0"})
         for one, other in permutations([*self.hosts, third], 2):
@@ -67,13 +78,28 @@ class Hosts(GatewaySite):
         self.hosts[sender].appctl("netdev-dummy/receive", "vm", segment.frame().hex())
         for _attempt in range(50):
             time.sleep(0.02)
-            if any((name, each.source, each.sequence) == (OUTSIDE, "198.18.1.100", port) for name, each in self.hosts[through].transmitted()):
+            if any(
+                (name, each.source, each.sequence) == (OUTSIDE, "198.18.1.100", port) for name, each in self.hosts[through].transmitted()
+            ):
                 return True
         return False
 
     def bfd_is_up(self, host, peer):
-        return subprocess.check_output(["ovs-vsctl", f"--db={self.hosts[host].server.endpoint}", "--if-exists", "get", "Interface", f"ovn-hv{peer}-0",
-                                        "bfd_status:state"], text=True).strip() == "up"
+        return (
+            subprocess.check_output(
+                [
+                    "ovs-vsctl",
+                    f"--db={self.hosts[host].server.endpoint}",
+                    "--if-exists",
+                    "get",
+                    "Interface",
+                    f"ovn-hv{peer}-0",
+                    "bfd_status:state",
+                ],
+                text=True,
+            ).strip()
+            == "up"
+        )
 
     @contextmanager
     def crashed(self, number):

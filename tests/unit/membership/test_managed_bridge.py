@@ -13,7 +13,13 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.priori
 
 from .conftest import Cluster
 
-BRIDGE = {"name": "ovnbr0", "type": "bridge", "managed": True, "ipv4_address": "10.173.0.1/24", "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"]}
+BRIDGE = {
+    "name": "ovnbr0",
+    "type": "bridge",
+    "managed": True,
+    "ipv4_address": "10.173.0.1/24",
+    "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"],
+}
 GROUP = "overlay-apps"
 HASHED = priorities(GROUP, ["host1", "host2", "host3"], {})
 # On a physical uplink, each of these hosts would displace the one before it.
@@ -21,8 +27,20 @@ FIRST, SECOND, THIRD = sorted(HASHED, key=HASHED.__getitem__)
 
 
 def apply(cluster: Cluster, *chassis: str, **options: Any) -> bool:
-    return bool(cluster.run("network", name="apps", network="ovnbr0", uplinks=[BRIDGE], ipv4_address="10.173.1.1/24", ipv4_nat=True,
-                            ipv6_address="none", chassis=list(chassis), wait="none", **options)["changed"])
+    return bool(
+        cluster.run(
+            "network",
+            name="apps",
+            network="ovnbr0",
+            uplinks=[BRIDGE],
+            ipv4_address="10.173.1.1/24",
+            ipv4_nat=True,
+            ipv6_address="none",
+            chassis=list(chassis),
+            wait="none",
+            **options,
+        )["changed"]
+    )
 
 
 def ranking(cluster: Cluster) -> list[str]:
@@ -52,11 +70,14 @@ def test_chassis_order_moves_the_gateway_and_its_removal_does_not(cluster: Clust
         assert not apply(cluster, *HASHED, chassis_order=order)
 
 
-@pytest.mark.parametrize(("members", "order", "expected"), [
-    ({"a": 9, "b": 0}, (), {"a": 9, "b": 1, "new": 0}),
-    ({"a": 5, "b": 5}, (), {"b": 5, "a": 4, "new": 3}),
-    ({"a": HIGHEST}, ("new",), {"new": HIGHEST, "a": HIGHEST - 1}),
-])
+@pytest.mark.parametrize(
+    ("members", "order", "expected"),
+    [
+        ({"a": 9, "b": 0}, (), {"a": 9, "b": 1, "new": 0}),
+        ({"a": 5, "b": 5}, (), {"b": 5, "a": 4, "new": 3}),
+        ({"a": HIGHEST}, ("new",), {"new": HIGHEST, "a": HIGHEST - 1}),
+    ],
+)
 def test_priorities_stay_distinct_and_in_range(members: dict[str, int], order: tuple[str, ...], expected: dict[str, int]) -> None:
     assert standby_priorities(GROUP, ["new"], members, order) == expected
     assert standby_priorities(GROUP, [], expected, order) == expected

@@ -60,8 +60,16 @@ def test_an_existing_network_gets_a_witness_and_keeps_its_gateways(site, cluster
 def test_the_witness_follows_evacuation_and_decommissioning(site, cluster):
     site.apply()
     first, second = site.group()["witness_candidates"]
-    for name, state, expected in [("host1", "evacuated", first), ("host1", "present", first), (first, "evacuated", second), (second, "evacuated", first),
-                                  (second, "present", second), (first, "present", first), (first, "absent", second), (second, "absent", None)]:
+    for name, state, expected in [
+        ("host1", "evacuated", first),
+        ("host1", "present", first),
+        (first, "evacuated", second),
+        (second, "evacuated", first),
+        (second, "present", second),
+        (first, "present", first),
+        (first, "absent", second),
+        (second, "absent", None),
+    ]:
         site.set(name, state)
         if state == "absent":
             del site.chassis[name]
@@ -88,8 +96,15 @@ def test_a_witness_needs_tunnels_to_both_gateways(site):
 
 
 @pytest.mark.parametrize("limit", [None, 1])
-@pytest.mark.parametrize("change", [{"ovn_networks": []}, {"ovn_gateway_witness": False, "ovn_max_gateways": None},
-                                    {"ovn_networks": [{**NETWORK, "network": "none", "ipv4_nat": False}]}], ids=["prune", "disable", "isolate"])
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"ovn_networks": []},
+        {"ovn_gateway_witness": False, "ovn_max_gateways": None},
+        {"ovn_networks": [{**NETWORK, "network": "none", "ipv4_nat": False}]},
+    ],
+    ids=["prune", "disable", "isolate"],
+)
 def test_removal_and_undo(site, cluster, tmp_path, limit, change):
     site.variables["ovn_max_gateways"] = limit
     site.apply(origin="inventory")
@@ -102,8 +117,12 @@ def test_removal_and_undo(site, cluster, tmp_path, limit, change):
 
 
 def test_the_cold_standby_substitutes_until_the_gateway_returns(cold):
-    for name, state, gateway in [("host2", "evacuated", "host1"), ("host2", "present", "host1"), ("host1", "evacuated", "host2"),
-                                 ("host1", "present", "host1")]:
+    for name, state, gateway in [
+        ("host2", "evacuated", "host1"),
+        ("host2", "present", "host1"),
+        ("host1", "evacuated", "host2"),
+        ("host1", "present", "host1"),
+    ]:
         cold.set(name, state)
         assert roles(cold) == ([gateway], ["host2"]) and cold.is_settled(), (name, state)
         assert not any(cold.apply(limit=[host])["changed"] for host in HOSTS)

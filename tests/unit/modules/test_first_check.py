@@ -20,14 +20,24 @@ from .test_examples import NETWORKS, PACKAGE, PREFIX, lacks
 ROWS = [
     ("logical_switch_port", {"name": "p0", "switch": "sw0", "addresses": ["00:16:3e:00:00:01 10.0.0.2"], "dhcpv4_options": "sw0-v4"}),
     ("port_group", {"name": "web", "ports": ["p0"]}),
-    ("acl", {"port_group": "web", "direction": "to-lport", "priority": 1, "match": "outport == @web && ip4.src == $office", "action": "drop"}),
+    (
+        "acl",
+        {"port_group": "web", "direction": "to-lport", "priority": 1, "match": "outport == @web && ip4.src == $office", "action": "drop"},
+    ),
     ("logical_router_port", {"name": "r0-p", "router": "r0", "mac": "00:16:3e:00:00:02", "networks": ["10.0.0.1/24"]}),
     ("bfd", {"logical_port": "r0-p", "dst_ip": "10.0.0.9"}),
-    ("static_route", {"router": "r0", "ip_prefix": "10.9.0.0/16", "nexthop": "10.0.0.9", "bfd": {"logical_port": "r0-p", "dst_ip": "10.0.0.9"}}),
+    (
+        "static_route",
+        {"router": "r0", "ip_prefix": "10.9.0.0/16", "nexthop": "10.0.0.9", "bfd": {"logical_port": "r0-p", "dst_ip": "10.0.0.9"}},
+    ),
 ]
 TOLD = ("changed", "diff", "commands", "plan")
-BEFORE = [("logical_switch", {"name": "sw0"}), ("dhcp_options", {"name": "sw0-v4", "cidr": "10.0.0.0/24"}), ("logical_router", {"name": "r0"}),
-          ("address_set", {"name": "office", "addresses": ["10.8.0.0/16"]})]
+BEFORE = [
+    ("logical_switch", {"name": "sw0"}),
+    ("dhcp_options", {"name": "sw0-v4", "cidr": "10.0.0.0/24"}),
+    ("logical_router", {"name": "r0"}),
+    ("address_set", {"name": "office", "addresses": ["10.8.0.0/16"]}),
+]
 
 
 @pytest.mark.parametrize("name", sorted({*TABLES, *NETWORKS}))

@@ -32,10 +32,25 @@ def converge(component: str, state: str = "present") -> None:
 def test_exemptions_cover_only_the_ovn_services_and_keep_existing_ones(etc: Path) -> None:
     for component in host_integration.SERVICES:
         converge(component)
-    exempt = [f"{name}.service" for name in ("dbus", "ovs-vswitchd", "ovsdb-server", "ovn-controller", "ovn-northd", "ovn-ovsdb-server-sb",
-                                             "ovn-ic", "ovn-ovsdb-server-ic-nb", "openvswitch-ipsec", "overlay-ovn-bgp")]
-    script = '$nrconf{override_rc}{dbus} = 0; do $_ for <./*.conf>; for $unit (@ARGV) { say $unit if grep { $unit =~ $_ } keys %{$nrconf{override_rc}} }'
-    output = subprocess.check_output(["perl", "-E", script, *exempt, "ssh.service", "ovn-controller-vtep.service"], cwd=etc / "needrestart/conf.d")
+    exempt = [
+        f"{name}.service"
+        for name in (
+            "dbus",
+            "ovs-vswitchd",
+            "ovsdb-server",
+            "ovn-controller",
+            "ovn-northd",
+            "ovn-ovsdb-server-sb",
+            "ovn-ic",
+            "ovn-ovsdb-server-ic-nb",
+            "openvswitch-ipsec",
+            "overlay-ovn-bgp",
+        )
+    ]
+    script = "$nrconf{override_rc}{dbus} = 0; do $_ for <./*.conf>; for $unit (@ARGV) { say $unit if grep { $unit =~ $_ } keys %{$nrconf{override_rc}} }"
+    output = subprocess.check_output(
+        ["perl", "-E", script, *exempt, "ssh.service", "ovn-controller-vtep.service"], cwd=etc / "needrestart/conf.d"
+    )
     assert output.decode().split() == exempt
 
 

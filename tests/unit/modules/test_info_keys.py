@@ -43,10 +43,13 @@ def test_keys_for_a_host_that_is_not_a_chassis(short_path, schema_root, run_modu
     assert not promised("chassis_info") - set(result), result
 
 
-@pytest.mark.parametrize("name, places", [
-    ("pki_info", ("folder", "authorities_folder")),
-    ("cluster_info", ("database_folder", "run_folder", "options_file", "northd_options_file", "certificate_folder")),
-])
+@pytest.mark.parametrize(
+    "name, places",
+    [
+        ("pki_info", ("folder", "authorities_folder")),
+        ("cluster_info", ("database_folder", "run_folder", "options_file", "northd_options_file", "certificate_folder")),
+    ],
+)
 def test_keys_for_a_host_without_files(short_path, run_module, name, places):
     result = run_module(name, **{place: str(short_path / place) for place in places})
     assert not promised(name) - set(result), result

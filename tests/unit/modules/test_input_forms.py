@@ -19,21 +19,57 @@ pytestmark = pytest.mark.once
 
 MAC = "00:16:3e:0a:02:03"
 CLEAN = {
-    "uplinks": [{"name": "wan", "description": "Transit", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.120"]}],
-    "networks": [{"name": "7", "network": "wan", "description": " Web ", "ipv4_address": "10.1.0.1/24", "ipv4_nat": True, "ipv6_address": "none",
-                  "dns_search": ["a.example", "b.example"], "user": {"team.name": "web"}}],
+    "uplinks": [
+        {"name": "wan", "description": "Transit", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.120"]}
+    ],
+    "networks": [
+        {
+            "name": "7",
+            "network": "wan",
+            "description": " Web ",
+            "ipv4_address": "10.1.0.1/24",
+            "ipv4_nat": True,
+            "ipv6_address": "none",
+            "dns_search": ["a.example", "b.example"],
+            "user": {"team.name": "web"},
+        }
+    ],
     "network_acls": [{"name": "ssh", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": ["22"]}, {"action": "drop"}]}],
     "network_nics": [{"network": "7", "instance": "102", "hwaddr": MAC, "ipv4_address": "10.1.0.5", "security_acls": ["ssh"]}],
 }
 AS_TYPED = {
-    "uplinks": [{"Name": "wan ", "description": "Transit", "ipv4.gateway": " 198.18.1.1/24", "ipv4.ovn.ranges": "198.18.1.100-198.18.1.120,"}],
-    "networks": [{"name": 7, "description": " Web ", "security_acls": "", "config": {
-        "network": "wan", "ipv4.address": "10.1.0.1/24", "ipv4.nat": "true", "ipv6.address": False, "dns.search": "a.example, b.example",
-        "user.team.name": "web"}}],
-    "network_acls": [{"name": "ssh", "state": None, "egress": None, "ingress": [
-        {"action": "Allow", "protocol": "TCP ", "destination_port": 22, "source_port": "", "icmp_type": "", "icmp_code": ""},
-        {"action": "drop", "protocol": "", "source": ""}]}],
-    "network_nics": [{"network": 7, "instance": 102, "name": None, "hwaddr": "0016.3E0A.0203", "ipv4-address": "10.1.0.5\n", "security.acls": "ssh"}],
+    "uplinks": [
+        {"Name": "wan ", "description": "Transit", "ipv4.gateway": " 198.18.1.1/24", "ipv4.ovn.ranges": "198.18.1.100-198.18.1.120,"}
+    ],
+    "networks": [
+        {
+            "name": 7,
+            "description": " Web ",
+            "security_acls": "",
+            "config": {
+                "network": "wan",
+                "ipv4.address": "10.1.0.1/24",
+                "ipv4.nat": "true",
+                "ipv6.address": False,
+                "dns.search": "a.example, b.example",
+                "user.team.name": "web",
+            },
+        }
+    ],
+    "network_acls": [
+        {
+            "name": "ssh",
+            "state": None,
+            "egress": None,
+            "ingress": [
+                {"action": "Allow", "protocol": "TCP ", "destination_port": 22, "source_port": "", "icmp_type": "", "icmp_code": ""},
+                {"action": "drop", "protocol": "", "source": ""},
+            ],
+        }
+    ],
+    "network_nics": [
+        {"network": 7, "instance": 102, "name": None, "hwaddr": "0016.3E0A.0203", "ipv4-address": "10.1.0.5\n", "security.acls": "ssh"}
+    ],
 }
 
 
@@ -78,8 +114,11 @@ def test_empty_optional_values_are_unset(kind, empty):
 @pytest.mark.parametrize("mac", ["00-16-3E-0A-02-03", "0016.3e0a.0203", "0016-3e0a-0203", "00163E0A0203", " 0:16:3e:a:2:3"])
 def test_mac_spellings(database, run_action, mac):
     def apply(address: str, action: str) -> dict:
-        switch = {"name": "s", "ports": [{"name": "p", "addresses": [f"{address} 10.0.0.5"]}],
-                  "acls": [{"direction": "to-lport", "priority": 1, "match": "ip", "action": action}]}
+        switch = {
+            "name": "s",
+            "ports": [{"name": "p", "addresses": [f"{address} 10.0.0.5"]}],
+            "acls": [{"direction": "to-lport", "priority": 1, "match": "ip", "action": action}],
+        }
         return run_action("topology", topology={"switches": [switch]}, nb_connection=[database.server.endpoint])
 
     assert apply(mac, "Allow_Related")["changed"] and not apply(MAC, "allow-related")["changed"]
@@ -87,7 +126,15 @@ def test_mac_spellings(database, run_action, mac):
 
 
 def test_significant_whitespace_and_empty_values_are_kept():
-    given = {"name": " p ", "switch": None, "type": "", "parent_name": "", "owner": "", "ca_cert": None, "external_ids": {"A.b": " ", "c": None}}
+    given = {
+        "name": " p ",
+        "switch": None,
+        "type": "",
+        "parent_name": "",
+        "owner": "",
+        "ca_cert": None,
+        "external_ids": {"A.b": " ", "c": None},
+    }
     assert normalize(logical_switch_port.TASK.argument_spec, given) == given
 
 
@@ -95,19 +142,27 @@ def test_unquoted_off_is_a_choice():
     assert normalize(ovs_bond.TASK.argument_spec, {"lacp": False, "interfaces": "a, b"}) == {"lacp": "off", "interfaces": ["a", "b"]}
 
 
-@pytest.mark.parametrize(("module", "arguments", "path", "hint"), [
-    ("network", {"name": "n", "ipv4_nta": True}, "ipv4_nta", "ipv4_nat"),
-    ("network", {"name": "n", "ipv4_nat": True, "ipv4.nat": False}, "ipv4.nat", "ipv4_nat"),
-    ("network", {"name": "n", "ipv6_address": "nothing"}, "ipv6_address", "fd42::1/64"),
-    ("network_nic", {"network": "n", "instance": "c", "hwaddr": 41135085296}, "hwaddr", "quotes"),
-    ("networks", {"network_acls": [{"name": "web", "state": "gone"}]}, "network_acls[0].state", "'gone'"),
-    ("networks", {"network_acls": [{"name": "web", "ingress": [{"action": "drop", "icmp_type": "x"}]}]}, "network_acls[0].ingress[0].icmp_type", "web"),
-    ("networks", {"networks": [None]}, "networks[0]", "empty"),
-    ("networks", {"networks": [{"name": "n" * (MAX_NAME + 1)}]}, "networks[0].name", str(MAX_NAME)),
-    ("network", {"name": "n", "description": "d" * 10**6}, "description", str(MAX_DESCRIPTION)),
-    ("network", {"name": "n", "ipv4_address": "1 " * 10**5}, "ipv4_address", "more characters"),
-    ("logical_switch", {"name": "s", "external_ids": {"k": "v" * (MAX_STRING + 1)}}, "external_ids.k", str(MAX_STRING)),
-])
+@pytest.mark.parametrize(
+    ("module", "arguments", "path", "hint"),
+    [
+        ("network", {"name": "n", "ipv4_nta": True}, "ipv4_nta", "ipv4_nat"),
+        ("network", {"name": "n", "ipv4_nat": True, "ipv4.nat": False}, "ipv4.nat", "ipv4_nat"),
+        ("network", {"name": "n", "ipv6_address": "nothing"}, "ipv6_address", "fd42::1/64"),
+        ("network_nic", {"network": "n", "instance": "c", "hwaddr": 41135085296}, "hwaddr", "quotes"),
+        ("networks", {"network_acls": [{"name": "web", "state": "gone"}]}, "network_acls[0].state", "'gone'"),
+        (
+            "networks",
+            {"network_acls": [{"name": "web", "ingress": [{"action": "drop", "icmp_type": "x"}]}]},
+            "network_acls[0].ingress[0].icmp_type",
+            "web",
+        ),
+        ("networks", {"networks": [None]}, "networks[0]", "empty"),
+        ("networks", {"networks": [{"name": "n" * (MAX_NAME + 1)}]}, "networks[0].name", str(MAX_NAME)),
+        ("network", {"name": "n", "description": "d" * 10**6}, "description", str(MAX_DESCRIPTION)),
+        ("network", {"name": "n", "ipv4_address": "1 " * 10**5}, "ipv4_address", "more characters"),
+        ("logical_switch", {"name": "s", "external_ids": {"k": "v" * (MAX_STRING + 1)}}, "external_ids.k", str(MAX_STRING)),
+    ],
+)
 def test_errors_are_short_and_name_the_option(run_both, module, arguments, path, hint):
     result = run_both(module, nb_connection=["unix:/nonexistent"], **arguments)
     assert [fault["path"] for fault in result["faults"]] == [path]
@@ -150,14 +205,25 @@ def test_mtu_below_the_ipv6_minimum_names_the_users_option(database, run_action,
     assert run_action("networks", networks=[{"name": "red", option: 1200, "ipv6_address": "None"}], **connection)["changed"]
 
 
-@pytest.mark.parametrize(("zone", "has_record"), [
-    *((f"{label}.0.1.10.in-addr.arpa", True) for label in ("64/26", "64-26", "64-127")), ("0.1.10.in-addr.arpa", True),
-    ("0/26.0.1.10.in-addr.arpa", False), ("0-31.0.1.10.in-addr.arpa", False), ("10.1.0.in-addr.arpa", False), ("x.10.in-addr.arpa", False),
-])
+@pytest.mark.parametrize(
+    ("zone", "has_record"),
+    [
+        *((f"{label}.0.1.10.in-addr.arpa", True) for label in ("64/26", "64-26", "64-127")),
+        ("0.1.10.in-addr.arpa", True),
+        ("0/26.0.1.10.in-addr.arpa", False),
+        ("0-31.0.1.10.in-addr.arpa", False),
+        ("10.1.0.in-addr.arpa", False),
+        ("x.10.in-addr.arpa", False),
+    ],
+)
 def test_reverse_zone_has_ptr_records_or_a_warning(database, run_action, tmp_path, zone, has_record):
     connection = {"nb_connection": [database.server.endpoint]}
-    run_action("networks", networks=[{"name": "n", "ipv4_address": "10.1.0.65/26", "ipv6_address": "none", "dns_zone_reverse_ipv4": zone}],
-               network_nics=[{"network": "n", "instance": "web", "ipv4_address": "10.1.0.70"}], **connection)
+    run_action(
+        "networks",
+        networks=[{"name": "n", "ipv4_address": "10.1.0.65/26", "ipv6_address": "none", "dns_zone_reverse_ipv4": zone}],
+        network_nics=[{"network": "n", "instance": "web", "ipv4_address": "10.1.0.70"}],
+        **connection,
+    )
     result = run_action("network_zone", name=zone, path=str(tmp_path / "zone"), dns_nameservers="ns.example.org", **connection)
     assert (f"\n70.{zone}. 300 IN PTR web.ovn." in (tmp_path / "zone").read_text()) == has_record
     assert ("10.1.0.64/26" in str(result.get("warnings"))) != has_record

@@ -24,7 +24,9 @@ def _status(tmp_path, monkeypatch):
 
 
 def test_only_requested_and_usable_packages_are_listed(run_module, status):
-    status.write_text("".join(f"Package: {name}\nStatus: install ok {state}\nVersion: 1\nArchitecture: all\n\n" for name, state in STATES.items()))
+    status.write_text(
+        "".join(f"Package: {name}\nStatus: install ok {state}\nVersion: 1\nArchitecture: all\n\n" for name, state in STATES.items())
+    )
     result = run_module("package_facts", names=["ovn*", "nsd"], check=True)
     assert (result["changed"], result["ansible_facts"]) == (False, {"ovn_installed_packages": ["ovn-central", "ovn-common"]})
     assert not status.with_name("rpmdb").exists(), "rpm is there too, and would make one"
@@ -33,7 +35,9 @@ def test_only_requested_and_usable_packages_are_listed(run_module, status):
 @pytest.mark.integration
 def test_rpm_is_queried_if_dpkg_has_no_packages(run_module, status, tmp_path):
     spec = tmp_path / "ovn.spec"
-    spec.write_text("Name: ovn25.03-host\nProvides: ovn-host = 1\nVersion: 1\nRelease: 1\nSummary: s\nLicense: l\nBuildArch: noarch\n%description\n%files\n")
+    spec.write_text(
+        "Name: ovn25.03-host\nProvides: ovn-host = 1\nVersion: 1\nRelease: 1\nSummary: s\nLicense: l\nBuildArch: noarch\n%description\n%files\n"
+    )
     subprocess.run(["rpmbuild", "--quiet", "-bb", spec], check=True)
     subprocess.run(["rpm", "--install", "--justdb", *tmp_path.glob("rpmbuild/RPMS/*/*.rpm")], check=True)
     status.touch()

@@ -44,9 +44,11 @@ def imports(name, tree):
         elif isinstance(node, ast.ImportFrom):
             names |= {f"{resolve_name('.' * node.level + (node.module or ''), package)}.{alias.name}" for alias in node.names}
         elif isinstance(node, ast.Call):
-            assert getattr(node.func, "attr", getattr(node.func, "id", "")) not in ("import_module", "__import__"), f"{name} imports by name"
+            assert getattr(node.func, "attr", getattr(node.func, "id", "")) not in ("import_module", "__import__"), (
+                f"{name} imports by name"
+            )
     ours = [each.removeprefix(PREFIX).split(".") for each in names if each.startswith(PREFIX)]
-    return {each for parts in ours for length in range(len(parts)) if file_of(each := ".".join(parts[:length + 1]))}
+    return {each for parts in ours for length in range(len(parts)) if file_of(each := ".".join(parts[: length + 1]))}
 
 
 def sent(module, **arguments):
@@ -79,7 +81,11 @@ def test_a_survey_with_unusual_arguments_gets_all_checks(checks):
 
 def test_a_small_survey_runs_from_its_archive_without_the_engine(tmp_path):
     data = zlib.decompress(base64.b64decode(pack("survey", {"checks": [{"type": "cluster_info"}]})))
-    assert not [name for name in zipfile.ZipFile(io.BytesIO(data)).namelist() if name.startswith(("module_utils/reconcile", "module_utils/features"))]
+    assert not [
+        name
+        for name in zipfile.ZipFile(io.BytesIO(data)).namelist()
+        if name.startswith(("module_utils/reconcile", "module_utils/features"))
+    ]
     (tmp_path / "payload.zip").write_bytes(data)
     program = f"import sys; sys.path.insert(0, sys.argv[1]); from {REGISTRY} import LOADERS; print(*LOADERS['cluster_info']())"
     assert subprocess.check_output([sys.executable, "-c", program, tmp_path / "payload.zip"], text=True) == "cluster_info\n"

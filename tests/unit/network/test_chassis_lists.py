@@ -22,10 +22,25 @@ from ..traffic.test_rules import SITE, balancer
 
 NETWORK = {"name": "net1", "ipv4_address": "10.10.1.1/24", "ipv6_address": "none"}
 ACL = {"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": "80"}]}
-VM = {"network": "net1", "instance": "vm", "hwaddr": "02:00:00:00:00:21", "ipv4_address": "10.10.1.21", "requested_chassis": "hv0,hv1",
-      "security_acls": ["web"], "limits_max": "10Mbit"}
-CLIENTS = [{"network": "net1", "instance": f"c{number}", "hwaddr": f"02:00:00:00:00:1{number}", "ipv4_address": f"10.10.1.1{number}",
-            "requested_chassis": f"hv{number}"} for number in range(2)]
+VM = {
+    "network": "net1",
+    "instance": "vm",
+    "hwaddr": "02:00:00:00:00:21",
+    "ipv4_address": "10.10.1.21",
+    "requested_chassis": "hv0,hv1",
+    "security_acls": ["web"],
+    "limits_max": "10Mbit",
+}
+CLIENTS = [
+    {
+        "network": "net1",
+        "instance": f"c{number}",
+        "hwaddr": f"02:00:00:00:00:1{number}",
+        "ipv4_address": f"10.10.1.1{number}",
+        "requested_chassis": f"hv{number}",
+    }
+    for number in range(2)
+]
 PORT = "overlay-net1-instance-vm-eth0"
 
 
@@ -35,7 +50,9 @@ def test_traffic_and_reports_follow_the_interface(fabric):
     Tasks(fabric.northbound).networks({"networks": [NETWORK], "network_acls": [ACL], "network_nics": [VM, *CLIENTS]})
     fabric.attach(CLIENTS)
     first, second = map(fabric.chassis_of, ("c0", "c1"))
-    arguments = params(networks_info.ARGUMENTS, nb_connection=[site.northbound.endpoint], sb_connection=[site.southbound.endpoint], instances=["vm"])
+    arguments = params(
+        networks_info.ARGUMENTS, nb_connection=[site.northbound.endpoint], sb_connection=[site.southbound.endpoint], instances=["vm"]
+    )
 
     def expect_bindings(*names):
         def matches():
@@ -89,7 +106,11 @@ def test_traffic_and_reports_follow_the_interface(fabric):
 
 @pytest.mark.parametrize(("chassis", "is_checked"), [("hv0", True), ("hv0,hv1", False)])
 def test_health_checks_skip_the_nic(chassis, is_checked):
-    result = compiled(SITE, {"network_nics": [{"network": "a1", "instance": "vm", "ipv4_address": "10.0.1.10", "requested_chassis": chassis}]}, balancer(10))
+    result = compiled(
+        SITE,
+        {"network_nics": [{"network": "a1", "instance": "vm", "ipv4_address": "10.0.1.10", "requested_chassis": chassis}]},
+        balancer(10),
+    )
     assert any(row.ref.table.name == "Load_Balancer_Health_Check" for row in result.want.rows) == is_checked
     assert any("10.0.1.10" in each for each in result.document.notices) != is_checked
 
@@ -101,4 +122,7 @@ def test_the_activation_of_an_earlier_migration_is_ignored():
 
 def test_restrictive_acls_cause_one_warning(northbound):
     tasks, document = Tasks(northbound), {"networks": [NETWORK], "network_acls": [ACL], "network_nics": [VM]}
-    assert [any("Connection tracking" in each for each in tasks.networks(document).get("warnings", ())) for _run in range(2)] == [True, False]
+    assert [any("Connection tracking" in each for each in tasks.networks(document).get("warnings", ())) for _run in range(2)] == [
+        True,
+        False,
+    ]

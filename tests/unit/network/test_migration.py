@@ -49,10 +49,17 @@ def test_migration_needs_one_other_source(source: str | None) -> None:
     assert list(faults({"networks": [NETWORK], "network_nics": [{**NIC, "requested_chassis": source}]})) == ["network_nics[0].migrate_to"]
 
 
-@pytest.mark.parametrize(("egress", "options", "warns"), [
-    ([], {}, True), ([{"action": "allow", "protocol": "udp"}], {}, True), ([{"action": "allow"}], {}, False),
-    ([], {"security_acls_default_egress_action": "allow"}, False), ([], {"migrate_to": None}, False), ([], {"security_acls": []}, False),
-])
+@pytest.mark.parametrize(
+    ("egress", "options", "warns"),
+    [
+        ([], {}, True),
+        ([{"action": "allow", "protocol": "udp"}], {}, True),
+        ([{"action": "allow"}], {}, False),
+        ([], {"security_acls_default_egress_action": "allow"}, False),
+        ([], {"migrate_to": None}, False),
+        ([], {"security_acls": []}, False),
+    ],
+)
 def test_ingress_only_acl_causes_a_warning(egress: list[dict[str, str]], options: dict[str, Any], warns: bool) -> None:
     acl = {"name": "web", "ingress": [{"action": "allow"}], "egress": egress}
     result = compiled({"networks": [NETWORK], "network_acls": [acl], "network_nics": [{**NIC, "security_acls": ["web"], **options}]})

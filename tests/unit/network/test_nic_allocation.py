@@ -47,8 +47,12 @@ def addresses(tasks) -> dict[str, str]:
 
 def add_port(tasks, name: str, **columns) -> None:
     key = str(uuid.uuid4())
-    tasks.write([op.insert(PORTS, key, {"name": name, **columns}),
-                 op.mutate("Logical_Switch", [["name", "==", "overlay-net1-ls-int"]], [["ports", "insert", ["uuid", key]]])])
+    tasks.write(
+        [
+            op.insert(PORTS, key, {"name": name, **columns}),
+            op.mutate("Logical_Switch", [["name", "==", "overlay-net1-ls-int"]], [["ports", "insert", ["uuid", key]]]),
+        ]
+    )
 
 
 def edit_port(tasks, name: str, **columns) -> None:
@@ -68,7 +72,11 @@ def test_used_addresses_are_skipped(tasks):
     add_port(tasks, "static", addresses=f"{OTHER_MAC} 10.10.1.2/24")
     add_port(tasks, "assigned", addresses="dynamic", dynamic_addresses=f"{MAC} 10.10.1.3")
     tasks.nic(instance="off", enabled=False)
-    apply(tasks, network_nics=nics("c1") + nics("c2", ipv4_address="10.10.1.5"), network_forwards=[{"network": "net1", "listen_address": "10.10.1.6"}])
+    apply(
+        tasks,
+        network_nics=nics("c1") + nics("c2", ipv4_address="10.10.1.5"),
+        network_forwards=[{"network": "net1", "listen_address": "10.10.1.6"}],
+    )
     assert addresses(tasks) == {"off": "10.10.1.4", "c2": "10.10.1.5", "c1": "10.10.1.7"}
 
 
@@ -88,14 +96,18 @@ def test_a_manual_edit_is_repaired(tasks):
     assert addresses(tasks) == {"c1": "10.10.1.2", "c2": "10.10.1.4"}
 
 
-@pytest.mark.parametrize("take", [
-    lambda tasks: tasks.nic(instance="c2"),
-    lambda tasks: add_port(tasks, "new", addresses=f"{MAC} 10.10.1.2"),
-    lambda tasks: edit_port(tasks, "other", addresses=f"{OTHER_MAC} 10.10.1.2"),
-    lambda tasks: edit_port(tasks, "other", dynamic_addresses=f"{OTHER_MAC} 10.10.1.2"),
-    lambda tasks: (tasks.nic(instance="old", state="absent"), tasks.nic(instance="old")),
-    lambda tasks: apply(tasks, **FORWARD),
-], ids=["NIC", "new port", "edited port", "ovn-northd", "recreated NIC", "forward"])
+@pytest.mark.parametrize(
+    "take",
+    [
+        lambda tasks: tasks.nic(instance="c2"),
+        lambda tasks: add_port(tasks, "new", addresses=f"{MAC} 10.10.1.2"),
+        lambda tasks: edit_port(tasks, "other", addresses=f"{OTHER_MAC} 10.10.1.2"),
+        lambda tasks: edit_port(tasks, "other", dynamic_addresses=f"{OTHER_MAC} 10.10.1.2"),
+        lambda tasks: (tasks.nic(instance="old", state="absent"), tasks.nic(instance="old")),
+        lambda tasks: apply(tasks, **FORWARD),
+    ],
+    ids=["NIC", "new port", "edited port", "ovn-northd", "recreated NIC", "forward"],
+)
 def test_an_address_taken_just_before_the_commit_is_not_used(tasks, monkeypatch, take):
     add_port(tasks, "other", addresses="dynamic")
     apply(tasks, network_nics=nics("old"), nic_addresses={"overlay-net1-instance-old-eth0": "10.10.1.9"})
@@ -117,13 +129,17 @@ def test_concurrent_tasks_get_distinct_addresses(tasks, count):
     assert returned == addresses(tasks) and len(set(returned.values())) == count
 
 
-@pytest.mark.parametrize("change", [
-    lambda tasks: tasks.nic(state="absent", return_previous=True),
-    lambda tasks: tasks.nic(ipv4_address="10.10.1.50", return_previous=True),
-    lambda tasks: tasks.network(ipv4_address="10.10.7.1/24", return_previous=True),
-    lambda tasks: tasks.network(ipv4_dhcp_ranges=["10.10.1.20-10.10.1.30"], force=True, return_previous=True),
-    lambda tasks: tasks.network(state="absent", force=True, return_previous=True),
-], ids=["deleted", "static", "subnet", "range", "network deleted"])
+@pytest.mark.parametrize(
+    "change",
+    [
+        lambda tasks: tasks.nic(state="absent", return_previous=True),
+        lambda tasks: tasks.nic(ipv4_address="10.10.1.50", return_previous=True),
+        lambda tasks: tasks.network(ipv4_address="10.10.7.1/24", return_previous=True),
+        lambda tasks: tasks.network(ipv4_dhcp_ranges=["10.10.1.20-10.10.1.30"], force=True, return_previous=True),
+        lambda tasks: tasks.network(state="absent", force=True, return_previous=True),
+    ],
+    ids=["deleted", "static", "subnet", "range", "network deleted"],
+)
 def test_rollback_restores_the_address(tasks, change):
     apply(tasks, network_nics=nics("c0", "c1"))
     tasks.nic(instance="c0", state="absent")
@@ -145,8 +161,10 @@ def test_an_exhausted_range_is_one_error_before_any_write(tasks):
     tasks.network(ipv4_address="10.10.1.1/29")
     apply(tasks, network_nics=nics(*"abcd"))
     before = tasks.rows(PORTS)
-    for path, subnet, change in (("network_nics[1].ipv4_address", "10.10.1.0/29", lambda: apply(tasks, network_nics=nics(*"efg"))),
-                                 ("ipv4_address", "10.10.2.0/30", lambda: tasks.network(ipv4_address="10.10.2.1/30"))):
+    for path, subnet, change in (
+        ("network_nics[1].ipv4_address", "10.10.1.0/29", lambda: apply(tasks, network_nics=nics(*"efg"))),
+        ("ipv4_address", "10.10.2.0/30", lambda: tasks.network(ipv4_address="10.10.2.1/30")),
+    ):
         with pytest.raises(InvalidInput, match=subnet) as caught:
             change()
         assert [fault.path for fault in caught.value.faults] == [path] and tasks.rows(PORTS) == before
@@ -156,8 +174,13 @@ def test_an_exhausted_range_is_one_error_before_any_write(tasks):
 
 def test_health_checks_cannot_take_an_allocated_address(tasks):
     apply(tasks, network_nics=nics("c1"), nic_addresses={PORT: "10.10.1.254"})
-    balancer = {"network": "net1", "listen_address": "10.10.1.100", "healthcheck": True, "backends": [{"name": "b", "target_address": "10.10.1.9"}],
-                "ports": [{"protocol": "tcp", "listen_port": "80", "target_backend": ["b"]}]}
+    balancer = {
+        "network": "net1",
+        "listen_address": "10.10.1.100",
+        "healthcheck": True,
+        "backends": [{"name": "b", "target_address": "10.10.1.9"}],
+        "ports": [{"protocol": "tcp", "listen_port": "80", "target_backend": ["b"]}],
+    }
     with pytest.raises(InvalidInput, match=r"healthcheck .*10\.10\.1\.254"):
         apply(tasks, network_load_balancers=[balancer])
 
@@ -179,25 +202,38 @@ FORWARD = {"network_forwards": [{"network": "net1", "listen_address": "10.10.1.1
 
 def guarded_by(source: str, action: str = "allow", of: str = "net1") -> dict:
     """Return a NIC with an ACL that matches a source."""
-    return {"network_acls": [{"name": "admin", "ingress": [{"action": action, "source": source}]}],
-            "network_nics": nics("db", network=of, ipv4_address=f"10.10.{of[-1]}.50", security_acls=["admin"])}
+    return {
+        "network_acls": [{"name": "admin", "ingress": [{"action": action, "source": source}]}],
+        "network_nics": nics("db", network=of, ipv4_address=f"10.10.{of[-1]}.50", security_acls=["admin"]),
+    }
 
 
 NET2 = {"networks": [{"name": "net2", "ipv4_address": "10.10.2.1/24"}], **guarded_by("10.10.1.2", of="net2")}
 
 
-@pytest.mark.parametrize(("resources", "expected", "warns"), [
-    (FORWARD, "10.10.1.3", True),
-    ({"network_load_balancers": [{"network": "net1", "listen_address": "10.10.1.100", "backends": [{"name": "b", "target_address": "10.10.1.2"}]}]},
-     "10.10.1.3", True),
-    ({"networks": [{"name": "net1", "ipv4_address": "10.10.1.1/24", "dns_nameservers": ["10.10.1.2"]}]}, "10.10.1.3", True),
-    ({"network_nics": nics("client", ipv4_address="10.10.1.50", ipv4_gateway="10.10.1.2")}, "10.10.1.3", True),
-    ({**guarded_by("$admins"), "network_address_sets": [{"name": "admins", "addresses": ["10.10.1.2"]}]}, "10.10.1.3", True),
-    ({**NET2, "network_peers": [{"network": "net1", "target_network": "net2"}]}, "10.10.1.3", True),
-    (NET2, "10.10.1.2", False),
-    (guarded_by("10.10.1.0/28"), "10.10.1.2", False),
-    (guarded_by("10.10.1.2", "drop"), "10.10.1.2", True),
-], ids=["forward", "backend", "DNS server", "gateway", "address set", "ACL of a peer", "unrelated ACL", "subnet", "blocked"])
+@pytest.mark.parametrize(
+    ("resources", "expected", "warns"),
+    [
+        (FORWARD, "10.10.1.3", True),
+        (
+            {
+                "network_load_balancers": [
+                    {"network": "net1", "listen_address": "10.10.1.100", "backends": [{"name": "b", "target_address": "10.10.1.2"}]}
+                ]
+            },
+            "10.10.1.3",
+            True,
+        ),
+        ({"networks": [{"name": "net1", "ipv4_address": "10.10.1.1/24", "dns_nameservers": ["10.10.1.2"]}]}, "10.10.1.3", True),
+        ({"network_nics": nics("client", ipv4_address="10.10.1.50", ipv4_gateway="10.10.1.2")}, "10.10.1.3", True),
+        ({**guarded_by("$admins"), "network_address_sets": [{"name": "admins", "addresses": ["10.10.1.2"]}]}, "10.10.1.3", True),
+        ({**NET2, "network_peers": [{"network": "net1", "target_network": "net2"}]}, "10.10.1.3", True),
+        (NET2, "10.10.1.2", False),
+        (guarded_by("10.10.1.0/28"), "10.10.1.2", False),
+        (guarded_by("10.10.1.2", "drop"), "10.10.1.2", True),
+    ],
+    ids=["forward", "backend", "DNS server", "gateway", "address set", "ACL of a peer", "unrelated ACL", "subnet", "blocked"],
+)
 def test_a_new_nic_does_not_inherit_a_referenced_address(tasks, resources, expected, warns):
     apply(tasks, **resources)
     result = tasks.nic()
@@ -221,7 +257,9 @@ def test_an_exhausted_range_names_the_referenced_address(tasks):
     assert tasks.nic(ipv4_address="10.10.1.2")["changed"]
 
 
-@pytest.mark.parametrize(("has_addresses", "has_origin", "expected"), [(True, False, "10.10.1.9"), (False, True, "10.10.1.9"), (False, False, "10.10.1.2")])
+@pytest.mark.parametrize(
+    ("has_addresses", "has_origin", "expected"), [(True, False, "10.10.1.9"), (False, True, "10.10.1.9"), (False, False, "10.10.1.2")]
+)
 def test_rollback_of_a_static_address_with_the_data_of_each_release(tasks, tmp_path, has_addresses, has_origin, expected):
     apply(tasks, network_nics=nics("c1"), nic_addresses={PORT: "10.10.1.9"})
     file = Path(apply(tasks, network_nics=nics("c1", ipv4_address="10.10.1.9"), backup=True, backup_dir=str(tmp_path))["backup_file"])

@@ -78,6 +78,7 @@ def relay(database, line, short_path, connect):
 @pytest.fixture
 def disconnect(database, line):
     """A function that cuts the relay off, then replaces the switch at the source."""
+
     def disconnect() -> None:
         line.close()
         database.nbctl("ls-del", "old", "--", "ls-add", "current")
@@ -105,8 +106,11 @@ def test_a_disconnected_relay_is_skipped(relay, disconnect, database, connect, s
     assert database.task(nb.LOGICAL_SWITCH, name="old", nb_connection=[remote])["changed"]
 
 
-@pytest.mark.parametrize("use", [ours, lambda session: list(session.read_each([SWITCHES])), lambda session: session.commit(INSERT)],
-                         ids=["read", "pipelined read", "write"])
+@pytest.mark.parametrize(
+    "use",
+    [ours, lambda session: list(session.read_each([SWITCHES])), lambda session: session.commit(INSERT)],
+    ids=["read", "pipelined read", "write"],
+)
 def test_an_open_session_stops_using_a_relay_that_loses_its_source(relay, disconnect, connect, use):
     session = connect(relay, may_follow=True)
     assert ours(session) == {"old"}

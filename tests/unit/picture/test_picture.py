@@ -20,8 +20,11 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports import invento
 UPLINK = {"name": "UPLINK", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.109"]}
 SITE = {
     "uplinks": [UPLINK],
-    "networks": [{"name": name, "network": "UPLINK", "ipv4_address": f"10.10.{number}.1/24", "ipv4_nat": True, "ipv6_address": "none"}
-                 for number, name in enumerate(("front", "back"))] + [{"name": "quiet", "network": "none", "ipv4_address": "10.10.9.1/24"}],
+    "networks": [
+        {"name": name, "network": "UPLINK", "ipv4_address": f"10.10.{number}.1/24", "ipv4_nat": True, "ipv6_address": "none"}
+        for number, name in enumerate(("front", "back"))
+    ]
+    + [{"name": "quiet", "network": "none", "ipv4_address": "10.10.9.1/24"}],
     "network_peers": [{"network": "front", "target_network": "back"}],
     "network_nics": [{"network": "front", "instance": f"c{number}", "ipv4_address": f"10.10.0.{number + 10}"} for number in range(15)],
 }
@@ -36,8 +39,12 @@ def draw(northbound):
 
     run((networks.ARGUMENTS, networks.run_networks), **SITE)
     session = northbound.session()
-    session.commit([{"op": "insert", "table": "Logical_Switch", "row": {"name": SPITEFUL, "ports": ["named-uuid", "port"]}},
-                    {"op": "insert", "table": "Logical_Switch_Port", "uuid-name": "port", "row": {"name": SPITEFUL}}])
+    session.commit(
+        [
+            {"op": "insert", "table": "Logical_Switch", "row": {"name": SPITEFUL, "ports": ["named-uuid", "port"]}},
+            {"op": "insert", "table": "Logical_Switch_Port", "uuid-name": "port", "row": {"name": SPITEFUL}},
+        ]
+    )
     session.close()
     return lambda form, **options: run((topology_graph.ARGUMENTS, topology_graph.run_topology_graph), format=form, **options)["graph"]
 

@@ -36,7 +36,14 @@ def test_issuing_a_certificate_is_idempotent(pki):
     assert pki.host(check=True)["changed"] and not (pki.folder / "host").exists()
     assert pki.served()["changed"]
     for check in (True, False):
-        assert pki.host(check=check) == {"changed": False, "differs": False, "usable": True, "reason": "", "request": None, "common_name": "host1"}
+        assert pki.host(check=check) == {
+            "changed": False,
+            "differs": False,
+            "usable": True,
+            "reason": "",
+            "request": None,
+            "common_name": "host1",
+        }
     assert os.stat(pki.current / "key.pem").st_mode & 0o777 == 0o600
     assert os.stat(pki.folder / "authorities" / "central").st_mode & 0o777 == 0o700
 
@@ -51,11 +58,14 @@ def test_a_certificate_passes_strict_verification(pki):
         subprocess.run(command, check=True, capture_output=True)
 
 
-@pytest.mark.parametrize(("options", "reason"), [
-    ({"names": ["198.18.0.12"]}, "198.18.0.11, host1"),
-    ({"common_name": "host2"}, "common name host1"),
-    ({"renew_days": 731}, "expires"),
-])
+@pytest.mark.parametrize(
+    ("options", "reason"),
+    [
+        ({"names": ["198.18.0.12"]}, "198.18.0.11, host1"),
+        ({"common_name": "host2"}, "common name host1"),
+        ({"renew_days": 731}, "expires"),
+    ],
+)
 def test_a_certificate_that_differs_from_the_options_is_requested_again(pki, options, reason):
     pki.served()
     before = (pki.current / "cert.pem").read_text()
@@ -88,7 +98,10 @@ def test_invalid_input_is_rejected(pki):
 
 def test_no_host_gets_the_certificate_of_another(pki):
     pem = openssl("req", "-new", "-newkey", "ed25519", "-nodes", "-keyout", str(pki.folder / "key"), "-subj", "/O=CN=host4/CN=host1")
-    answer = {"item": {"name": "central", "common_name": "host4", "names": []}, "request": {"common_name": "host1", "names": ["host1"], "pem": pem}}
+    answer = {
+        "item": {"name": "central", "common_name": "host4", "names": []},
+        "request": {"common_name": "host1", "names": ["host1"], "pem": pem},
+    }
     signed = pki.authority(requests=trust.pki_requests({"host4": [answer]})["central"])["signed"]["host4"]
     assert "host1" not in openssl("x509", "-noout", "-text", given=signed)
 
@@ -109,8 +122,24 @@ def test_a_new_ca_is_trusted_before_it_signs_and_the_old_one_is_retired_last(pki
 def test_a_user_provided_ca_signs_and_is_never_replaced(pki):
     own = pki.folder / "authorities" / "central"
     own.mkdir(parents=True)
-    subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/O=Example/CN=Root CA", "-keyout", own / "key.pem",
-                    "-out", own / "cert.pem"], check=True, capture_output=True)
+    subprocess.run(
+        [
+            "openssl",
+            "req",
+            "-x509",
+            "-newkey",
+            "rsa:2048",
+            "-nodes",
+            "-subj",
+            "/O=Example/CN=Root CA",
+            "-keyout",
+            own / "key.pem",
+            "-out",
+            own / "cert.pem",
+        ],
+        check=True,
+        capture_output=True,
+    )
     assert pki.authority(renew=True) == {"changed": False, "certificate": (own / "cert.pem").read_text(), "signed": {}}
     assert pki.served()["changed"] and not pki.host()["changed"]
     (own / "key.pem").unlink()
@@ -124,8 +153,10 @@ def test_user_provided_files_are_validated_and_installed(pki):
     pki.served(renew=True)
     files = {"certificate_file": str(own / "cert.pem"), "private_key_file": str(own / "key.pem")}
     for options, words in (
-        ({"private_key_file": str(pki.current / "key.pem")}, "private key"), ({"names": ["198.18.0.12"]}, "does not have 198.18.0.12"),
-        ({"names": [], "common_name": "host2"}, "CN must be host2"), ({"authority": pki.authority("chassis")["certificate"]}, "must be signed"),
+        ({"private_key_file": str(pki.current / "key.pem")}, "private key"),
+        ({"names": ["198.18.0.12"]}, "does not have 198.18.0.12"),
+        ({"names": [], "common_name": "host2"}, "CN must be host2"),
+        ({"authority": pki.authority("chassis")["certificate"]}, "must be signed"),
     ):
         with pytest.raises(Refused, match=words):
             pki.host(check=True, **{**files, **options})
@@ -158,7 +189,15 @@ def test_file_modes_do_not_depend_on_the_umask(pki, umask):
         pki.served(folder=str(folder))
     finally:
         os.umask(previous)
-    modes = {"../..": 0o755, "..": 0o755, ".": 0o755, "current": 0o755, "current/cert.pem": 0o644, "current/ca.pem": 0o644, "current/key.pem": 0o600}
+    modes = {
+        "../..": 0o755,
+        "..": 0o755,
+        ".": 0o755,
+        "current": 0o755,
+        "current/cert.pem": 0o644,
+        "current/ca.pem": 0o644,
+        "current/key.pem": 0o600,
+    }
     assert {name: (folder / name).stat().st_mode & 0o777 for name in modes} == modes
 
 

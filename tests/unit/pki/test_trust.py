@@ -19,9 +19,11 @@ def pem(name: str) -> str:
 
 def host(keeps: int = 0, trusts: tuple[int, ...] = (1,), retired: tuple[int, ...] = ()) -> dict:
     """Return a host's state. CAs are identified by their generation numbers."""
-    return {"authorities": {name: {"certificate": pem(f"{name}{keeps}"), "written": keeps, "given": False} for name in NAMES if keeps},
-            "trusted": {name: [pem(f"{name}{each}") for each in trusts] for name in NAMES},
-            "retired": [pem(f"{name}{each}") for each in retired for name in NAMES]}
+    return {
+        "authorities": {name: {"certificate": pem(f"{name}{keeps}"), "written": keeps, "given": False} for name in NAMES if keeps},
+        "trusted": {name: [pem(f"{name}{each}") for each in trusts] for name in NAMES},
+        "retired": [pem(f"{name}{each}") for each in retired for name in NAMES],
+    }
 
 
 def plan(*looks: dict | None, named: str = "", missed: tuple[str, ...] = (), force: bool = False) -> dict:

@@ -47,8 +47,12 @@ def listen(server: Server, authority: Authority) -> str:
     port = free_port()
     certificate, key = authority.sign(server.database, "IP:127.0.0.1")
     server.stop()
-    server.options = (f"--remote=pssl:{port}:127.0.0.1", f"--private-key={key}", f"--certificate={certificate}",
-                      f"--ca-cert={authority.cert}")
+    server.options = (
+        f"--remote=pssl:{port}:127.0.0.1",
+        f"--private-key={key}",
+        f"--certificate={certificate}",
+        f"--ca-cert={authority.cert}",
+    )
     server.start()
     return f"ssl:127.0.0.1:{port}"
 
@@ -70,8 +74,12 @@ def credentials(cloud, tmp_path) -> dict[str, dict]:
     return {
         "OVN northbound database": {"northbound": listen(cloud.northbound, authority)},
         "OVN southbound database": {"southbound": listen(cloud.northd.southbound, authority)},
-        "OVN certificate": {"ca_cert": authority.cert.read_text(), "certificate": certificate.read_text(), "private_key": key.read_text(),
-                            "any_host": False},
+        "OVN certificate": {
+            "ca_cert": authority.cert.read_text(),
+            "certificate": certificate.read_text(),
+            "private_key": key.read_text(),
+            "any_host": False,
+        },
     }
 
 
@@ -115,11 +123,18 @@ def job(folder: Path, cloud: Cloud, credentials: dict[str, dict], step: dict, to
     # Apply only the networks, because no host is real here, with a limit that includes every host.
     part = "-t networks -l central,h0,h1" if playbook == "site" else ""
     (folder / "env" / "cmdline").write_text(" ".join([*arguments, f"-u root --forks=5 {part} -e @{folder}/env/credentials"]))
-    run = subprocess.run([sys.executable, "-m", "ansible_runner", "run", folder, "--playbook", f"playbooks/{playbook}.yml", "--ident", "1"],
-                         capture_output=True, text=True, check=False)
+    run = subprocess.run(
+        [sys.executable, "-m", "ansible_runner", "run", folder, "--playbook", f"playbooks/{playbook}.yml", "--ident", "1"],
+        capture_output=True,
+        text=True,
+        check=False,
+    )
     assert run.returncode == status, run.stdout + run.stderr
-    (end,) = (event for path in (folder / "artifacts" / "1" / "job_events").glob("*.json")
-              if (event := json.loads(path.read_text()))["event"] == "playbook_on_stats")
+    (end,) = (
+        event
+        for path in (folder / "artifacts" / "1" / "job_events").glob("*.json")
+        if (event := json.loads(path.read_text()))["event"] == "playbook_on_stats"
+    )
     return end["event_data"]["artifact_data"]
 
 
@@ -170,7 +185,9 @@ def test_a_slice_is_refused(cloud, monkeypatch, hosts, words):
 
 
 def test_yaml_of_a_text_area_is_added_as_the_guide_says(cloud):
-    (typed,) = re.findall(r"^ +ovn_networks:\n(?: +.*\n)+", (PLACE / "docs" / "docsite" / "rst" / "guide_awx.rst").read_text(), re.MULTILINE)
+    (typed,) = re.findall(
+        r"^ +ovn_networks:\n(?: +.*\n)+", (PLACE / "docs" / "docsite" / "rst" / "guide_awx.rst").read_text(), re.MULTILINE
+    )
     answers = cloud.folder / "answers.yml"
     answers.write_text(yaml.dump({"ovn_extra": Answer(typed)}, Dumper=Dumper))
     run = cloud.play("site.yml", "--tags", "networks", "-e", f"@{answers}")
@@ -192,15 +209,20 @@ def test_instances_of_a_text_area_join_those_that_the_chassis_know(cloud, monkey
     monkeypatch.setitem(cloud.centrals, "central", {"ovn_instances": []})
     select = {"ansible.builtin.import_role": {"name": "overlay.ovn.common", "tasks_from": "selected"}}
     say = {"ansible.builtin.debug": {"msg": "{{ inventory_hostname }} has {{ ovn_instances | map(attribute='name') | join(' ') }}."}}
-    run = cloud.play([{"hosts": "all", "gather_facts": False, "tasks": [select, say]}], "-e", json.dumps({"ovn_extra": "ovn_instances: [{name: c99}]"}))
+    run = cloud.play(
+        [{"hosts": "all", "gather_facts": False, "tasks": [select, say]}], "-e", json.dumps({"ovn_extra": "ovn_instances: [{name: c99}]"})
+    )
     usual = " ".join(each["name"] for each in cloud.variables["ovn_instances"])
     assert all(f"{host} has {usual} c99." in run.text for host in ("central", *cloud.hosts)) and "-> h1" not in run.text, run.text
 
 
-@pytest.mark.parametrize(("given", "words"), [
-    ({"ovn_extra": "ovn_networks: [a"}, "ovn_extra: is not valid YAML"),
-    ({"ovn_extra": "ovn_networks: [{name: guests}]", "ovn_networks": []}, "ovn_networks is set with -e"),
-])
+@pytest.mark.parametrize(
+    ("given", "words"),
+    [
+        ({"ovn_extra": "ovn_networks: [a"}, "ovn_extra: is not valid YAML"),
+        ({"ovn_extra": "ovn_networks: [{name: guests}]", "ovn_networks": []}, "ovn_networks is set with -e"),
+    ],
+)
 def test_a_text_area_that_cannot_be_added_is_rejected(cloud, given, words):
     run = cloud.play("site.yml", "-e", json.dumps(given))
     assert run.status != 0 and words in run.text and not run.modules, run.text

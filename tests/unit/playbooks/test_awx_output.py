@@ -35,7 +35,9 @@ def job(cloud, name, playbook, arguments=""):
     (directory / "env/envvars").write_text(json.dumps(environment))
     (directory / "env/cmdline").write_text(f"-i {directory}/hosts.json {arguments}")
     subprocess.run([sys.executable, "-m", "ansible_runner", "run", directory, "--playbook", playbook], capture_output=True, check=False)
-    events = sorted((json.loads(path.read_text()) for path in directory.glob("artifacts/*/job_events/*.json")), key=lambda each: each["counter"])
+    events = sorted(
+        (json.loads(path.read_text()) for path in directory.glob("artifacts/*/job_events/*.json")), key=lambda each: each["counter"]
+    )
     output = "\n".join(each["stdout"][:1023] for each in events if each["event"] != "playbook_on_stats")
     return words(re.sub(r"\x1b\[[\d;]*m", "", output)), events[-1]["event_data"].get("artifact_data")
 
@@ -66,8 +68,12 @@ def test_diffs_are_complete_and_respect_no_log(cloud):
         ids = {f"key{number}": f"{name}{number}." for number in range(100)}
         return {"overlay.ovn.logical_switch": {"nb_connection": cloud.northbound.endpoint, "name": "s", "external_ids": ids}, **keywords}
 
-    tasks = [task("shown"), task("secret", no_log=True), task("registered", register="result"),
-             {"ansible.builtin.debug": {"msg": "diffs={{ result.diff | length }}"}}]
+    tasks = [
+        task("shown"),
+        task("secret", no_log=True),
+        task("registered", register="result"),
+        {"ansible.builtin.debug": {"msg": "diffs={{ result.diff | length }}"}},
+    ]
     (playbook := cloud.folder / "own.yml").write_text(json.dumps([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]))
     output, _artifacts = job(cloud, "diff", playbook, "--check --diff")
     assert all(output.count(f"shown{number}.") == 1 for number in range(100)), output

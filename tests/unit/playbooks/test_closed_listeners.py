@@ -57,7 +57,12 @@ def listening(target: str, owner: str | None = None) -> dict:
 
 def test_a_run_without_chassis_is_rejected_only_if_it_closes_a_port(cloud):
     closed = {"ovn_central_options": ["--db-sb-create-insecure-remote=no"]}
-    cases = [{}, {"ovn_tls": True, "ovn_central_force": True}, listening("ptcp:6642"), {**closed, **listening("pssl:6642:198.18.0.1", OWNER)}]
+    cases = [
+        {},
+        {"ovn_tls": True, "ovn_central_force": True},
+        listening("ptcp:6642"),
+        {**closed, **listening("pssl:6642:198.18.0.1", OWNER)},
+    ]
     role = {"name": "overlay.ovn.central", "tasks_from": "preflight"}
     plays = [{"hosts": "central", "tasks": [{"ansible.builtin.include_role": role, "vars": its}]} for its in cases]
     run = cloud.play(plays, "--limit", "central")

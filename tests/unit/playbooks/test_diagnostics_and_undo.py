@@ -15,7 +15,10 @@ from ...support.cloud import DOWN, Cloud
 
 pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
 KEY = re.compile(r'data-key="(.*?)"')
-CLOSED = {"ovn_network_acls": [{"name": "web", "ingress": [{"action": "drop"}]}], "ovn_expectations": [{"from": "c0", "to": "c1", "port": 80}]}
+CLOSED = {
+    "ovn_network_acls": [{"name": "web", "ingress": [{"action": "drop"}]}],
+    "ovn_expectations": [{"from": "c0", "to": "c1", "port": 80}],
+}
 
 
 @pytest.fixture(scope="module")
@@ -28,12 +31,16 @@ def cloud(tmp_path_factory, schema_root):
 
 
 def test_a_change_is_simulated_applied_and_rolled_back(cloud):
-    predicted = cloud.play("site.yml", "--check", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_plan_graph": str(cloud.folder / "plan.svg")}))
+    predicted = cloud.play(
+        "site.yml", "--check", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_plan_graph": str(cloud.folder / "plan.svg")})
+    )
     said = " ".join(predicted.text.split())
     assert predicted.status == 0 and "not met after this change: c0 reaches c1 (tcp port 80)" in said, said
     assert "Changed reachability results" in said and "~ c1 eth0" in (cloud.folder / "plan.svg").read_text()
     refused = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_rehearse": "required"}))
-    assert refused.status != 0 and "The planned change would break this reachability expectation. Nothing was changed." in " ".join(refused.text.split())
+    assert refused.status != 0 and "The planned change would break this reachability expectation. Nothing was changed." in " ".join(
+        refused.text.split()
+    )
     del CLOSED["ovn_expectations"]
     assert cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "awx_user_name": "ada", "awx_job_id": 42})).status == 0
     listed = cloud.play("undo.yml")
@@ -48,7 +55,9 @@ def test_a_change_is_simulated_applied_and_rolled_back(cloud):
 
 def test_a_required_simulation_is_never_skipped(cloud):
     required = {"ovn_simulate": "required", "ovn_expectations": [{"from": "c0", "to": "c1", "port": 80}]}
-    lost = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, **required, "ovn_southbound_connection": ["unix:/nowhere"]}))
+    lost = cloud.play(
+        "site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, **required, "ovn_southbound_connection": ["unix:/nowhere"]})
+    )
     assert lost.status != 0 and "unix:/nowhere" in lost.text and "PLAY [Configure" not in lost.text, lost.text
     gone = [cloud.variables["ovn_instances"][0], {**cloud.variables["ovn_instances"][1], "state": "absent"}]
     short = cloud.play("instances.yml", "-e", json.dumps({**required, "ovn_instances": gone, "ovn_only": "c1"}))
@@ -56,7 +65,13 @@ def test_a_required_simulation_is_never_skipped(cloud):
 
 
 def test_an_unchanged_site_verifies_expectations_only_at_the_end(cloud):
-    run = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({"ovn_expectations": [{"from": "c0", "to": "c1", "port": 80, "reachable": False}]}))
+    run = cloud.play(
+        "site.yml",
+        "--tags",
+        "networks",
+        "-e",
+        json.dumps({"ovn_expectations": [{"from": "c0", "to": "c1", "port": 80, "reachable": False}]}),
+    )
     assert run.status != 0 and "1 of 1 expectations are not met" in run.text and "Expectation not met" not in run.text, run.text
 
 
@@ -90,8 +105,14 @@ def test_status_reports_unmet_expectations(cloud):
 
 
 def test_filters_return_the_contents_of_the_database(cloud):
-    that = ["info | overlay.ovn.instance_addresses('c1') | first == '10.10.0.3'", "info | overlay.ovn.instance_addresses('c1', 'eth0') | length == 2",
-            "'c1' | overlay.ovn.port_name('net0', networks=ovn_networks) in info.nics | map(attribute='lsp')"]
-    tasks = [{"overlay.ovn.networks_info": {"nb_connection": [cloud.northbound.endpoint]}, "register": "info"}, {"ansible.builtin.assert": {"that": that}}]
+    that = [
+        "info | overlay.ovn.instance_addresses('c1') | first == '10.10.0.3'",
+        "info | overlay.ovn.instance_addresses('c1', 'eth0') | length == 2",
+        "'c1' | overlay.ovn.port_name('net0', networks=ovn_networks) in info.nics | map(attribute='lsp')",
+    ]
+    tasks = [
+        {"overlay.ovn.networks_info": {"nb_connection": [cloud.northbound.endpoint]}, "register": "info"},
+        {"ansible.builtin.assert": {"that": that}},
+    ]
     run = cloud.play([{"hosts": "central", "gather_facts": False, "tasks": tasks}])
     assert run.status == 0, run.text

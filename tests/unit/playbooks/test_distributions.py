@@ -18,15 +18,27 @@ from ...support.planning import Inventory
 pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="templates are Ansible's")]
 
 
-@pytest.mark.parametrize(("facts", "told", "package", "services"), [
-    ({"distribution": "Ubuntu", "os_family": "Debian"}, {}, "ovn-host", ["openvswitch-switch", "ovn-host", "ovn-controller"]),
-    ({"distribution": "Rocky", "os_family": "RedHat"}, {}, "ovn26.03-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
-    ({"os_family": "RedHat", "ovn_installed_packages": ["ovn25.03-host"]}, {}, "ovn25.03-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
-    ({"distribution": "Fedora", "os_family": "RedHat"}, {}, "ovn-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
-    ({"distribution": "openSUSE Leap", "os_family": "Suse"}, {}, "ovn-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
-    ({"distribution": "Other", "os_family": "Other"},
-     {"ovn_distribution": "Suse", "ovn_chassis_packages": ["own"], "ovn_ovs_service": "ovs", "ovn_controller_service": "ovn"}, "own", ["ovs", "ovn", "ovn"]),
-])
+@pytest.mark.parametrize(
+    ("facts", "told", "package", "services"),
+    [
+        ({"distribution": "Ubuntu", "os_family": "Debian"}, {}, "ovn-host", ["openvswitch-switch", "ovn-host", "ovn-controller"]),
+        ({"distribution": "Rocky", "os_family": "RedHat"}, {}, "ovn26.03-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
+        (
+            {"os_family": "RedHat", "ovn_installed_packages": ["ovn25.03-host"]},
+            {},
+            "ovn25.03-host",
+            ["openvswitch", "ovn-controller", "ovn-controller"],
+        ),
+        ({"distribution": "Fedora", "os_family": "RedHat"}, {}, "ovn-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
+        ({"distribution": "openSUSE Leap", "os_family": "Suse"}, {}, "ovn-host", ["openvswitch", "ovn-controller", "ovn-controller"]),
+        (
+            {"distribution": "Other", "os_family": "Other"},
+            {"ovn_distribution": "Suse", "ovn_chassis_packages": ["own"], "ovn_ovs_service": "ovs", "ovn_controller_service": "ovn"},
+            "own",
+            ["ovs", "ovn", "ovn"],
+        ),
+    ],
+)
 def test_names_follow_the_distribution_or_the_inventory(facts, told, package, services):
     inventory = Inventory({"h1": told})
     inventory.manager.set_host_facts("h1", facts)
@@ -34,10 +46,15 @@ def test_names_follow_the_distribution_or_the_inventory(facts, told, package, se
     assert (site.host.chassis_packages[0], [each["name"] for each in Chassis(site).services]) == (package, services)
 
 
-@pytest.mark.parametrize(("packages", "told", "lacks"), [
-    (["ovn24.09-central"], {}, False), (["ovn24.09"], {}, True), ([], {"ovn_manage_packages": "false"}, False),
-    (["own"], {"ovn_central_packages": ["own"]}, False),
-])
+@pytest.mark.parametrize(
+    ("packages", "told", "lacks"),
+    [
+        (["ovn24.09-central"], {}, False),
+        (["ovn24.09"], {}, True),
+        ([], {"ovn_manage_packages": "false"}, False),
+        (["own"], {"ovn_central_packages": ["own"]}, False),
+    ],
+)
 def test_a_central_host_is_known_under_any_name(packages, told, lacks):
     assert lacks_central({"ansible_facts": {"ovn_installed_packages": packages}, **told}) == lacks
 

@@ -28,7 +28,8 @@ pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ans
 BY_HAND = (
     "lsp-add overlay-net0-ls-int probe",
     "lsp-add overlay-net0-ls-int other -- set Logical_Switch_Port other 'external_ids:\"neutron:port_name\"=x'",
-    "set Logical_Router_Port overlay-net0-lr-lrp-int mac='\"00:00:00:00:00:99\"'", "ls-add lxd-net7-ls-int",
+    "set Logical_Router_Port overlay-net0-lr-lrp-int mac='\"00:00:00:00:00:99\"'",
+    "ls-add lxd-net7-ls-int",
 )
 
 
@@ -58,10 +59,22 @@ def test_other_origins_and_ignored_resources_are_not_drift(cloud):
     assert re.search(r"origin ovn_extra.*: NIC net0 c7 eth0, network guests\.", run.text) and "lab-1" not in run.text, run.text
 
 
-@pytest.mark.parametrize(("status", "differences", "others"), [("other_origin", 0, 1), ("ignored", 0, 0), ("unknown_origin", 2, 0), ("in_use", 2, 0)])
+@pytest.mark.parametrize(
+    ("status", "differences", "others"), [("other_origin", 0, 1), ("ignored", 0, 0), ("unknown_origin", 2, 0), ("in_use", 2, 0)]
+)
 def test_the_interface_of_an_unlisted_nic_is_drift_only_if_the_nic_is(status, differences, others):
-    nic = {"lsp": "overlay-n-instance-c-eth0", "label": "NIC n c eth0", "status": status, "origin": "task", "used_by": "forward n 198.18.2.1"}
-    info = {**dict.fromkeys(("strangers", "wrong_mac_bindings", "drift", "findings", "evacuated", "networks"), ()), "nics": [nic], "chassis": [{"name": "h"}]}
+    nic = {
+        "lsp": "overlay-n-instance-c-eth0",
+        "label": "NIC n c eth0",
+        "status": status,
+        "origin": "task",
+        "used_by": "forward n 198.18.2.1",
+    }
+    info = {
+        **dict.fromkeys(("strangers", "wrong_mac_bindings", "drift", "findings", "evacuated", "networks"), ()),
+        "nics": [nic],
+        "chassis": [{"name": "h"}],
+    }
     host = {"__instance_nic_compared": {"others": [nic["lsp"]], "left_out": [], "down": []}}
     found = drift(info, {"plan": {}, "diff": [], "kept": [nic]}, {"h": host}, {"h": "h"})
     assert (len(found["differences"]), len(found["others"])) == (differences, others)
@@ -69,8 +82,17 @@ def test_the_interface_of_an_unlisted_nic_is_drift_only_if_the_nic_is(status, di
 
 def test_the_module_reports_what_a_configuration_lacks(cloud):
     task = {"overlay.ovn.drift_info": {"nb_connection": [cloud.northbound.endpoint], "document": {"networks": []}}, "register": "drift"}
-    run = cloud.play([{"hosts": "localhost", "gather_facts": False, "module_defaults": {"group/overlay.ovn.ovn": {"timeout": 7}}, "tasks": [
-        task, {"ansible.builtin.debug": {"var": "drift.differences"}}]}], "-vvv")
+    run = cloud.play(
+        [
+            {
+                "hosts": "localhost",
+                "gather_facts": False,
+                "module_defaults": {"group/overlay.ovn.ovn": {"timeout": 7}},
+                "tasks": [task, {"ansible.builtin.debug": {"var": "drift.differences"}}],
+            }
+        ],
+        "-vvv",
+    )
     assert run.status == 0 and "network net0 is in the database but not" in run.text and '"timeout": 7' in run.text, run.text
 
 
@@ -90,20 +112,29 @@ def test_each_difference_is_reported_and_nothing_is_written(cloud):
         "NIC net0 c0 eth0: requested_chassis is h0 in the database, h1 in the inventory.",
         "NIC net0 c1 eth0 is in the database but not in the inventory.",
         "NIC net0 c2 eth0 is in the inventory but not in the database.",
-        "Logical_Router_Port overlay-net0-lr-lrp-int (network overlay-net0, owner ansible) was changed: mac: expected ", "found 00:00:00:00:00:99",
+        "Logical_Router_Port overlay-net0-lr-lrp-int (network overlay-net0, owner ansible) was changed: mac: expected ",
+        "found 00:00:00:00:00:99",
         "Logical_Switch_Port probe is attached to Logical_Switch overlay-net0-ls-int and is unmanaged.",
         "Logical_Switch_Port other is attached to Logical_Switch overlay-net0-ls-int: OpenStack (external_ids:neutron:port_name).",
-        "chassis h9 is not in this inventory.", "chassis h2 is not registered", "h1 could not be inspected:",
+        "chassis h9 is not in this inventory.",
+        "chassis h2 is not registered",
+        "h1 could not be inspected:",
     ):
         assert line in said, run.text
     assert "lxd-net7" not in said, "what others have for themselves is no drift"
     assert len(json.loads(re.findall(r'"msg": (\[.*?\])\n', run.text, re.DOTALL)[-1])) == 9, said
 
 
-@pytest.mark.parametrize(("add", "change", "is_missing", "told"), [
-    (["link a"], ["link a"], True, ""), (["link a"], ["link a", "link b"], True, "differ from"),
-    (["link a"], [], False, "differ from"), (["unit a"], ["unit b"], False, "after a reboot"), (["link a", "unit a"], [], True, ""),
-])
+@pytest.mark.parametrize(
+    ("add", "change", "is_missing", "told"),
+    [
+        (["link a"], ["link a"], True, ""),
+        (["link a"], ["link a", "link b"], True, "differ from"),
+        (["link a"], [], False, "differ from"),
+        (["unit a"], ["unit b"], False, "after a reboot"),
+        (["link a", "unit a"], [], True, ""),
+    ],
+)
 def test_modified_interfaces_are_reported_with_missing_ones(add, change, is_missing, told):
     result = {"plan": {"names": {"add": add, "change": change, "destroy": []}, "text": ""}}
     assert told in "".join(_altered("h1", result, is_missing)) and bool(told) == bool(list(_altered("h1", result, is_missing)))
@@ -111,7 +142,8 @@ def test_modified_interfaces_are_reported_with_missing_ones(add, change, is_miss
 
 def test_an_evacuated_gateway_is_not_reported_as_missing():
     assert list(missing_chassis({"chassis": [{"name": "h1"}], "evacuated": ["h2"]}, ["h1", "h2", "h3"])) == [
-        "chassis h3 is not registered in the southbound database. Check ovn-controller on that host."]
+        "chassis h3 is not registered in the southbound database. Check ovn-controller on that host."
+    ]
 
 
 def test_every_resource_type_that_site_creates_is_compared():

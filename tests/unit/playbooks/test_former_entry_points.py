@@ -42,16 +42,25 @@ def cloud(short_path, schema_root):
 @pytest.mark.long
 def test_an_old_playbook_skips_only_the_evacuated_host(cloud):
     subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", "chassis-add", "h1", "geneve", "198.18.4.2"], check=True)
-    run = cloud.play([
-        {"hosts": "localhost", "gather_facts": False, "tasks": [entry_point("common", "chosen")]},
-        {"hosts": "ovn_central:ovn_chassis", "tasks": [entry_point("common", "preflight", run_once=True)]},
-        {"hosts": "ovn_chassis", "roles": ["overlay.ovn.network"], "tasks": [entry_point("uplink", "learn")]},
-        {"hosts": "ovn_chosen", "tasks": [entry_point("network", "evacuate")]},
-        {"hosts": "ovn_chassis", "tasks": [
-            entry_point("common", "evacuated"),
-            {"ansible.builtin.meta": "end_host", "when": "__common_evacuated"},
-            {"ansible.builtin.ping": {}},
-        ]},
-    ], "-e", "ovn_hosts=h1", "-e", "ovn_evacuate_force=true")
+    run = cloud.play(
+        [
+            {"hosts": "localhost", "gather_facts": False, "tasks": [entry_point("common", "chosen")]},
+            {"hosts": "ovn_central:ovn_chassis", "tasks": [entry_point("common", "preflight", run_once=True)]},
+            {"hosts": "ovn_chassis", "roles": ["overlay.ovn.network"], "tasks": [entry_point("uplink", "learn")]},
+            {"hosts": "ovn_chosen", "tasks": [entry_point("network", "evacuate")]},
+            {
+                "hosts": "ovn_chassis",
+                "tasks": [
+                    entry_point("common", "evacuated"),
+                    {"ansible.builtin.meta": "end_host", "when": "__common_evacuated"},
+                    {"ansible.builtin.ping": {}},
+                ],
+            },
+        ],
+        "-e",
+        "ovn_hosts=h1",
+        "-e",
+        "ovn_evacuate_force=true",
+    )
     assert run.status == 0, run.text
     assert run.on("ping") == ["h0"]

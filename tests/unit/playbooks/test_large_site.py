@@ -27,11 +27,21 @@ def test_following_the_warning(short_path, schema_root, request):
 
     def state():
         options = rows("NB_Global")[0]["options"]
-        return len(rows("Logical_Switch")), len(rows("HA_Chassis")), options.get("northd_probe_interval"), options.get("northd-backoff-interval-ms")
+        return (
+            len(rows("Logical_Switch")),
+            len(rows("HA_Chassis")),
+            options.get("northd_probe_interval"),
+            options.get("northd-backoff-interval-ms"),
+        )
 
     assert "shared_switch" in site()
-    cloud.variables.update(ovn_uplinks=[{**UPLINK, "shared_switch": True}], ovn_max_gateways=2, ovn_northd_probe_interval=60000,
-                           ovn_northd_backoff_interval=300, ovn_gateway_detection_time=600)
+    cloud.variables.update(
+        ovn_uplinks=[{**UPLINK, "shared_switch": True}],
+        ovn_max_gateways=2,
+        ovn_northd_probe_interval=60000,
+        ovn_northd_backoff_interval=300,
+        ovn_gateway_detection_time=600,
+    )
     assert "northd_probe_interval" in site("--check") and state() == (102, 153, None, None)
     assert "move network" not in site() and state() == (52, 102, "60000", "300")
     assert {"bfd-min-rx": "200", "bfd-min-tx": "200", "bfd-mult": "3"}.items() <= rows("NB_Global")[0]["options"].items()

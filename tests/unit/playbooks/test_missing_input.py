@@ -25,13 +25,22 @@ def cloud(tmp_path_factory: pytest.TempPathFactory, schema_root: Path) -> Iterat
     """A site with pruning enabled. Its inventory has lost the variable ovn_instances, and lists no address sets."""
     created = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=1, instances=0, networks=1)
     try:
-        Site(created.northbound).apply({
-            "uplinks": [UPLINK], "networks": [{**network(0), "chassis": ["h0"]}], "network_acls": [ACL], "network_address_sets": [{"name": "old"}],
-            "network_nics": [{"network": "net0", "instance": "c0", "requested_chassis": "h0"}],
-        }, origin="inventory")
+        Site(created.northbound).apply(
+            {
+                "uplinks": [UPLINK],
+                "networks": [{**network(0), "chassis": ["h0"]}],
+                "network_acls": [ACL],
+                "network_address_sets": [{"name": "old"}],
+                "network_nics": [{"network": "net0", "instance": "c0", "requested_chassis": "h0"}],
+            },
+            origin="inventory",
+        )
         del created.variables["ovn_instances"]
-        created.variables.update(ovn_prune=True, ovn_network_address_sets=[], scale_optional_roles={
-            "central": ["backup_schedule", "interconnect"], "h0": ["metrics", "bgp"]})
+        created.variables.update(
+            ovn_prune=True,
+            ovn_network_address_sets=[],
+            scale_optional_roles={"central": ["backup_schedule", "interconnect"], "h0": ["metrics", "bgp"]},
+        )
         yield created
     finally:
         created.stop()
@@ -53,8 +62,12 @@ def test_only_defined_lists_are_pruned_and_features_are_not_removed_silently(clo
     (cloud.folder / "valid/group_vars").mkdir(parents=True)
     for name in ("hosts.yml", "hosts.yml.orig", "group_vars/all.yml"):
         (cloud.folder / "valid" / name).write_text("all: {}")
-    run = cloud.play("site.yml", TAGS, f"--inventory={cloud.folder}/valid/", "-e", json.dumps({"ovn_extra": {"ovn_instances": [instance(5, 1, 1)]}}))
-    assert (run.status, stored(cloud), run.on("backup_timer"), run.on("interconnect_daemon")) == (0, {"c0", "c5"}, ["central"], []), run.text
+    run = cloud.play(
+        "site.yml", TAGS, f"--inventory={cloud.folder}/valid/", "-e", json.dumps({"ovn_extra": {"ovn_instances": [instance(5, 1, 1)]}})
+    )
+    assert (run.status, stored(cloud), run.on("backup_timer"), run.on("interconnect_daemon")) == (0, {"c0", "c5"}, ["central"], []), (
+        run.text
+    )
     summary, _recap, warnings = run.text.partition("Show the summary")[2].partition("PLAY RECAP")
     for name in ("ovn_instances", "ovn_central_backup_schedule", "ovn_metrics", "bgp_peers", "ovn_interconnect_site"):
         assert name in summary and name in warnings, run.text
@@ -76,9 +89,15 @@ def test_an_unparsed_inventory_source_cannot_remove_a_gateway(cloud: Cloud) -> N
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("variables", "expected"), [
-    ({}, {"c0"}), ({"ovn_instances": None}, {"c0"}), ({"ovn_instances": []}, set()), ({"ovn_prune_allow_empty": True}, set()),
-])
+@pytest.mark.parametrize(
+    ("variables", "expected"),
+    [
+        ({}, {"c0"}),
+        ({"ovn_instances": None}, {"c0"}),
+        ({"ovn_instances": []}, set()),
+        ({"ovn_prune_allow_empty": True}, set()),
+    ],
+)
 def test_deleting_all_nics_needs_explicit_input(cloud: Cloud, variables: dict[str, Any], expected: set[str]) -> None:
     cloud.variables.update(variables, scale_optional_roles={})
     run = cloud.play("site.yml", TAGS)

@@ -21,14 +21,28 @@ def test_a_blocked_host_fails_and_another_one_joins(short_path: Path, schema_roo
     cloud = Cloud(short_path, schema_root, hosts=3, instances=0, networks=1)
     request.addfinalizer(cloud.stop)
     cloud.register_chassis()
-    first = {"uplinks": [UPLINK], "networks": [{**network(0), "security_acls": [], "chassis": ["h0"]}], "nb_connection": [cloud.northbound.endpoint]}
+    first = {
+        "uplinks": [UPLINK],
+        "networks": [{**network(0), "security_acls": [], "chassis": ["h0"]}],
+        "nb_connection": [cloud.northbound.endpoint],
+    }
     assert cloud.play([{"hosts": "central", "gather_facts": False, "tasks": [{"overlay.ovn.networks": first}]}]).status == 0
     subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", "lsp-bind", "cr-overlay-net0-lr-lrp-ext", "h0"], check=True)
-    cloud.variables["scale_answers"] = {"overlay.ovn.tunnel_info": {host: {"running": True, "counters": {}, "tunnels": {
-        peer: SILENT if peer == "h1" else {"receiving": True} for peer in cloud.hosts if peer != host}} for host in cloud.hosts}}
+    cloud.variables["scale_answers"] = {
+        "overlay.ovn.tunnel_info": {
+            host: {
+                "running": True,
+                "counters": {},
+                "tunnels": {peer: SILENT if peer == "h1" else {"receiving": True} for peer in cloud.hosts if peer != host},
+            }
+            for host in cloud.hosts
+        }
+    }
 
     run = cloud.play("site.yml", "--tags", "uplinks,networks")
 
     assert run.status == 2 and "from 198.18.4.2 to any port 6081" in run.text.partition("Show the summary")[2], run.text
-    members = subprocess.check_output(["ovn-nbctl", f"--db={cloud.northbound.endpoint}", "--bare", "--columns=chassis_name", "list", "HA_Chassis"], text=True)
+    members = subprocess.check_output(
+        ["ovn-nbctl", f"--db={cloud.northbound.endpoint}", "--bare", "--columns=chassis_name", "list", "HA_Chassis"], text=True
+    )
     assert sorted(members.split()) == ["h0", "h2"]

@@ -16,23 +16,50 @@ pytest.importorskip("ansible.cli")
 prune = pytest.importorskip("ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.prune")
 pytestmark = pytest.mark.once
 HOSTS = ["h0", "h1"]
-RUN = {"requested": True, "ignore": [], "only": [], "tags": ["all"], "host": "h0", "chassis": {"h0": "id0", "h1": "id1"}, "known": ["id0", "id1"],
-       "gateways": HOSTS, "selected": HOSTS, "active": HOSTS, "uplinks": [], "leaving": [], "undefined": [], "allow_empty": False}
+RUN = {
+    "requested": True,
+    "ignore": [],
+    "only": [],
+    "tags": ["all"],
+    "host": "h0",
+    "chassis": {"h0": "id0", "h1": "id1"},
+    "known": ["id0", "id1"],
+    "gateways": HOSTS,
+    "selected": HOSTS,
+    "active": HOSTS,
+    "uplinks": [],
+    "leaving": [],
+    "undefined": [],
+    "allow_empty": False,
+}
 
 
-@pytest.mark.parametrize(("run", "variables", "deletes"), [
-    ({}, {}, True), ({"requested": False}, {}, False), ({"selected": ["h0"]}, {}, False), ({"tags": ["nics"]}, {}, False),
-    ({"only": ["c0"]}, {}, False), ({"known": ["id2"]}, {}, False), ({"known": ["id2"], "ignore": ["chassis id*"]}, {}, True),
-    ({}, {"ovn_instances": [{"name": "c0"}]}, False),
-])
+@pytest.mark.parametrize(
+    ("run", "variables", "deletes"),
+    [
+        ({}, {}, True),
+        ({"requested": False}, {}, False),
+        ({"selected": ["h0"]}, {}, False),
+        ({"tags": ["nics"]}, {}, False),
+        ({"only": ["c0"]}, {}, False),
+        ({"known": ["id2"]}, {}, False),
+        ({"known": ["id2"], "ignore": ["chassis id*"]}, {}, True),
+        ({}, {"ovn_instances": [{"name": "c0"}]}, False),
+    ],
+)
 def test_a_partial_run_prunes_nothing(run, variables, deletes):
     assert prune.prune_scope({"h0": {}, "h1": variables}, {**RUN, **run})["prune"]["delete"] is deletes
 
 
-@pytest.mark.parametrize(("run", "excluded", "chassis"), [
-    ({"active": ["h0"]}, {"uplinks"}, ["id0"]), ({"tags": ["networks"]}, {"uplinks", "network_nics"}, ["id0", "id1"]),
-    ({"undefined": ["ovn_instances"]}, {"network_nics"}, ["id0", "id1"]), ({"undefined": ["ovn_instances"], "allow_empty": True}, set(), ["id0", "id1"]),
-])
+@pytest.mark.parametrize(
+    ("run", "excluded", "chassis"),
+    [
+        ({"active": ["h0"]}, {"uplinks"}, ["id0"]),
+        ({"tags": ["networks"]}, {"uplinks", "network_nics"}, ["id0", "id1"]),
+        ({"undefined": ["ovn_instances"]}, {"network_nics"}, ["id0", "id1"]),
+        ({"undefined": ["ovn_instances"], "allow_empty": True}, set(), ["id0", "id1"]),
+    ],
+)
 def test_resources_with_host_interfaces_need_their_hosts_and_tags(run, excluded, chassis):
     scope = prune.prune_scope({"h0": {}, "h1": {}}, {**RUN, **run})["prune"]
     assert (prune.IDENTITY.keys() - scope["types"], scope["chassis"]) == (excluded, chassis)
@@ -76,8 +103,13 @@ def test_site_prunes_the_database_and_the_hosts(cloud):
 def test_site_lists_what_it_does_not_prune(cloud):
     before = stored(cloud)
     cloud.variables["ovn_prune"] = True
-    for arguments in (["-e", "ovn_prune=false"], ["--limit", "h1"], ["--tags", "nics"], ["--check", "--tags", "uplinks,networks,nics"],
-                      ["-e", "ovn_prune_max_deletes=2"]):
+    for arguments in (
+        ["-e", "ovn_prune=false"],
+        ["--limit", "h1"],
+        ["--tags", "nics"],
+        ["--check", "--tags", "uplinks,networks,nics"],
+        ["-e", "ovn_prune_max_deletes=2"],
+    ):
         run = cloud.play("site.yml", *arguments)
         assert (run.status != 0) == ("max_deletes" in arguments[-1]) and stored(cloud) == before, run.text
         assert "uplink OLD, network net1, NIC net1 c1 eth0" in run.text, run.text

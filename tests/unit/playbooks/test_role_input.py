@@ -27,17 +27,35 @@ pytestmark = pytest.mark.once
 
 AS_TYPED = {
     "ovn_networks": [{"name": 7, "ipv4.address": "10.1.0.1/24", "ipv6.address": "None", "state": None}],
-    "ovn_instances": [{"name": 102, "host": "h0 ", "nics": [{"network": 7, "netns": 102, "type": "VETH", "nested": None, "enabled": "yes"}]}],
-    "ovn_uplinks": None, "ovn_network_acls": None, "ovn_expectations": None,
+    "ovn_instances": [
+        {"name": 102, "host": "h0 ", "nics": [{"network": 7, "netns": 102, "type": "VETH", "nested": None, "enabled": "yes"}]}
+    ],
+    "ovn_uplinks": None,
+    "ovn_network_acls": None,
+    "ovn_expectations": None,
 }
 
 
-@pytest.mark.parametrize(("name", "similar"), [
-    ("ovn_network_acl", "ovn_network_acls"), ("ovn_forwards", "ovn_network_forwards"), ("ovn_network_peer", "ovn_network_peers"),
-    ("ovn_tsl", "ovn_tls"), ("OVN_TLS", "ovn_tls"), ("ovn_seriall", "ovn_serial"), ("ovn_encap_ips", "ovn_encap_ip"),
-    ("ovn_rbak", "ovn_rbac"), ("ovn_prun", "ovn_prune"), ("ovn_user", None),
-    ("ovn_serial", None), ("ovn_hostname", None), ("ovn_installed_packages", None), ("ovn_version", None), ("ovn_datacenter", None),
-])
+@pytest.mark.parametrize(
+    ("name", "similar"),
+    [
+        ("ovn_network_acl", "ovn_network_acls"),
+        ("ovn_forwards", "ovn_network_forwards"),
+        ("ovn_network_peer", "ovn_network_peers"),
+        ("ovn_tsl", "ovn_tls"),
+        ("OVN_TLS", "ovn_tls"),
+        ("ovn_seriall", "ovn_serial"),
+        ("ovn_encap_ips", "ovn_encap_ip"),
+        ("ovn_rbak", "ovn_rbac"),
+        ("ovn_prun", "ovn_prune"),
+        ("ovn_user", None),
+        ("ovn_serial", None),
+        ("ovn_hostname", None),
+        ("ovn_installed_packages", None),
+        ("ovn_version", None),
+        ("ovn_datacenter", None),
+    ],
+)
 def test_similar_variable_names(name, similar):
     assert similar_name(name) == similar
 
@@ -48,7 +66,14 @@ def test_no_warning_for_a_variable_that_a_known_one_refers_to():
 
 
 def test_only_unusable_literal_settings_are_corrected():
-    given = {"ovn_wait": "HV ", "ovn_dns_zones": None, "ovn_pki_host": 101, "ovn_backup": "yes", "ovn_rehearse": "{{ mode }}", "ovn_state": None}
+    given = {
+        "ovn_wait": "HV ",
+        "ovn_dns_zones": None,
+        "ovn_pki_host": 101,
+        "ovn_backup": "yes",
+        "ovn_rehearse": "{{ mode }}",
+        "ovn_state": None,
+    }
     assert corrected_settings(given) == {"ovn_wait": "hv", "ovn_dns_zones": [], "ovn_pki_host": "101"}
 
 
@@ -70,8 +95,11 @@ def test_roles_read_resource_lists_only_in_normalized_form():
 @pytest.mark.integration
 def test_preflight_role_with_extra_variables(tmp_path):
     role = {"ansible.builtin.import_role": {"name": "overlay.ovn.preflight"}}
-    tasks = [{**role, "vars": {"ovn_tsl": False}}, {"ansible.builtin.debug": {"msg": "accepted"}},
-             {**role, "vars": {"ovn_network_peers": [{"network": 7, "target": 8}]}}]
+    tasks = [
+        {**role, "vars": {"ovn_tsl": False}},
+        {"ansible.builtin.debug": {"msg": "accepted"}},
+        {**role, "vars": {"ovn_network_peers": [{"network": 7, "target": 8}]}},
+    ]
     output = play(tmp_path, {"h0": {"ansible_host": "198.18.0.1"}}, tasks, arguments=("-e", json.dumps(AS_TYPED)))
     assert all(part in output for part in ('"msg": "accepted"', "ovn_tls?", "ovn_network_peers[0].target:")), output
 

@@ -17,7 +17,12 @@ from ..modules.test_instances import ports
 
 pytestmark = pytest.mark.once
 ROLES = ("overlay.ovn.chassis", "overlay.ovn.uplink")
-WRAPPED = {"ovn_uplink_parents": {"UPLINK": "eth2"}, "ovn_encap_type": ["vxlan"], "ovn_manage_packages": False, "ovn_bridge_datapath_type": "netdev"}
+WRAPPED = {
+    "ovn_uplink_parents": {"UPLINK": "eth2"},
+    "ovn_encap_type": ["vxlan"],
+    "ovn_manage_packages": False,
+    "ovn_bridge_datapath_type": "netdev",
+}
 
 
 @pytest.fixture
@@ -27,10 +32,15 @@ def cloud(tmp_path_factory, schema_root):
     made.stop()
 
 
-@pytest.mark.parametrize("way", ["include_role", *(pytest.param(way, marks=pytest.mark.long) for way in ("import_role", "dependency", "listed"))])
+@pytest.mark.parametrize(
+    "way", ["include_role", *(pytest.param(way, marks=pytest.mark.long) for way in ("import_role", "dependency", "listed"))]
+)
 def test_the_defaults_of_a_wrapper_role_apply(cloud, way):
-    files = {"defaults": WRAPPED, "tasks": [{f"ansible.builtin.{way}": {"name": role}} for role in ROLES if way.endswith("_role")],
-             "meta": {"dependencies": ROLES if way == "dependency" else []}}
+    files = {
+        "defaults": WRAPPED,
+        "tasks": [{f"ansible.builtin.{way}": {"name": role}} for role in ROLES if way.endswith("_role")],
+        "meta": {"dependencies": ROLES if way == "dependency" else []},
+    }
     for name, content in files.items():
         (folder := cloud.folder / "roles/wrapper" / name).mkdir(parents=True)
         (folder / "main.yml").write_text(json.dumps(content))
@@ -41,7 +51,9 @@ def test_the_defaults_of_a_wrapper_role_apply(cloud, way):
     assert not run.on("package_facts")
 
 
-@pytest.mark.parametrize(("meaning", "values"), [(True, [True, 1, "1", "y", "T", " Yes", "on"]), (False, [False, 0, "0", "n", "F", "off ", "", None])])
+@pytest.mark.parametrize(
+    ("meaning", "values"), [(True, [True, 1, "1", "y", "T", " Yes", "on"]), (False, [False, 0, "0", "n", "F", "off ", "", None])]
+)
 def test_spellings_of_booleans(meaning, values):
     assert {to_bool(value, "ovn_tls") for value in values} == set(map(is_enabled, values)) == {meaning}
 

@@ -44,8 +44,23 @@ def test_a_cluster_is_shown_and_evaluated(cloud, monkeypatch):
     assert cloud.play("site.yml").status == 0
     monkeypatch.setenv("ANSIBLE_SHOW_CUSTOM_STATS", "1")
     # A reboot can leave a port marked as up without a chassis.
-    subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", "--timeout=60", "wait-until", "Port_Binding", PORT, "up=false",
-                    "--", "set", "Port_Binding", PORT, "up=true"], check=True)
+    subprocess.run(
+        [
+            "ovn-sbctl",
+            f"--db={cloud.northd.southbound.endpoint}",
+            "--timeout=60",
+            "wait-until",
+            "Port_Binding",
+            PORT,
+            "up=false",
+            "--",
+            "set",
+            "Port_Binding",
+            PORT,
+            "up=true",
+        ],
+        check=True,
+    )
     run = cloud.play("status.yml")
     assert run.status != 0
     for fault in ("chassis h1 is not registered", "network net0 has no gateway", "NIC c0 eth0 of network net0 is down"):
@@ -61,8 +76,11 @@ def test_a_pending_schema_conversion_is_a_problem(tmp_path, schema_root):
     host = Host(tmp_path / "a", (schema_root / SCHEMAS["OVN_Northbound"]).parent)
     host.member(address=host.address, election_timer=1000)
     host.start()
-    folders = {"database_folder": str(host.folder), "run_folder": str(host.folder),
-               "schema_folder": str(packages(tmp_path / "newer", host.schemas, "99.0.0"))}
+    folders = {
+        "database_folder": str(host.folder),
+        "run_folder": str(host.folder),
+        "schema_folder": str(packages(tmp_path / "newer", host.schemas, "99.0.0")),
+    }
     said = " ".join(site_status(EMPTY, {"host1": {"members": run_module("cluster_info", **folders)}}, ["host1"], [])["problems"])
     host.stop()
     assert "central host host1: OVN_Northbound: the cluster has the schema" in said and "ovsdb-client convert" in said, said
@@ -74,14 +92,20 @@ def test_instances_are_pinged_while_the_first_central_host_is_down(cloud, monkey
     assert cloud.play("site.yml", "--tags", "networks").status == 0
     monkeypatch.setattr(cloud, "centrals", {"central1": DOWN, "central2": {}})
     run = cloud.play("status.yml")
-    assert {each["host"] for each in run.modules for check in each["args"].get("checks", ()) if check["args"].get("pings")} == {"h0", "h1"}, run.text
+    assert {each["host"] for each in run.modules for check in each["args"].get("checks", ()) if check["args"].get("pings")} == {
+        "h0",
+        "h1",
+    }, run.text
     assert run.status == 2 and run.text.count("host central1 is unreachable") == 1, run.text
 
 
 def test_ping_sources_and_targets_are_selected():
     pings = status_pings({"nics": NICS}, INSTANCES, ["198.18.1.1"])
     assert [(each["netns"], each["to"], each["address"]) for each in pings.pop("h0")] == [
-        ("n0", "c1", "10.10.0.1"), ("n0", "outside", "198.18.1.1"), ("n1", "c2", "10.10.0.2"), ("n1", "outside", "198.18.1.1"),
+        ("n0", "c1", "10.10.0.1"),
+        ("n0", "outside", "198.18.1.1"),
+        ("n1", "c2", "10.10.0.2"),
+        ("n1", "outside", "198.18.1.1"),
     ]
     assert not pings and not status_pings({"nics": NICS[:1]}, INSTANCES)["h0"]
 

@@ -44,8 +44,9 @@ def switch(short_path, schema_root, monkeypatch):
     (short_path / "db.sock").symlink_to(server.socket)
     for variable in ("OVS_RUNDIR", "OVS_LOGDIR", "OVN_LOGDIR"):
         monkeypatch.setenv(variable, str(short_path))
-    subprocess.run(["ovs-vsctl", "--no-wait", "add-br", "br0", "--", "add-port", "br0", "tun0", "--", "set", "Interface", "tun0", *TUNNEL],
-                   check=True)
+    subprocess.run(
+        ["ovs-vsctl", "--no-wait", "add-br", "br0", "--", "add-port", "br0", "tun0", "--", "set", "Interface", "tun0", *TUNNEL], check=True
+    )
     (short_path / "ovs-vswitchd.log").write_text("image|INFO|http://bob:hunter2@198.18.0.1/x\n")
     yield server
     server.stop()
@@ -62,7 +63,10 @@ def cloud(tmp_path_factory, schema_root):
 
 def dead(*hosts: str) -> dict:
     """Return variables that make these hosts unreachable."""
-    return {"ansible_connection": f"{{{{ 'ssh' if inventory_hostname in {list(hosts)} else 'local' }}}}", "ansible_ssh_executable": "/bin/false"}
+    return {
+        "ansible_connection": f"{{{{ 'ssh' if inventory_hostname in {list(hosts)} else 'local' }}}}",
+        "ansible_ssh_executable": "/bin/false",
+    }
 
 
 @pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
@@ -97,9 +101,13 @@ def test_unreachable_hosts_do_not_prevent_the_bundle(cloud, monkeypatch):
 
 
 @pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
-@pytest.mark.parametrize(("silent", "folder", "told"), [
-    (["central", "h0", "h1"], "", "No host responded: "), ([], "/nowhere/", "directory /nowhere does not exist"),
-])
+@pytest.mark.parametrize(
+    ("silent", "folder", "told"),
+    [
+        (["central", "h0", "h1"], "", "No host responded: "),
+        ([], "/nowhere/", "directory /nowhere does not exist"),
+    ],
+)
 def test_the_playbook_fails_if_no_bundle_is_written(cloud, silent, folder, told):
     cloud.variables |= dead(*silent)
     run = cloud.play("support.yml", "-e", f"ovn_support={folder or cloud.folder}/x.tar.gz")

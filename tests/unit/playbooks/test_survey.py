@@ -38,7 +38,9 @@ def site(cloud, *arguments):
 
 def host_modules(run):
     """Return the name, host and arguments of each module of this collection that could modify a host."""
-    calls = [(each["module"].rpartition(".")[2], each["host"], each["args"]) for each in run.modules if each["module"].startswith("overlay.ovn.")]
+    calls = [
+        (each["module"].rpartition(".")[2], each["host"], each["args"]) for each in run.modules if each["module"].startswith("overlay.ovn.")
+    ]
     return [call for call in calls if call[0] not in READ_ONLY]
 
 
@@ -48,16 +50,30 @@ def desired(arguments):
 
 def test_the_survey_covers_every_host_task_and_only_hosts_with_work_run_them(cloud):
     cloud.variables |= {
-        "ovn_ovs_bridges": [{"name": "br-a", "fail_mode": "secure"}], "ovn_ovs_managers": [{"target": "punix:/run/manager"}],
+        "ovn_ovs_bridges": [{"name": "br-a", "fail_mode": "secure"}],
+        "ovn_ovs_managers": [{"target": "punix:/run/manager"}],
         "ovn_ovs_bonds": [{"name": "bond0", "bridge": "br-a", "interfaces": ["eth2", "eth3"]}],
         "ovn_ovs_patches": [{"name": "a", "bridge": "br-a", "peer": "b", "peer_bridge": "br-b"}],
-        "ovn_chassis_settings": {"monitor_all": True}, "ovn_bridge_datapath_type": "netdev", "scale_converged": ["central", "h1"],
+        "ovn_chassis_settings": {"monitor_all": True},
+        "ovn_bridge_datapath_type": "netdev",
+        "scale_converged": ["central", "h1"],
     }
     first = site(cloud)
     surveyed = [(check["type"], each["host"], desired(check["args"])) for each in first.modules for check in each["args"].get("checks", ())]
-    applied = [("services", host, args["config"]) if name == "_host_config" else (name, host, args) for name, host, args in host_modules(first)]
+    applied = [
+        ("services", host, args["config"]) if name == "_host_config" else (name, host, args) for name, host, args in host_modules(first)
+    ]
     assert {name for name, _host, _args in applied} == {
-        "host_integration", "services", "chassis", "ovs_bridge", "ovs_bond", "ovs_patch", "ovs_manager", "uplink", "nics"}
+        "host_integration",
+        "services",
+        "chassis",
+        "ovs_bridge",
+        "ovs_bond",
+        "ovs_patch",
+        "ovs_manager",
+        "uplink",
+        "nics",
+    }
     for name, host, arguments in applied:
         assert host == "h0"
         assert (name, host, desired(arguments)) in surveyed, f"add {name} with these arguments to the role's checks"

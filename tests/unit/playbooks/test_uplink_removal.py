@@ -15,7 +15,11 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 from ...support.cloud import UPLINK, Cloud, Run, instance
 from ...support.southbound import bind_ports
 
-pytestmark = [pytest.mark.once, pytest.mark.long, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
+pytestmark = [
+    pytest.mark.once,
+    pytest.mark.long,
+    pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's"),
+]
 
 OTHER = {**UPLINK, "name": "OTHER", "parent": "eth3", "state": "present"}
 STAGES = ("--tags", "uplinks,networks")
@@ -73,10 +77,12 @@ def test_an_uplink_is_kept_for_a_network_outside_the_inventory(cloud):
 
 def gateways(cloud: Cloud, network: str) -> set[str]:
     session = cloud.northbound.session()
-    groups, members = session.read([
-        op.select("HA_Chassis_Group", [["name", "==", f"overlay-{network}"]], ["ha_chassis"]),
-        op.select("HA_Chassis", [], ["_uuid", "chassis_name"]),
-    ])
+    groups, members = session.read(
+        [
+            op.select("HA_Chassis_Group", [["name", "==", f"overlay-{network}"]], ["ha_chassis"]),
+            op.select("HA_Chassis", [], ["_uuid", "chassis_name"]),
+        ]
+    )
     session.close()
     return {row["chassis_name"] for row in members if row["_uuid"] in groups[0]["ha_chassis"]}
 

@@ -11,6 +11,9 @@ CLOSED = {"network_acls": [{"name": "web", "ingress": [{"action": "allow", "prot
 MIXED = {
     **CLOSED,
     "networks": [{**SITE["networks"][2], "bridge_mtu": 1300}, {"name": "empty", "state": "absent"}],
-    "network_nics": [{"network": "back", "instance": "db2", "ipv4_address": "10.10.2.11"}, {"network": "front", "instance": "c3", "state": "absent"}],
+    "network_nics": [
+        {"network": "back", "instance": "db2", "ipv4_address": "10.10.2.11"},
+        {"network": "front", "instance": "c3", "state": "absent"},
+    ],
     "network_load_balancers": [{**SITE["network_load_balancers"][0], "state": "absent"}],
 }

@@ -16,8 +16,12 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks,
 from ...support.northd import Northd
 from ...support.servers import Server
 
-UPLINK = {"name": "UPLINK", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.109"],
-          "ipv4_routes": ["203.0.113.0/24"]}
+UPLINK = {
+    "name": "UPLINK",
+    "ipv4_gateway": "198.18.1.1/24",
+    "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.109"],
+    "ipv4_routes": ["203.0.113.0/24"],
+}
 SITE = {
     "uplinks": [UPLINK],
     "networks": [
@@ -28,8 +32,13 @@ SITE = {
     ],
     "network_acls": [
         {"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": "443"}], "egress": [{"action": "allow"}]},
-        {"name": "db", "ingress": [{"action": "drop", "source": "10.10.1.30", "protocol": "tcp"},
-                                   {"action": "allow", "source": "10.10.1.0/24", "protocol": "tcp", "destination_port": "5432"}]},
+        {
+            "name": "db",
+            "ingress": [
+                {"action": "drop", "source": "10.10.1.30", "protocol": "tcp"},
+                {"action": "allow", "source": "10.10.1.0/24", "protocol": "tcp", "destination_port": "5432"},
+            ],
+        },
     ],
     "network_peers": [{"network": "front", "target_network": "back"}],
     "network_nics": [
@@ -39,14 +48,27 @@ SITE = {
         {"network": "back", "instance": "db1", "ipv4_address": "10.10.2.10", "security_acls": ["db"]},
         {"network": "apart", "instance": "lonely", "ipv4_address": "10.10.3.10"},
     ],
-    "network_forwards": [{"network": "front", "listen_address": "203.0.113.5", "ports": [
-        {"protocol": "tcp", "listen_port": "80", "target_address": "10.10.1.20", "target_port": "443"},
-        {"protocol": "tcp", "listen_port": "81", "target_address": "10.10.1.20", "target_port": "81"},
-    ]}],
-    "network_load_balancers": [{"network": "front", "listen_address": "203.0.113.6", "backends": [
-        {"name": "one", "target_address": "10.10.1.10", "target_port": "443"},
-        {"name": "two", "target_address": "10.10.1.20", "target_port": "443"},
-    ], "ports": [{"protocol": "tcp", "listen_port": "443", "target_backend": ["one", "two"]}]}],
+    "network_forwards": [
+        {
+            "network": "front",
+            "listen_address": "203.0.113.5",
+            "ports": [
+                {"protocol": "tcp", "listen_port": "80", "target_address": "10.10.1.20", "target_port": "443"},
+                {"protocol": "tcp", "listen_port": "81", "target_address": "10.10.1.20", "target_port": "81"},
+            ],
+        }
+    ],
+    "network_load_balancers": [
+        {
+            "network": "front",
+            "listen_address": "203.0.113.6",
+            "backends": [
+                {"name": "one", "target_address": "10.10.1.10", "target_port": "443"},
+                {"name": "two", "target_address": "10.10.1.20", "target_port": "443"},
+            ],
+            "ports": [{"protocol": "tcp", "listen_port": "443", "target_backend": ["one", "two"]}],
+        }
+    ],
 }
 
 
@@ -73,8 +95,10 @@ class Site:
     def dump(self) -> list[list[dict]]:
         session = self.northbound.session()
         tables = sorted(session.schema.tables.keys() - {"NB_Global"})
-        return [sorted(rows, key=lambda row: row["_uuid"]) for rows in session.read([
-            op.select(table, [], ["_uuid", *session.schema[table].columns]) for table in tables])]
+        return [
+            sorted(rows, key=lambda row: row["_uuid"])
+            for rows in session.read([op.select(table, [], ["_uuid", *session.schema[table].columns]) for table in tables])
+        ]
 
     def _params(self, arguments: dict, options: dict) -> dict:
         connections = {"nb_connection": [self.northbound.endpoint], "sb_connection": [self.southbound.endpoint]}

@@ -22,8 +22,11 @@ from .conftest import Site
 
 HOSTS = range(10, 15)
 ISOLATED = {"from": "a1", "to": "a2", "port": 22, "reachable": False}
-WEB = {"name": "web", "ingress": [{"action": "allow", "source": ["web"], "protocol": "tcp", "destination_port": "443"}],
-       "egress": [{"action": "allow", "destination": ["@external"]}]}
+WEB = {
+    "name": "web",
+    "ingress": [{"action": "allow", "source": ["web"], "protocol": "tcp", "destination_port": "443"}],
+    "egress": [{"action": "allow", "destination": ["@external"]}],
+}
 SSH = {"name": "ssh", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": "22"}]}
 SENDER, RECEIVER = "overlay-a1-instance-a1h12-eth0", "overlay-a2-instance-a2h13-eth0"
 
@@ -41,7 +44,17 @@ EXCEPTIONS = {
     "address set": ["create", "Address_Set", "name=some", "addresses=10.0.1.12/31", "--", *allow("ip4.src == $some")],
     "port group": ["pg-add", "some", RECEIVER, "--", *allow("outport == @some")],
     "NAT": ["lr-nat-add", "overlay-a2-lr", "dnat_and_snat", "198.18.1.77", "10.0.2.13", "--", *allow("ip4.src == 198.18.1.0/24")],
-    "route": ["lr-route-add", "overlay-a1-lr", "10.0.1.128/25", "10.0.1.12", "--", "lsp-set-port-security", SENDER, "--", *allow("ip4.src == 10.0.1.128/25")],
+    "route": [
+        "lr-route-add",
+        "overlay-a1-lr",
+        "10.0.1.128/25",
+        "10.0.1.12",
+        "--",
+        "lsp-set-port-security",
+        SENDER,
+        "--",
+        *allow("ip4.src == 10.0.1.128/25"),
+    ],
 }
 
 
@@ -64,8 +77,15 @@ def both_ways(monkeypatch):
         monkeypatch.setattr(survey, "MAX_EXHAUSTIVE", limit)
         findings.clear()
         result = task()
-        verdicts = [{(source, target): each.by_groups.get((one, two)) for source, one in each.sources.items() for target, two in each.targets.items()
-                     if source != target} for each in (found.outcomes for found in findings)]
+        verdicts = [
+            {
+                (source, target): each.by_groups.get((one, two))
+                for source, one in each.sources.items()
+                for target, two in each.targets.items()
+                if source != target
+            }
+            for each in (found.outcomes for found in findings)
+        ]
         return result["expectations"], result.get("warnings"), verdicts
 
     def compare(task):
@@ -77,15 +97,28 @@ def both_ways(monkeypatch):
 
 
 def build(site, hosts=HOSTS, nat=True, shared_switch=False, **options):
-    site.networks(wait="sb", uplinks=[{**WAN, "shared_switch": shared_switch}], network_acls=[WEB, SSH],
-                  network_peers=[{"network": "a1", "target_network": "a2"}],
-                  networks=[network("b1"), *(network(name, **uplinked(nat), security_acls=["web"], port_security=True, **options) for name in ("a1", "a2"))],
-                  network_nics=[nic(name, host) for name in ("a1", "a2", "b1") for host in hosts])
+    site.networks(
+        wait="sb",
+        uplinks=[{**WAN, "shared_switch": shared_switch}],
+        network_acls=[WEB, SSH],
+        network_peers=[{"network": "a1", "target_network": "a2"}],
+        networks=[
+            network("b1"),
+            *(network(name, **uplinked(nat), security_acls=["web"], port_security=True, **options) for name in ("a1", "a2")),
+        ],
+        network_nics=[nic(name, host) for name in ("a1", "a2", "b1") for host in hosts],
+    )
 
 
 @pytest.mark.each_release
-@pytest.mark.parametrize("options", [{"security_acls_default_ingress_logged": True}, {"nat": False, "shared_switch": True},
-                                     {"ipv4_l3only": True, "ipv6_l3only": True, "flavor": "incus"}])
+@pytest.mark.parametrize(
+    "options",
+    [
+        {"security_acls_default_ingress_logged": True},
+        {"nat": False, "shared_switch": True},
+        {"ipv4_l3only": True, "ipv6_l3only": True, "flavor": "incus"},
+    ],
+)
 def test_similar_nics_need_one_connection_for_each_address_family(site, monkeypatch, options):
     build(site, range(10, 30), **options)
     connection = survey.Connection(nb=(site.northbound.endpoint,), sb=(site.southbound.endpoint,))
@@ -110,9 +143,13 @@ def test_exceptions_are_found(site, database, both_ways, exception):
 @pytest.mark.parametrize("shared_switch", [False, True])
 def test_an_exception_in_a_network_beyond_the_uplink_is_found(site, both_ways, shared_switch):
     build(site, nat=False, shared_switch=shared_switch)
-    site.networks(wait="sb", networks=[network("a3", **uplinked(nat=True))], network_nics=[nic("a3", 10, "one")],
-                  network_acls=[{"name": "one", "ingress": [{"action": "allow", "source": ["10.0.1.12"]}]}],
-                  network_forwards=[{"network": "a3", "listen_address": "198.18.1.200", "target_address": "10.0.3.10"}])
+    site.networks(
+        wait="sb",
+        networks=[network("a3", **uplinked(nat=True))],
+        network_nics=[nic("a3", 10, "one")],
+        network_acls=[{"name": "one", "ingress": [{"action": "allow", "source": ["10.0.1.12"]}]}],
+        network_forwards=[{"network": "a3", "listen_address": "198.18.1.200", "target_address": "10.0.3.10"}],
+    )
     assert both_ways(lambda: site.expect({**ISOLATED, "to": "198.18.1.200"})).broken_count == 1
 
 
@@ -156,29 +193,35 @@ def test_random_sites(site, database, both_ways, monkeypatch, seed):
     site.networks(wait="sb", **config)
     database.nbctl("--wait=sb", *choice([each for each in EXCEPTIONS.values() if isinstance(each, list) and "lr-nat-add" not in each]))
     service = choice([{}, {"port": 80}, {"protocol": "udp", "port": 81}])
-    expected = [{"from": "a1", "to": "a2,outside"}, {"from": "a2h10", "to": "a2h14,a2h15", "only": True},
-                {"from": "a1,outside", "to": "a2", "reachable": False}]
+    expected = [
+        {"from": "a1", "to": "a2,outside"},
+        {"from": "a2h10", "to": "a2h14,a2h15", "only": True},
+        {"from": "a1,outside", "to": "a2", "reachable": False},
+    ]
     found = both_ways(lambda: site.expect(*({**each, **service} for each in expected)))
     assert len(found.outcomes.by_groups) < found.checked_count
 
 
-@pytest.mark.parametrize("matches, classes", [
-    (["ip4.src == 10.0.0.0/24 && tcp.dst >= 80"], "abcd"),
-    (['inport == "a" && ip4.src == 10.0.0.4', 'inport == "b" && ip4.src == 10.0.0.5/32'], "ab cd"),
-    (['inport == "a" && ip4.src == 10.0.0.5', 'inport == "b" && ip4.src == 10.0.0.4'], "a b cd"),
-    (['inport == {"a", "b"} /* rule */', 'inport == {"c", "d"} /* rule */'], "abcd"),
-    (['!(inport == {"a", "b"})', '!(inport == {"c", "d"})'], "ab cd"),
-    (['inport == {"a", "b"} && outport == {"a", "b"}', 'inport == {"c", "d"} && outport == {"c", "d"}'], "ab cd"),
-    (['/* " */ inport == "\\u0062"'], "acd b"),
-    (["ip4.src >= 10.0.0.5", "ip4.src >= 10.0.0.6"], "a b c d"),
-    (["ip4.src == 0.0.0.1/0.0.0.1"], "ac bd"),
-    (["ip4.src == 0x2/0x2"], "ab cd"),
-    (["ip4.src[0]"], "ac bd"),
-    (["eth.src[1..7] == 2"], "ab cd"),
-    (["ip4.src == 167772165"], "acd b"),
-    (["ip6.src == FD42:0::0005"], "acd b"),
-    (["eth.dst==0A:00:00:00:00:05"], "acd b"),
-])
+@pytest.mark.parametrize(
+    "matches, classes",
+    [
+        (["ip4.src == 10.0.0.0/24 && tcp.dst >= 80"], "abcd"),
+        (['inport == "a" && ip4.src == 10.0.0.4', 'inport == "b" && ip4.src == 10.0.0.5/32'], "ab cd"),
+        (['inport == "a" && ip4.src == 10.0.0.5', 'inport == "b" && ip4.src == 10.0.0.4'], "a b cd"),
+        (['inport == {"a", "b"} /* rule */', 'inport == {"c", "d"} /* rule */'], "abcd"),
+        (['!(inport == {"a", "b"})', '!(inport == {"c", "d"})'], "ab cd"),
+        (['inport == {"a", "b"} && outport == {"a", "b"}', 'inport == {"c", "d"} && outport == {"c", "d"}'], "ab cd"),
+        (['/* " */ inport == "\\u0062"'], "acd b"),
+        (["ip4.src >= 10.0.0.5", "ip4.src >= 10.0.0.6"], "a b c d"),
+        (["ip4.src == 0.0.0.1/0.0.0.1"], "ac bd"),
+        (["ip4.src == 0x2/0x2"], "ab cd"),
+        (["ip4.src[0]"], "ac bd"),
+        (["eth.src[1..7] == 2"], "ab cd"),
+        (["ip4.src == 167772165"], "acd b"),
+        (["ip6.src == FD42:0::0005"], "acd b"),
+        (["eth.dst==0A:00:00:00:00:05"], "acd b"),
+    ],
+)
 def test_signatures(matches, classes):
     signatures = Signatures({port: [f"0a:00:00:00:00:0{host}", f"10.0.0.{host}", f"fd42::{host}"] for host, port in enumerate("abcd", 4)})
     for match in matches:

@@ -17,8 +17,14 @@ from .conftest import Site
 
 pytestmark = pytest.mark.each_release
 
-WAN = {"name": "wan", "ipv4_gateway": "198.18.3.1/24", "ipv4_ovn_ranges": ["198.18.3.100-198.18.3.120"], "ipv4_routes": ["198.18.2.0/24"],
-       "ipv6_gateway": "fd42:18:3::1/64", "ipv6_routes": ["fd42:18:2::/64"]}
+WAN = {
+    "name": "wan",
+    "ipv4_gateway": "198.18.3.1/24",
+    "ipv4_ovn_ranges": ["198.18.3.100-198.18.3.120"],
+    "ipv4_routes": ["198.18.2.0/24"],
+    "ipv6_gateway": "fd42:18:3::1/64",
+    "ipv6_routes": ["fd42:18:2::/64"],
+}
 # The prefixes of listen addresses and of the addresses in network red, for each family.
 FAMILIES = (("198.18.2.", "10.1.0."), ("fd42:18:2::", "fd42:a1::"))
 
@@ -42,23 +48,55 @@ def open_paths(site: Site, *expectations: dict) -> list[set[str]]:
 
 def tenants(flavor: str, l3only: bool) -> dict:
     """Return two NAT networks. Each NIC of red is published in a different way."""
-    nics = {"whole": {}, "mapped": {}, "balanced": {}, "guarded": {"security_acls": ["web"]}, "private": {"ipv4_routes": ["10.99.0.0/24"]},
-            "routed": {"ipv4_routes_external": ["198.18.2.64/30"], "ipv6_routes_external": ["fd42:18:2::40/126"]}}
+    nics = {
+        "whole": {},
+        "mapped": {},
+        "balanced": {},
+        "guarded": {"security_acls": ["web"]},
+        "private": {"ipv4_routes": ["10.99.0.0/24"]},
+        "routed": {"ipv4_routes_external": ["198.18.2.64/30"], "ipv6_routes_external": ["fd42:18:2::40/126"]},
+    }
     return {
         "uplinks": [WAN],
-        "networks": [{"name": name, "network": "wan", "flavor": flavor, "chassis": ["h1"], "ipv4_address": f"10.{number}.0.1/24", "ipv4_nat": True,
-                      "ipv6_address": f"fd42:a{number}::1/64", "ipv6_nat": True, "ipv6_dhcp_stateful": True, "ipv4_l3only": l3only,
-                      "ipv6_l3only": l3only} for number, name in enumerate(("red", "blue"), 1)],
-        "network_nics": [{"network": "blue", "instance": "b", "ipv4_address": "10.2.0.5", "ipv6_address": "fd42:a2::5"}] + [
+        "networks": [
+            {
+                "name": name,
+                "network": "wan",
+                "flavor": flavor,
+                "chassis": ["h1"],
+                "ipv4_address": f"10.{number}.0.1/24",
+                "ipv4_nat": True,
+                "ipv6_address": f"fd42:a{number}::1/64",
+                "ipv6_nat": True,
+                "ipv6_dhcp_stateful": True,
+                "ipv4_l3only": l3only,
+                "ipv6_l3only": l3only,
+            }
+            for number, name in enumerate(("red", "blue"), 1)
+        ],
+        "network_nics": [{"network": "blue", "instance": "b", "ipv4_address": "10.2.0.5", "ipv6_address": "fd42:a2::5"}]
+        + [
             {"network": "red", "instance": name, "ipv4_address": f"10.1.0.{number}", "ipv6_address": f"fd42:a1::{number}", **options}
-            for number, (name, options) in enumerate(nics.items(), 11)],
-        "network_forwards": [{"network": "red", "listen_address": f"{outer}5", "target_address": f"{inner}11"} for outer, inner in FAMILIES] + [
-            {"network": "red", "listen_address": f"{outer}6",
-             "ports": [{"protocol": "tcp", "listen_port": "2222", "target_address": f"{inner}12", "target_port": "22"}]} for outer, inner in FAMILIES],
+            for number, (name, options) in enumerate(nics.items(), 11)
+        ],
+        "network_forwards": [{"network": "red", "listen_address": f"{outer}5", "target_address": f"{inner}11"} for outer, inner in FAMILIES]
+        + [
+            {
+                "network": "red",
+                "listen_address": f"{outer}6",
+                "ports": [{"protocol": "tcp", "listen_port": "2222", "target_address": f"{inner}12", "target_port": "22"}],
+            }
+            for outer, inner in FAMILIES
+        ],
         "network_load_balancers": [
-            {"network": "red", "listen_address": f"{outer}7", "ports": [{"protocol": "tcp", "listen_port": "80", "target_backend": ["n13", "n14"]}],
-             "backends": [{"name": f"n{number}", "target_address": f"{inner}{number}", "target_port": "22"} for number in (13, 14)]}
-            for outer, inner in FAMILIES],
+            {
+                "network": "red",
+                "listen_address": f"{outer}7",
+                "ports": [{"protocol": "tcp", "listen_port": "80", "target_backend": ["n13", "n14"]}],
+                "backends": [{"name": f"n{number}", "target_address": f"{inner}{number}", "target_port": "22"} for number in (13, 14)],
+            }
+            for outer, inner in FAMILIES
+        ],
     }
 
 
@@ -78,25 +116,46 @@ def test_negative_expectations_name_every_open_path(site, flavor, l3only):
     }
     for source in ("outside", "blue"):
         assert dict(zip(expected, open_paths(site, *(forbid(source, *key) for key in expected)))) == expected, source
-    assert open_paths(site, {"from": "red", "to": "mapped", "port": 22, "only": True}, forbid("b", "mapped", 22, protocol="udp"),
-                      forbid("b", "red", 22, direct=True)) == [expected["mapped", 22], set(), set()]
+    assert open_paths(
+        site,
+        {"from": "red", "to": "mapped", "port": 22, "only": True},
+        forbid("b", "mapped", 22, protocol="udp"),
+        forbid("b", "red", 22, direct=True),
+    ) == [expected["mapped", 22], set(), set()]
     result = site.expect({"from": "outside", "to": "198.18.2.65"}, {"from": "whole", "to": "10.99.0.7"})
     assert "failed" not in result, result["msg"]
 
 
 def test_nat_rules_and_overridden_default_targets(site):
-    site.networks(network_forwards=[{"network": "front", "listen_address": "203.0.113.7", "target_address": "10.10.1.30", "ports": [
-        {"protocol": "tcp", "listen_port": "22", "target_address": "10.10.1.30", "target_port": "2222"}]}])
-    nbctl(site, "lr-nat-add overlay-apart-lr dnat_and_snat 203.0.113.20 10.10.3.10",
-          "--stateless lr-nat-add overlay-front-lr dnat_and_snat 203.0.113.21 10.10.1.10")
+    site.networks(
+        network_forwards=[
+            {
+                "network": "front",
+                "listen_address": "203.0.113.7",
+                "target_address": "10.10.1.30",
+                "ports": [{"protocol": "tcp", "listen_port": "22", "target_address": "10.10.1.30", "target_port": "2222"}],
+            }
+        ]
+    )
+    nbctl(
+        site,
+        "lr-nat-add overlay-apart-lr dnat_and_snat 203.0.113.20 10.10.3.10",
+        "--stateless lr-nat-add overlay-front-lr dnat_and_snat 203.0.113.21 10.10.1.10",
+    )
     assert open_paths(site, *(forbid("outside", name, 22) for name in ("lonely", "c1", "c3")), forbid("outside", "c3", 23)) == [
-        {"NAT rule 203.0.113.20"}, {"NAT rule 203.0.113.21"}, set(), {"forward 203.0.113.7"}]
+        {"NAT rule 203.0.113.20"},
+        {"NAT rule 203.0.113.21"},
+        set(),
+        {"forward 203.0.113.7"},
+    ]
 
 
 def test_a_forward_that_breaks_isolation_is_rejected_before_it_is_created(site):
     with pytest.raises(InvalidInput, match=r"expectations\[0\].*forward 203.0.113.8"):
-        site.networks(network_forwards=[{"network": "apart", "listen_address": "203.0.113.8", "target_address": "10.10.3.10"}],
-                      expectations=[{"from": ["outside"], "to": ["lonely"], "port": 22, "reachable": False}])
+        site.networks(
+            network_forwards=[{"network": "apart", "listen_address": "203.0.113.8", "target_address": "10.10.3.10"}],
+            expectations=[{"from": ["outside"], "to": ["lonely"], "port": 22, "reachable": False}],
+        )
 
 
 def test_a_ping_expectation_warns_about_forwarded_ports(site):
@@ -106,8 +165,15 @@ def test_a_ping_expectation_warns_about_forwarded_ports(site):
 
 
 def test_a_port_on_a_provider_network_is_exposed(site):
-    nbctl(site, "ls-add provider", "lsp-add provider wire", "lsp-set-type wire localnet", "lsp-set-addresses wire unknown",
-          "lsp-add provider bare", "lsp-set-addresses bare '02:00:00:00:01:01 198.18.1.50'")
+    nbctl(
+        site,
+        "ls-add provider",
+        "lsp-add provider wire",
+        "lsp-set-type wire localnet",
+        "lsp-set-addresses wire unknown",
+        "lsp-add provider bare",
+        "lsp-set-addresses bare '02:00:00:00:01:01 198.18.1.50'",
+    )
     result = site.expect({"from": "outside,c1", "to": "bare", "port": 22})
     assert "failed" not in result, result["msg"]
 
@@ -118,13 +184,21 @@ def test_every_combination_of_ecmp_members_is_traced(site):
     for router in (1, 2, 3):
         for switch in (router - 1, router):
             port = f"r{router}s{switch}"
-            commands += [f"lrp-add r{router} {port} 02:00:00:00:0{switch}:0{router} 10.50.{switch}.{router}/24", f"lsp-add s{switch} to-{port}",
-                         f"set Logical_Switch_Port to-{port} type=router addresses=router options:router-port={port}"]
+            commands += [
+                f"lrp-add r{router} {port} 02:00:00:00:0{switch}:0{router} 10.50.{switch}.{router}/24",
+                f"lsp-add s{switch} to-{port}",
+                f"set Logical_Switch_Port to-{port} type=router addresses=router options:router-port={port}",
+            ]
     for name, switch in (("near", 0), ("far", 3)):
         commands += [f"lsp-add s{switch} {name}", f"lsp-set-addresses {name} '02:00:00:00:0{switch}:10 10.50.{switch}.10'"]
     nbctl(site, *commands)
-    nbctl(site, "lr-route-add r1 10.50.3.0/24 10.50.1.2", "lr-route-add r2 10.50.3.0/24 10.50.2.3",
-          "lr-route-add r3 10.50.0.0/24 10.50.2.2", "lr-route-add r2 10.50.0.0/24 10.50.1.1")
+    nbctl(
+        site,
+        "lr-route-add r1 10.50.3.0/24 10.50.1.2",
+        "lr-route-add r2 10.50.3.0/24 10.50.2.3",
+        "lr-route-add r3 10.50.0.0/24 10.50.2.2",
+        "lr-route-add r2 10.50.0.0/24 10.50.1.1",
+    )
     assert "failed" not in site.expect({"from": "near", "to": "far"})
     nbctl(site, "--ecmp lr-route-add r1 10.50.3.0/24 10.50.1.99", "--ecmp lr-route-add r2 10.50.3.0/24 10.50.2.99")
     for ends in (("near", "far"), ("far", "near")):  # in the second direction, the reply takes the ECMP routes

@@ -17,11 +17,16 @@ pytestmark = pytest.mark.each_release
 
 
 def test_published_port(site: Site) -> None:
-    acl = {"name": "clients", "ingress": [{"action": "drop", "source": "198.18.0.66"}, {"action": "allow", "protocol": "tcp", "destination_port": "8080"}]}
+    acl = {
+        "name": "clients",
+        "ingress": [{"action": "drop", "source": "198.18.0.66"}, {"action": "allow", "protocol": "tcp", "destination_port": "8080"}],
+    }
     nics = [{"network": "net1", "instance": "www1", "security_acls": ["clients"]}, {"network": "net2", "instance": "client"}]
     site.networks(wait="sb", **{**SITE, "network_nics": nics}, network_acls=[acl], network_forwards=[forward()])
     reaches = {"from": "outside", "to": "198.18.0.11", "port": 80}
-    result = site.expect(reaches, {**reaches, "from": "client"}, forbid("outside", "198.18.0.11", 81), forbid("198.18.0.66,www1", "198.18.0.11", 80))
+    result = site.expect(
+        reaches, {**reaches, "from": "client"}, forbid("outside", "198.18.0.11", 81), forbid("198.18.0.66,www1", "198.18.0.11", 80)
+    )
     assert "failed" not in result, result["msg"]
     for each in site.expect(forbid("outside", "www1", 8080), forbid("client", "www1", 8080))["expectations"]:
         assert not each["met"] and "published port 198.18.0.11 tcp port 80" in each["connections"][0]["via"]

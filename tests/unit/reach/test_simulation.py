@@ -111,7 +111,11 @@ def test_a_change_that_leaves_no_target_is_rejected(site):
 def test_changed_verdicts_are_reported_in_both_directions(site):
     result = site.networks(check=True, **CLOSED, expectations=[{**SERVED, "port": port} for port in (443, 80, 22)], unmet="warn")
     lost, won, same = (each["changes"] for each in result["expectations"])
-    assert "(10.10.1.10) does not reach www" in lost[0] and won[0] == "c1 eth0 (10.10.1.10) reaches www eth0 (10.10.1.20) on tcp port 80" and not same
+    assert (
+        "(10.10.1.10) does not reach www" in lost[0]
+        and won[0] == "c1 eth0 (10.10.1.10) reaches www eth0 (10.10.1.20) on tcp port 80"
+        and not same
+    )
 
 
 def test_a_graph_marks_exactly_the_planned_changes(site):

@@ -20,7 +20,9 @@ def test_only_pings_that_policy_allows_are_problems(site):
 
     def senders_with_problems(answered: bool, error: str) -> set[str]:
         pings = [{**item, "answered": answered, "error": error} for item in planned]
-        traces = reachability.run_reachability(params(reachability.ARGUMENTS, expectations=failed_ping_expectations(pings), details=True, **databases), False)
+        traces = reachability.run_reachability(
+            params(reachability.ARGUMENTS, expectations=failed_ping_expectations(pings), details=True, **databases), False
+        )
         host = {"tests": {"pings": planned}, "health": {"pings": pings}, "ping_traces": traces}
         return {fault.split()[0] for fault in site_status(info, {"h": host}, ["h"], ["h"])["faults"] if "ping" in fault}
 

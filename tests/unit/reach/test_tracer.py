@@ -23,7 +23,9 @@ def test_one_connection_loads_the_flows_once(site, monkeypatch):
 def test_results_do_not_depend_on_when_the_leading_states_end(site, monkeypatch):
     def result(lead):
         monkeypatch.setattr(survey.Survey, "_lead", lambda self, pairs: lead)
-        return site.expect({**SERVED, "port": 22}, SERVED, {**SERVED, "from": "c3"}, {"from": "lonely", "to": "203.0.113.5", "port": 80}, details=True)
+        return site.expect(
+            {**SERVED, "port": 22}, SERVED, {**SERVED, "from": "c3"}, {"from": "lonely", "to": "203.0.113.5", "port": 80}, details=True
+        )
 
     separate = result(0)
     assert [each["met"] for each in separate["expectations"]] == [False, True, False, True]

@@ -17,13 +17,22 @@ ROUTE = {"router": "r0", "ip_prefix": "10.9.0.0/16", "nexthop": "10.0.0.2"}
 # A row of each kind, and how it is edited.
 KINDS = {
     "ACL": (nb.ACL, ACL, {"match": CLOSED}),
-    "QoS": (nb.QOS, {"switch": "sw0", "direction": "to-lport", "priority": 1, "match": "tcp.dst == {1, 2}", "action": {"dscp": 1}},
-            {"match": "tcp.dst == 1"}),
-    "Logical_Router_Policy": (nb.ROUTER_POLICY, {"router": "r0", "priority": 1, "match": "ip4.src == 10.0.0.0/8", "action": "drop"},
-                              {"priority": 2}),
+    "QoS": (
+        nb.QOS,
+        {"switch": "sw0", "direction": "to-lport", "priority": 1, "match": "tcp.dst == {1, 2}", "action": {"dscp": 1}},
+        {"match": "tcp.dst == 1"},
+    ),
+    "Logical_Router_Policy": (
+        nb.ROUTER_POLICY,
+        {"router": "r0", "priority": 1, "match": "ip4.src == 10.0.0.0/8", "action": "drop"},
+        {"priority": 2},
+    ),
     "Logical_Router_Static_Route": (nb.STATIC_ROUTE, ROUTE, {"nexthop": "10.0.0.3"}),
-    "NAT": (nb.NAT, {"router": "r0", "type": "dnat_and_snat", "external_ip": "198.18.0.1", "logical_ip": "10.0.0.9"},
-            {"external_ip": "198.18.0.2"}),
+    "NAT": (
+        nb.NAT,
+        {"router": "r0", "type": "dnat_and_snat", "external_ip": "198.18.0.1", "logical_ip": "10.0.0.9"},
+        {"external_ip": "198.18.0.2"},
+    ),
 }
 
 
@@ -57,12 +66,15 @@ def test_without_an_id_the_old_row_is_kept_and_reported(site, kind):
     assert "warnings" not in site.task(table, **{**row, **edit}), "what stays as it is was told once"
 
 
-@pytest.mark.parametrize("other", [
-    {"match": "outport == @web && tcp.dst == 8080"},
-    {"match": "outport == @web && icmp4"},
-    {"match": "outport == @web && tcp.dst == {80, 443}", "priority": 99},
-    {"match": "outport == @web && tcp.dst == {80, 443}", "direction": "from-lport", "action": "drop"},
-])
+@pytest.mark.parametrize(
+    "other",
+    [
+        {"match": "outport == @web && tcp.dst == 8080"},
+        {"match": "outport == @web && icmp4"},
+        {"match": "outport == @web && tcp.dst == {80, 443}", "priority": 99},
+        {"match": "outport == @web && tcp.dst == {80, 443}", "direction": "from-lport", "action": "drop"},
+    ],
+)
 def test_distinct_rules_produce_no_warning(site, other):
     site.task(nb.ACL, **ACL)
     result = site.task(nb.ACL, **{**ACL, **other})

@@ -57,10 +57,15 @@ def test_invalid_template_variable_name_is_rejected(database, vips):
         database.task(nb.LOAD_BALANCER, name="lb", vips=vips, options=TEMPLATE)
 
 
-@pytest.mark.parametrize("vips, suggestion", [
-    ({"16::1:8080": "fd42::5:80"}, "[16::1]:8080"), ({"fd42::80": "fd42::5"}, None), ({"[fd42::1:1]:80": "[fd42::5:2]:80"}, None),
-    ({"fd42::1:a": "fd42::5:80"}, None),
-])
+@pytest.mark.parametrize(
+    "vips, suggestion",
+    [
+        ({"16::1:8080": "fd42::5:80"}, "[16::1]:8080"),
+        ({"fd42::80": "fd42::5"}, None),
+        ({"[fd42::1:1]:80": "[fd42::5:2]:80"}, None),
+        ({"fd42::1:a": "fd42::5:80"}, None),
+    ],
+)
 def test_ipv6_vip_that_looks_like_it_has_a_port_warns(database, vips, suggestion):
     said = warnings(database.task(nb.LOAD_BALANCER, name="lb", protocol="tcp", vips=vips))
     assert suggestion in said if suggestion else not said
@@ -105,8 +110,24 @@ def permissions(southbound):
 
 def listen(southbound, role, owner=CENTRAL_OWNER):
     """Create the listener row of a TLS site, and return the module options that name the database."""
-    subprocess.run(["ovn-sbctl", f"--db={southbound.endpoint}", "--id=@c", "create", "Connection", 'target="pssl:6642"', f'role="{role}"',
-                    f"external_ids:overlay_owner={owner}", "--", "set", "SB_Global", ".", "connections=@c"], check=True)
+    subprocess.run(
+        [
+            "ovn-sbctl",
+            f"--db={southbound.endpoint}",
+            "--id=@c",
+            "create",
+            "Connection",
+            'target="pssl:6642"',
+            f'role="{role}"',
+            f"external_ids:overlay_owner={owner}",
+            "--",
+            "set",
+            "SB_Global",
+            ".",
+            "connections=@c",
+        ],
+        check=True,
+    )
     return {"sb_connection": [southbound.endpoint]}
 
 
@@ -140,7 +161,9 @@ def test_route_learning_without_permission_warns_on_a_managed_site(database, sou
     database.task(nb.CONNECTION, target="pssl:6641", owner=CENTRAL_OWNER)
     (short_path / "ovnnb_db.sock").symlink_to(database.server.socket)
     (short_path / "ovnsb_db.sock").symlink_to(southbound.socket)
-    result = database.task(nb.LOGICAL_ROUTER, name="r0", options={"dynamic-routing": True}, nb_connection=[f"unix:{short_path}/ovnnb_db.sock"])
+    result = database.task(
+        nb.LOGICAL_ROUTER, name="r0", options={"dynamic-routing": True}, nb_connection=[f"unix:{short_path}/ovnnb_db.sock"]
+    )
     blocked = "Learned_Route" in southbound.session().schema.tables.keys() - permissions(southbound).keys()
     assert ("ovn_rbac: false" in warnings(result)) == blocked
     assert "sb_connection" not in warnings(result)

@@ -116,9 +116,13 @@ def _by_hand(board, table: str, row: dict) -> list[list[dict]]:
     unmarked = {"external_ids": ["map", []]}
     edits = [{name: 9 if columns[name].key.type == "integer" else "ip6"} for name in declared.key if name in columns]
     edits += [unmarked, {**unmarked, "name": "lxd-net1"}, {"external_ids": ["map", [["neutron:port_name", "x"]]]}]
-    moves = [[op.mutate(parent.table, [], [[parent.column, "delete", ["uuid", row["_uuid"]]]]),
-              op.insert(parent.table, str(uuid.uuid5(uuid.NAMESPACE_OID, row["_uuid"])), {parent.column: ["uuid", row["_uuid"]]})]
-             for parent in declared.parents]
+    moves = [
+        [
+            op.mutate(parent.table, [], [[parent.column, "delete", ["uuid", row["_uuid"]]]]),
+            op.insert(parent.table, str(uuid.uuid5(uuid.NAMESPACE_OID, row["_uuid"])), {parent.column: ["uuid", row["_uuid"]]}),
+        ]
+        for parent in declared.parents
+    ]
     return [*moves, *([op.update(table, where, edit)] for edit in edits), [op.delete(table, where)]]
 
 

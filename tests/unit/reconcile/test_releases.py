@@ -47,12 +47,15 @@ def test_every_key_and_field_has_the_release_of_the_source():
     assert by_name(NEW_KEYS) == newer("keys", ovn_keys.northbound_keys())
     assert by_name(NEW_FIELDS) == newer("fields", ovn_keys.match_fields())
     backported = {"garp-max-timeout-sec", "ovn-ofctrl-wait-before-clear"}
-    assert {key.key: key.since for key in KEYS if key.since and key.key not in backported} == newer("keys", ovn_keys.chassis_keys() - backported)
+    assert {key.key: key.since for key in KEYS if key.since and key.key not in backported} == newer(
+        "keys", ovn_keys.chassis_keys() - backported
+    )
 
 
 @pytest.fixture
 def release(short_path, schema_root, request):
     """Return a function that starts a database with the version numbers of an OVN release."""
+
     def start(version):
         folder = short_path / version
         folder.mkdir()
@@ -80,19 +83,34 @@ def acl(match):
 
 
 @pytest.mark.once
-@pytest.mark.parametrize("old, new, topology, option, value", [
-    ("22.03.8", "22.06.0", port(options={"requested-chassis": "a,b"}), "options", "a,b"),
-    ("25.03.3", "25.09.0", port(options={"activation-strategy": "rarp,garp"}), "options", "rarp,garp"),
-    ("23.03.3", "23.06.0", port(options={"arp_proxy": "10.1.0.1/32 10.2.0.0/24"}), "options", "'10.2.0.0/24' needs"),
-    ("23.03.3", "23.06.0", port(options={"arp_proxy": f"{MAC} 10.1.0.1"}), "options", MAC),
-    ("25.09.2", "24.03.8", port(port_security=[f"VRRPv3 {MAC}"]), "port_security", "VRRPv3"),
-    ("24.09.3", "25.03.0", port(type="switch"), "type", "switch"),
-    ("25.09.4", "26.03.0", switch(other_config={"dynamic-routing-redistribute": "fdb,ip"}), "other_config", "fdb,ip"),
-    ("24.03.3", "24.03.4", acl("nd_ns_mcast"), "match", "nd_ns_mcast"),
-    ("23.09.6", "24.03.0", {"routers": [{"name": "r", "options": {"mac_binding_age_threshold": "10.0.0.0/8:30"}}]}, "options", "10.0.0.0/8:30"),
-    ("22.09.3", "22.12.0", {"load_balancers": [{"name": "b", "options": {"neighbor_responder": "none"}}]}, "options", "none"),
-    ("23.03.3", "23.06.0", {"dhcp_options": [{"name": "d", "cidr": "fd42::/64", "options": {"server_id": MAC, "bootfile_name": '"a"'}}]}, "options", "boot"),
-])
+@pytest.mark.parametrize(
+    "old, new, topology, option, value",
+    [
+        ("22.03.8", "22.06.0", port(options={"requested-chassis": "a,b"}), "options", "a,b"),
+        ("25.03.3", "25.09.0", port(options={"activation-strategy": "rarp,garp"}), "options", "rarp,garp"),
+        ("23.03.3", "23.06.0", port(options={"arp_proxy": "10.1.0.1/32 10.2.0.0/24"}), "options", "'10.2.0.0/24' needs"),
+        ("23.03.3", "23.06.0", port(options={"arp_proxy": f"{MAC} 10.1.0.1"}), "options", MAC),
+        ("25.09.2", "24.03.8", port(port_security=[f"VRRPv3 {MAC}"]), "port_security", "VRRPv3"),
+        ("24.09.3", "25.03.0", port(type="switch"), "type", "switch"),
+        ("25.09.4", "26.03.0", switch(other_config={"dynamic-routing-redistribute": "fdb,ip"}), "other_config", "fdb,ip"),
+        ("24.03.3", "24.03.4", acl("nd_ns_mcast"), "match", "nd_ns_mcast"),
+        (
+            "23.09.6",
+            "24.03.0",
+            {"routers": [{"name": "r", "options": {"mac_binding_age_threshold": "10.0.0.0/8:30"}}]},
+            "options",
+            "10.0.0.0/8:30",
+        ),
+        ("22.09.3", "22.12.0", {"load_balancers": [{"name": "b", "options": {"neighbor_responder": "none"}}]}, "options", "none"),
+        (
+            "23.03.3",
+            "23.06.0",
+            {"dhcp_options": [{"name": "d", "cidr": "fd42::/64", "options": {"server_id": MAC, "bootfile_name": '"a"'}}]},
+            "options",
+            "boot",
+        ),
+    ],
+)
 def test_a_value_that_would_be_misread_is_rejected_before_writing(release, old, new, topology, option, value):
     database = release(old)
     with pytest.raises(InvalidInput) as error:
@@ -133,18 +151,28 @@ def test_network_resources_write_nothing_else_that_22_03_lacks(release):
     site = Site(release("22.03.8").server)
     site.apply(yaml.safe_load((Path(__file__).parents[1] / "compat/site.yml").read_text())["document"])
     rows = [(table, row) for table, rows in site.rows().items() for row in rows.values()]
-    keys = {key for table, row in rows for column in nb.TABLES[table].keyed for key in row.get(column, ()) if not key.startswith(MARK_PREFIX)}
+    keys = {
+        key for table, row in rows for column in nb.TABLES[table].keyed for key in row.get(column, ()) if not key.startswith(MARK_PREFIX)
+    }
     assert newer("keys", keys).keys() <= {rule.key for rule in NEW_VALUES if rule.resource_option}
     assert not {word for _table, row in rows for word in re.findall(r"[\w.]+", row.get("match", ""))} & by_name(NEW_FIELDS).keys()
 
 
 @pytest.mark.once
 def test_a_published_subnet_only_warns_because_the_uplink_may_route_it(release):
-    uplink = {"name": "up", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.199"], "ipv4_routes": ["198.18.2.0/24"]}
-    result = Site(release("23.03.1").server).apply({
-        "uplinks": [uplink], "networks": [{"name": "n", "network": "up", "l2proxy": "arp_proxy", "ipv6_address": "none"}],
-        "network_nics": [{"network": "n", "instance": "c", "ipv4_routes_external": ["198.18.2.64/30"]}],
-    })
+    uplink = {
+        "name": "up",
+        "ipv4_gateway": "198.18.1.1/24",
+        "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.199"],
+        "ipv4_routes": ["198.18.2.0/24"],
+    }
+    result = Site(release("23.03.1").server).apply(
+        {
+            "uplinks": [uplink],
+            "networks": [{"name": "n", "network": "up", "l2proxy": "arp_proxy", "ipv6_address": "none"}],
+            "network_nics": [{"network": "n", "instance": "c", "ipv4_routes_external": ["198.18.2.64/30"]}],
+        }
+    )
     assert any(each.startswith("l2proxy") and "198.18.2.64/30" in each for each in result["warnings"])
 
 
@@ -152,8 +180,12 @@ def test_a_published_subnet_only_warns_because_the_uplink_may_route_it(release):
 def test_a_proxied_subnet_is_rejected_exactly_if_northd_misreads_it(database, short_path, schema_root, request):
     northd = Northd(database.server, short_path, schema_root)
     request.addfinalizer(northd.stop)
-    database.topology({"routers": [{"name": "r", "ports": [{"name": "rp", "mac": MAC, "networks": ["10.0.0.1/24"]}]}],
-                       **port(type="router", addresses=["router"], options={"router-port": "rp"})})
+    database.topology(
+        {
+            "routers": [{"name": "r", "ports": [{"name": "rp", "mac": MAC, "networks": ["10.0.0.1/24"]}]}],
+            **port(type="router", addresses=["router"], options={"router-port": "rp"}),
+        }
+    )
     try:
         accepted = database.topology(port(options={"arp_proxy": "10.2.0.0/24"}), check=True)["changed"]
     except InvalidInput:
@@ -163,8 +195,15 @@ def test_a_proxied_subnet_is_rejected_exactly_if_northd_misreads_it(database, sh
     assert "10.2.0.0" in flows and ("10.2.0.0/24" in flows) == accepted
 
 
-@pytest.mark.parametrize("version, addresses, rejected", [
-    ("25.09.4", ["10-10.0.0.1"], True), ("25.09.4", ["10.0.0.1"], False), ("26.03.0", ["10-10.0.0.1"], False),
-])
+@pytest.mark.parametrize(
+    "version, addresses, rejected",
+    [
+        ("25.09.4", ["10-10.0.0.1"], True),
+        ("25.09.4", ["10.0.0.1"], False),
+        ("26.03.0", ["10-10.0.0.1"], False),
+    ],
+)
 def test_evpn_addresses_per_vni_need_26_03(version, addresses, rejected):
-    assert [fault.path for fault in release_faults({"encap_type": None, "evpn_local_ip": addresses}, version)] == ["evpn_local_ip"] * rejected
+    assert [fault.path for fault in release_faults({"encap_type": None, "evpn_local_ip": addresses}, version)] == [
+        "evpn_local_ip"
+    ] * rejected

@@ -14,12 +14,27 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
 WEB = {
-    "switches": [{"name": "web", "other_config": {"subnet": "10.0.0.0/24"}, "ports": [
-        {"name": "web1", "addresses": ["00:16:3e:00:00:01 10.0.0.1"], "dhcpv4_options": "web"}, {"name": "web2"}]}],
-    "port_groups": [{"name": "servers", "ports": ["web1", "web2"],
-                     "acls": [{"direction": "to-lport", "priority": 1, "match": "outport == @servers", "action": "drop"}]}],
-    "dhcp_options": [{"name": "web", "cidr": "10.0.0.0/24",
-                      "options": {"server_id": "10.0.0.254", "server_mac": "00:16:3e:00:00:99", "lease_time": 3600}}],
+    "switches": [
+        {
+            "name": "web",
+            "other_config": {"subnet": "10.0.0.0/24"},
+            "ports": [{"name": "web1", "addresses": ["00:16:3e:00:00:01 10.0.0.1"], "dhcpv4_options": "web"}, {"name": "web2"}],
+        }
+    ],
+    "port_groups": [
+        {
+            "name": "servers",
+            "ports": ["web1", "web2"],
+            "acls": [{"direction": "to-lport", "priority": 1, "match": "outport == @servers", "action": "drop"}],
+        }
+    ],
+    "dhcp_options": [
+        {
+            "name": "web",
+            "cidr": "10.0.0.0/24",
+            "options": {"server_id": "10.0.0.254", "server_mac": "00:16:3e:00:00:99", "lease_time": 3600},
+        }
+    ],
     "address_sets": [{"name": "office", "addresses": ["10.1.0.1", "10.1.0.2"]}],
 }
 
@@ -52,8 +67,14 @@ def test_a_route_is_restored_with_its_session_and_a_gateway_with_its_name(databa
     database.topology({"bfd": [session], "routers": [{"name": "r1", "static_routes": [route], "ports": [port]}]})
     before = database.dump()
     gateway = {"chassis_name": "host1", "state": "absent"}
-    undo({"bfd": [{**session, "state": "absent"}], "routers": [
-        {"name": "r1", "static_routes": [{**route, "state": "absent"}], "ports": [{"name": "out", "gateway_chassis": [gateway]}]}]})
+    undo(
+        {
+            "bfd": [{**session, "state": "absent"}],
+            "routers": [
+                {"name": "r1", "static_routes": [{**route, "state": "absent"}], "ports": [{"name": "out", "gateway_chassis": [gateway]}]}
+            ],
+        }
+    )
     assert database.dump() == before
 
 
@@ -87,8 +108,13 @@ def test_rows_that_others_deleted_since_are_not_recreated(database, undo):
         database.topology({"switches": [{"name": "web", "state": "absent"}]})
 
     ports = [{"name": "web3"}, {"name": "web2", "state": "absent"}]
-    undo({"switches": [{"name": "web", "other_config": {"subnet": "10.0.0.0/25"}, "ports": ports}],
-          "port_groups": [{"name": "servers", "ports": ["web1"]}]}, others)
+    undo(
+        {
+            "switches": [{"name": "web", "other_config": {"subnet": "10.0.0.0/25"}, "ports": ports}],
+            "port_groups": [{"name": "servers", "ports": ["web1"]}],
+        },
+        others,
+    )
     assert database.count("Logical_Switch") == 0 == database.count("Logical_Switch_Port")
     assert database.row("Port_Group")["ports"] == frozenset()
 
@@ -102,9 +128,18 @@ def test_an_owner_key_is_removed_with_the_change_that_added_it(database, undo):
 
 def test_a_change_that_others_depend_on_is_not_rolled_back(database, undo):
     """Rules reference a port group by name. An address set has a strong reference, so the server would reject its deletion."""
+
     def others() -> None:
-        database.topology({"routers": [{"name": "r1", "nat": [
-            {"type": "snat", "external_ip": "198.18.0.1", "logical_ip": "10.0.0.0/24", "allowed_ext_ips": "guests"}]}]})
+        database.topology(
+            {
+                "routers": [
+                    {
+                        "name": "r1",
+                        "nat": [{"type": "snat", "external_ip": "198.18.0.1", "logical_ip": "10.0.0.0/24", "allowed_ext_ips": "guests"}],
+                    }
+                ]
+            }
+        )
 
     with pytest.raises(InvalidInput, match="Address_Set guests is in use by NAT"):
         undo({"address_sets": [{"name": "guests", "addresses": ["10.2.0.1"]}]}, others)
@@ -114,7 +149,9 @@ def test_a_change_that_others_depend_on_is_not_rolled_back(database, undo):
 def test_rollback_data_is_a_topology(database, tmp_path):
     database.topology(WEB)
     before = database.dump()
-    done = database.topology({"switches": [{"name": "web", "state": "absent"}]}, backup=True, backup_dir=str(tmp_path), return_previous=True)
+    done = database.topology(
+        {"switches": [{"name": "web", "state": "absent"}]}, backup=True, backup_dir=str(tmp_path), return_previous=True
+    )
     assert json.loads(Path(done["backup_file"]).read_text())["document"] == done["previous"]
     database.topology(done["previous"])
     assert database.dump() == before
@@ -135,11 +172,15 @@ def test_networks_and_topologies_have_separate_histories(database, tmp_path):
         database.topology({}, restore="last", backup_dir=str(tmp_path))
 
 
-@pytest.mark.parametrize("document, message", [
-    ({"Logical_Switch": [{"name": "web"}]}, r"topology\.Logical_Switch\[0\]\.uuid: is required"),
-    ({"port_groups": [{"name": "g", "ports": {"p": "gone"}}]}, r"ports: 'p': 'gone' is not a valid state"),
-    ({"port_groups": [{"name": "g", "ports": {"p": "present"}}]}, r"ports: there is no Logical_Switch_Port p"),
-], ids=["a row without its UUID", "no state", "no such member"])
+@pytest.mark.parametrize(
+    "document, message",
+    [
+        ({"Logical_Switch": [{"name": "web"}]}, r"topology\.Logical_Switch\[0\]\.uuid: is required"),
+        ({"port_groups": [{"name": "g", "ports": {"p": "gone"}}]}, r"ports: 'p': 'gone' is not a valid state"),
+        ({"port_groups": [{"name": "g", "ports": {"p": "present"}}]}, r"ports: there is no Logical_Switch_Port p"),
+    ],
+    ids=["a row without its UUID", "no state", "no such member"],
+)
 def test_input_that_only_rollback_data_contains_is_validated(database, document, message):
     with pytest.raises(InvalidInput, match=message):
         database.topology(document)
@@ -149,8 +190,10 @@ def test_rows_that_others_now_reference_are_kept(database, undo):
     """Without the set, OVN would ignore their rule and let packets pass."""
     rule = {"direction": "to-lport", "priority": 9, "match": "ip4.src == $blocked", "action": "drop"}
     with pytest.raises(InvalidInput, match="Address_Set blocked .* ACL"):
-        undo({"address_sets": [{"name": "blocked", "addresses": ["10.2.0.1"]}]},
-             others=lambda: database.topology({"switches": [{"name": "web", "acls": [rule]}]}))
+        undo(
+            {"address_sets": [{"name": "blocked", "addresses": ["10.2.0.1"]}]},
+            others=lambda: database.topology({"switches": [{"name": "web", "acls": [rule]}]}),
+        )
     assert database.count("Address_Set") == 2
 
 
@@ -164,5 +207,8 @@ def test_a_reference_that_dangled_before_the_change_dangles_again(database, undo
     database.topology(database.topology(change, return_previous=True)["previous"])
     assert database.dump() == before
     with pytest.raises(InvalidInput, match="10.9.0.0/16") as caught:
-        undo(change, others=lambda: database.topology({"routers": [{"name": "r1", "static_routes": [{**route, "ip_prefix": "10.9.0.0/16"}]}]}))
+        undo(
+            change,
+            others=lambda: database.topology({"routers": [{"name": "r1", "static_routes": [{**route, "ip_prefix": "10.9.0.0/16"}]}]}),
+        )
     assert len(caught.value.faults) == 1

@@ -67,8 +67,13 @@ def test_layers_depend_only_on_earlier_layers():
 
 
 def test_imports_follow_the_layers(imports):
-    assert not [f"{name} imports {other}" for name, others in imports.items() if (package := package_of(name))
-                for other in others if package_of(other) not in (None, package, *LAYERS[package].split())]
+    assert not [
+        f"{name} imports {other}"
+        for name, others in imports.items()
+        if (package := package_of(name))
+        for other in others
+        if package_of(other) not in (None, package, *LAYERS[package].split())
+    ]
 
 
 def test_files_have_no_circular_imports(imports):

@@ -18,9 +18,31 @@ ROOT = Path(__file__).parents[3]
 NO_SUMMARY = {"acl_log", "awx", "drift", "explain", "graph", "import_lxd", "status", "support", "validate"}
 REPORTING_TASKS = ("roles/diagnostics/tasks/*", "roles/lxd/tasks/import.yml")
 PLAYBOOKS = sorted(path for path in ROOT.glob("playbooks/*.yml") if path.stem not in NO_SUMMARY)
-FILES = [path for pattern in ("roles/*/tasks/*.yml", "roles/*/handlers/*.yml") for path in ROOT.glob(pattern) if not any(map(path.match, REPORTING_TASKS))]
-READ_ONLY = {"assert", "debug", "fail", "find", "import_playbook", "import_role", "import_tasks", "include_role", "include_tasks", "meta", "ping",
-             "set_fact", "set_stats", "setup", "slurp", "stat", "wait_for"}
+FILES = [
+    path
+    for pattern in ("roles/*/tasks/*.yml", "roles/*/handlers/*.yml")
+    for path in ROOT.glob(pattern)
+    if not any(map(path.match, REPORTING_TASKS))
+]
+READ_ONLY = {
+    "assert",
+    "debug",
+    "fail",
+    "find",
+    "import_playbook",
+    "import_role",
+    "import_tasks",
+    "include_role",
+    "include_tasks",
+    "meta",
+    "ping",
+    "set_fact",
+    "set_stats",
+    "setup",
+    "slurp",
+    "stat",
+    "wait_for",
+}
 # These report a change even if they only read.
 ALWAYS_CHANGED = {"add_host", "command", "group_by", "shell"}
 
@@ -42,8 +64,12 @@ def bypasses_journal(task: dict[str, Any]) -> bool:
 
 
 def test_every_change_passes_through_the_journal() -> None:
-    found = [f"{path.relative_to(ROOT)}: {task['name']}" for path in FILES + PLAYBOOKS
-             for task in tasks(yaml.safe_load(path.read_text())) if bypasses_journal(task)]
+    found = [
+        f"{path.relative_to(ROOT)}: {task['name']}"
+        for path in FILES + PLAYBOOKS
+        for task in tasks(yaml.safe_load(path.read_text()))
+        if bypasses_journal(task)
+    ]
     assert not found, "Use one of our modules or overlay.ovn._builtin, and set changed_when only to false:\n" + "\n".join(found)
 
 
@@ -53,8 +79,12 @@ def test_fact_gathering_does_not_try_an_unreachable_host_again() -> None:
 
 def test_every_module_has_a_recording_action() -> None:
     routes = yaml.safe_load((ROOT / "meta/runtime.yml").read_text())["plugin_routing"]["modules"]
-    assert not [path.stem for path in ROOT.glob("plugins/modules/*.py") if not (ROOT / "plugins/action" / path.name).exists()
-                and routes.get(path.stem, {}).get("action_plugin") not in ("overlay.ovn.northbound", "overlay.ovn._launcher")]
+    assert not [
+        path.stem
+        for path in ROOT.glob("plugins/modules/*.py")
+        if not (ROOT / "plugins/action" / path.name).exists()
+        and routes.get(path.stem, {}).get("action_plugin") not in ("overlay.ovn.northbound", "overlay.ovn._launcher")
+    ]
 
 
 @pytest.mark.parametrize("path", [path for path in PLAYBOOKS if path.stem != "site"], ids=lambda path: path.stem)
@@ -62,4 +92,6 @@ def test_every_playbook_that_changes_something_has_a_summary(path: Path) -> None
     """The site playbook includes its summary as a planned step."""
     plays = yaml.safe_load(path.read_text())
     assert "ansible.builtin.import_playbook" in plays[-1] or any(
-        task.get("ansible.builtin.import_role", {}).items() >= {("name", "overlay.ovn.common"), ("tasks_from", "summary")} for task in tasks(plays[-2:]))
+        task.get("ansible.builtin.import_role", {}).items() >= {("name", "overlay.ovn.common"), ("tasks_from", "summary")}
+        for task in tasks(plays[-2:])
+    )

@@ -22,8 +22,11 @@ from ...tools import recent_names
 
 ROOT = Path(__file__).parents[3]
 RECORD = json.loads(recent_names.RECORD.read_text())
-SOURCES = {str(path.relative_to(ROOT)).removeprefix("plugins/module_utils/"): path
-           for pattern in ("plugins/**/*.py", "extensions/eda/**/*.py", "roles/*/*/*.*", "playbooks/*.yml") for path in ROOT.glob(pattern)}
+SOURCES = {
+    str(path.relative_to(ROOT)).removeprefix("plugins/module_utils/"): path
+    for pattern in ("plugins/**/*.py", "extensions/eda/**/*.py", "roles/*/*/*.*", "playbooks/*.yml")
+    for path in ROOT.glob(pattern)
+}
 # Each of these is used only if the schema has it, or if the RBAC permissions name it.
 GUARDED_COLUMNS = {
     "cluster/rbac.py": {"BFD.chassis_name", "Learned_Route"},
@@ -42,20 +45,25 @@ OPTIONS_OF_OTHER_PROGRAMS = {"system/repositories.py": {"--config-file"}}
 def named_columns(source):
     """Return all strings, and TABLE.COLUMN for each string that follows another in a call, a tuple or a dictionary item."""
     nodes = list(ast.walk(ast.parse(source)))
-    variables = {target.id: node.value for node in nodes if isinstance(node, ast.Assign) for target in node.targets if isinstance(target, ast.Name)}
+    variables = {
+        target.id: node.value for node in nodes if isinstance(node, ast.Assign) for target in node.targets if isinstance(target, ast.Name)
+    }
 
     def strings(roots):
         named = [variables[node.id] for root in roots for node in ast.walk(root) if isinstance(node, ast.Name) and node.id in variables]
         return {node.value for root in (*roots, *named) for node in ast.walk(root) if isinstance(node, ast.Constant)}
 
-    groups = [*([*node.args, *node.keywords] for node in nodes if isinstance(node, ast.Call)), *(node.elts for node in nodes if isinstance(node, ast.Tuple)),
-              *(item for node in nodes if isinstance(node, ast.Dict) for item in zip(node.keys, node.values))]
+    groups = [
+        *([*node.args, *node.keywords] for node in nodes if isinstance(node, ast.Call)),
+        *(node.elts for node in nodes if isinstance(node, ast.Tuple)),
+        *(item for node in nodes if isinstance(node, ast.Dict) for item in zip(node.keys, node.values)),
+    ]
     found = {node.value for node in nodes if isinstance(node, ast.Constant)}
     for group in groups:
         for index, node in enumerate(group):
             table = variables.get(node.id) if isinstance(node, ast.Name) else node
             if isinstance(table, ast.Constant) and str(table.value).isidentifier():
-                found |= {f"{table.value}.{column}" for column in strings(group[index + 1:])}
+                found |= {f"{table.value}.{column}" for column in strings(group[index + 1 :])}
     return found
 
 
@@ -81,12 +89,15 @@ def test_recent_names_are_guarded(find, reviewed):
     assert {name: found for name, path in SOURCES.items() if (found := find(name, path.read_text()))} == reviewed
 
 
-@pytest.mark.parametrize(("source", "name"), [
-    ('op.select("MAC_Binding", [], ["ip", "timestamp"])', "MAC_Binding.timestamp"),
-    ('NAMES = ["limit"]; READ = {"CT_Zone": NAMES, "Bridge": ["name"]}', "CT_Zone.limit"),
-    ('daemon.ask("revalidator/pause")', "revalidator/pause"),
-    ('run("ovs-ofctl", "ct-flush")', "ct-flush"),
-    ('run("ovn-northd", "--n-threads=2")', "--n-threads"),
-])
+@pytest.mark.parametrize(
+    ("source", "name"),
+    [
+        ('op.select("MAC_Binding", [], ["ip", "timestamp"])', "MAC_Binding.timestamp"),
+        ('NAMES = ["limit"]; READ = {"CT_Zone": NAMES, "Bridge": ["name"]}', "CT_Zone.limit"),
+        ('daemon.ask("revalidator/pause")', "revalidator/pause"),
+        ('run("ovs-ofctl", "ct-flush")', "ct-flush"),
+        ('run("ovn-northd", "--n-threads=2")', "--n-threads"),
+    ],
+)
 def test_a_new_use_is_found(source, name):
     assert recent_columns("new.py", source) | recent_commands("new.py", source) == {name}

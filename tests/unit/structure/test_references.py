@@ -19,7 +19,12 @@ PACKAGE = "ansible_collections.overlay.ovn.plugins.plugin_utils"
 
 
 def references(pattern):
-    found = {(file, match) for folder in ("roles", "playbooks") for file in (ROOT / folder).rglob("*.yml") for match in re.findall(pattern, file.read_text())}
+    found = {
+        (file, match)
+        for folder in ("roles", "playbooks")
+        for file in (ROOT / folder).rglob("*.yml")
+        for match in re.findall(pattern, file.read_text())
+    }
     assert found
     return found
 
@@ -45,7 +50,13 @@ def test_included_task_files_exist():
 
 
 def test_planned_task_files_exist():
-    calls = [node.args[:2] for file in (ROOT / "plugins/plugin_utils").rglob("*.py") for node in ast.walk(ast.parse(file.read_text()))
-             if isinstance(node, ast.Call) and getattr(node.func, "id", "") == "Step"]
-    steps = [[*(each.value for each in call), "main"][:2] for call in calls if call and all(isinstance(each, ast.Constant) for each in call)]
+    calls = [
+        node.args[:2]
+        for file in (ROOT / "plugins/plugin_utils").rglob("*.py")
+        for node in ast.walk(ast.parse(file.read_text()))
+        if isinstance(node, ast.Call) and getattr(node.func, "id", "") == "Step"
+    ]
+    steps = [
+        [*(each.value for each in call), "main"][:2] for call in calls if call and all(isinstance(each, ast.Constant) for each in call)
+    ]
     assert steps and not [(role, entry) for role, entry in steps if not (ROOT / f"roles/{role}/tasks/{entry}.yml").is_file()]

@@ -29,7 +29,9 @@ def test_retry_marker(tmp_path, other_test, retried):
     (tmp_path / "conftest.py").write_text(CONFTEST)
     (tmp_path / "test_scenario.py").write_text(LOSS + other_test)
     environment = {**os.environ, "PYTHONPATH": str(CHECKOUT / "molecule/lab/python"), "OVN_CACHE": str(tmp_path)}
-    run = subprocess.run([sys.executable, "-m", "pytest", "--tb=short"], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
+    run = subprocess.run(
+        [sys.executable, "-m", "pytest", "--tb=short"], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False
+    )
     assert run.returncode == 1, run.stdout + run.stderr
     assert (MARKER in run.stdout) == retried
     assert MARKER in (CHECKOUT / "tests/tools/run-tests").read_text()

@@ -29,12 +29,39 @@ GUARDED = {
 }
 # Wrapper roles may set these in their own defaults, because they were released before the collection had defaults files.
 SET_BY_WRAPPERS = (
-    "ovn_bridge_datapath_type", "ovn_central_admitted", "ovn_central_backup_dir", "ovn_central_confirm", "ovn_central_firewall",
-    "ovn_central_force", "ovn_central_group", "ovn_central_inactivity_probe", "ovn_central_options", "ovn_chassis_group",
-    "ovn_clients_group", "ovn_decommission_confirm", "ovn_dns_addresses", "ovn_dns_group", "ovn_dns_packages", "ovn_dns_zones",
-    "ovn_encap_type", "ovn_evacuate_force", "ovn_from", "ovn_gateways_group", "ovn_graph", "ovn_graph_source", "ovn_graph_view",
-    "ovn_manage_packages", "ovn_manage_services", "ovn_pki_folder", "ovn_pki_names", "ovn_status_outside", "ovn_support", "ovn_to",
-    "ovn_undo_confirm", "ovn_uplink_parents", "ovn_wait",
+    "ovn_bridge_datapath_type",
+    "ovn_central_admitted",
+    "ovn_central_backup_dir",
+    "ovn_central_confirm",
+    "ovn_central_firewall",
+    "ovn_central_force",
+    "ovn_central_group",
+    "ovn_central_inactivity_probe",
+    "ovn_central_options",
+    "ovn_chassis_group",
+    "ovn_clients_group",
+    "ovn_decommission_confirm",
+    "ovn_dns_addresses",
+    "ovn_dns_group",
+    "ovn_dns_packages",
+    "ovn_dns_zones",
+    "ovn_encap_type",
+    "ovn_evacuate_force",
+    "ovn_from",
+    "ovn_gateways_group",
+    "ovn_graph",
+    "ovn_graph_source",
+    "ovn_graph_view",
+    "ovn_manage_packages",
+    "ovn_manage_services",
+    "ovn_pki_folder",
+    "ovn_pki_names",
+    "ovn_status_outside",
+    "ovn_support",
+    "ovn_to",
+    "ovn_undo_confirm",
+    "ovn_uplink_parents",
+    "ovn_wait",
 )
 
 
@@ -51,7 +78,9 @@ def templates(value: Any, condition: bool = False) -> Iterator[str]:
 
 
 def commented_default(name):
-    (shown,) = [value for file in ROLES.glob("*/defaults/main.yml") for value in re.findall(rf"^# {name}: (.*)", file.read_text(), re.MULTILINE)]
+    (shown,) = [
+        value for file in ROLES.glob("*/defaults/main.yml") for value in re.findall(rf"^# {name}: (.*)", file.read_text(), re.MULTILINE)
+    ]
     return shown
 
 

@@ -16,15 +16,27 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input i
 pytestmark = pytest.mark.once
 
 ROOT = Path(__file__).parents[3]
-SOURCES = ("roles/*/tasks/*.yml", "roles/*/handlers/*.yml", "roles/*/vars/**/*.yml", "roles/*/defaults/*.yml", "roles/*/templates/*",
-           "playbooks/**/*.yml", "extensions/eda/rulebooks/*.yml", "plugins/action/*.py", "plugins/inventory/*.py",
-           "plugins/module_utils/inventory/*.py", "plugins/plugin_utils/**/*.py")
+SOURCES = (
+    "roles/*/tasks/*.yml",
+    "roles/*/handlers/*.yml",
+    "roles/*/vars/**/*.yml",
+    "roles/*/defaults/*.yml",
+    "roles/*/templates/*",
+    "playbooks/**/*.yml",
+    "extensions/eda/rulebooks/*.yml",
+    "plugins/action/*.py",
+    "plugins/inventory/*.py",
+    "plugins/module_utils/inventory/*.py",
+    "plugins/plugin_utils/**/*.py",
+)
 # Groups, files, options, and examples in comments.
 NOT_VARIABLES = {"ovn_chosen", "ovn_ic_nb_db", "ovn_ic_sb_db", "ovn_ingress_mode", "ovn_networks_a", "ovn_networks_b"}
 
 
 def names_in(*patterns):
-    return {name for pattern in patterns for path in ROOT.glob(pattern) for name in re.findall(r"\bovn_[a-z0-9_]*[a-z0-9]\b", path.read_text())}
+    return {
+        name for pattern in patterns for path in ROOT.glob(pattern) for name in re.findall(r"\bovn_[a-z0-9_]*[a-z0-9]\b", path.read_text())
+    }
 
 
 def test_each_variable_in_the_source_is_declared():
@@ -39,9 +51,16 @@ def test_each_playbook_variable_is_documented_and_declared_once():
     assert not (PLAYBOOK_VARIABLES | PROVIDED_VARIABLES) & declared_variables().keys()
 
 
-@pytest.mark.parametrize(("name", "similar"), [
-    ("ovn_planid", "ovn_plan_id"), ("ovn_module_lancher", "ovn_module_launcher"), ("ovn_backup_schedule", "ovn_central_backup_schedule"),
-    ("ovn_serial", None), ("ovn_plan", None), ("ovn_interconnect_gateways", None),
-])
+@pytest.mark.parametrize(
+    ("name", "similar"),
+    [
+        ("ovn_planid", "ovn_plan_id"),
+        ("ovn_module_lancher", "ovn_module_launcher"),
+        ("ovn_backup_schedule", "ovn_central_backup_schedule"),
+        ("ovn_serial", None),
+        ("ovn_plan", None),
+        ("ovn_interconnect_gateways", None),
+    ],
+)
 def test_only_variables_that_users_set_are_suggested(name, similar):
     assert similar_name(name) == similar

@@ -44,7 +44,9 @@ def test_missing_and_slow_programs() -> None:
 def test_detached_command_survives_its_caller(tmp_path: Path) -> None:
     def call() -> None:
         os.setsid()
-        run("bash", "-ec", f"kill -KILL -- -{os.getpid()}; sleep 0.1; echo out; echo err >&2; touch done", directory=tmp_path, detached=True)
+        run(
+            "bash", "-ec", f"kill -KILL -- -{os.getpid()}; sleep 0.1; echo out; echo err >&2; touch done", directory=tmp_path, detached=True
+        )
 
     caller = multiprocessing.get_context("fork").Process(target=call)
     caller.start()

@@ -22,8 +22,14 @@ from ...support.fabric import TIMEOUT, wait_for_chassis
 from ...support.lan import ROUTER, Lan
 from ..health.conftest import inspect, run
 
-UPLINK = {"name": "UPLINK", "ipv4_gateway": f"{ROUTER[4]}/20", "ipv4_ovn_ranges": ["198.18.17.0-198.18.23.255"], "ipv4_routes": ["198.18.0.0/16"],
-          "ipv6_gateway": f"{ROUTER[6]}/64", "ipv6_routes": ["fd42:18::/32"]}
+UPLINK = {
+    "name": "UPLINK",
+    "ipv4_gateway": f"{ROUTER[4]}/20",
+    "ipv4_ovn_ranges": ["198.18.17.0-198.18.23.255"],
+    "ipv4_routes": ["198.18.0.0/16"],
+    "ipv6_gateway": f"{ROUTER[6]}/64",
+    "ipv6_routes": ["fd42:18::/32"],
+}
 # The addresses outside the subnet sort before the router's own.
 FIRST_ADDRESSES = ("198.18.24.0", "198.18.100.0", "fd42:18:16::1000", "fd42:18:15::1000")
 
@@ -48,11 +54,27 @@ class CrowdedUplink:
         fabric.attach([])
 
     def deploy(self, count, listen=FIRST_ADDRESSES, **uplink):
-        networks = [{"name": f"n{number}", "network": "UPLINK", "ipv4_address": "10.0.0.1/24", "ipv6_address": "fd42:10::1/64", "ipv4_nat": True,
-                     "ipv6_nat": True, "chassis": [each.name for each in self.gateways]} for number in range(count)]
-        forwards = [{"network": f"n{number}", "listen_address": str(ip_address(first) + number),
-                     "ports": [{"protocol": "tcp", "listen_port": "80", "target_address": "fd42:10::5" if ":" in first else "10.0.0.5"}]}
-                    for number in range(count) for first in listen]
+        networks = [
+            {
+                "name": f"n{number}",
+                "network": "UPLINK",
+                "ipv4_address": "10.0.0.1/24",
+                "ipv6_address": "fd42:10::1/64",
+                "ipv4_nat": True,
+                "ipv6_nat": True,
+                "chassis": [each.name for each in self.gateways],
+            }
+            for number in range(count)
+        ]
+        forwards = [
+            {
+                "network": f"n{number}",
+                "listen_address": str(ip_address(first) + number),
+                "ports": [{"protocol": "tcp", "listen_port": "80", "target_address": "fd42:10::5" if ":" in first else "10.0.0.5"}],
+            }
+            for number in range(count)
+            for first in listen
+        ]
         result = run("networks", uplinks=[{**UPLINK, **uplink}], networks=networks, network_forwards=forwards, **self.north)
         self.networks = {each["name"]: each for each in result["networks"]}
         self.owners = {each["listen_address"]: each["network"] for each in forwards}
@@ -61,6 +83,7 @@ class CrowdedUplink:
 
     def settle(self):
         """Wait until each network is on its best working gateway."""
+
         def is_placed(group):
             members = [each for each in group["chassis"] if each["name"] not in self.lan.unplugged]
             return group["active_chassis"] == max(members, key=lambda each: each["priority"])["name"]
@@ -92,16 +115,26 @@ class CrowdedUplink:
     def status(self):
         """Return the IDs of the findings, the number of answered outbound probes, and the addresses that status found unanswered."""
         gateways = [each for each in self.gateways if each.name not in self.lan.unplugged]
-        site = Site(run("networks_info", **self.both), {}, {"central": ""}, {each.name: each.name for each in gateways},
-                    {"sync": run("sync_info", diagnostics=True, **self.both)})
+        site = Site(
+            run("networks_info", **self.both),
+            {},
+            {"central": ""},
+            {each.name: each.name for each in gateways},
+            {"sync": run("sync_info", diagnostics=True, **self.both)},
+        )
         site.shared["probes"] = list(router_plan.plan_probes(site))
-        observed = {each.name: {"health": inspect(each.folder, "forwarding", routers=router_plan.arguments(site, each.name), timeout=TIMEOUT)}
-                    for each in gateways}
+        observed = {
+            each.name: {"health": inspect(each.folder, "forwarding", routers=router_plan.arguments(site, each.name), timeout=TIMEOUT)}
+            for each in gateways
+        }
         results = [result for each in observed.values() for result in each["health"].get("routers", ())]
         findings = build_report(Site(site.info, observed, site.central, site.system_ids, site.shared))["health"]["findings"]
         print(f"status of {len(results)} paths:", *(each["message"] for each in findings), sep="\n")
-        return ({each["id"] for each in findings}, sum(each["stage"] == "ANSWERED" for each in results),
-                {address for each in results for address in each.get("unanswered", ())})
+        return (
+            {each["id"] for each in findings},
+            sum(each["stage"] == "ANSWERED" for each in results),
+            {address for each in results for address in each.get("unanswered", ())},
+        )
 
     def switch(self, shared):
         """Change the layout while three routers are pinged, and return for how many seconds one of them lost its pings at most."""
@@ -124,4 +157,7 @@ class CrowdedUplink:
                 sent.append(time.monotonic())
                 time.sleep(0.05)
             changed.result()
-        return max(sum(sent[later] - sent[earlier + 1] for earlier, later in pairwise(sorted(set(numbers)))) for numbers in self.lan.replies.values())
+        return max(
+            sum(sent[later] - sent[earlier + 1] for earlier, later in pairwise(sorted(set(numbers))))
+            for numbers in self.lan.replies.values()
+        )

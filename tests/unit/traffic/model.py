@@ -48,7 +48,9 @@ class Model:
 
     def answers(self, request: Request) -> set[str]:
         """Return the valid answers, "RECEIVER PORT SOURCE", unless an ACL blocks the request."""
-        return {f"{name} {port} {source}" for name, port in self.receivers(request) - self.stopped for source in self._sources(request, name)}
+        return {
+            f"{name} {port} {source}" for name, port in self.receivers(request) - self.stopped for source in self._sources(request, name)
+        }
 
     def is_filtered(self, request: Request) -> bool:
         """Return whether an ACL applies to the sender or to a receiver."""
@@ -72,7 +74,8 @@ class Model:
                 pools = [pool for pool in listener.get("pools", ()) if pool["name"] == mapping.get("target_pool")]
                 backends = [each for each in listener.get("backends", ()) if each["name"] in mapping.get("target_backend", ())]
                 return {(member["name"], pool["target_port"]) for pool in pools for member in pool["instances"]} or {
-                    (self._target(each), int(each.get("target_port", request.port))) for each in backends or [mapping]}
+                    (self._target(each), int(each.get("target_port", request.port))) for each in backends or [mapping]
+                }
         return {(self._target(listener), request.port)} if listener.keys() & {"target_instance", "target_address"} else set()
 
     def _target(self, options: dict) -> str:

@@ -24,7 +24,7 @@ from .model import REMOTE, Request
 from .random_sites import CHECKED_PORT, FAST_CHECKS, GUARD, UPLINK
 from .world import PATIENCE, Machine
 
-FLAVORS = pytest.mark.parametrize("flavor", ["lxd", "incus"][:rounds(1, 2)])
+FLAVORS = pytest.mark.parametrize("flavor", ["lxd", "incus"][: rounds(1, 2)])
 LONG = pytest.mark.skipif(not rounds(0, 1), reason="runs with every release in make test-long")
 ADDRESS = "198.18.1.200"
 GETADDRINFO = """
@@ -72,8 +72,10 @@ def test_udp_streams_follow_the_target_and_the_source_address(world, flavor):
     world.apply(flush=False, network_forwards=forward(target_instance="a1h11"))
     assert receivers() == ("a1h11", "198.18.1.100")
     world.tell_all("flow", 0.1)
-    world.apply(network_forwards=forward(target_instance="a1h11", ports=[{"protocol": "udp", "listen_port": "80", "target_instance": "a1h10"}]),
-                network_nics=[nic("a1", 11, ipv4_address_external=ADDRESS)])
+    world.apply(
+        network_forwards=forward(target_instance="a1h11", ports=[{"protocol": "udp", "listen_port": "80", "target_instance": "a1h10"}]),
+        network_nics=[nic("a1", 11, ipv4_address_external=ADDRESS)],
+    )
     assert receivers() == ("a1h10", ADDRESS)
     assert world.answer("a1h11", "udp", ADDRESS, 81, "hairpin")
     world.apply(network_forwards=forward(target_instance="a1h11"), network_nics=[nic("a1", 11)])
@@ -99,9 +101,14 @@ def test_the_role_and_its_undo_move_udp_streams(world, tmp_path):
     site = role.Site(world.site.server, tmp_path)
     site.variables = {
         **{key: value for key, value in site.variables.items() if key.startswith(("ansible_", "ovn_northbound"))},
-        "ovn_southbound_connection": [world.fabric.southbound.endpoint], "ovn_ovs_connection": [world.gateway.server.endpoint],
-        "ovn_undo_dir": str(tmp_path / "undo"), "ovn_undo": "last", "ovn_undo_confirm": True,
-        "ovn_network_forwards": forward(target_instance="a1h10", ports=[{"protocol": "udp", "listen_port": "80", "target_instance": "a1h11"}]),
+        "ovn_southbound_connection": [world.fabric.southbound.endpoint],
+        "ovn_ovs_connection": [world.gateway.server.endpoint],
+        "ovn_undo_dir": str(tmp_path / "undo"),
+        "ovn_undo": "last",
+        "ovn_undo_confirm": True,
+        "ovn_network_forwards": forward(
+            target_instance="a1h10", ports=[{"protocol": "udp", "listen_port": "80", "target_instance": "a1h11"}]
+        ),
     }
     assert world.answer(OUTSIDE, "udp", ADDRESS, 80, "open").startswith("a1h10")
     world.tell_all("flow", 0.2)
@@ -116,7 +123,9 @@ def test_names_with_one_address_family_resolve_without_a_server(world):
     versions = (4, 6) if "options" in world.site.server.session().schema["DNS"].columns else (4,)
     for version in versions:
         name, other = f"a{version}", f"ipv{10 - version}_address"
-        world.apply(networks=[network(name, **{other: "none"}, ipv6_dhcp_stateful=version == 6)], network_nics=[nic(name, 10, **{other: None})])
+        world.apply(
+            networks=[network(name, **{other: "none"}, ipv6_dhcp_stateful=version == 6)], network_nics=[nic(name, 10, **{other: None})]
+        )
         own = world.model.nics[f"{name}h10"]
         assert world.machines[own["instance"]].resolve(own["instance"], own["guest_config"]) == [own[f"ipv{version}_address"]]
 
@@ -127,8 +136,11 @@ def test_musl_resolves_names_without_ipv6(world, tmp_path):
     subprocess.run(["musl-gcc", "-static", "-o", tmp_path / "resolve", "-xc", "-"], input=GETADDRINFO, text=True, check=True)
     world.machines[OUTSIDE].call("serve_dns")
     for mapped, expected in ((False, []), (True, ["10.0.1.10"])):
-        world.apply(uplinks=[UPLINK], network_nics=[nic("a1", 10, ipv6_address=None)],
-                    networks=[network("a1", **uplinked(nat=True), ipv6_address="none", ipv6_dhcp_stateful=False, dns_ipv4_mapped=mapped)])
+        world.apply(
+            uplinks=[UPLINK],
+            network_nics=[nic("a1", 10, ipv6_address=None)],
+            networks=[network("a1", **uplinked(nat=True), ipv6_address="none", ipv6_dhcp_stateful=False, dns_ipv4_mapped=mapped)],
+        )
         assert world.machines["a1h10"].resolve("a1h10", world.model.nics["a1h10"]["guest_config"], str(tmp_path / "resolve")) == expected
 
 
@@ -139,8 +151,10 @@ def test_a_replaced_gateway_is_learned(world, database):
     database.nbctl("set", "Logical_Router", "overlay-a1-lr", "options:mac_binding_age_threshold=8")
     assert not start(world, [nic("a1", 10)])["changed"]
     assert all(world.answer("a1h10", "tcp", address, 80) for address in REMOTE.values())
-    world.machines[OUTSIDE].run("ip link set eth0 address 02:00:00:00:fe:02; for router in 198.18.1.100 fd42:18:1::100; do "
-                                "ip neighbor replace $router lladdr 02:00:00:00:a1:01 dev eth0; done")
+    world.machines[OUTSIDE].run(
+        "ip link set eth0 address 02:00:00:00:fe:02; for router in 198.18.1.100 fd42:18:1::100; do "
+        "ip neighbor replace $router lladdr 02:00:00:00:a1:01 dev eth0; done"
+    )
     deadline = time.monotonic() + PATIENCE
     while not all(world.answer("a1h10", "tcp", address, 80) for address in REMOTE.values()):
         assert time.monotonic() < deadline
@@ -150,8 +164,12 @@ def test_a_replaced_gateway_is_learned(world, database):
 def test_the_only_backend_stays_in_service_behind_an_acl_and_during_migration(world):
     pool = {"name": "web", "target_port": CHECKED_PORT, "instances": [{"name": "a1h11"}], **FAST_CHECKS}
     acl = {**GUARD, "ingress": [*GUARD["ingress"], {"action": "drop", "source": ["10.0.1.0/24"]}]}
-    start(world, [nic("a1", 11, "guard")], network_acls=[acl],
-          network_load_balancers=forward(pools=[pool], ports=[{"protocol": "tcp", "listen_port": "80", "target_pool": "web"}]))
+    start(
+        world,
+        [nic("a1", 11, "guard")],
+        network_acls=[acl],
+        network_load_balancers=forward(pools=[pool], ports=[{"protocol": "tcp", "listen_port": "80", "target_pool": "web"}]),
+    )
     assert world.southbound("Service_Monitor", "status") == [{"status": "online"}]
     assert any(ADDRESS in each for each in world.apply(network_nics=[nic("a1", 11, "guard", migrate_to="hv0")])["warnings"])
     moved = nic("a1", 11, "guard", requested_chassis="hv0")
@@ -168,7 +186,11 @@ def test_the_only_backend_stays_in_service_behind_an_acl_and_during_migration(wo
 
 @LONG
 def test_instances_reach_the_router_of_another_network_on_the_uplink(world):
-    world.apply(uplinks=[UPLINK], networks=[network(name, **uplinked(nat=True)) for name in ("a1", "a2")], network_nics=[nic("a1", 10), nic("a1", 11)])
+    world.apply(
+        uplinks=[UPLINK],
+        networks=[network(name, **uplinked(nat=True)) for name in ("a1", "a2")],
+        network_nics=[nic("a1", 10), nic("a1", 11)],
+    )
     for name in world.model.nics:
         for version in (4, 6):
             world.machines[name].run(f"ping -c 1 -w 20 {world.model.networks['a2'][f'uplink_ipv{version}_address']}")

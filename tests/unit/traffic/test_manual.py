@@ -31,12 +31,18 @@ def resources(example: dict, flavor: str, model: Model) -> dict[str, list[dict]]
     """Return the options of the networks module. A new network without instances gets two."""
     lists = {kind: resource_list(example[f"ovn_{kind}"], f"ovn_{kind}")[0] for kind in (*DOCUMENT, "instances") if f"ovn_{kind}" in example}
     # Renaming and deleting leave nothing new to connect to.
-    lists["networks"] = [{**each, "flavor": flavor, **({"chassis": [GATEWAY]} if each.get("network") else {})}
-                         for each in example.get("ovn_networks", ()) if not each.keys() & {"renamed_from", "state"}]
+    lists["networks"] = [
+        {**each, "flavor": flavor, **({"chassis": [GATEWAY]} if each.get("network") else {})}
+        for each in example.get("ovn_networks", ())
+        if not each.keys() & {"renamed_from", "state"}
+    ]
     lists["network_acls"] = [{**each, "flavor": flavor} for each in lists.get("network_acls", ())]
     instances = lists.pop("instances", None) or [
         {"name": f"{each['name']}{host[-1]}", "host": host, "nics": [{"network": each["name"], "netns": each["name"]}]}
-        for each in lists["networks"] if each["name"] not in model.networks for host in HOSTS]
+        for each in lists["networks"]
+        if each["name"] not in model.networks
+        for host in HOSTS
+    ]
     lists |= {kind: example[f"ovn_{kind}"] for kind in ("uplinks", "network_forwards", "network_load_balancers") if kind in lists}
     return {**lists, "network_nics": nic_ports(instance_nics(instances, [], HOSTS, None, {}), {}, HOSTS, HOSTS, False)}
 
@@ -68,12 +74,17 @@ def check_names(world: World, config: dict[str, list[dict]]) -> None:
 
 def check_expectations(world: World, expectations: list[dict]) -> None:
     addresses = {OUTSIDE: REMOTE[4], **{name: nic["ipv4_address"] for name, nic in world.model.nics.items()}}
-    expected = {Request(each["from"], "tcp", addresses.get(each["to"], each["to"]), each["port"]): each.get("reachable", True) for each in expectations}
+    expected = {
+        Request(each["from"], "tcp", addresses.get(each["to"], each["to"]), each["port"]): each.get("reachable", True)
+        for each in expectations
+    }
     assert all(each.port in PORTS for each in expected)
     assert {each: bool(answer) for each, answer in world.send(list(expected), set(filter(expected.get, expected))).items()} == expected
 
 
-@pytest.mark.parametrize(("pages", "flavor"), CASES[:rounds(1, len(CASES))], ids=lambda value: value if isinstance(value, str) else "+".join(value))
+@pytest.mark.parametrize(
+    ("pages", "flavor"), CASES[: rounds(1, len(CASES))], ids=lambda value: value if isinstance(value, str) else "+".join(value)
+)
 def test_examples_carry_traffic(world, pages, flavor):
     world.machines[OUTSIDE].call("serve_dns")
     for example in (examples("tutorial")[0]["all"]["vars"], *(each for page in pages for each in examples(page))):

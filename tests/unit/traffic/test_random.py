@@ -26,13 +26,20 @@ def broken_streams(world, site: RandomSite) -> list[str]:
     world.apply(**site.change())
     kept = {each for each, answer in before.items() if answer in model.answers(each)}
     moved = [each for each in before if each.protocol == "udp" and each not in kept]
-    due = {each for each in (*kept, *moved) if model.answers(each) and not model.is_unreliable(each) and (each in kept or not model.is_filtered(each))}
+    due = {
+        each
+        for each in (*kept, *moved)
+        if model.answers(each) and not model.is_unreliable(each) and (each in kept or not model.is_filtered(each))
+    }
     # A new backend is in service until its first health checks fail, and a stream that chose it stays with it.
     due = {each for each in due if not model.receivers(each) & model.stopped}
     after = world.send([*kept, *moved], due)
     world.tell_all("close")
-    return [f"stream {each[:4]}: before {before[each]}, after {answer}, model {sorted(model.answers(each))}"
-            for each, answer in after.items() if (answer not in model.answers(each) if answer else each in due)]
+    return [
+        f"stream {each[:4]}: before {before[each]}, after {answer}, model {sorted(model.answers(each))}"
+        for each, answer in after.items()
+        if (answer not in model.answers(each) if answer else each in due)
+    ]
 
 
 @pytest.mark.parametrize("seed", seeds(rounds(1, 4)))

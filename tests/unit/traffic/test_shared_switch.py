@@ -111,8 +111,12 @@ def test_failover_and_a_new_upstream_router(fabric, stack, short_path, schema_ro
 @pytest.mark.once
 def test_connections_survive_a_change_of_the_layout(world):
     addresses = ("198.18.7.1", "fd42:18:7::1")
-    world.apply(uplinks=[UPLINK], networks=[network(name, **uplinked(nat=True)) for name in ("a1", "a2")], network_nics=[nic("a1", 11), nic("a2", 10)],
-                network_forwards=[{"network": "a1", "listen_address": each, "target_instance": "a1h11"} for each in (*addresses, "10.0.1.200")])
+    world.apply(
+        uplinks=[UPLINK],
+        networks=[network(name, **uplinked(nat=True)) for name in ("a1", "a2")],
+        network_nics=[nic("a1", 11), nic("a2", 10)],
+        network_forwards=[{"network": "a1", "listen_address": each, "target_instance": "a1h11"} for each in (*addresses, "10.0.1.200")],
+    )
     requests = [Request(sender, "tcp", each, 80) for sender in (OUTSIDE, "a2h10") for each in addresses]
     requests += [Request("a1h11", "tcp", each, 80) for each in REMOTE.values()]
     streams = [each._replace(stream=str(each)) for each in requests]
@@ -128,10 +132,13 @@ def test_connections_survive_a_change_of_the_layout(world):
 def test_another_network_is_seen_with_its_nat_address(world):
     """Compare packets and reachability before and after the routers learn each other's MAC addresses."""
     addresses = [each for family in ADDRESSES.values() for each in family[:3]]
-    world.apply(uplinks=[{**UPLINK, "shared_switch": True}], networks=[network(name, **uplinked(nat=True), flavor="incus") for name in ("a1", "a2")],
-                network_acls=[{"name": "a2", "ingress": [{"action": "allow", "source": ["198.18.1.101", "fd42:18:1::101"]}]}],
-                network_nics=[nic("a1", 11, "a2"), nic("a2", 10)],
-                network_forwards=[{"network": "a1", "listen_address": each, "target_instance": "a1h11"} for each in addresses])
+    world.apply(
+        uplinks=[{**UPLINK, "shared_switch": True}],
+        networks=[network(name, **uplinked(nat=True), flavor="incus") for name in ("a1", "a2")],
+        network_acls=[{"name": "a2", "ingress": [{"action": "allow", "source": ["198.18.1.101", "fd42:18:1::101"]}]}],
+        network_nics=[nic("a1", 11, "a2"), nic("a2", 10)],
+        network_forwards=[{"network": "a1", "listen_address": each, "target_instance": "a1h11"} for each in addresses],
+    )
     requests = [Request("a2h10", "tcp", each, 80) for each in addresses]
     assert not world.disagreements(requests)
     assert all(world.send(requests).values())

@@ -22,7 +22,7 @@ from .test_cases import LONG
 from .world import PATIENCE, Machine
 
 LAYOUTS = [("lxd", False), ("incus", True), ("lxd", True), ("incus", False)]
-EACH_LAYOUT = pytest.mark.parametrize(("flavor", "shared"), LAYOUTS[:rounds(1, 4)])
+EACH_LAYOUT = pytest.mark.parametrize(("flavor", "shared"), LAYOUTS[: rounds(1, 4)])
 ROUTER = {4: "198.18.1.100", 6: "fd42:18:1::100"}
 LISTEN = {4: "198.18.7.1", 6: "fd42:18:7::1"}
 MOVING = {4: "10.0.1.251", 6: "fd42:10:1::251"}
@@ -31,12 +31,17 @@ SWITCH = "overlay-a1-ls-int"
 
 
 def site(flavor="lxd", shared=False, uplink=None, nat=True, **options):
-    return {"uplinks": [{**(uplink or UPLINK), "shared_switch": shared}], "networks": [network("a1", **uplinked(nat), flavor=flavor, **options)]}
+    return {
+        "uplinks": [{**(uplink or UPLINK), "shared_switch": shared}],
+        "networks": [network("a1", **uplinked(nat), flavor=flavor, **options)],
+    }
 
 
 def forwards(targets):
-    return [{"network": "a1", "listen_address": LISTEN[version], "ports": [{"protocol": "tcp", "listen_port": "80", "target_address": target}]}
-            for version, target in targets.items()]
+    return [
+        {"network": "a1", "listen_address": LISTEN[version], "ports": [{"protocol": "tcp", "listen_port": "80", "target_address": target}]}
+        for version, target in targets.items()
+    ]
 
 
 def eventually(condition):
@@ -56,6 +61,7 @@ def hold(machine, addresses):
 
 def move(world, old, new):
     """Move the addresses as keepalived does. Setting the MAC address makes Linux send gratuitous ARP and neighbor advertisements."""
+
     def is_followed():
         world.machines[new].run(f"ip link set eth0 address {mac}")
         return {row["mac"] for row in world.southbound("MAC_Binding", "ip", "mac") if row["ip"] in MOVING.values()} == {mac}
@@ -70,6 +76,7 @@ def move(world, old, new):
 
 def bounces(world, address):
     """Send a datagram to a closed port, and return whether the gateway had to forward it again. A later request flushes the path."""
+
     def forwarded():
         return world.machines[OUTSIDE].run("awk '/^Ip: [0-9]/ {print $7} /Ip6OutForw/ {print $2}' /proc/net/snmp /proc/net/snmp6")
 
@@ -81,12 +88,28 @@ def bounces(world, address):
 
 def write_format_4(database, has_arp_filter):
     """Give network a1 the rows of release 0.3.0."""
-    database.nbctl(*f"lr-policy-del overlay-a1-lr 1 -- lr-policy-del overlay-a1-lr 2 -- set Logical_Switch {SWITCH} external_ids:overlay_format=4 "
-                    f"-- remove Logical_Switch {SWITCH} other_config mcast_eth_src mcast_ip4_src mcast_ip6_src".split())
+    database.nbctl(
+        *f"lr-policy-del overlay-a1-lr 1 -- lr-policy-del overlay-a1-lr 2 -- set Logical_Switch {SWITCH} external_ids:overlay_format=4 "
+        f"-- remove Logical_Switch {SWITCH} other_config mcast_eth_src mcast_ip4_src mcast_ip6_src".split()
+    )
     if has_arp_filter:
         match = f'outport == "{SWITCH}-lsp-router" && arp.op == 1 && arp.tpa == $overlay_a1_routes_ip4 && arp.tpa != {{10.0.1.1}}'
-        database.nbctl("--id=@acl", "create", "ACL", "direction=to-lport", "priority=600", "action=drop", f"match={json.dumps(match)}",
-                       "external_ids={overlay_network=overlay-a1,overlay_owner=ansible}", "--", "add", "Logical_Switch", SWITCH, "acls", "@acl")
+        database.nbctl(
+            "--id=@acl",
+            "create",
+            "ACL",
+            "direction=to-lport",
+            "priority=600",
+            "action=drop",
+            f"match={json.dumps(match)}",
+            "external_ids={overlay_network=overlay-a1,overlay_owner=ansible}",
+            "--",
+            "add",
+            "Logical_Switch",
+            SWITCH,
+            "acls",
+            "@acl",
+        )
 
 
 @EACH_LAYOUT
@@ -97,7 +120,11 @@ def test_an_earlier_site_is_corrected_under_open_connections(world, database, fl
     write_format_4(database, flavor == "lxd" or shared)
     hold(world.machines["a1h10"], MOVING.values())
     world.settle()
-    streams = [Request(sender, "tcp", address, 80, address) for sender, targets in ((OUTSIDE, LISTEN), ("a1h11", REMOTE)) for address in targets.values()]
+    streams = [
+        Request(sender, "tcp", address, 80, address)
+        for sender, targets in ((OUTSIDE, LISTEN), ("a1h11", REMOTE))
+        for address in targets.values()
+    ]
     before = world.send(streams)
     if (flavor, shared) == ("lxd", False):
         assert all(bounces(world, address) for address in LISTEN.values())
@@ -146,13 +173,24 @@ def test_multicast_members_keep_their_groups(world, database):
         return sum(row["address"] in groups and bool(row["ports"]) for row in world.southbound("IGMP_Group", "address", "ports"))
 
     groups, names = ["239.255.255.250", "ff05::c"], ("a1", "a2", "a3")
-    world.apply(networks=[network("a1", flavor="incus", port_security=True), network("a3", flavor="incus"),
-                          network("a2", bridge_multicast_snooping=True, bridge_external_interfaces=[{"chassis": "hv0", "name": "eth2"}])],
-                network_acls=[{"name": "udp", "ingress": [{"action": "allow", "protocol": "udp"}]}],
-                network_nics=[nic("a1", 10), nic("a2", 10), *(nic(name, 11, "udp") for name in names)])
+    world.apply(
+        networks=[
+            network("a1", flavor="incus", port_security=True),
+            network("a3", flavor="incus"),
+            network("a2", bridge_multicast_snooping=True, bridge_external_interfaces=[{"chassis": "hv0", "name": "eth2"}]),
+        ],
+        network_acls=[{"name": "udp", "ingress": [{"action": "allow", "protocol": "udp"}]}],
+        network_nics=[nic("a1", 10), nic("a2", 10), *(nic(name, 11, "udp") for name in names)],
+    )
     for name in names:  # a3 has no querier and joins last, so its expiry shows that the others were refreshed
-        database.nbctl("--wait=hv", "set", "Logical_Switch", f"overlay-{name}-ls-int", "other_config:mcast_idle_timeout=15",
-                       *["other_config:mcast_querier=false"] * (name == "a3"))
+        database.nbctl(
+            "--wait=hv",
+            "set",
+            "Logical_Switch",
+            f"overlay-{name}-ls-int",
+            "other_config:mcast_idle_timeout=15",
+            *["other_config:mcast_querier=false"] * (name == "a3"),
+        )
         for group in groups:
             world.machines[f"{name}h11"].call("join", group, 1900)
     eventually(lambda: memberships() == 6)
@@ -166,7 +204,13 @@ def test_multicast_members_keep_their_groups(world, database):
 @LONG
 @pytest.mark.parametrize(("flavor", "shared"), LAYOUTS[:2])
 def test_gateways_of_hosting_providers(world, flavor, shared):
-    uplink = {**UPLINK, "ipv4_gateway": "198.18.9.254/32", "ipv4_subnet": "198.18.1.0/24", "ipv6_gateway": "fe80::1/64", "ipv6_subnet": "fd42:18:1::/64"}
+    uplink = {
+        **UPLINK,
+        "ipv4_gateway": "198.18.9.254/32",
+        "ipv4_subnet": "198.18.1.0/24",
+        "ipv6_gateway": "fe80::1/64",
+        "ipv6_subnet": "fd42:18:1::/64",
+    }
     own = {4: "10.0.1.11", 6: "fd42:10:1::11"}
     for nat, sources in ((True, ROUTER), (False, own)):
         world.apply(**site(flavor, shared, uplink, nat), network_nics=[nic("a1", 11)], network_forwards=forwards(own))
@@ -181,8 +225,16 @@ def test_gateways_of_hosting_providers(world, flavor, shared):
 
 @LONG
 def test_boot_options_and_advertisements(world):
-    world.apply(networks=[network("a1", ipv4_dhcp_options={"next_server": "10.0.1.5", "bootfile_name": "pxelinux.0"},
-                                  bridge_external_interfaces=[{"chassis": "hv0", "name": "eth2"}])], network_nics=[nic("a1", 10), nic("a1", 11, mtu=1400)])
+    world.apply(
+        networks=[
+            network(
+                "a1",
+                ipv4_dhcp_options={"next_server": "10.0.1.5", "bootfile_name": "pxelinux.0"},
+                bridge_external_interfaces=[{"chassis": "hv0", "name": "eth2"}],
+            )
+        ],
+        network_nics=[nic("a1", 10), nic("a1", 11, mtu=1400)],
+    )
     for name, own in world.model.nics.items():
         offer = bytes.fromhex(world.machines[name].call("discover", own["hwaddr"]))
         assert offer[20:24] == ip_address("10.0.1.5").packed and b"\x43\x0apxelinux.0" in offer
@@ -206,6 +258,8 @@ def test_the_route_of_an_uplink_host_is_traced(world, flavor, shared):
 
 @LONG
 def test_arp_proxy_warns_exactly_if_it_does_not_work(world):
-    result = world.apply(**site("incus", nat=False, ipv6_address="none", ipv6_dhcp_stateful=False), network_nics=[nic("a1", 10, ipv6_address=None)])
+    result = world.apply(
+        **site("incus", nat=False, ipv6_address="none", ipv6_dhcp_stateful=False), network_nics=[nic("a1", 10, ipv6_address=None)]
+    )
     works, request = "l2proxy" not in str(result.get("warnings")), Request(OUTSIDE, "tcp", "10.0.1.10", 80)
     assert bool(world.send([request], {request} if works else set())[request]) == works

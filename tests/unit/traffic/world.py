@@ -48,17 +48,28 @@ class Machine(Guest):
         return json.loads(self._agent.stdout.readline())
 
     def configure(self, addresses: list[str], routes: list[str], mtu: int = 1500) -> None:
-        script = "\n".join([f"link set eth0 mtu {mtu}", *(f"address replace {each} dev eth0{' nodad' * (':' in each)}" for each in addresses),
-                            *(f"route replace {each} dev eth0" for each in routes)])
+        script = "\n".join(
+            [
+                f"link set eth0 mtu {mtu}",
+                *(f"address replace {each} dev eth0{' nodad' * (':' in each)}" for each in addresses),
+                *(f"route replace {each} dev eth0" for each in routes),
+            ]
+        )
         if script != self._script:
             self._script = script
-            self.run(f"cd /proc/sys/net; echo 0 | tee ipv6/icmp/ratelimit ipv4/icmp_ratelimit ipv4/conf/*/send_redirects; echo '{script}' | ip -batch -")
+            self.run(
+                f"cd /proc/sys/net; echo 0 | tee ipv6/icmp/ratelimit ipv4/icmp_ratelimit ipv4/conf/*/send_redirects; echo '{script}' | ip -batch -"
+            )
 
     def resolve(self, name: str, settings: dict, client: str = "getent -s dns ahosts") -> list[str]:
         """Return the addresses from getaddrinfo(3). The result is empty if the resolver would have to wait for a timeout."""
-        self._resolver.write_text("".join(f"nameserver {each}\n" for each in settings["nameservers"])
-                                  + f"search {' '.join(settings['search'])}\noptions timeout:30\n")
-        output = self.run(f"unshare --mount sh -ec 'mount --bind {self._resolver} /etc/resolv.conf; timeout 10 {client} {name}'", check=False)
+        self._resolver.write_text(
+            "".join(f"nameserver {each}\n" for each in settings["nameservers"])
+            + f"search {' '.join(settings['search'])}\noptions timeout:30\n"
+        )
+        output = self.run(
+            f"unshare --mount sh -ec 'mount --bind {self._resolver} /etc/resolv.conf; timeout 10 {client} {name}'", check=False
+        )
         return list(dict.fromkeys(line.split()[0].removeprefix("::ffff:") for line in output.splitlines()))
 
 
@@ -84,13 +95,17 @@ class World:
             assert "warnings" not in flushed, flushed
         self._record(config, result)
         if config.get("uplinks"):
-            self.gateway.vsctl("set Open_vSwitch . external_ids:ovn-bridge-mappings=" + ",".join(f"{name}:br-ext" for name in self.model.uplinks))
+            self.gateway.vsctl(
+                "set Open_vSwitch . external_ids:ovn-bridge-mappings=" + ",".join(f"{name}:br-ext" for name in self.model.uplinks)
+            )
         if new := [nic for name, nic in self.model.nics.items() if name not in self.machines]:
             self.fabric.attach(new)
             self.machines |= {nic["instance"]: Machine(self.fabric, nic["instance"], nic["hwaddr"], self.stack) for nic in new}
         for name, nic in self.model.nics.items():
             settings = nic["guest_config"]
-            self.machines[name].configure(settings["addresses"], [f"{each['to']} via {each['via']} onlink" for each in settings["routes"]], nic["mtu"])
+            self.machines[name].configure(
+                settings["addresses"], [f"{each['to']} via {each['via']} onlink" for each in settings["routes"]], nic["mtu"]
+            )
         self._configure_outside()
         self.settle()
         return result
@@ -100,26 +115,41 @@ class World:
         model.uplinks |= {each["name"]: each for each in config.get("uplinks", ())}
         for facts in result.get("networks", ()):
             options = next(each for each in config["networks"] if each["name"] == facts["name"])
-            model.networks[facts["name"]] = {**{f"ipv{version}_nat": f"ipv{version}_address" not in options for version in (4, 6)}, **options, **facts}
+            model.networks[facts["name"]] = {
+                **{f"ipv{version}_nat": f"ipv{version}_address" not in options for version in (4, 6)},
+                **options,
+                **facts,
+            }
         model.nics |= {nic["instance"]: {**nic, **facts} for nic, facts in zip(config["network_nics"], result["network_nics"])}
-        model.listeners |= {each["listen_address"]: each if each.get("state") != "absent" else {"network": each["network"]}
-                            for kind in ("network_forwards", "network_load_balancers") for each in config.get(kind, ())}
+        model.listeners |= {
+            each["listen_address"]: each if each.get("state") != "absent" else {"network": each["network"]}
+            for kind in ("network_forwards", "network_load_balancers")
+            for each in config.get(kind, ())
+        }
         model.peers |= {frozenset((each["network"], each["target_network"])) for each in config.get("network_peers", ())}
 
     def _configure_outside(self) -> None:
-        servers = [server for each in (*self.model.uplinks.values(), *self.model.networks.values()) for server in each.get("dns_nameservers", ())]
+        servers = [
+            server for each in (*self.model.uplinks.values(), *self.model.networks.values()) for server in each.get("dns_nameservers", ())
+        ]
         addresses, routes = [*REMOTE.values(), *servers], []
         for uplink, version in ((each, version) for each in self.model.uplinks.values() for version in (4, 6)):
             ip = f"ipv{version}"
             if gateway := uplink.get(f"{ip}_gateway") or uplink.get(f"{ip}_address"):
                 addresses.append(gateway)
-                routers = [each for each in self.model.networks.values() if each["network"] == uplink["name"] and each[f"uplink_{ip}_address"]]
+                routers = [
+                    each for each in self.model.networks.values() if each["network"] == uplink["name"] and each[f"uplink_{ip}_address"]
+                ]
                 targets = [each[f"uplink_{ip}_address"] for each in routers] + uplink.get(f"{ip}_routes", [])
                 if uplink.get("ovn_ingress_mode") == "routed":
                     targets = [f"{ip_interface(each[f'{ip}_address']).network} via {each[f'uplink_{ip}_address']}" for each in routers]
                 # With or without NAT, the upstream router has routes to the internal listen addresses.
-                targets += [f"{address} via {each[f'uplink_{ip}_address']}" for each in routers for address in self.model.listeners
-                            if each[f"{ip}_address"] and ip_interface(address).ip in ip_interface(each[f"{ip}_address"]).network]
+                targets += [
+                    f"{address} via {each[f'uplink_{ip}_address']}"
+                    for each in routers
+                    for address in self.model.listeners
+                    if each[f"{ip}_address"] and ip_interface(address).ip in ip_interface(each[f"{ip}_address"]).network
+                ]
                 routes += [f"{each} src {REMOTE[version]}" for each in targets]
         self.machines[OUTSIDE].configure(addresses, routes)
 
@@ -129,8 +159,11 @@ class World:
             machine.call("serve", [port for port in PORTS if (name, port) not in self.model.stopped])
         wait_for_chassis(self.fabric.northbound)
         deadline = time.monotonic() + PATIENCE
-        while wrong := [row for row in self.southbound("Service_Monitor", "ip", "port", "protocol", "status")
-                        if row["status"] != ("offline" if (self.model.owner(row["ip"]), row["port"]) in self.model.stopped else "online")]:
+        while wrong := [
+            row
+            for row in self.southbound("Service_Monitor", "ip", "port", "protocol", "status")
+            if row["status"] != ("offline" if (self.model.owner(row["ip"]), row["port"]) in self.model.stopped else "online")
+        ]:
             assert time.monotonic() < deadline, wrong
             time.sleep(0.3)
         wait_for_chassis(self.fabric.northbound)
@@ -156,7 +189,7 @@ class World:
         with ThreadPoolExecutor(len(self.machines)) as pool:
             for seconds, size in ATTEMPTS:
                 for start in range(0, len(requests), size):
-                    batch = requests[start:start + size]
+                    batch = requests[start : start + size]
                     groups = [[each for each in batch if each.sender == name] for name in {each.sender for each in batch}]
                     list(pool.map(ask, groups, [seconds] * len(groups)))
                 requests = [each for each in requests if answers[each] is None and (expected is None or each in expected)]
@@ -171,9 +204,22 @@ class World:
         The model knows no ACLs, which tests/unit/acl covers. Where one applies, reachability decides whether an answer is due.
         """
         model = self.model
-        findings = dict(zip(requests, snapshot(self.fabric).evaluate([
-            {"from": [REMOTE[each.version] if each.sender == OUTSIDE else each.sender], "to": [each.address], "protocol": each.protocol, "port": each.port}
-            for each in requests])))
+        findings = dict(
+            zip(
+                requests,
+                snapshot(self.fabric).evaluate(
+                    [
+                        {
+                            "from": [REMOTE[each.version] if each.sender == OUTSIDE else each.sender],
+                            "to": [each.address],
+                            "protocol": each.protocol,
+                            "port": each.port,
+                        }
+                        for each in requests
+                    ]
+                ),
+            )
+        )
         promised = {each for each in requests if model.answers(each) and not model.is_filtered(each) and not model.is_unreliable(each)}
         due = promised | {each for each, finding in findings.items() if finding.is_met}
         found = []
@@ -181,5 +227,7 @@ class World:
             broken = findings[request].broken
             is_traced = all(request not in promised and (verdict.is_partial or verdict.caveat == UNDECIDED) for verdict in broken)
             if not (answer in model.answers(request) and is_traced if answer else request not in due):
-                found.append(f"{tuple(request)}: packets {answer}, model {sorted(model.answers(request))}, trace {broken[0].reason if broken else 'reached'}")
+                found.append(
+                    f"{tuple(request)}: packets {answer}, model {sorted(model.answers(request))}, trace {broken[0].reason if broken else 'reached'}"
+                )
         return found

@@ -16,9 +16,15 @@ NAMES = ["openvswitch-switch", "other", "ovn-common", "ovn-host"]
 def test_only_own_holds_are_released(tmp_path, monkeypatch):
     for name in ("etc/apt/apt.conf.d", "var/lib/apt/lists", "var/cache/apt", "updates", "info"):
         (tmp_path / name).mkdir(parents=True)
-    (tmp_path / "status").write_text("".join(
-        f"Package: {name}\nStatus: install ok installed\nVersion: 1\nArchitecture: all\nMaintainer: -\nDescription: -\n\n" for name in NAMES))
-    (tmp_path / "apt.conf").write_text(f'Dir "{tmp_path}"; Dir::State::status "{tmp_path}/status"; DPkg::Options {{"--admindir={tmp_path}";}};')
+    (tmp_path / "status").write_text(
+        "".join(
+            f"Package: {name}\nStatus: install ok installed\nVersion: 1\nArchitecture: all\nMaintainer: -\nDescription: -\n\n"
+            for name in NAMES
+        )
+    )
+    (tmp_path / "apt.conf").write_text(
+        f'Dir "{tmp_path}"; Dir::State::status "{tmp_path}/status"; DPkg::Options {{"--admindir={tmp_path}";}};'
+    )
     monkeypatch.setenv("APT_CONFIG", str(tmp_path / "apt.conf"))
     monkeypatch.setenv("DPKG_ADMINDIR", str(tmp_path))
     monkeypatch.setattr(holds, "RECORD", tmp_path / "record")

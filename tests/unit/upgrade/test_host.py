@@ -85,7 +85,9 @@ def test_daemon_needs_a_restart_only_if_its_program_differs(tmp_path: Path) -> N
 def test_replaced_library_needs_a_restart_except_in_a_rollback(tmp_path: Path) -> None:
     libc = next(word for word in Path("/proc/self/maps").read_text().split() if "/libc.so" in word)
     library = Path(shutil.copy(libc, tmp_path))
-    with subprocess.Popen(["/bin/cat"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0, env={"LD_PRELOAD": str(library)}) as process:
+    with subprocess.Popen(
+        ["/bin/cat"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0, env={"LD_PRELOAD": str(library)}
+    ) as process:
         process.stdin.write(b"started\n")
         process.stdout.readline()
         (tmp_path / "cat.pid").write_text(str(process.pid))
@@ -96,7 +98,9 @@ def test_replaced_library_needs_a_restart_except_in_a_rollback(tmp_path: Path) -
 
 @pytest.mark.parametrize("error", [KeyboardInterrupt(), OvnError("dpkg failed")], ids=["killed", "failed"])
 @pytest.mark.parametrize("own", [set(), {"ovn-host"}])
-def test_holds_survive_an_unfinished_installation(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, error: BaseException, own: set[str]) -> None:
+def test_holds_survive_an_unfinished_installation(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, error: BaseException, own: set[str]
+) -> None:
     monkeypatch.setattr(steps.holds, "recorded", lambda: own)
     holds, errors = {"ovn-host", "other"}, [error]
 
@@ -110,7 +114,9 @@ def test_holds_survive_an_unfinished_installation(tmp_path: Path, monkeypatch: p
 
     monkeypatch.setattr(packages, "run", apt)
     monkeypatch.setattr(packages, "POLICY", tmp_path / "policy-rc.d")
-    given = params(steps.ARGUMENTS, {"step": "install", "progress_file": str(tmp_path / "file"), "packages": {"ovn-host": "2", "ovn-common": "2"}})
+    given = params(
+        steps.ARGUMENTS, {"step": "install", "progress_file": str(tmp_path / "file"), "packages": {"ovn-host": "2", "ovn-common": "2"}}
+    )
     with pytest.raises(type(error)):
         steps.run_upgrade_step(given, False)
     assert ("ovn-host" in holds) == isinstance(error, OvnError)
@@ -137,7 +143,9 @@ def test_rollback_versions_are_replaced_only_by_the_next_upgrade(tmp_path: Path)
 
     def run(step: str, name: str, check: bool = False, **options: Any) -> tuple[bool, str | None]:
         given = {"step": step, "name": name, "previous_packages": {"ovn-common": name}, "progress_file": file, **options}
-        return steps.run_upgrade_step(params(steps.ARGUMENTS, given), check)["changed"], Progress.load(file).previous_packages.get("ovn-common")
+        return steps.run_upgrade_step(params(steps.ARGUMENTS, given), check)["changed"], Progress.load(file).previous_packages.get(
+            "ovn-common"
+        )
 
     assert run("start", "1", check=True) == (True, None)
     assert run("start", "1") == (True, "1")
@@ -147,7 +155,9 @@ def test_rollback_versions_are_replaced_only_by_the_next_upgrade(tmp_path: Path)
 
 
 @pytest.mark.parametrize("failing", ["--download-only", "-oDPkg::Options::=--force-confold"])
-def test_failed_installation_continues_with_the_versions_that_are_offered_later(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, failing: str) -> None:
+def test_failed_installation_continues_with_the_versions_that_are_offered_later(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, failing: str
+) -> None:
     file, commands = str(tmp_path / "upgrade.json"), []
 
     def apt(*command: str, **_options: Any) -> str:
@@ -193,25 +203,36 @@ def test_paused_daemons_are_problems(tmp_path: Path, monkeypatch: pytest.MonkeyP
     assert len(info._paused({name: Daemon(name, tmp_path, 1) for name in ("ovn-northd", "ovn-controller")})) == paused
 
 
-@pytest.mark.parametrize(("release", "tunnel_id", "options", "expected"), [
-    ((25, 3), "b@198.18.0.2", [], '-- set Interface t options:local_ip="198.18.0.1"'),
-    ((24, 3), "b@198.18.0.2", [], ""),
-    ((26, 3), "b@198.18.0.2%198.18.0.1", ["local_ip"], ""),
-    ((24, 3), "b@198.18.0.2%198.18.0.1", ["local_ip"], "-- remove Interface t options local_ip"),
-    ((23, 3), "b@198.18.0.2%198.18.0.1", ["local_ip", "remote_name"], '-- set Port t external_ids:ovn-chassis-id="b@198.18.0.2"'),
-])
+@pytest.mark.parametrize(
+    ("release", "tunnel_id", "options", "expected"),
+    [
+        ((25, 3), "b@198.18.0.2", [], '-- set Interface t options:local_ip="198.18.0.1"'),
+        ((24, 3), "b@198.18.0.2", [], ""),
+        ((26, 3), "b@198.18.0.2%198.18.0.1", ["local_ip"], ""),
+        ((24, 3), "b@198.18.0.2%198.18.0.1", ["local_ip"], "-- remove Interface t options local_ip"),
+        ((23, 3), "b@198.18.0.2%198.18.0.1", ["local_ip", "remote_name"], '-- set Port t external_ids:ovn-chassis-id="b@198.18.0.2"'),
+    ],
+)
 def test_tunnel_gets_the_format_of_the_release(release: tuple[int, int], tunnel_id: str, options: list[str], expected: str) -> None:
     assert tunnels.tunnel_commands("t", tunnel_id, dict.fromkeys(options, ""), {"ovn-encap-ip": "198.18.0.1"}, release) == expected.split()
 
 
 @pytest.mark.skipif(not shutil.which("dpkg-query"), reason="dpkg-query reads the package status")
-@pytest.mark.parametrize("damaged, arguments", [
-    ("", ["ovn-host=2"]), ("ovn-host", ["--reinstall", "ovn-host=2"]), ("libxdp1", ["--reinstall", "libxdp1", "ovn-host=2"]),
-])
+@pytest.mark.parametrize(
+    "damaged, arguments",
+    [
+        ("", ["ovn-host=2"]),
+        ("ovn-host", ["--reinstall", "ovn-host=2"]),
+        ("libxdp1", ["--reinstall", "libxdp1", "ovn-host=2"]),
+    ],
+)
 def test_packages_that_a_killed_dpkg_damaged_are_reinstalled(tmp_path, monkeypatch, damaged, arguments):
-    (tmp_path / "status").write_text("".join(
-        f"Package: {name}\nStatus: install {'reinstreq unpacked' if name == damaged else 'ok installed'}\nVersion: 2\nArchitecture: all\n\n"
-        for name in ("libxdp1", "ovn-host")))
+    (tmp_path / "status").write_text(
+        "".join(
+            f"Package: {name}\nStatus: install {'reinstreq unpacked' if name == damaged else 'ok installed'}\nVersion: 2\nArchitecture: all\n\n"
+            for name in ("libxdp1", "ovn-host")
+        )
+    )
     commands, real = [], packages.run
 
     def run(program, *given, **_options):
@@ -220,4 +241,4 @@ def test_packages_that_a_killed_dpkg_damaged_are_reinstalled(tmp_path, monkeypat
     monkeypatch.setattr(packages, "run", run)
     monkeypatch.setattr(packages, "POLICY", tmp_path / "policy-rc.d")
     packages.install({"ovn-host": "2"}, 1)
-    assert commands[-1][commands[-1].index(packages.INSTALL[-1]) + 1:] == arguments
+    assert commands[-1][commands[-1].index(packages.INSTALL[-1]) + 1 :] == arguments

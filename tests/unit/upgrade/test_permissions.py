@@ -18,7 +18,9 @@ from ..features.interconnect.conftest import eventually
 @pytest.mark.each_release
 def test_northd_assigns_a_renewed_permission(northbound, schema_root, short_path, request):
     def is_assigned():
-        return any("Service_Monitor" in dict(role["permissions"][1]) for role in transact(place, op.select("RBAC_Role", [], ["permissions"])))
+        return any(
+            "Service_Monitor" in dict(role["permissions"][1]) for role in transact(place, op.select("RBAC_Role", [], ["permissions"]))
+        )
 
     northd = Northd(northbound, short_path, schema_root)
     request.addfinalizer(northd.stop)

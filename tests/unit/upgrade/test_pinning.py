@@ -30,22 +30,38 @@ def commit(server: Server, *operations: dict[str, Any]) -> list[Any]:
 @pytest.fixture
 def cloud(short_path: Path, schema_root: Path) -> Iterator[Cloud]:
     created = Cloud(short_path, schema_root, hosts=2, instances=1, networks=1)
-    commit(created.northd.southbound, *({"op": "insert", "table": "Chassis_Private", "row": {"name": name, "nb_cfg": count}}
-                                        for name, count in (("h0", 0), ("h1", 99), ("unlisted", 0))))
+    commit(
+        created.northd.southbound,
+        *(
+            {"op": "insert", "table": "Chassis_Private", "row": {"name": name, "nb_cfg": count}}
+            for name, count in (("h0", 0), ("h1", 99), ("unlisted", 0))
+        ),
+    )
     yield created
     created.stop()
 
 
 def pin(cloud: Cloud, *chassis: str) -> None:
-    assert commit(cloud.northbound, {"op": "wait", "table": "NB_Global", "where": [], "columns": [], "until": "!=", "rows": []},
-                  op.mutate("NB_Global", [], [["external_ids", "insert", ["map", [[pinning.KEY, "\n".join(chassis)]]]]]))[1] == {"count": 1}
+    assert commit(
+        cloud.northbound,
+        {"op": "wait", "table": "NB_Global", "where": [], "columns": [], "until": "!=", "rows": []},
+        op.mutate("NB_Global", [], [["external_ids", "insert", ["map", [[pinning.KEY, "\n".join(chassis)]]]]]),
+    )[1] == {"count": 1}
 
 
 def apply(cloud: Cloud, check_mode: bool = False, **options: Any) -> dict[str, Any]:
-    return run_networks({
-        **{name: option.get("default") for name, option in ARGUMENTS.items()}, "network_acls": [ACL], "wait": "none", "wait_timeout": 0.1,
-        "nb_connection": [cloud.northbound.endpoint], "sb_connection": [cloud.northd.southbound.endpoint], **options,
-    }, check_mode)
+    return run_networks(
+        {
+            **{name: option.get("default") for name, option in ARGUMENTS.items()},
+            "network_acls": [ACL],
+            "wait": "none",
+            "wait_timeout": 0.1,
+            "nb_connection": [cloud.northbound.endpoint],
+            "sb_connection": [cloud.northd.southbound.endpoint],
+            **options,
+        },
+        check_mode,
+    )
 
 
 def test_change_is_rejected_but_a_teardown_is_not(cloud: Cloud) -> None:

@@ -46,10 +46,19 @@ def perform(states: States, plan: dict[str, Any], step: str, host: str) -> None:
         state["running"][name] = state["target_ovn" if name.startswith("ovn-") else "target_ovs"]
 
 
-@pytest.mark.parametrize(("old", "new", "rolling"), [
-    ("22.03.3", "24.03.2", True), ("24.03.2", "25.09.0", True), ("25.03.0", "26.03.1", True), ("24.09.0", "26.03.0", True),
-    ("25.03.0", "25.03.2", True), ("23.03.1", "25.03.0", False), ("25.03.0", "25.09.0", False), ("24.03.0", "26.09.0", False),
-])
+@pytest.mark.parametrize(
+    ("old", "new", "rolling"),
+    [
+        ("22.03.3", "24.03.2", True),
+        ("24.03.2", "25.09.0", True),
+        ("25.03.0", "26.03.1", True),
+        ("24.09.0", "26.03.0", True),
+        ("25.03.0", "25.03.2", True),
+        ("23.03.1", "25.03.0", False),
+        ("25.03.0", "25.09.0", False),
+        ("24.03.0", "26.09.0", False),
+    ],
+)
 def test_rolling_upgrade_paths(old: str, new: str, rolling: bool) -> None:
     assert supports_rolling(old, new) is rolling
 
@@ -62,13 +71,16 @@ def test_a_gateway_is_evacuated_if_its_cold_standby_is_in_service(evacuated: str
 
 
 @pytest.mark.parametrize("chassis", ["abcde", "de"])
-@pytest.mark.parametrize(("old", "new", "central", "order"), [
-    ("23.03.1", "25.03.0", "abc", "install databases schemas northd controllers settings hosts"),
-    ("23.03.1", "25.03.0", "a", "install schemas databases northd controllers settings hosts"),
-    ("25.03.0", "26.03.1", "abc", "install controllers databases schemas northd hosts"),
-    ("24.03.0", "25.03.0", "a", "install controllers schemas databases northd settings hosts"),
-    ("25.03.0", "23.03.1", "abc", "install northd controllers schemas databases settings hosts"),
-])
+@pytest.mark.parametrize(
+    ("old", "new", "central", "order"),
+    [
+        ("23.03.1", "25.03.0", "abc", "install databases schemas northd controllers settings hosts"),
+        ("23.03.1", "25.03.0", "a", "install schemas databases northd controllers settings hosts"),
+        ("25.03.0", "26.03.1", "abc", "install controllers databases schemas northd hosts"),
+        ("24.03.0", "25.03.0", "a", "install controllers schemas databases northd settings hosts"),
+        ("25.03.0", "23.03.1", "abc", "install northd controllers schemas databases settings hosts"),
+    ],
+)
 def test_interruption_after_any_step_leaves_exactly_the_remaining_steps(old: str, new: str, central: str, order: str, chassis: str) -> None:
     states = site(old, new, central, chassis)
     for state in states.values():
@@ -111,7 +123,12 @@ def test_resumed_run_backs_up_before_it_touches_the_databases() -> None:
         perform(states, plan, step, host)
         backups[step] = planner(states).plan("2")["backup"]
         assert not planner(states, stop_after="install").plan("2")["backup"]
-    assert [backups[step] for step in ("", "install", "schemas", "databases")] == ["before-upgrade-1", "before-conversion-2", "before-restart-2", ""]
+    assert [backups[step] for step in ("", "install", "schemas", "databases")] == [
+        "before-upgrade-1",
+        "before-conversion-2",
+        "before-restart-2",
+        "",
+    ]
 
 
 def test_chassis_with_another_point_release_is_named_as_frozen() -> None:
@@ -152,25 +169,44 @@ def test_stop_after_postpones_the_later_phases() -> None:
     assert (list(dict(steps_of(plan))), plan["finish"]) == (["install", "databases"], [])
 
 
-@pytest.mark.parametrize(("change", "options", "path", "value"), [
-    ({"problems": ["no leader"]}, {}, "b", "no leader"),
-    ({"target_ovn": "26.03.2"}, {}, "b", "26.03.2"),
-    ({"target_ovs": "4.0.0"}, {}, "b", "4.0.0"),
-    ({"running": {"ovn-controller": "26.03.5"}}, {}, "b", "26.03.5"),
-    ({"running": {"ovs-vswitchd": "4.0.0"}}, {}, "b", "4.0.0"),
-    ({"running": {"ovn-controller": "22.03.0"}}, {}, "ovn_upgrade_procedure", "22.03.0"),
-    ({"settings": {"ovn-encap-type": "geneve,stt"}}, {}, "b", "STT"),
-    ({"removals": ["libvirt-daemon"]}, {}, "b", "libvirt-daemon"),
-    ({"registered": ["other", "vtep"]}, {"ignore_chassis": ["vtep"]}, "ovn_upgrade_ignore_chassis", "other."),
-    ({"databases": {"OVN_Northbound": {"members": 3, "conversion_problems": ["ACL.tier"]}}}, {}, "OVN_Northbound", "ACL.tier"),
-    ({}, {"batch_size": 0}, "ovn_upgrade_batch_size", "0"),
-    ({}, {"ha_chassis_groups": ["net1", "net1-port"]}, "ovn_evacuate_ha_chassis_groups", "'net1-port'"),
-    ({}, {"router_ports": ["net1", "net1-port"]}, "ovn_evacuate_router_ports", "'net1'"),
-    *(({}, {"tasks": "os.yml", "tasks_content": content}, "ovn_upgrade_tasks", "os.yml")
-      for content in ("- name: [", "", "reboot:", "- reboot", "- hosts: all", "- import_playbook: other.yml")),
-    ({"disks": [{"path": "/usr", "size": 20 << 30, "free": 100 << 20}, {"path": "/var", "size": 20 << 30, "free": 1 << 30}]}, {}, "b", "/usr"),
-    ({"certificates": [{"kind": "certificate", "name": "chassis", "date": f"2026-01-0{days + 2}", "days": days} for days in (-1, 0)]}, {}, "b", "2026-01-01"),
-])
+@pytest.mark.parametrize(
+    ("change", "options", "path", "value"),
+    [
+        ({"problems": ["no leader"]}, {}, "b", "no leader"),
+        ({"target_ovn": "26.03.2"}, {}, "b", "26.03.2"),
+        ({"target_ovs": "4.0.0"}, {}, "b", "4.0.0"),
+        ({"running": {"ovn-controller": "26.03.5"}}, {}, "b", "26.03.5"),
+        ({"running": {"ovs-vswitchd": "4.0.0"}}, {}, "b", "4.0.0"),
+        ({"running": {"ovn-controller": "22.03.0"}}, {}, "ovn_upgrade_procedure", "22.03.0"),
+        ({"settings": {"ovn-encap-type": "geneve,stt"}}, {}, "b", "STT"),
+        ({"removals": ["libvirt-daemon"]}, {}, "b", "libvirt-daemon"),
+        ({"registered": ["other", "vtep"]}, {"ignore_chassis": ["vtep"]}, "ovn_upgrade_ignore_chassis", "other."),
+        ({"databases": {"OVN_Northbound": {"members": 3, "conversion_problems": ["ACL.tier"]}}}, {}, "OVN_Northbound", "ACL.tier"),
+        ({}, {"batch_size": 0}, "ovn_upgrade_batch_size", "0"),
+        ({}, {"ha_chassis_groups": ["net1", "net1-port"]}, "ovn_evacuate_ha_chassis_groups", "'net1-port'"),
+        ({}, {"router_ports": ["net1", "net1-port"]}, "ovn_evacuate_router_ports", "'net1'"),
+        *(
+            ({}, {"tasks": "os.yml", "tasks_content": content}, "ovn_upgrade_tasks", "os.yml")
+            for content in ("- name: [", "", "reboot:", "- reboot", "- hosts: all", "- import_playbook: other.yml")
+        ),
+        (
+            {"disks": [{"path": "/usr", "size": 20 << 30, "free": 100 << 20}, {"path": "/var", "size": 20 << 30, "free": 1 << 30}]},
+            {},
+            "b",
+            "/usr",
+        ),
+        (
+            {
+                "certificates": [
+                    {"kind": "certificate", "name": "chassis", "date": f"2026-01-0{days + 2}", "days": days} for days in (-1, 0)
+                ]
+            },
+            {},
+            "b",
+            "2026-01-01",
+        ),
+    ],
+)
 def test_unsafe_upgrade_is_rejected(change: dict[str, Any], options: dict[str, Any], path: str, value: str) -> None:
     states = site("25.03.0", "26.03.1")
     for key, new in change.items():
@@ -228,7 +264,12 @@ def test_resumed_run_first_checks_the_chassis_that_are_not_frozen() -> None:
     for step in steps_of(plan):
         perform(states, plan, *step)
         checked[step] = planner(states).plan("2")["verify_first"]
-    assert [checked[step] for step in (("schemas", "a"), ("northd", "a"), ("northd", "c"), ("controllers", "b"))] == [list("abcde"), None, [], ["a", "b"]]
+    assert [checked[step] for step in (("schemas", "a"), ("northd", "a"), ("northd", "c"), ("controllers", "b"))] == [
+        list("abcde"),
+        None,
+        [],
+        ["a", "b"],
+    ]
 
 
 def test_only_the_fail_safe_procedure_records_pinned_chassis() -> None:

@@ -30,9 +30,11 @@ def cloud(tmp_path_factory: pytest.TempPathFactory, schema_root: Path) -> Iterat
 def upgrade(cloud: Cloud, *options: str, **variables: Any) -> Run:
     states = site("25.03.0", "26.03.1", central="a", chassis="de")
     states["a"]["changes"] = {}
-    answers = {"overlay.ovn.upgrade_info": {host: {"state": state} for host, state in states.items()},
-               "overlay.ovn.chassis_membership_info": dict.fromkeys(states, membership(states)),
-               "overlay.ovn.upgrade_step": dict.fromkeys(states, {"maintenance": True})}
+    answers = {
+        "overlay.ovn.upgrade_info": {host: {"state": state} for host, state in states.items()},
+        "overlay.ovn.chassis_membership_info": dict.fromkeys(states, membership(states)),
+        "overlay.ovn.upgrade_step": dict.fromkeys(states, {"maintenance": True}),
+    }
     return cloud.play("upgrade.yml", *options, "-e", json.dumps({"scale_answers": answers, **variables}))
 
 
@@ -50,12 +52,15 @@ def test_failed_health_check_stops_the_run_after_the_first_batch(cloud: Cloud, t
 def test_a_complete_upgrade_evacuates_one_gateway_at_a_time(cloud: Cloud) -> None:
     # With privilege escalation, the database modules are simulated too.
     run = upgrade(cloud, ansible_become=True, ansible_become_user="nobody")
-    steps = [(each["host"], each["args"].get("step") or each["args"].get("state", "present")) for each in run.modules
-             if each["module"].endswith(("upgrade_step", "chassis_membership"))]
+    steps = [
+        (each["host"], each["args"].get("step") or each["args"].get("state", "present"))
+        for each in run.modules
+        if each["module"].endswith(("upgrade_step", "chassis_membership"))
+    ]
     maintenance = ("begin_maintenance", "evacuated", "switch", "verify", "present", "end_maintenance")
     assert run.status == 0 and sorted(steps[-3:]) == [(host, "finish") for host in "ade"], run.text
     for host in "de":
-        assert steps[steps.index((host, maintenance[0])):][:len(maintenance)] == [(host, step) for step in maintenance]
+        assert steps[steps.index((host, maintenance[0])) :][: len(maintenance)] == [(host, step) for step in maintenance]
 
 
 def test_check_mode_rejects_a_playbook_as_task_file_and_an_unknown_group(cloud: Cloud) -> None:
@@ -67,8 +72,11 @@ def test_central_remove_stops_the_database_metrics(cloud: Cloud) -> None:
     play = yaml.safe_load((PLACE / "playbooks/central_remove.yml").read_text())[-2]
     variables = {"__central_removal": {"answering": ["a", "d", "e"]}, "ovn_metrics": True, "scale_optional_roles": {"d": ["metrics"]}}
     run = cloud.play([{**play, "hosts": "all", "tasks": play["tasks"][-1:], "vars": variables}])
-    timers = {each["host"]: [each["args"].get(name) for name in ("state", "central", "chassis")]
-              for each in run.modules if each["module"].endswith("metrics_timer")}
+    timers = {
+        each["host"]: [each["args"].get(name) for name in ("state", "central", "chassis")]
+        for each in run.modules
+        if each["module"].endswith("metrics_timer")
+    }
     assert (run.status, timers) == (0, {"a": ["absent", None, None], "d": [None, None, True]}), run.text
 
 

@@ -101,18 +101,25 @@ LOOKS = 10
 
 async def main(queue: asyncio.Queue, args: dict[str, Any]) -> None:
     """Put events into the queue until this is cancelled."""
-    ca_cert, certificate, key = (args.get(name) or os.environ.get(f"OVN_{name.upper()}") for name in ("ca_cert", "certificate", "private_key"))
+    ca_cert, certificate, key = (
+        args.get(name) or os.environ.get(f"OVN_{name.upper()}") for name in ("ca_cert", "certificate", "private_key")
+    )
     tls = Tls(ca_cert, certificate, key, verify_host=bool(args.get("verify_host", True)))
     southbound = _endpoints(args.get("sb_connection") or os.environ.get("OVN_SB_DB", ""), "sb_connection")
     watches: list[tuple[Callable, str, list[Endpoint]]] = [(Watch, SOUTHBOUND, southbound)]
     if period := int(args.get("heartbeat") or 0):
         if period < 0 or not args.get("nb_connection"):
-            raise ValueError(f"heartbeat: {period} must be a positive number of seconds, and needs nb_connection. Set both, or omit heartbeat.")
-        watches += [(partial(HeartbeatMonitor, period), SOUTHBOUND, southbound),
-                    (partial(HeartbeatSender, period), NORTHBOUND, _endpoints(args["nb_connection"], "nb_connection"))]
+            raise ValueError(
+                f"heartbeat: {period} must be a positive number of seconds, and needs nb_connection. Set both, or omit heartbeat."
+            )
+        watches += [
+            (partial(HeartbeatMonitor, period), SOUTHBOUND, southbound),
+            (partial(HeartbeatSender, period), NORTHBOUND, _endpoints(args["nb_connection"], "nb_connection")),
+        ]
     if args.get("nb_connection"):
         # Imported here because it needs more of ansible-core than the other event types do.
         from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.changed_rows import ChangedRows
+
         watches.append((ChangedRows, NORTHBOUND, _endpoints(args["nb_connection"], "nb_connection")))
     await asyncio.gather(*(follow(queue, kind, database, endpoints, tls) for kind, database, endpoints in watches))
 

@@ -39,11 +39,14 @@ def test_the_users_own_authorities_sign_on_another_host() -> None:
     for name in ("central", "chassis"):
         host("outside").check_output(
             f"mkdir -p {AUTHORITIES}/{name} && cd {AUTHORITIES}/{name} && "
-            f"openssl req -x509 -newkey rsa:2048 -nodes -days 3000 -subj /CN=own-{name} -keyout key.pem -out cert.pem")
+            f"openssl req -x509 -newkey rsa:2048 -nodes -days 3000 -subj /CN=own-{name} -keyout key.pem -out cert.pem"
+        )
     site.checks_and_runs("site.yml", *CENTRAL, *own)
     site.checks_and_runs("rotate.yml", "-e", "ovn_rotate=authorities", *own)
     assert not changed(site.succeeds("site.yml", *CENTRAL, *own))
     for name in CHASSIS:
         assert host(name).run(f"ls {AUTHORITIES}/central").rc != 0
         assert host(name).check_output(f"openssl x509 -noout -issuer -in {OWN}/cert.pem").endswith("own-central")
-        host("host5").check_output(f"ovsdb-client -p {OWN}/key.pem -c {OWN}/cert.pem -C {OWN}/authority.pem list-dbs ssl:{underlay(name)}:6641")
+        host("host5").check_output(
+            f"ovsdb-client -p {OWN}/key.pem -c {OWN}/cert.pem -C {OWN}/authority.pem list-dbs ssl:{underlay(name)}:6641"
+        )

@@ -33,13 +33,17 @@ def opens(source: str, folder: str, target: str = "host2") -> set[int]:
 
 def signed(name: str, authority: str, usages: str, last_day: str = "20990101") -> str:
     """Return the directory of a new certificate on host1, the CA host."""
-    settings = ("[ca]\ndefault_ca=own\n[own]\ndatabase=index\nnew_certs_dir=.\nrand_serial=yes\ndefault_md=sha256\npolicy=names\n"
-                f"x509_extensions=uses\n[names]\ncommonName=supplied\n[uses]\nextendedKeyUsage={usages}\n")
+    settings = (
+        "[ca]\ndefault_ca=own\n[own]\ndatabase=index\nnew_certs_dir=.\nrand_serial=yes\ndefault_md=sha256\npolicy=names\n"
+        f"x509_extensions=uses\n[names]\ncommonName=supplied\n[uses]\nextendedKeyUsage={usages}\n"
+    )
     signer = f"-cert {authority}/cert.pem -keyfile {authority}/key.pem" if authority else "-selfsign -keyfile key.pem"
     host("host1").check_output(
         f"mkdir -p /tmp/{name} && cd /tmp/{name} && : > index && echo %s > settings && openssl req -new -newkey ec -pkeyopt "
         f"ec_paramgen_curve:P-256 -nodes -subj /CN=host1 -keyout key.pem -out request && openssl ca -batch -config settings {signer} "
-        f"-startdate 20200101000000Z -enddate {last_day}000000Z -in request -out cert.pem", settings)
+        f"-startdate 20200101000000Z -enddate {last_day}000000Z -in request -out cert.pem",
+        settings,
+    )
     return f"/tmp/{name}"
 
 
@@ -79,11 +83,15 @@ def test_site_repairs_a_flushed_or_edited_firewall() -> None:
     assert opens("host5", stolen(), "host1") == opens("host5", stolen()) == {6642}
 
 
-@pytest.mark.parametrize("command", ["chassis-del host1", "set Chassis host1 other_config:mine=true", "chassis-add host9 geneve 198.18.0.99"])
+@pytest.mark.parametrize(
+    "command", ["chassis-del host1", "set Chassis host1 other_config:mine=true", "chassis-add host9 geneve 198.18.0.99"]
+)
 def test_a_chassis_cannot_change_another_chassis(command: str) -> None:
     files = stolen()
-    done = host("host5").run(f"ovn-sbctl --timeout=5 --no-leader-only -p {files}/key.pem -c {files}/cert.pem -C {files}/ca.pem "
-                             f"--db=ssl:198.18.0.12:6642 {command}")
+    done = host("host5").run(
+        f"ovn-sbctl --timeout=5 --no-leader-only -p {files}/key.pem -c {files}/cert.pem -C {files}/ca.pem "
+        f"--db=ssl:198.18.0.12:6642 {command}"
+    )
     assert done.rc != 0 and "RBAC rules" in done.stderr
 
 

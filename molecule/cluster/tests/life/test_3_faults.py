@@ -40,11 +40,20 @@ class Writer:
 
     def __init__(self) -> None:
         command = ["nsenter", f"--target={first_process('outside')}", "--net", sys.executable, SCENARIO / "tests" / "writer.py"]
-        self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
-                                        env={**os.environ, "PYTHONPATH": os.environ["ANSIBLE_COLLECTIONS_PATH"]})
+        self.process = subprocess.Popen(
+            command,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+            env={**os.environ, "PYTHONPATH": os.environ["ANSIBLE_COLLECTIONS_PATH"]},
+        )
         files = f"/proc/{first_process('host1')}/root/etc/ovn/pki/central/current"
-        self.connection = {"nb_connection": [f"ssl:{underlay(name)}:6641" for name in CHASSIS], "ca_cert": f"{files}/authority.pem",
-                           "certificate": f"{files}/cert.pem", "private_key": f"{files}/key.pem"}
+        self.connection = {
+            "nb_connection": [f"ssl:{underlay(name)}:6641" for name in CHASSIS],
+            "ca_cert": f"{files}/authority.pem",
+            "certificate": f"{files}/cert.pem",
+            "private_key": f"{files}/key.pem",
+        }
         self.tasks: list[tuple[str, dict]] = []
         self.switch = ""
         self.acknowledged: list[str] = []
@@ -53,7 +62,9 @@ class Writer:
         number = len(self.tasks)
         network = {"name": f"written{number}", "network": "none", "ipv4_address": f"10.20.{number}.1/24", "ipv6_address": "none"}
         self.switch = f"overlay-written{number}-ls-int"
-        self.tasks.append(("networks", {"networks": [network]}) if number % 2 else ("topology", {"topology": {"switches": [{"name": self.switch}]}}))
+        self.tasks.append(
+            ("networks", {"networks": [network]}) if number % 2 else ("topology", {"topology": {"switches": [{"name": self.switch}]}})
+        )
         self.send(*self.tasks[-1], timeout=timeout)
 
     def send(self, module: str, options: dict, **more) -> None:
@@ -67,7 +78,9 @@ class Writer:
 
     def is_on(self, name: str) -> bool:
         """Also on a server that is cut off, which answers no transaction."""
-        watch = "ovsdb-client --timeout=1 --no-leader-only --format=csv --no-headings monitor unix:/run/ovn/ovnnb_db.sock Logical_Switch name"
+        watch = (
+            "ovsdb-client --timeout=1 --no-leader-only --format=csv --no-headings monitor unix:/run/ovn/ovnnb_db.sock Logical_Switch name"
+        )
         there = Counter(line.rpartition(",")[2] for line in host(name).run(watch).stdout.splitlines() if ",initial," in line)
         return set(there.values()) == {1} and there.keys() >= set(self.acknowledged)
 
@@ -89,8 +102,10 @@ def small_disks() -> Iterator[None]:
     def move(command: str) -> None:
         """Restart the servers one at a time. guide_cluster.rst describes how Open vSwitch 3.5.0 fails on overlapping restarts."""
         for name in CHASSIS:
-            host(name).check_output(f"systemctl stop ovn-ovsdb-server-nb ovn-ovsdb-server-sb && cp /var/lib/ovn/*.db /tmp && {command} "
-                                    f"/var/lib/ovn && mv /tmp/*.db /var/lib/ovn && {RESTART}")
+            host(name).check_output(
+                f"systemctl stop ovn-ovsdb-server-nb ovn-ovsdb-server-sb && cp /var/lib/ovn/*.db /tmp && {command} "
+                f"/var/lib/ovn && mv /tmp/*.db /var/lib/ovn && {RESTART}"
+            )
             assert comes_true(THREE.is_whole, 60)
 
     move("mount -t tmpfs -o size=100m small")
@@ -137,15 +152,18 @@ def test_the_leader_is_killed_in_a_hundred_tasks(writer: Writer, record_property
         host(leader).check_output("systemctl reset-failed 'ovn-*'")
         victim = server(leader)
         writer.begin()
-        time.sleep(random.uniform(0, min(usual[number % 2::2])))
+        time.sleep(random.uniform(0, min(usual[number % 2 :: 2])))
         os.kill(victim, signal.SIGKILL)
         outcome = writer.end()
         assert not outcome["error"], outcome
         seconds.append(outcome["seconds"])
     terms.append(term(comes_true(lambda: THREE.leader("nb"))))
     tasks = sorted((round(took, 2), after - before) for took, before, after in zip(seconds, terms, terms[1:]))
-    record_property("100 leaders killed", f"{sum(each > 1 for each in seconds)} tasks waited for an election; median "
-                                          f"{statistics.median(seconds):.2f} s; the longest, as seconds and ballots: {tasks[-3:]}")
+    record_property(
+        "100 leaders killed",
+        f"{sum(each > 1 for each in seconds)} tasks waited for an election; median "
+        f"{statistics.median(seconds):.2f} s; the longest, as seconds and ballots: {tasks[-3:]}",
+    )
     assert not [(took, ballots) for took, ballots in tasks if took >= (max(ballots, 1) + 1) * ELECTION], tasks[-5:]
 
 
@@ -176,5 +194,8 @@ def test_a_random_walk_of_faults(_small_disks, writer: Writer, record_property) 
     finally:
         while faulty:
             corrupted += mend(faulty, min(faulty))
-    record_property(f"50 steps of faults, seed {seed}", f"{len(writer.acknowledged)} tasks acknowledged; {corrupted} files corrupt; "
-                                                        f"{sum(len(each) > 1 for each in steps)} steps with two hosts at fault")
+    record_property(
+        f"50 steps of faults, seed {seed}",
+        f"{len(writer.acknowledged)} tasks acknowledged; {corrupted} files corrupt; "
+        f"{sum(len(each) > 1 for each in steps)} steps with two hosts at fault",
+    )

@@ -39,7 +39,10 @@ def test_a_member_rejoins_after_losing_its_disk() -> None:
         for made, words in (
             (f"ovsdb-tool create-cluster {NORTHBOUND} {SCHEMA} ssl:198.18.0.13:6643", "there are 2 clusters"),
             (f"ovsdb-tool create {NORTHBOUND} {SCHEMA} && ovsdb-tool transact {NORTHBOUND} {row}", "host3 has a standalone database"),
-            (f"ovsdb-tool join-cluster {NORTHBOUND} OVN_Northbound ssl:198.18.0.99:6643 ssl:198.18.0.11:6643", "is known as ssl:198.18.0.99:6643"),
+            (
+                f"ovsdb-tool join-cluster {NORTHBOUND} OVN_Northbound ssl:198.18.0.99:6643 ssl:198.18.0.11:6643",
+                "is known as ssl:198.18.0.99:6643",
+            ),
             (f"echo nonsense > {NORTHBOUND}", "file on host3 is corrupt"),
         ):
             host("host3").check_output(made)
@@ -74,7 +77,7 @@ def test_members_restart_only_in_a_complete_cluster_and_leaders_last() -> None:
     with unnoticed("members restart one by one"):
         THREE.converges(*CENTRAL)
     order = sorted(CHASSIS, key=lambda name: host(name).file("/run/ovn/ovnnb_db.pid").mtime)
-    assert set(order[-len(leaders):]) == leaders
+    assert set(order[-len(leaders) :]) == leaders
 
 
 def test_the_cluster_is_restored_from_a_backup() -> None:
@@ -82,7 +85,9 @@ def test_the_cluster_is_restored_from_a_backup() -> None:
     with unnoticed("backup, compaction and restore"):
         THREE.checks_and_runs("backup.yml", "-e", "ovn_central_compact=true")
         assert comes_true(THREE.is_whole)
-        host("host2").check_output("ovn-nbctl --no-leader-only --wait=hv ls-add mistake -- clear Logical_Router overlay-net1-lr external_ids")
+        host("host2").check_output(
+            "ovn-nbctl --no-leader-only --wait=hv ls-add mistake -- clear Logical_Router overlay-net1-lr external_ids"
+        )
         THREE.refuses("Logical_Switch: 1 to delete (mistake)", *restore)
         assert changed(THREE.succeeds(*restore, "--check")) == set(CHASSIS) and dump() != before
         THREE.succeeds(*restore, *CONFIRM)

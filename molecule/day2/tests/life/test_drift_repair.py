@@ -26,12 +26,16 @@ LONG = pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="part of m
 
 
 # One kind per host, so that each must be detected by itself. Drift on the central host makes all hosts run their roles.
-@pytest.mark.parametrize("kinds", [
-    {"host1": "interface", "host2": "OVS key", "host3": "disabled unit"},
-    {"host1": "uplink", "host2": "certificate", "host3": "package"},
-    pytest.param({"host1": "file"}, marks=LONG),
-    pytest.param({"host1": "stopped unit"}, marks=LONG),
-], ids=lambda kinds: ", ".join(kinds.values()))
+@pytest.mark.parametrize(
+    "kinds",
+    [
+        {"host1": "interface", "host2": "OVS key", "host3": "disabled unit"},
+        {"host1": "uplink", "host2": "certificate", "host3": "package"},
+        pytest.param({"host1": "file"}, marks=LONG),
+        pytest.param({"host1": "stopped unit"}, marks=LONG),
+    ],
+    ids=lambda kinds: ", ".join(kinds.values()),
+)
 def test_drift_is_repaired(kinds):
     for name, kind in kinds.items():
         host(name).check_output(DRIFT[kind][0])

@@ -47,11 +47,15 @@ class Site:
         for (number, (role, uplink)), version in product(NETWORKS.items(), (4, 6)):
             prefix = PREFIXES[uplink][version]
             self.flows[role, uplink, version, "out"] = Flow("host1", f"c{number}", [f"{prefix}1"], 7000)
-            self.flows[role, uplink, version, "in"] = Flow("outside", "", [f"{prefix}{each}" for each in LISTEN_ADDRESSES[number]], 7000 + number)
+            self.flows[role, uplink, version, "in"] = Flow(
+                "outside", "", [f"{prefix}{each}" for each in LISTEN_ADDRESSES[number]], 7000 + number
+            )
 
     def play(self, name, *options):
         sources = ["inventory", *(f"layouts/{each}.yml" for each in LAYOUTS[self.layout])]
-        run = run_playbook_command(["ansible-playbook", *(f"--inventory={MATRIX / each}" for each in sources), *options, f"{PROJECT}/playbooks/{name}.yml"])
+        run = run_playbook_command(
+            ["ansible-playbook", *(f"--inventory={MATRIX / each}" for each in sources), *options, f"{PROJECT}/playbooks/{name}.yml"]
+        )
         assert run.rc == 0, run.text[-6000:]
 
     def losses(self, since):
@@ -98,14 +102,18 @@ def add_ipv6_to_the_underlay():
     directory = "/etc/systemd/system/lab-underlay.service.d"
     for number in "12":
         command = f"ip address replace fd42:18::1{number}/64 dev br-underlay nodad"
-        host(f"host{number}").check_output(f"mkdir -p {directory} && echo '[Service]\nExecStartPost={command}' > {directory}/ipv6.conf && "
-                                           f"systemctl daemon-reload && systemctl start openvswitch-switch lab-underlay && {command}")
+        host(f"host{number}").check_output(
+            f"mkdir -p {directory} && echo '[Service]\nExecStartPost={command}' > {directory}/ipv6.conf && "
+            f"systemctl daemon-reload && systemctl start openvswitch-switch lab-underlay && {command}"
+        )
 
 
 def start_servers():
     for number in (0, *NETWORKS):
         name, enter = ("host1", f"ip netns exec c{number}") if number else ("outside", "")
-        host(name).check_output(f"systemctl is-active echo{number} || systemd-run --unit=echo{number} {enter} python3 -uc %s {7000 + number}", ECHO)
+        host(name).check_output(
+            f"systemctl is-active echo{number} || systemd-run --unit=echo{number} {enter} python3 -uc %s {7000 + number}", ECHO
+        )
 
 
 @contextmanager
@@ -131,8 +139,11 @@ def databases_stopped(names):
 
 def use_southbound_on(*names):
     """Make one of these hosts the southbound leader, and connect the ovn-controller of host1 to one of them."""
+
     def leader(among=CHASSIS):
-        return next((name for name in among if "Role: leader" in host(name).run(f"{SOUTHBOUND} cluster/status OVN_Southbound").stdout), None)
+        return next(
+            (name for name in among if "Role: leader" in host(name).run(f"{SOUTHBOUND} cluster/status OVN_Southbound").stdout), None
+        )
 
     def elect():
         if (current := leader()) and current not in names:

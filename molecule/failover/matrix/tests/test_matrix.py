@@ -29,9 +29,14 @@ def fail_and_repair(site, event, failure, active, standby):
     site.await_health()
 
 
-@pytest.mark.parametrize("layout, active, standby", [
-    ("no_witness", DOWN, DOWN), ("witness", FAILOVER, NONE), ("three_gateways", FAILOVER, NONE),
-])
+@pytest.mark.parametrize(
+    "layout, active, standby",
+    [
+        ("no_witness", DOWN, DOWN),
+        ("witness", FAILOVER, NONE),
+        ("three_gateways", FAILOVER, NONE),
+    ],
+)
 def test_power_loss(site, active, standby):
     if site.layout in CLUSTERS:
         use_southbound_on("host1", "host3")

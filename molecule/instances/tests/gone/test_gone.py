@@ -18,7 +18,11 @@ def test_nothing_is_left_of_them() -> None:
     told = {"ovn_instances": gone, "ovn_only": [each["name"] for each in gone]}
     run = playbook("instances.yml", "--inventory", str(INVENTORY), "-e", json.dumps(told))
     assert run.rc == 0, run.text[-4000:]
-    assert {row["name"] for row in rows("ovn-nbctl", "logical_switch_port", "name", where="type='\"\"'")} == {"overlay-net1-instance-p-eth0"}
-    left = ("ovs-vsctl list Interface | grep iface-id; ls /etc/systemd/system | grep overlay-ovn | grep -v underlay-firewall; "
-            "ip -oneline link | grep -E 'tap|vnet|-host|netns web'")
+    assert {row["name"] for row in rows("ovn-nbctl", "logical_switch_port", "name", where="type='\"\"'")} == {
+        "overlay-net1-instance-p-eth0"
+    }
+    left = (
+        "ovs-vsctl list Interface | grep iface-id; ls /etc/systemd/system | grep overlay-ovn | grep -v underlay-firewall; "
+        "ip -oneline link | grep -E 'tap|vnet|-host|netns web'"
+    )
     assert not host("host4").run(left).stdout

@@ -58,7 +58,11 @@ def test_podman() -> None:
 
 def test_lxc() -> None:
     put("/var/lib/lxc/c1/config", "\n".join(["lxc.rootfs.path = /srv/guest", "lxc.apparmor.profile = unconfined", *blocks(GUIDE, "text")]))
-    lives("10.10.1.13", f"systemd-run --scope --property=Delegate=yes lxc-start c1 && {NOTICE} && ip link set c1-host up", "lxc-stop --kill c1")
+    lives(
+        "10.10.1.13",
+        f"systemd-run --scope --property=Delegate=yes lxc-start c1 && {NOTICE} && ip link set c1-host up",
+        "lxc-stop --kill c1",
+    )
 
 
 def test_systemd_nspawn() -> None:
@@ -79,8 +83,15 @@ def test_libvirt_makes_the_tap_for_our_port() -> None:
     port = {"name": name, "switch": "overlay-net1-ls-int", "wait": "hv"}
     inventory = Path(__file__).parents[2] / "inventory"
     ask(inventory, "overlay.ovn.logical_switch_port", **port, addresses=[f"{mac} 10.10.1.15"], dhcpv4_options=dhcp["_uuid"])
-    put("/srv/vm2.xml", DOMAIN.format(name="vm2", interface=(
-        f"<interface type='bridge'><mac address='{mac}'/><source bridge='br-int'/><model type='virtio'/>"
-        f"<virtualport type='openvswitch'><parameters interfaceid='{name}'/></virtualport></interface>")))
+    put(
+        "/srv/vm2.xml",
+        DOMAIN.format(
+            name="vm2",
+            interface=(
+                f"<interface type='bridge'><mac address='{mac}'/><source bridge='br-int'/><model type='virtio'/>"
+                f"<virtualport type='openvswitch'><parameters interfaceid='{name}'/></virtualport></interface>"
+            ),
+        ),
+    )
     lives("10.10.1.15", "virsh create /srv/vm2.xml", "virsh destroy vm2", 300)
     ask(inventory, "overlay.ovn.logical_switch_port", **port, state="absent")

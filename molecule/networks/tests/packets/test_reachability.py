@@ -20,10 +20,12 @@ PORTS = (80, 8004)
 WHO = ("w1", "w2", "w3", "a1", "o1", "p1", "g1", "g2", "g3", "g4", "g5", "r1", "r2", "q1")
 PUBLISHED = [each["listen_address"] for each in DOCUMENT["network_forwards"] + DOCUMENT["network_load_balancers"]]
 # This change allows some connections and blocks others.
-CHANGE = {"network_acls": [
-    {"name": "nothing", "ingress": [{"action": "allow", "source": ["@internal"]}], "egress": [{"action": "allow"}]},
-    {"name": "published", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": ["8004"]}]},
-]}
+CHANGE = {
+    "network_acls": [
+        {"name": "nothing", "ingress": [{"action": "allow", "source": ["@internal"]}], "egress": [{"action": "allow"}]},
+        {"name": "published", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": ["8004"]}]},
+    ]
+}
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -47,8 +49,16 @@ def reached(pairs: list[Pair], result: dict) -> set[Pair]:
 
 
 def expected(pairs: list[Pair], open_ones: Collection[Pair]) -> list[dict]:
-    return [{"from": address(who, 6 if ":" in there else 4) if who == OUTSIDE else who, "to": there, "port": port, "direct": True,
-             "reachable": (who, there, port) in open_ones} for who, there, port in pairs]
+    return [
+        {
+            "from": address(who, 6 if ":" in there else 4) if who == OUTSIDE else who,
+            "to": there,
+            "port": port,
+            "direct": True,
+            "reachable": (who, there, port) in open_ones,
+        }
+        for who, there, port in pairs
+    ]
 
 
 def answered(pairs: Collection[Pair]) -> set[Pair]:

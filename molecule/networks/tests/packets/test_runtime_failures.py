@@ -12,20 +12,29 @@ import runpy
 from conftest import FOLDER
 from lab import ask, first_process, host, playbook
 
-SOURCE = f"{os.environ['ANSIBLE_COLLECTIONS_PATH'].split(':')[0]}/ansible_collections/overlay/ovn/extensions/eda/plugins/event_source/ovn.py"
+SOURCE = (
+    f"{os.environ['ANSIBLE_COLLECTIONS_PATH'].split(':')[0]}/ansible_collections/overlay/ovn/extensions/eda/plugins/event_source/ovn.py"
+)
 HEARTBEAT = 3
 
 
 def test_an_interface_that_is_down_is_explained() -> None:
     for state in ("present", "absent"):
-        ask(FOLDER / "inventory", "overlay.ovn.networks", network_acls=[{"name": "tried"}], state=state, backup=True, backup_dir="/tmp/kept")
+        ask(
+            FOLDER / "inventory", "overlay.ovn.networks", network_acls=[{"name": "tried"}], state=state, backup=True, backup_dir="/tmp/kept"
+        )
     link = host("host3").check_output("ovs-vsctl --bare --columns=name find Interface external_ids:iface-id=overlay-quiet-instance-q2-eth0")
     host("host3").check_output(f"ip link set {link} down")
     try:
         run = playbook("explain.yml", "--inventory", str(FOLDER / "inventory"), "-e", "ovn_from=q1 ovn_to=q2 ovn_backup_dir=/tmp/kept")
     finally:
         host("host3").check_output(f"ip link set {link} up")
-    for words in (f"Interface {link} on host3 is down.", "to host3 at 198.18.0.13: BFD up; packets:", "network quiet: dns_mode: none", "user: acl tried"):
+    for words in (
+        f"Interface {link} on host3 is down.",
+        "to host3 at 198.18.0.13: BFD up; packets:",
+        "network quiet: dns_mode: none",
+        "user: acl tried",
+    ):
         assert run.rc == 0 and words in run.text, run.text[-4000:]
 
 
@@ -39,8 +48,10 @@ async def heard(queue: asyncio.Queue, command: str) -> tuple[str, str]:
 def test_a_killed_chassis_is_reported_as_lost_and_then_as_back() -> None:
     databases = {f"{name}_connection": f"unix:/proc/{first_process('host1')}/root/run/ovn/ovn{name}_db.sock" for name in ("nb", "sb")}
     folder = "/run/systemd/system/ovn-controller.service.d"
-    kill = (f"mkdir {folder} && printf '[Service]\\nRestart=no\\n' > {folder}/dead.conf && systemctl daemon-reload && "
-            "systemctl kill --signal=KILL ovn-controller")
+    kill = (
+        f"mkdir {folder} && printf '[Service]\\nRestart=no\\n' > {folder}/dead.conf && systemctl daemon-reload && "
+        "systemctl kill --signal=KILL ovn-controller"
+    )
     start = f"rm -rf {folder} && systemctl daemon-reload && systemctl start ovn-controller"
 
     async def happened() -> list:

@@ -20,7 +20,9 @@ from upgrade_lab import C1, C3, OUTSIDE, PACKAGES, SCENARIO, Site, background, f
 
 def fingerprint() -> list[str]:
     """Return what an upgrade would change on each host."""
-    command = "cat /run/ovn/*.pid /run/openvswitch/*.pid /var/lib/overlay-ovn/upgrade.json; ls /var/backups/ovn; sha1sum /var/lib/dpkg/status"
+    command = (
+        "cat /run/ovn/*.pid /run/openvswitch/*.pid /var/lib/overlay-ovn/upgrade.json; ls /var/backups/ovn; sha1sum /var/lib/dpkg/status"
+    )
     return [host(name).check_output(command) for name in CHASSIS]
 
 
@@ -31,14 +33,17 @@ def backups(name: str, prefix: str) -> list[str]:
 
 def assert_changes_are_rejected(site: Site) -> None:
     """Check that site and instances write nothing that the pinned host3 would ignore."""
+
     def policies() -> set[str]:
         return {row["_uuid"] for table in ("ACL", "QoS") for row in rows("ovn-nbctl", table, "_uuid")}
 
     before = policies()
     nic = {"name": "eth0", "network": "net1", "netns": "c3"}
     acls = [{"name": "quarantine", "ingress": [{"action": "drop"}]}]
-    for name, change, variables in (("site.yml", {"security_acls": ["quarantine"]}, {"ovn_network_acls": acls}),
-                                    ("instances.yml", {"limits_ingress": "1Mbit"}, {"ovn_only": "c3"})):
+    for name, change, variables in (
+        ("site.yml", {"security_acls": ["quarantine"]}, {"ovn_network_acls": acls}),
+        ("instances.yml", {"limits_ingress": "1Mbit"}, {"ovn_only": "c3"}),
+    ):
         instances = [{"name": "c3", "host": "host3", "nics": [{**nic, **change}]}]
         run = site.play(name, "-e", json.dumps({"ovn_instances": instances, **variables}), status=2)
         assert re.search(r"fatal:.*host3.*overlay\.ovn\.upgrade", run.text)
@@ -49,14 +54,20 @@ def assert_changes_are_rejected(site: Site) -> None:
 @contextmanager
 def health_check_adapted(site: Site) -> Iterator[None]:
     """Check that a load balancer follows a change of release without the site playbook. OVN 26.03 probes from another address."""
+
     def play(name: str, **options: object) -> None:
-        site.play(name, "-e", json.dumps({"ovn_network_load_balancers": [{"network": "net1", "listen_address": "198.18.1.100", **options}]}))
+        site.play(
+            name, "-e", json.dumps({"ovn_network_load_balancers": [{"network": "net1", "listen_address": "198.18.1.100", **options}]})
+        )
 
     def is_online() -> bool:
         return [row["status"] for row in rows("ovn-sbctl", "Service_Monitor", "status")] == ["online"]
 
-    balancer = {"healthcheck": True, "backends": [{"name": "c3", "target_address": C3.address("inet")}],
-                "ports": [{"protocol": "tcp", "listen_port": "8099", "target_backend": ["c3"]}]}
+    balancer = {
+        "healthcheck": True,
+        "backends": [{"name": "c3", "target_address": C3.address("inet")}],
+        "ports": [{"protocol": "tcp", "listen_port": "8099", "target_backend": ["c3"]}],
+    }
     server = "import socket, time; server = socket.create_server((str(), 8099)); time.sleep(3600)"
     with background("host3", "backend", f"exec ip netns exec c3 python3 -c '{server}'"):
         play("site.yml", **balancer)
@@ -115,10 +126,14 @@ def test_library_update_restarts_nothing_until_the_playbook_runs(site: Site) -> 
 def test_killed_installation_and_rollback_before_the_conversion(site: Site) -> None:
     def kill_installation() -> int:
         """Kill dpkg, apt and the module on host3 while a package is being unpacked."""
-        return host("host3").run(
-            "timeout 600 tail -n 0 -f /var/log/dpkg.log | { grep -q -m 1 'half-installed ov' && dpkg=$(pidof -s dpkg) && "
-            "apt=$(pidof -s apt-get) && kill -KILL $(ps -o ppid= $apt) $apt $dpkg; kill $(pgrep -P $$ -x timeout); }"
-        ).rc
+        return (
+            host("host3")
+            .run(
+                "timeout 600 tail -n 0 -f /var/log/dpkg.log | { grep -q -m 1 'half-installed ov' && dpkg=$(pidof -s dpkg) && "
+                "apt=$(pidof -s apt-get) && kill -KILL $(ps -o ppid= $apt) $apt $dpkg; kill $(pgrep -P $$ -x timeout); }"
+            )
+            .rc
+        )
 
     host("host3").check_output("apt-mark hold ovn-common ovn-host openvswitch-switch")
     with nothing_lost(), site.pings("rollback before the conversion") as loss, ThreadPoolExecutor() as pool:
@@ -188,7 +203,9 @@ def test_plain_package_upgrade_loses_packets_and_the_playbook_completes_it(site:
     host("host3").check_output("apt-mark unhold $(apt-mark showhold)")
     with site.pings("plain apt upgrade, one host at a time") as loss:
         for name in CHASSIS:
-            host(name).check_output(f"DEBIAN_FRONTEND=noninteractive apt-get -qy -o DPkg::Options::=--force-confold install {' '.join(PACKAGES)}")
+            host(name).check_output(
+                f"DEBIAN_FRONTEND=noninteractive apt-get -qy -o DPkg::Options::=--force-confold install {' '.join(PACKAGES)}"
+            )
         comes_true(lambda: C1.pings(OUTSIDE) and C1.pings(C3.address("inet")), 60)
     assert loss.worst > 0
     site.upgrade()

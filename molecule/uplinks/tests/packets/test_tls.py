@@ -31,8 +31,9 @@ def test_clients_without_a_valid_certificate_are_rejected(port: int) -> None:
     tool = "ovn-nbctl" if port == 6641 else "ovn-sbctl"
     assert asked(f"{tool} show", port, scheme="tcp")[0] != 0
     made = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=host2 -days 1"
-    host("host2").check_output(f"mkdir -p /tmp/stranger && cp {CHASSIS}/ca.pem /tmp/stranger/ && {made} "
-                               "-keyout /tmp/stranger/key.pem -out /tmp/stranger/cert.pem")
+    host("host2").check_output(
+        f"mkdir -p /tmp/stranger && cp {CHASSIS}/ca.pem /tmp/stranger/ && {made} -keyout /tmp/stranger/key.pem -out /tmp/stranger/cert.pem"
+    )
     assert asked(f"{tool} show", port, "/tmp/stranger")[0] != 0
 
 

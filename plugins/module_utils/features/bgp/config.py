@@ -18,8 +18,12 @@ from .settings import Peer, Routes, Speaker
 FAMILIES = ("ipv4", "ipv6")
 REJECT_ALL = "reject-all"
 # FRR releases differ in which of these they print, so they are not compared with the running configuration.
-VIEW_DEFAULTS = ("no bgp ebgp-requires-policy", "no bgp network import-check", "bgp graceful-restart",
-                 "bgp graceful-restart preserve-fw-state")
+VIEW_DEFAULTS = (
+    "no bgp ebgp-requires-policy",
+    "no bgp network import-check",
+    "bgp graceful-restart",
+    "bgp graceful-restart preserve-fw-state",
+)
 REVERTED = ("bgp shutdown", "aggregate-address ")
 COMPARED = ("neighbor ", "bgp router-id ", *REVERTED)
 
@@ -152,8 +156,11 @@ def _session_removal(view: View) -> list[tuple[str, str]]:
 def _view_commands(name: str, view: View, settings: list[tuple[str, str]], announced: Mapping[str, str]) -> Iterator[str]:
     lines = [
         *settings,
-        *((_family(prefix), f"network {prefix} route-map {route_map}")
-          for prefix, route_map in sorted(view.prefixes.items()) if announced.get(prefix) != route_map),
+        *(
+            (_family(prefix), f"network {prefix} route-map {route_map}")
+            for prefix, route_map in sorted(view.prefixes.items())
+            if announced.get(prefix) != route_map
+        ),
         *((_family(prefix), f"no network {prefix}") for prefix in announced if prefix not in view.prefixes),
     ]
     yield f"router bgp {view.asn} view {name}"

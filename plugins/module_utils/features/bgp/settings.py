@@ -46,15 +46,19 @@ class Bridge:
 
     def routes(self, of_networks: Mapping[str, str]) -> dict[str, str]:
         """Return the next hop of each prefix of the bridge and of its networks."""
-        through_host = {prefix: hop for prefix in (*self.prefixes, *of_networks) for hop in self.next_hops if (":" in hop) == (":" in prefix)}
+        through_host = {
+            prefix: hop for prefix in (*self.prefixes, *of_networks) for hop in self.next_hops if (":" in hop) == (":" in prefix)
+        }
         return {**of_networks, **through_host}
 
     def warnings(self, of_networks: Mapping[str, str]) -> Iterator[str]:
         """Yield a warning for each IP version that has prefixes, but no next hop that the peers can reach."""
         for version in sorted({4, 6} - {ipaddress.ip_address(hop).version for hop in self.next_hops}):
             if lost := [each for each in (*self.prefixes, *(of_networks if self.managed else ())) if (":" in each) == (version == 6)]:
-                yield (f"BGP peers get no usable route to {first_few(lost)}, because uplink {self.uplink} has no IPv{version} next hop. "
-                       f"Set the uplink's bgp_ipv{version}_nexthop to an address of its host that the peers can reach.")
+                yield (
+                    f"BGP peers get no usable route to {first_few(lost)}, because uplink {self.uplink} has no IPv{version} next hop. "
+                    f"Set the uplink's bgp_ipv{version}_nexthop to an address of its host that the peers can reach."
+                )
 
 
 @dataclass(frozen=True)
@@ -93,9 +97,12 @@ class Parser:
             peer = self._peer(path, options)
             earlier = merged.get(peer.address, peer)
             if peer.address and earlier != peer:
-                self.faults.append(Fault(path, (
-                    f"the peer {peer.address} is listed twice with different settings. Use the same ASN, password and hold time."
-                )))
+                self.faults.append(
+                    Fault(
+                        path,
+                        (f"the peer {peer.address} is listed twice with different settings. Use the same ASN, password and hold time."),
+                    )
+                )
             merged[peer.address] = replace(peer, uplinks=sorted({*earlier.uplinks, *peer.uplinks}))
         self._raise()
         return Speaker(asn, router_id, sources, [merged[address] for address in sorted(merged)], bridges)
@@ -116,13 +123,19 @@ class Parser:
     def _peer(self, path: str, options: Mapping[str, Any]) -> Peer:
         holdtime, password = (None if options.get(name) == "" else options.get(name) for name in ("holdtime", "password"))
         if isinstance(password, str) and password.endswith(("\n", "\r")):
-            self.faults.append(Fault(f"{path}.password", (
-                "ends with a newline. Remove it: use printf instead of echo with ansible-vault, or apply the trim filter."
-            )))
+            self.faults.append(
+                Fault(
+                    f"{path}.password",
+                    ("ends with a newline. Remove it: use printf instead of echo with ansible-vault, or apply the trim filter."),
+                )
+            )
         elif password is not None and not (isinstance(password, str) and PASSWORD.fullmatch(password)):
-            self.faults.append(Fault(f"{path}.password", (
-                "must be a string of at most 80 printable ASCII characters without spaces. Put a numeric password in quotes."
-            )))
+            self.faults.append(
+                Fault(
+                    f"{path}.password",
+                    ("must be a string of at most 80 printable ASCII characters without spaces. Put a numeric password in quotes."),
+                )
+            )
         return Peer(
             address=self.address(f"{path}.address", options.get("address")),
             asn=self._number(f"{path}.asn", options.get("asn"), ASNS),
@@ -133,7 +146,9 @@ class Parser:
 
     def _bridge(self, path: str, options: Mapping[str, Any]) -> Bridge:
         prefixes = [self._prefix(f"{path}.prefixes", each) for each in options.get("prefixes") or ()]
-        return Bridge(options["uplink"], self._one_per_version(f"{path}.next_hops", options["next_hops"]), prefixes, bool(options.get("managed")))
+        return Bridge(
+            options["uplink"], self._one_per_version(f"{path}.next_hops", options["next_hops"]), prefixes, bool(options.get("managed"))
+        )
 
     def _one_per_version(self, path: str, values: Iterable[object]) -> list[str]:
         addresses = sorted(self.address(path, each) for each in values)

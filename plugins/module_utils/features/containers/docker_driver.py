@@ -65,8 +65,11 @@ class Driver:
     def answer(self, method: str, request: Message) -> Message | None:
         """Return the reply to a request, or None if the method is not implemented."""
         handlers: dict[str, Callable[[Message], Message]] = {
-            "CreateNetwork": _create_network, "DeleteNetwork": _delete_network,
-            "CreateEndpoint": self._create_endpoint, "Join": self._join, "DeleteEndpoint": self._delete_endpoint,
+            "CreateNetwork": _create_network,
+            "DeleteNetwork": _delete_network,
+            "CreateEndpoint": self._create_endpoint,
+            "Join": self._join,
+            "DeleteEndpoint": self._delete_endpoint,
             "Leave": self._leave,
             # Docker sends these when a container has joined a network, and when its default route moves to or from an endpoint.
             **dict.fromkeys(("EndpointOperInfo", "ProgramExternalConnectivity", "RevokeExternalConnectivity"), self._configure),
@@ -88,7 +91,11 @@ class Driver:
         project = next((each.compose_project for each in read_nics(DOCKER, network) if each.instance == instance), "") if instance else ""
         nic = find_nic(DOCKER, network, [instance], hwaddr, project) if instance or hwaddr else self._only_candidate(network)
         self.endpoints[request["EndpointID"]] = Endpoint(nic, bool(instance or hwaddr))
-        return {"Interface": {"Address": nic.address(4), "AddressIPv6": nic.address(6), "MacAddress": "" if hwaddr else nic.hwaddr}} if nic else {}
+        return (
+            {"Interface": {"Address": nic.address(4), "AddressIPv6": nic.address(6), "MacAddress": "" if hwaddr else nic.hwaddr}}
+            if nic
+            else {}
+        )
 
     def _containers(self) -> Iterator[Container]:
         return read_containers(self.root, {path.name: path.read_text(encoding="utf-8") for path in NETWORKS.glob("[!.]*")})
@@ -116,8 +123,10 @@ class Driver:
         if endpoint.nic not in (None, nic):
             raise DriverError(f"{nic} changed while the container was starting. Start the container again.")
         networks = container.networks if container else {}
-        nics = sorted((each for each in read_nics(DOCKER) if each.instance == nic.instance and each.network in (network, *networks)),
-                      key=lambda each: (each.isolated, each.order))
+        nics = sorted(
+            (each for each in read_nics(DOCKER) if each.instance == nic.instance and each.network in (network, *networks)),
+            key=lambda each: (each.isolated, each.order),
+        )
         if container and network in networks:  # a running container that is being connected keeps its DNS settings
             container.set_resolvers(nics)
         candidates = [each for each in nics if not is_outranked(each, networks)]
@@ -127,8 +136,10 @@ class Driver:
 
     def _join_pool(self, request: Message, nic: ContainerNic, publishes: bool) -> Message:
         if publishes and not nic.allow_published_ports:
-            raise DriverError(f"pool {nic.pool} does not allow -p, -P or 'ports', because such connections bypass its ACLs. Publish the port with "
-                              "ovn_network_forwards, or set allow_published_ports: true in ovn_container_pools.")
+            raise DriverError(
+                f"pool {nic.pool} does not allow -p, -P or 'ports', because such connections bypass its ACLs. Publish the port with "
+                "ovn_network_forwards, or set allow_published_ports: true in ovn_container_pools."
+            )
         create_interface(nic, _interface_name(request), own_namespace())
         # Docker publishes ports on the network that has the gateway. If there is none, its gateway service adds docker_gwbridge.
         return {**self._attach(request, nic, None, [] if publishes or nic.isolated else [4, 6]), "DisableGatewayService": not publishes}
@@ -153,7 +164,9 @@ class Driver:
             holder = next((each for each in self._containers() if each.running and nic.network in each.networks and each.wants(nic)), None)
             if not holder:
                 raise
-            raise NicInUse(f"{nic} is already in use by the container {holder.name}. Stop it, or declare a separate instance for this one.") from exc
+            raise NicInUse(
+                f"{nic} is already in use by the container {holder.name}. Stop it, or declare a separate instance for this one."
+            ) from exc
 
     def _attach(self, request: Message, nic: ContainerNic, container: Container | None, gateways: list[int]) -> Message:
         """Start waiting for the interface, and return the reply to Join with the gateways of these IP versions."""
@@ -161,19 +174,35 @@ class Driver:
         # Docker fails on a duplicate route, and accepts a gateway for an interface without an address only with a route to it.
         taken = {to for each in list(self.attachments.values()) if each.netns == netns and not each.left for to, _via in each.routes}
         routes = nic.specific_routes if addressed else [(f"{nic.gateway(4)}/32", None)] if gateways else []
-        attachment = Attachment(nic, _interface_name(request), netns, addressed, container, [each for each in routes if each[0] not in taken],
-                                has_gateway=4 in gateways and bool(nic.gateway(4)), copied_hwaddr=self.endpoints[request["EndpointID"]].copied_hwaddr)
+        attachment = Attachment(
+            nic,
+            _interface_name(request),
+            netns,
+            addressed,
+            container,
+            [each for each in routes if each[0] not in taken],
+            has_gateway=4 in gateways and bool(nic.gateway(4)),
+            copied_hwaddr=self.endpoints[request["EndpointID"]].copied_hwaddr,
+        )
         self.attachments[request["EndpointID"]] = attachment
-        threading.Thread(target=attachment.configure_when_moved, args=(os.path.exists(netns), lambda: self._others(attachment)), daemon=True).start()
+        threading.Thread(
+            target=attachment.configure_when_moved, args=(os.path.exists(netns), lambda: self._others(attachment)), daemon=True
+        ).start()
         return {
             "InterfaceName": {"SrcName": attachment.interface, "DstPrefix": "eth"},
-            "StaticRoutes": [{"Destination": to, "RouteType": NEXT_HOP if via else CONNECTED, "NextHop": via or ""} for to, via in attachment.routes],
+            "StaticRoutes": [
+                {"Destination": to, "RouteType": NEXT_HOP if via else CONNECTED, "NextHop": via or ""} for to, via in attachment.routes
+            ],
             **{key: nic.gateway(version) for version, key in ((4, "Gateway"), (6, "GatewayIPv6")) if version in gateways},
         }
 
     def _others(self, attachment: Attachment) -> list[Attachment]:
         """Return the other configured NICs of the same container."""
-        return [each for each in list(self.attachments.values()) if each.netns == attachment.netns and each.configured and each is not attachment]
+        return [
+            each
+            for each in list(self.attachments.values())
+            if each.netns == attachment.netns and each.configured and each is not attachment
+        ]
 
     def _configure(self, request: Message) -> Message:
         if attachment := self.attachments.get(request["EndpointID"]):

@@ -74,7 +74,9 @@ class Attachment:
             try:
                 self.configured = self.configured or self._configure_interface()
                 if self.configured:
-                    self.routed = Routing(self.nic, self.netns, self.has_gateway, self.container.networks if self.container else {}).update()
+                    self.routed = Routing(
+                        self.nic, self.netns, self.has_gateway, self.container.networks if self.container else {}
+                    ).update()
             except OvnError as exc:
                 log(f"Cannot configure {self.nic}: {exc}")
                 self.configured = self.routed = True

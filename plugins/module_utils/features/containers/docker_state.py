@@ -93,8 +93,14 @@ def read_containers(root: Path, network_names: Mapping[str, str]) -> Iterator[Co
         with suppress(FileNotFoundError, KeyError, ValueError):
             config = json.loads(path.read_bytes())
             networks = {network_names.get(key, key): each for key, each in (config["NetworkSettings"]["Networks"] or {}).items()}
-            yield Container(path.parent, config["Name"].lstrip("/"), config["Config"]["Hostname"], networks,
-                            compose_project(config), config["State"]["Running"])
+            yield Container(
+                path.parent,
+                config["Name"].lstrip("/"),
+                config["Config"]["Hostname"],
+                networks,
+                compose_project(config),
+                config["State"]["Running"],
+            )
 
 
 def container_name(root: Path, endpoint: str) -> str | None:

@@ -70,7 +70,9 @@ def create_interface(nic: ContainerNic, name: str, netns: str, wait: bool = True
             return
         except CommandError as exc:
             if not read_interface(nic):
-                raise DriverError(f"{nic} has no interface on this host ({exc.output or exc}). Run the overlay.ovn.site playbook to repair it.") from exc
+                raise DriverError(
+                    f"{nic} has no interface on this host ({exc.output or exc}). Run the overlay.ovn.site playbook to repair it."
+                ) from exc
             if "Invalid argument" not in exc.output:
                 raise DriverError(f"cannot create a macvlan interface for {nic}: {exc}") from exc
             if not wait or time.monotonic() > deadline:
@@ -83,17 +85,32 @@ def configure_interface(nic: ContainerNic, name: str, netns: str, metric: int) -
     if nic.address(6):
         run("nsenter", f"--net={netns}", "sysctl", "-w", f"net/ipv6/conf/{name}/accept_ra=0", f"net/ipv6/conf/{name}/disable_ipv6=0")
     routes = nic.specific_routes if nic.isolated else nic.routes
-    ip(netns, "-batch", "-", stdin="".join([
-        f"link set dev {name} up\n",
-        *(f"address replace {each} dev {name}{' nodad' if ':' in each else ''}\n" for each in nic.addresses),
-        *(f"route append {to}{f' via {via}' if via else ''} dev {name} metric {metric}\n" for to, via in routes),
-    ]))
+    ip(
+        netns,
+        "-batch",
+        "-",
+        stdin="".join(
+            [
+                f"link set dev {name} up\n",
+                *(f"address replace {each} dev {name}{' nodad' if ':' in each else ''}\n" for each in nic.addresses),
+                *(f"route append {to}{f' via {via}' if via else ''} dev {name} metric {metric}\n" for to, via in routes),
+            ]
+        ),
+    )
 
 
 def restore_hwaddr(nic: ContainerNic, name: str, netns: str) -> None:
     """Give an interface the MAC and link-local addresses that its logical port accepts, and announce them to the neighbors."""
     mac = nic.hwaddr.replace(":", "")
-    run("nsenter", f"--net={netns}", "sysctl", "--ignore", "-w", f"net/ipv4/conf/{name}/arp_notify=1", f"net/ipv6/conf/{name}/ndisc_notify=1")
+    run(
+        "nsenter",
+        f"--net={netns}",
+        "sysctl",
+        "--ignore",
+        "-w",
+        f"net/ipv4/conf/{name}/arp_notify=1",
+        f"net/ipv6/conf/{name}/ndisc_notify=1",
+    )
     ip(netns, "link", "set", "dev", name, "address", nic.hwaddr)
     if nic.address(6):
         ip(netns, "-6", "address", "flush", "dev", name, "scope", "link")

@@ -64,8 +64,11 @@ def setup(request: dict[str, Any], netns: str) -> dict[str, Any]:
         delete_interface(name, netns)
         raise
     subnets = [{"ipnet": nic.address(version), "gateway": nic.gateway(version) or None} for version in (4, 6) if nic.address(version)]
-    return {"dns_server_ips": servers, "dns_search_domains": [] if pool else nic.search,
-            "interfaces": {name: {"mac_address": nic.hwaddr, "subnets": subnets}}}
+    return {
+        "dns_server_ips": servers,
+        "dns_search_domains": [] if pool else nic.search,
+        "interfaces": {name: {"mac_address": nic.hwaddr, "subnets": subnets}},
+    }
 
 
 def _metric(nic: ContainerNic) -> int:
@@ -99,7 +102,9 @@ def _lend_from_pool(nics: list[ContainerNic], options: dict[str, Any], netns: st
     if requested := options.get("static_ips"):
         nic = next((each for each in nics if set(requested) <= set(each.plain_addresses)), None)
         if nic is None:
-            raise DriverError(f"pool {nics[0].pool} has no NIC with {' and '.join(requested)}. Use one of its fixed_addresses, or remove --ip and --ip6.")
+            raise DriverError(
+                f"pool {nics[0].pool} has no NIC with {' and '.join(requested)}. Use one of its fixed_addresses, or remove --ip and --ip6."
+            )
         create_interface(find_pool_nic(nics, nic.ipv4, hwaddr), options["interface_name"], netns)
         return nic
     # A broken NIC is tried last, and reports its error.

@@ -96,7 +96,10 @@ def record_files(link: str, nic: ContainerNic | None) -> dict[Path, str]:
     """
     fields = nic._asdict() if nic else {}
     options = {key: value for key, default in ContainerNic._field_defaults.items() if (value := fields.pop(key, default)) != default}
-    return {RECORDS / f"{link}.{suffix}": json.dumps(values, indent=2) if values else "" for suffix, values in (("options", options), ("json", fields))}
+    return {
+        RECORDS / f"{link}.{suffix}": json.dumps(values, indent=2) if values else ""
+        for suffix, values in (("options", options), ("json", fields))
+    }
 
 
 def boot_file(link: str) -> Path:
@@ -133,7 +136,10 @@ def find_nic(runtime: str, network: str, names: Sequence[str], hwaddr: str = "",
     if found:
         return found[0]
     wanted = f"the MAC address {hwaddr}" if hwaddr else f"the container {names[0]}"
-    labels = [nic.instance + (f" with {nic.hwaddr}" if hwaddr else nic.compose_project and f" for Compose project {nic.compose_project}") for nic in nics]
+    labels = [
+        nic.instance + (f" with {nic.hwaddr}" if hwaddr else nic.compose_project and f" for Compose project {nic.compose_project}")
+        for nic in nics
+    ]
     declared = first_few(labels) if nics else "none"
     raise DriverError(
         f"network {network} has no NIC for {wanted} on this host (declared: {declared}). Name the container after a declared instance, "
@@ -152,8 +158,10 @@ def find_pool_nic(nics: Sequence[ContainerNic], address: str, hwaddr: str = "") 
         # Docker does not reveal whether the user chose the address. On its own, it takes the one after the last dynamic address.
         if not nics or any(each.is_dynamic and IPv4Address(each.ipv4) + 1 == IPv4Address(address) for each in nics):
             raise DriverError(pool_is_full(nics))
-        raise DriverError(f"pool {nics[0].pool} does not have the address {address}. If --ip or ipv4_address selects it, add it to fixed_addresses. "
-                          "Otherwise, raise the pool's size. Then run the overlay.ovn.site playbook.")
+        raise DriverError(
+            f"pool {nics[0].pool} does not have the address {address}. If --ip or ipv4_address selects it, add it to fixed_addresses. "
+            "Otherwise, raise the pool's size. Then run the overlay.ovn.site playbook."
+        )
     if hwaddr and hwaddr.lower()[:8] not in {each.hwaddr[:8] for each in nics}:
         raise DriverError(f"a container in pool {nic.pool} cannot have the MAC address {hwaddr}. Remove --mac-address or mac_address.")
     return nic
@@ -163,5 +171,7 @@ def pool_is_full(nics: Sequence[ContainerNic]) -> str:
     """Return the error message for a container that gets none of these NICs."""
     if not nics:
         return "this pool has no addresses on this host. Run the overlay.ovn.site playbook."
-    return (f"pool {nics[0].pool} is full (size: {sum(nic.is_dynamic for nic in nics)}). Stop a container, or raise the size in "
-            "ovn_container_pools and run the overlay.ovn.site playbook.")
+    return (
+        f"pool {nics[0].pool} is full (size: {sum(nic.is_dynamic for nic in nics)}). Stop a container, or raise the size in "
+        "ovn_container_pools and run the overlay.ovn.site playbook."
+    )

@@ -17,7 +17,9 @@ from ...system.units import UNITS
 from ..timers.timer import HEADER, PROGRAMS
 
 SYSTEMD = Path("/run/systemd/system")
-UNIT = HEADER + """\
+UNIT = (
+    HEADER
+    + """\
 [Unit]
 Description=Create the missing OVN networks of {title}
 {order}={service}
@@ -29,7 +31,10 @@ ExecStart=/bin/sh {script}
 [Install]
 WantedBy={service}
 """
-SCRIPT = HEADER + """\
+)
+SCRIPT = (
+    HEADER
+    + """\
 existing=$({program} network ls --format '{{{{.Name}}}}') || exit
 status=0
 restore() {{
@@ -40,6 +45,7 @@ restore() {{
 {networks}
 exit $status
 """
+)
 
 
 @dataclass(frozen=True)
@@ -63,11 +69,15 @@ class Restorer:
         """Store the options of `networks`. The `kept` networks retain their stored options."""
         if not SYSTEMD.exists():
             return
-        lines = {line.split()[1]: line for line in read(self.script).splitlines() if line.startswith("restore ") and line.split()[1] in kept}
+        lines = {
+            line.split()[1]: line for line in read(self.script).splitlines() if line.startswith("restore ") and line.split()[1] in kept
+        }
         lines.update({name: shlex.join(["restore", name, *options]) for name, options in networks.items()})
         program = shlex.quote(find_program(self.runtime) or self.runtime)
         self.host.write(self.script, SCRIPT.format(program=program, networks="\n".join(sorted(lines.values()))))
-        changed = self.host.write(self.unit, UNIT.format(title=self.runtime.title(), order=self.order, service=self.service, script=self.script))
+        changed = self.host.write(
+            self.unit, UNIT.format(title=self.runtime.title(), order=self.order, service=self.service, script=self.script)
+        )
         if (changed or not self.host.systemd.state(self.unit.name).enabled) and self.host.announce(f"Enable {self.unit.name}."):
             self.host.systemd.enable(self.unit.name)
 

@@ -51,7 +51,7 @@ def resolvers(nics: Sequence[ContainerNic], room: int = MAX_RESOLVERS) -> list[s
     """
     ordered = sorted(nics, key=lambda nic: (nic.isolated, nic.order))
     routers = [nic.nameservers[0] for nic in ordered if nic.isolated and nic.nameservers and nic.nameservers[0] in map(nic.gateway, (4, 6))]
-    return list(dict.fromkeys([*routers[:room - 1], *(server for nic in ordered for server in nic.nameservers)]))
+    return list(dict.fromkeys([*routers[: room - 1], *(server for nic in ordered for server in nic.nameservers)]))
 
 
 def skip_unless_connected(server: str, netns: str) -> None:
@@ -98,8 +98,14 @@ class Routing:
             settled = settled or bool(current)
             first = default_nic((each for each in nics if not is_outranked(each, self.networks)), version) == nic
             direct = first and (current == name or self.has_gateway and current not in added)
-            exemption = [*(f"link set dev {each} group {RUNTIME_GROUP}" for each in sorted(added)),
-                         f"rule add priority {OWN_DEFAULT} table main suppress_ifgroup {RUNTIME_GROUP}"] if settled and first and not direct else []
+            exemption = (
+                [
+                    *(f"link set dev {each} group {RUNTIME_GROUP}" for each in sorted(added)),
+                    f"rule add priority {OWN_DEFAULT} table main suppress_ifgroup {RUNTIME_GROUP}",
+                ]
+                if settled and first and not direct
+                else []
+            )
             _apply(self.netns, version, [*exemption, *self._commands(name, version, first, direct)])
         return settled or nic.isolated
 
@@ -114,7 +120,11 @@ class Routing:
         if nic.isolated:  # its router still leads to peer networks
             yield f"rule add priority {LAST_RESORT + nic.order} table {table}"
         elif is_outranked(nic, self.networks):
-            yield from (f"rule add priority {PREFERRED + nic.order} to {each} table {table}" for each in nic.nameservers if (":" in each) == (version == 6))
+            yield from (
+                f"rule add priority {PREFERRED + nic.order} to {each} table {table}"
+                for each in nic.nameservers
+                if (":" in each) == (version == 6)
+            )
         else:
             yield f"rule {'add' if first and not direct else 'delete'} priority {PREFERRED + nic.order} from {UNBOUND[version]} table {table}"
 

@@ -27,7 +27,9 @@ from .restorer import Restorer
 Pool = dict[str, Any]
 LAYOUT_LABEL = "overlay.ovn.addresses"
 MAIN = "from {module} import {function}\n\n{function}()\n"
-SOCKET = HEADER + f"""\
+SOCKET = (
+    HEADER
+    + f"""\
 [Unit]
 Description=Socket of the OVN network driver for Docker
 Before=docker.service
@@ -41,8 +43,11 @@ RemoveOnStop=yes
 [Install]
 WantedBy=sockets.target
 """
+)
 # Under SELinux, only a service that starts through the interpreter may run ip.
-SERVICE = HEADER + """\
+SERVICE = (
+    HEADER
+    + """\
 [Unit]
 Description=OVN network driver for Docker
 Requires={socket}
@@ -52,6 +57,7 @@ Before=docker.service
 ExecStart="{python}" -I -S {program} {root}
 NoNewPrivileges=yes
 """
+)
 
 
 class Runtime(ABC):
@@ -78,7 +84,12 @@ class Runtime(ABC):
     @cached_property
     def networks(self) -> dict[str, str]:
         """The driver of each network, before any change."""
-        return {name: driver for driver, name in (line.split(" ", 1) for line in self.query("network", "ls", "--format", "{{.Driver}} {{.Name}}").splitlines())}
+        return {
+            name: driver
+            for driver, name in (
+                line.split(" ", 1) for line in self.query("network", "ls", "--format", "{{.Driver}} {{.Name}}").splitlines()
+            )
+        }
 
     def containers(self) -> list[dict[str, Any]]:
         """Return the details of all containers. A container may be deleted between the two commands."""
@@ -153,14 +164,29 @@ class Docker(Runtime):
     def _network_options(self, name: str, pool: Pool | None) -> list[str]:
         if not pool:
             return ["--ipam-driver", "null", "--opt", f"network={name}"]
-        return ["--subnet", pool["subnet"], "--ip-range", pool["ip_range"], "--gateway", pool["gateway"], "--label", f"{LAYOUT_LABEL}={_layout(pool)}",
-                "--opt", f"network={name}", "--opt", "pool=true"]
+        return [
+            "--subnet",
+            pool["subnet"],
+            "--ip-range",
+            pool["ip_range"],
+            "--gateway",
+            pool["gateway"],
+            "--label",
+            f"{LAYOUT_LABEL}={_layout(pool)}",
+            "--opt",
+            f"network={name}",
+            "--opt",
+            "pool=true",
+        ]
 
     @cached_property
     def _own_networks(self) -> list[list[str]]:
         """The ID, layout and name of each network of the driver."""
         columns = '{{.ID}} {{.Label "' + LAYOUT_LABEL + '"}} {{.Name}}'
-        return [line.split(" ", 2) for line in self.query("network", "ls", "--no-trunc", "--filter", f"driver={DRIVER}", "--format", columns).splitlines()]
+        return [
+            line.split(" ", 2)
+            for line in self.query("network", "ls", "--no-trunc", "--filter", f"driver={DRIVER}", "--format", columns).splitlines()
+        ]
 
     def is_outdated(self, name: str, pool: Pool | None) -> bool:
         return name in self.networks and any(each == name and layout != _layout(pool) for _identifier, layout, each in self._own_networks)
@@ -176,8 +202,11 @@ class Docker(Runtime):
 
     def install_driver(self) -> None:
         root = json.dumps(self.info["DockerRootDir"], ensure_ascii=False).replace("%", "%%").replace("$", "$$")
-        changed = [self._write_program(docker_driver.main), self.host.write(self.socket, SOCKET),
-                   self.host.write(self.service, SERVICE.format(socket=self.socket.name, python=interpreter(), program=self.program, root=root))]
+        changed = [
+            self._write_program(docker_driver.main),
+            self.host.write(self.socket, SOCKET),
+            self.host.write(self.service, SERVICE.format(socket=self.socket.name, python=interpreter(), program=self.program, root=root)),
+        ]
         if (any(changed) or not self.driver_is_ready()) and self.host.announce(f"Enable and start {self.socket.name}."):
             self.host.systemd.enable(self.socket.name)
             self.host.systemd.stop(self.service.name)
@@ -218,5 +247,7 @@ def _too_old(program: str, version: str, minimum: tuple[int, int]) -> str:
     match = re.search(r"(\d+)\.(\d+)\S*", version)
     if not match or (int(match[1]), int(match[2])) >= minimum:
         return ""
-    return (f"{program} {match[0]} is too old for the network driver, which requires {minimum[0]}.{minimum[1]}. "
-            "Upgrade it, or use a NIC of type veth with configure_netns.")
+    return (
+        f"{program} {match[0]} is too old for the network driver, which requires {minimum[0]}.{minimum[1]}. "
+        "Upgrade it, or use a NIC of type veth with configure_netns."
+    )

@@ -41,8 +41,12 @@ def driver_findings(runtime: Runtime, networks: Collection[str]) -> Iterator[Fin
         yield Finding("container-driver", f"the network driver for {runtime.name.title()} is missing or stopped", RUN_SITE, ERROR)
     for name in networks:
         if runtime.networks.get(name) != DRIVER:
-            yield Finding("container-driver", f"{runtime.name.title()} has no OVN network {name}",
-                          f"Run the overlay.ovn.site playbook. After a prune, 'systemctl restart {runtime.restorer.unit.name}' on the host suffices.", ERROR)
+            yield Finding(
+                "container-driver",
+                f"{runtime.name.title()} has no OVN network {name}",
+                f"Run the overlay.ovn.site playbook. After a prune, 'systemctl restart {runtime.restorer.unit.name}' on the host suffices.",
+                ERROR,
+            )
 
 
 @dataclass
@@ -71,7 +75,9 @@ class Inspected:
     def controls_routes(self) -> bool:
         """Whether the container may change its routes, as a VPN client does."""
         options = self.details["HostConfig"]
-        return bool(options.get("Privileged")) or any(each.upper().removeprefix("CAP_") in ("NET_ADMIN", "ALL") for each in options.get("CapAdd") or ())
+        return bool(options.get("Privileged")) or any(
+            each.upper().removeprefix("CAP_") in ("NET_ADMIN", "ALL") for each in options.get("CapAdd") or ()
+        )
 
     @cached_property
     def interfaces(self) -> dict[str, dict[str, Any]]:
@@ -87,8 +93,10 @@ class Inspected:
         if nic.pool:
             return nic.ipv4 in (endpoint.get("IPAddress"), (endpoint.get("IPAMConfig") or {}).get("IPv4Address"))
         names = [*self.names(nic.network), (endpoint.get("DriverOpts") or {}).get("instance", "")]
-        return (any(nic.matches(name, compose_project(self.details)) for name in names)
-                or nic.hwaddr in (endpoint.get("MacAddress"), self.details["Config"].get("MacAddress")))
+        return any(nic.matches(name, compose_project(self.details)) for name in names) or nic.hwaddr in (
+            endpoint.get("MacAddress"),
+            self.details["Config"].get("MacAddress"),
+        )
 
 
 class Inspection:
@@ -128,7 +136,10 @@ class Inspection:
         others = runtime_interfaces(container.interfaces)
         for version in (each for each in (4, 6) if nic.address(each) and nic.gateway(each) and not nic.isolated):
             if container.controls_routes:
-                if default_interface(container.netns, version) not in {"", *others} and outgoing_interface(container.netns, version) == interface["ifname"]:
+                if (
+                    default_interface(container.netns, version) not in {"", *others}
+                    and outgoing_interface(container.netns, version) == interface["ifname"]
+                ):
                     return "overriding"
                 continue
             sources = [nic.address(version).partition("/")[0], *([""] if default_nic(candidates, version) == nic else [])]
@@ -138,9 +149,18 @@ class Inspection:
 
     def private_names(self, nic: ContainerNic) -> list[str]:
         """Return the names of other containers that the NIC's container can look up in its other networks."""
-        return sorted({name for each, holder in self.holders if each == nic
-                       for network in holder.networks if self.runtime.networks.get(network) != DRIVER
-                       for other in self.containers if network in other.networks and nic.network not in other.networks for name in other.names(network)})
+        return sorted(
+            {
+                name
+                for each, holder in self.holders
+                if each == nic
+                for network in holder.networks
+                if self.runtime.networks.get(network) != DRIVER
+                for other in self.containers
+                if network in other.networks and nic.network not in other.networks
+                for name in other.names(network)
+            }
+        )
 
     def findings(self) -> Iterator[Finding]:
         """Yield the problems of all NICs."""
@@ -151,7 +171,12 @@ class Inspection:
         for (state, _subject), (nic, *others) in problems.items():
             description, remedy, severity = PROBLEMS[state]
             names = [each.name for each in self.containers if nic.pool and state != "broken" and each.running and each.wants(nic)]
-            yield Finding("container-nic", " ".join([str(nic), *([f"(like {len(others)} more)"] if others else []), description, *names]), remedy, severity)
+            yield Finding(
+                "container-nic",
+                " ".join([str(nic), *([f"(like {len(others)} more)"] if others else []), description, *names]),
+                remedy,
+                severity,
+            )
         if self.runtime.name == DOCKER:
             yield from self._address_findings()
             yield from self._resolver_findings()
@@ -160,22 +185,44 @@ class Inspection:
     def _address_findings(self) -> Iterator[Finding]:
         for nic, container in self.holders:
             if nic.address(4) and not container.networks.get(nic.network, {}).get("IPAddress"):
-                yield Finding("container-address", f"Docker does not know the address of {container.name} in network {nic.network}, "
-                              "so tools such as Traefik cannot find it", f"Use a pool, or set its MAC address in that network to {nic.hwaddr}.", WARNING)
+                yield Finding(
+                    "container-address",
+                    f"Docker does not know the address of {container.name} in network {nic.network}, "
+                    "so tools such as Traefik cannot find it",
+                    f"Use a pool, or set its MAC address in that network to {nic.hwaddr}.",
+                    WARNING,
+                )
 
     def _pool_findings(self) -> Iterator[Finding]:
         for nic, container in (each for each in self.holders if each[0].pool):
             if any((container.details["NetworkSettings"].get("Ports") or {}).values()) and not nic.allow_published_ports:
-                yield Finding("container-pool", f"the published ports of {container.name} bypass the ACLs of pool {nic.pool}, and it cannot restart",
-                              "Remove its ports, or set allow_published_ports: true on the pool.", WARNING)
+                yield Finding(
+                    "container-pool",
+                    f"the published ports of {container.name} bypass the ACLs of pool {nic.pool}, and it cannot restart",
+                    "Remove its ports, or set allow_published_ports: true on the pool.",
+                    WARNING,
+                )
             # Docker answers from the first network that knows a name.
             project = compose_project(container.details)
-            own = {name: each for each in self.containers if each is not container and compose_project(each.details) == project
-                   for network in each.networks.keys() & container.networks.keys() for name in each.names(network)}
-            for other in (each for each in self.containers if each.running and nic.network in each.networks and compose_project(each.details) != project):
+            own = {
+                name: each
+                for each in self.containers
+                if each is not container and compose_project(each.details) == project
+                for network in each.networks.keys() & container.networks.keys()
+                for name in each.names(network)
+            }
+            for other in (
+                each
+                for each in self.containers
+                if each.running and nic.network in each.networks and compose_project(each.details) != project
+            ):
                 for name in sorted(own.keys() & set(other.names(nic.network))):
-                    yield Finding("container-name", f"{container.name} can resolve {name} to {other.name} in pool {nic.pool} instead of {own[name].name}",
-                                  f"Rename one of the services, or take {other.name} out of the pool.", WARNING)
+                    yield Finding(
+                        "container-name",
+                        f"{container.name} can resolve {name} to {other.name} in pool {nic.pool} instead of {own[name].name}",
+                        f"Rename one of the services, or take {other.name} out of the pool.",
+                        WARNING,
+                    )
 
     def _resolver_findings(self) -> Iterator[Finding]:
         affected: dict[tuple[str, str], list[str]] = {}
@@ -183,8 +230,13 @@ class Inspection:
             if nic.nameservers and bypasses_ovn(read(Path(container.details["ResolvConfPath"])), self.runtime.info["ServerVersion"]):
                 affected.setdefault((nic.network, nic.nameservers[0]), []).append(container.name)
         for (network, server), names in affected.items():
-            yield Finding("container-resolver", f"Docker can send the DNS queries of {first_few(sorted(names))} from the host, where the OVN names of "
-                          f"network {network} do not resolve", f"Recreate the containers with --dns {server}, or with dns: {server} in Compose.", WARNING)
+            yield Finding(
+                "container-resolver",
+                f"Docker can send the DNS queries of {first_few(sorted(names))} from the host, where the OVN names of "
+                f"network {network} do not resolve",
+                f"Recreate the containers with --dns {server}, or with dns: {server} in Compose.",
+                WARNING,
+            )
 
 
 def bypasses_ovn(resolv_conf: str, version: str) -> bool:

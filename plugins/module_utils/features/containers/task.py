@@ -23,11 +23,16 @@ INFO_ARGUMENTS = {"timeout": {"type": "int", "default": 120}}
 ARGUMENTS = {
     **INFO_ARGUMENTS,
     **{f"{runtime}_networks": {"type": "list", "elements": "str", "default": []} for runtime in RUNTIMES},
-    "pools": {"type": "list", "elements": "dict", "default": [], "options": {
-        **{name: {"type": "str", "required": True} for name in ("name", "network", "subnet", "ip_range", "gateway")},
-        "runtime": {"type": "str", "choices": list(RUNTIMES), "required": True},
-        "addresses": {"type": "dict", "required": True},
-    }},
+    "pools": {
+        "type": "list",
+        "elements": "dict",
+        "default": [],
+        "options": {
+            **{name: {"type": "str", "required": True} for name in ("name", "network", "subnet", "ip_range", "gateway")},
+            "runtime": {"type": "str", "choices": list(RUNTIMES), "required": True},
+            "addresses": {"type": "dict", "required": True},
+        },
+    },
     "detached_nics": {"type": "list", "elements": "str", "default": []},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
 }
@@ -35,15 +40,19 @@ ARGUMENTS = {
 Networks = dict[str, Optional[Pool]]
 NETWORK_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
 # The values of --network that select a mode instead of a network.
-MODES = {DOCKER: {"bridge", "container", "default", "host", "none"},
-         PODMAN: {"bridge", "container", "default", "host", "none", "ns", "pasta", "private", "slirp4netns"}}
+MODES = {
+    DOCKER: {"bridge", "container", "default", "host", "none"},
+    PODMAN: {"bridge", "container", "default", "host", "none", "ns", "pasta", "private", "slirp4netns"},
+}
 
 
 def run_container_driver(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
     """Run the container_driver module and return its result."""
     host = Host(check_mode, params["timeout"])
     wanted = {runtime: _wanted_networks(runtime.name, params) for runtime in (Docker(host), Podman(host))}
-    faults = [Fault(f"{runtime.name}_networks", text) for runtime, (names, _kept) in wanted.items() if names for text in _errors(runtime, names)]
+    faults = [
+        Fault(f"{runtime.name}_networks", text) for runtime, (names, _kept) in wanted.items() if names for text in _errors(runtime, names)
+    ]
     if faults := faults or list(_lent_address_faults(params.get("pools", []) if params["state"] == "present" else [])):
         raise InvalidInput(faults)
     for runtime, (names, kept) in wanted.items():
@@ -67,11 +76,18 @@ def _lent_address_faults(pools: list[Pool]) -> Iterator[Fault]:
     """Yield the changes that would take an address from a running container."""
     nics = [nic for runtime in RUNTIMES for nic in read_nics(runtime)] if pools else []
     for pool in pools:
-        leaving = [nic for nic in nics if nic.pool == pool["name"]
-                   and (nic.runtime, nic.network, nic.ipv4) != (pool["runtime"], pool["network"], pool["addresses"].get(nic.instance))]
+        leaving = [
+            nic
+            for nic in nics
+            if nic.pool == pool["name"]
+            and (nic.runtime, nic.network, nic.ipv4) != (pool["runtime"], pool["network"], pool["addresses"].get(nic.instance))
+        ]
         if lent := [nic for nic, parent in read_parents(leaving) if parent.get("promiscuity")]:
-            yield Fault("pools", f"this change to pool {pool['name']} would disconnect the containers with {first_few(nic.ipv4 for nic in lent)}. "
-                                 f"Stop them first (see {lent[0].runtime} network inspect {lent[0].network}), or keep these addresses.")
+            yield Fault(
+                "pools",
+                f"this change to pool {pool['name']} would disconnect the containers with {first_few(nic.ipv4 for nic in lent)}. "
+                f"Stop them first (see {lent[0].runtime} network inspect {lent[0].network}), or keep these addresses.",
+            )
 
 
 def _errors(runtime: Runtime, names: Networks) -> Iterator[str]:
@@ -90,8 +106,10 @@ def _errors(runtime: Runtime, names: Networks) -> Iterator[str]:
         elif existing.get(name, DRIVER) != DRIVER:
             yield f"{title} already has a network {name} with the driver {existing[name]}. Delete that network, or {rename}."
         elif runtime.is_outdated(name, pool) and (members := runtime.members(name)):
-            yield (f"{title} cannot change the subnet or ipv4_range of network {name} while it has containers: {first_few(members)}. "
-                   "Delete them first, or add a second pool.")
+            yield (
+                f"{title} cannot change the subnet or ipv4_range of network {name} while it has containers: {first_few(members)}. "
+                "Delete them first, or add a second pool."
+            )
 
 
 def _apply(runtime: Runtime, names: Networks, kept: set[str]) -> None:
@@ -123,8 +141,19 @@ def run_container_info(params: dict[str, Any], _check_mode: bool) -> dict[str, A
             findings += inspection.findings()
             states = [(nic, state, inspection.private_names(nic)) for nic, state in inspection.states]
         except CommandError as exc:
-            findings.append(Finding("container-nic", f"cannot check the containers: {exc.reason}", f"Start {runtime.name.title()}.", UNKNOWN))
+            findings.append(
+                Finding("container-nic", f"cannot check the containers: {exc.reason}", f"Start {runtime.name.title()}.", UNKNOWN)
+            )
             states = [(nic, "unknown", []) for nic in read_nics(runtime.name)]
-        nics += [{"runtime": nic.runtime, "instance": nic.instance, "network": nic.network, "state": state, "private_names": names,
-                  **({"pool": nic.pool, "dynamic": nic.is_dynamic} if nic.pool else {})} for nic, state, names in states]
+        nics += [
+            {
+                "runtime": nic.runtime,
+                "instance": nic.instance,
+                "network": nic.network,
+                "state": state,
+                "private_names": names,
+                **({"pool": nic.pool, "dynamic": nic.is_dynamic} if nic.pool else {}),
+            }
+            for nic, state, names in states
+        ]
     return {"changed": False, "nics": nics, "findings": [each._asdict() for each in findings]}

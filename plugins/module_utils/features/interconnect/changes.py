@@ -51,10 +51,15 @@ class Change:
             raise InvalidInput(faults)
         key, want = SITE_MARK + self.site.name, Want()
         for peering in self.present:
-            want.rows.append(row(TRANSIT_SWITCH, (peering.switch,), {"external_ids": Merge({INTERCONNECT_MARK: peering.switch, key: peering.stored()})}))
+            want.rows.append(
+                row(TRANSIT_SWITCH, (peering.switch,), {"external_ids": Merge({INTERCONNECT_MARK: peering.switch, key: peering.stored()})})
+            )
         for peering in self.absent:
-            want.rows.append(row(TRANSIT_SWITCH, (peering.switch,), {"external_ids": Merge({key: None})}) if peering.other_side(self.switches)
-                             else row(TRANSIT_SWITCH, (peering.switch,), state="absent"))
+            want.rows.append(
+                row(TRANSIT_SWITCH, (peering.switch,), {"external_ids": Merge({key: None})})
+                if peering.other_side(self.switches)
+                else row(TRANSIT_SWITCH, (peering.switch,), state="absent")
+            )
         for name in (each.switch for each in (*self.present, *self.absent)):
             marks = {current[name]["_uuid"]: self.switches[name]} if name in current else {}
             want.guards.append(Guard(TRANSIT_SWITCH.name, (("name", "==", name),), frozenset(marks), marks or None))
@@ -95,18 +100,31 @@ class Change:
 
 
 def _group_members(session: Session) -> dict[str, dict[str, int]]:
-    members = {each["_uuid"]: (each["chassis_name"], each["priority"]) for each in select(session, "HA_Chassis", "chassis_name", "priority")}
-    return {group["name"]: dict(members[uuid] for uuid in group["ha_chassis"] if uuid in members)
-            for group in select(session, "HA_Chassis_Group", "name", "ha_chassis")}
+    members = {
+        each["_uuid"]: (each["chassis_name"], each["priority"]) for each in select(session, "HA_Chassis", "chassis_name", "priority")
+    }
+    return {
+        group["name"]: dict(members[uuid] for uuid in group["ha_chassis"] if uuid in members)
+        for group in select(session, "HA_Chassis_Group", "name", "ha_chassis")
+    }
 
 
 def membership(site: Site, joined: bool) -> Want:
     """Set or clear the site's name, its route exchange and its stored connection options."""
-    return Want([row(nb.NB_GLOBAL, (), {
-        "name": site.name if joined else "",
-        "options": Merge(dict.fromkeys(ROUTE_OPTIONS, "true" if joined else None)),
-        "external_ids": Merge({MEMBERSHIP_MARK: json.dumps(site.settings, sort_keys=True) if joined else None}),
-    })], closed=True)
+    return Want(
+        [
+            row(
+                nb.NB_GLOBAL,
+                (),
+                {
+                    "name": site.name if joined else "",
+                    "options": Merge(dict.fromkeys(ROUTE_OPTIONS, "true" if joined else None)),
+                    "external_ids": Merge({MEMBERSHIP_MARK: json.dumps(site.settings, sort_keys=True) if joined else None}),
+                },
+            )
+        ],
+        closed=True,
+    )
 
 
 def _deletion(table: Table, record: Record, parent: Ref | None = None) -> Row:
@@ -116,13 +134,19 @@ def _deletion(table: Table, record: Record, parent: Ref | None = None) -> Row:
 
 def zone_rows(site: Site, table: Table, *columns: str) -> list[Record]:
     """Return the site's rows in a table of the interconnection southbound database."""
-    return [each for zone in select(site.ic_sb, ZONE.name, name=site.name)
-            for each in select(site.ic_sb, table.name, *table.key, *columns, availability_zone=["uuid", zone["_uuid"]])]
+    return [
+        each
+        for zone in select(site.ic_sb, ZONE.name, name=site.name)
+        for each in select(site.ic_sb, table.name, *table.key, *columns, availability_zone=["uuid", zone["_uuid"]])
+    ]
 
 
 def stale_routes(site: Site, switches: Sequence[str]) -> Want:
     """Delete the site's routes on these switches. ovn-ic keeps advertising them after the site's last port has left a switch."""
-    return Want([_deletion(ROUTE, each) for each in zone_rows(site, ROUTE, "transit_switch") if each["transit_switch"] in switches], may_have_gone=True)
+    return Want(
+        [_deletion(ROUTE, each) for each in zone_rows(site, ROUTE, "transit_switch") if each["transit_switch"] in switches],
+        may_have_gone=True,
+    )
 
 
 def exported_rows(site: Site) -> Want:
@@ -133,7 +157,11 @@ def exported_rows(site: Site) -> Want:
 
 def imported_rows(session: Session) -> Want:
     """Delete the learned routes, remote ports and transit switches that ovn-ic created. A switch with other local ports is kept."""
-    learned = {each["_uuid"]: each for each in select(session, nb.STATIC_ROUTE.name, "ip_prefix", "external_ids") if "ic-learned-route" in each["external_ids"]}
+    learned = {
+        each["_uuid"]: each
+        for each in select(session, nb.STATIC_ROUTE.name, "ip_prefix", "external_ids")
+        if "ic-learned-route" in each["external_ids"]
+    }
     remote = {each["_uuid"]: each for each in select(session, nb.LOGICAL_SWITCH_PORT.name, "name", type="remote")}
     want = Want(closed=True, may_have_gone=True)
     for router in select(session, nb.LOGICAL_ROUTER.name, "name", "static_routes"):
@@ -149,5 +177,10 @@ def imported_rows(session: Session) -> Want:
 
 def remote_chassis(sb: Session) -> Want:
     """Delete the gateways of other sites from the site's southbound database."""
-    return Want([row(CHASSIS, (each["name"],), state="absent")
-                 for each in select(sb, CHASSIS.name, "name", "other_config") if each["other_config"].get("is-remote") == "true"])
+    return Want(
+        [
+            row(CHASSIS, (each["name"],), state="absent")
+            for each in select(sb, CHASSIS.name, "name", "other_config")
+            if each["other_config"].get("is-remote") == "true"
+        ]
+    )

@@ -61,5 +61,7 @@ def _start(host: Host, params: dict[str, Any]) -> None:
 def _endpoints(option: str, texts: list[str]) -> str:
     text = ",".join(map(str, parse_endpoints(texts, option)))
     if not re.fullmatch(r"[\w.,:/\[\]-]+", text):
-        raise InvalidInput([Fault(option, f"{text!r} contains characters that systemd would interpret. Use a plain address or socket path.")])
+        raise InvalidInput(
+            [Fault(option, f"{text!r} contains characters that systemd would interpret. Use a plain address or socket path.")]
+        )
     return text

@@ -67,7 +67,9 @@ def _places(timeout: int) -> list[Places]:
 
 
 def _service(place: Places) -> Service:
-    return Service(f"ovn-ovsdb-server-{IC_DATABASES[place.database]}", f"{place.database} database server", place.control.with_suffix(".pid"))
+    return Service(
+        f"ovn-ovsdb-server-{IC_DATABASES[place.database]}", f"{place.database} database server", place.control.with_suffix(".pid")
+    )
 
 
 def _settings() -> dict[str, Any]:
@@ -105,9 +107,14 @@ def _validate(params: dict[str, Any]) -> None:
                 for pem in certificates(str(bundle)) or [""] if bundle else ():
                     read_certificate(pem)
             except Refused:
-                faults.append(Fault(f"{option}.{name}", "the value is not a valid PEM certificate. Use the content of the CA file, not its path."))
-    faults += [Fault(f"cluster[{index}].name", f"{step.get('name')!r} is not an interconnection database. Use {' or '.join(IC_DATABASES)}.")
-               for index, step in enumerate(params["cluster"]) if step.get("name") not in IC_DATABASES]
+                faults.append(
+                    Fault(f"{option}.{name}", "the value is not a valid PEM certificate. Use the content of the CA file, not its path.")
+                )
+    faults += [
+        Fault(f"cluster[{index}].name", f"{step.get('name')!r} is not an interconnection database. Use {' or '.join(IC_DATABASES)}.")
+        for index, step in enumerate(params["cluster"])
+        if step.get("name") not in IC_DATABASES
+    ]
     if faults:
         raise InvalidInput(faults)
 
@@ -153,8 +160,14 @@ def _command(place: Places, address: str) -> list[str]:
     # same domain as the servers that ovn-ctl starts. ovn-ctl itself is not suitable, because it converts the database at every start.
     return [
         *(["/usr/bin/env"] if SELINUX.exists() else []),
-        "ovsdb-server", str(place.file), f"--remote=punix:{place.socket}", f"--remote=pssl:{IC_PORTS[place.database]}:{listen}",
-        f"--unixctl={place.control}", f"--private-key={files / KEY}", f"--certificate={files / CERTIFICATE}", f"--ca-cert={files / TRUSTED}",
+        "ovsdb-server",
+        str(place.file),
+        f"--remote=punix:{place.socket}",
+        f"--remote=pssl:{IC_PORTS[place.database]}:{listen}",
+        f"--unixctl={place.control}",
+        f"--private-key={files / KEY}",
+        f"--certificate={files / CERTIFICATE}",
+        f"--ca-cert={files / TRUSTED}",
     ]
 
 
@@ -162,7 +175,9 @@ def _certify(host: Host, address: str, trusted: list[str], renew: bool) -> None:
     """Create this host's CA and certificate if needed, and install the trusted CAs. Running servers reload the files."""
     signing = _params(authority.ARGUMENTS, name=CA_NAME, folder=str(HOME))
     own = authority.run_pki_authority(signing, host.check_mode)["certificate"]
-    wanted = _params(identity.ARGUMENTS, folder=str(SERVER), common_name=address, names=[address], authority=own, ca_certs=[own, *trusted], renew=renew)
+    wanted = _params(
+        identity.ARGUMENTS, folder=str(SERVER), common_name=address, names=[address], authority=own, ca_certs=[own, *trusted], renew=renew
+    )
     result = identity.run_pki_certificate(wanted, host.check_mode)
     if result["changed"]:
         host.announce(f"Issue a server certificate: {result['reason']}." if result["reason"] else "Update the trusted CA certificates.")
@@ -198,7 +213,9 @@ def _convert(host: Host, place: Places) -> None:
 
     This does not wait for the other sites: an older ovn-ic works with a newer schema, but ovn-ic 26.03 does not work with that of 25.03.
     """
-    served, installed = ([int(part) for part in version.split(".") if part] for version in (served_version(place), installed_version(place)))
+    served, installed = (
+        [int(part) for part in version.split(".") if part] for version in (served_version(place), installed_version(place))
+    )
     if served and served < installed and host.announce(f"Convert {place.database} to the schema {installed_version(place)}."):
         host.run("ovsdb-client", "--no-leader-only", "convert", f"unix:{place.socket}", str(place.schema))
 
@@ -209,7 +226,9 @@ def _remove(host: Host, params: dict[str, Any]) -> None:
         return
     both, sites = _places(host.timeout), _settings()["sites"]
     if sites and not params["force"] and any(place.file.exists() and read_file(place.file).model != CLUSTERED for place in both):
-        raise Refused(f"This host has the only copy of the interconnection databases of {', '.join(sites)}. Remove these sites first, or set force: true.")
+        raise Refused(
+            f"This host has the only copy of the interconnection databases of {', '.join(sites)}. Remove these sites first, or set force: true."
+        )
     for place in both:
         _change_membership(host, name=place.database, state="left", force=params["force"] or not sites)
         _service(place).remove(host)
@@ -228,23 +247,41 @@ def run_interconnect_database_info(params: dict[str, Any], _check_mode: bool) ->
     deadline = time.monotonic() + params["timeout"]
     databases = [read_database(place, {"wait_for": "leader", "rows": True, "logs": False}, deadline) for place in both]
     # The sites upgrade at different times, so it is normal for the members to have different packages.
-    findings = [f"{each['name']}: {text}" for place, each in zip(both, databases) for text in each.pop("findings")
-                if text not in version_findings(place, each["schema_version"], each["installed_schema_version"])]
+    findings = [
+        f"{each['name']}: {text}"
+        for place, each in zip(both, databases)
+        for text in each.pop("findings")
+        if text not in version_findings(place, each["schema_version"], each["installed_schema_version"])
+    ]
     shared: dict[str, Any] = {"transit_switches": {}, "gateways": {}}
     if settings["address"]:
         with own_files(host.timeout), suppress(TimeoutError):
-            findings += [f"{path} expires in less than 30 days" for path in (SERVER / CURRENT / CERTIFICATE, CA_FILE)
-                         if path.exists() and read_certificate(read(path)).ends < time.time() + 30 * identity.DAY]
+            findings += [
+                f"{path} expires in less than 30 days"
+                for path in (SERVER / CURRENT / CERTIFICATE, CA_FILE)
+                if path.exists() and read_certificate(read(path)).ends < time.time() + 30 * identity.DAY
+            ]
             _configure(host, _params(ARGUMENTS, address=settings["address"], force=True))
     for place, database, key, reader in zip(both, databases, list(shared), (read_switches, read_gateways)):
         if database["schema_version"]:
-            with suppress(Unreachable), Session(place.database, [Endpoint("unix", str(place.socket))], option="", timeout=place.timeout,
-                                                may_follow=True) as session:
+            with (
+                suppress(Unreachable),
+                Session(
+                    place.database, [Endpoint("unix", str(place.socket))], option="", timeout=place.timeout, may_follow=True
+                ) as session,
+            ):
                 shared[key] = reader(session)
     ports = [*IC_PORTS.values(), *(IC_CLUSTER_PORTS.values() if len(settings["members"]) > 1 else ())]
     return {
-        "changed": False, "databases": databases, "findings": findings, **settings, **shared, "ca_cert": read(CA_FILE),
+        "changed": False,
+        "databases": databases,
+        "findings": findings,
+        **settings,
+        **shared,
+        "ca_cert": read(CA_FILE),
         "unmanaged": list(map(str, unmanaged_files(both))),
-        "outdated": bool(host.diff), "installed": all(map(installed_version, both)) and bool(shutil.which("openssl")), "apt": bool(shutil.which("apt-get")),
+        "outdated": bool(host.diff),
+        "installed": all(map(installed_version, both)) and bool(shutil.which("openssl")),
+        "apt": bool(shutil.which("apt-get")),
         "warnings": firewalld_warnings({ANY_CLIENT: [f"{port}/tcp" for port in ports]}, settings["address"]) if settings["address"] else [],
     }

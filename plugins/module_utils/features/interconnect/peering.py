@@ -92,8 +92,15 @@ def load(external_ids: Mapping[str, str], site: str) -> Peering | None:
     """Return a site's side of the peering that a row stores, or None if it is missing or unreadable."""
     try:
         data = json.loads(external_ids[SITE_MARK + site])
-        return Peering(site, str(data["network"]), str(data["target_site"]), str(data["target_network"]), prefixes(data["target_subnets"]),
-                       prefixes(data["subnets"]), str(data["origin"]))
+        return Peering(
+            site,
+            str(data["network"]),
+            str(data["target_site"]),
+            str(data["target_network"]),
+            prefixes(data["target_subnets"]),
+            prefixes(data["subnets"]),
+            str(data["origin"]),
+        )
     except (KeyError, TypeError, ValueError):
         return None
 
@@ -101,20 +108,29 @@ def load(external_ids: Mapping[str, str], site: str) -> Peering | None:
 def prefixes(texts: Iterable[str]) -> tuple[Prefix, ...]:
     """Parse, merge and sort prefixes, ignoring host bits. Raises ValueError."""
     parsed = [ipaddress.ip_network(text, strict=False) for text in texts]
-    return (*ipaddress.collapse_addresses(each for each in parsed if isinstance(each, ipaddress.IPv4Network)),
-            *ipaddress.collapse_addresses(each for each in parsed if isinstance(each, ipaddress.IPv6Network)))
+    return (
+        *ipaddress.collapse_addresses(each for each in parsed if isinstance(each, ipaddress.IPv4Network)),
+        *ipaddress.collapse_addresses(each for each in parsed if isinstance(each, ipaddress.IPv6Network)),
+    )
 
 
 def intersection(first: Sequence[Prefix], second: Sequence[Prefix]) -> tuple[Prefix, ...]:
     """Return the prefixes of the addresses that are in both lists."""
-    return prefixes(str(one if one.prefixlen > other.prefixlen else other)
-                    for one in first for other in second if one.version == other.version and one.overlaps(other))
+    return prefixes(
+        str(one if one.prefixlen > other.prefixlen else other)
+        for one in first
+        for other in second
+        if one.version == other.version and one.overlaps(other)
+    )
 
 
 def site_name_faults(path: str, name: str) -> Iterator[Fault]:
     """Yield an error if a site name cannot be part of row names."""
     if not SITE_NAME.fullmatch(name):
-        yield Fault(path, f"{name!r} is not a valid site name. Use up to 63 letters, digits, hyphens and underscores, beginning with a letter or digit.")
+        yield Fault(
+            path,
+            f"{name!r} is not a valid site name. Use up to 63 letters, digits, hyphens and underscores, beginning with a letter or digit.",
+        )
 
 
 def parse_peerings(site: str, entries: Iterable[Mapping[str, Any]], path: str, origin: str = "") -> tuple[list[Peering], list[Peering]]:
@@ -143,7 +159,9 @@ def parse_peerings(site: str, entries: Iterable[Mapping[str, Any]], path: str, o
     return by_state["present"], by_state["absent"]
 
 
-def overlap_faults(peerings: Sequence[Peering], networks: Mapping[str, Routing], switches: Switches, *, stored: bool = False) -> Iterator[Fault]:
+def overlap_faults(
+    peerings: Sequence[Peering], networks: Mapping[str, Routing], switches: Switches, *, stored: bool = False
+) -> Iterator[Fault]:
     """Yield an error for each remote subnet that overlaps another destination of the network's router.
 
     With C(stored), yield the overlaps between routes that the router already has instead. These must not block other changes.
@@ -158,10 +176,13 @@ def overlap_faults(peerings: Sequence[Peering], networks: Mapping[str, Routing],
         for subnet in dict.fromkeys([*remote, *(other.subnets if other else ())]):
             for prefix, user, exists in own + (taken[peering.network] if subnet in remote else []):
                 if prefix.version == subnet.version and prefix.overlaps(subnet) and stored == (exists and subnet in routed):
-                    yield Fault(peering.path, (
-                        f"the subnet {subnet} of {target} overlaps {prefix} of {user}. Peered networks must not overlap. "
-                        "Change one of the subnets, or delete the peering."
-                    ))
+                    yield Fault(
+                        peering.path,
+                        (
+                            f"the subnet {subnet} of {target} overlaps {prefix} of {user}. Peered networks must not overlap. "
+                            "Change one of the subnets, or delete the peering."
+                        ),
+                    )
         taken[peering.network] += [(subnet, f"{target}, another peer of {peering.network}", subnet in routed) for subnet in remote]
 
 
@@ -169,7 +190,10 @@ def chassis_faults(path: str, site: str, chassis: Iterable[str], gateways: Mappi
     """Yield an error for each local chassis that is named like a gateway of another site. C(gateways) maps names to sites."""
     for name in sorted(chassis):
         if gateways.get(name, site) != site:
-            yield Fault(path, (
-                f"the chassis {name} of site {site} has the same name as a gateway of site {gateways[name]}. Chassis names must be unique "
-                "across sites: set ovn_system_id on one of the hosts. To rename a site, remove it from the interconnection first."
-            ))
+            yield Fault(
+                path,
+                (
+                    f"the chassis {name} of site {site} has the same name as a gateway of site {gateways[name]}. Chassis names must be unique "
+                    "across sites: set ovn_system_id on one of the hosts. To rename a site, remove it from the interconnection first."
+                ),
+            )

@@ -29,8 +29,10 @@ ALLOW_PRIORITY, DROP_PRIORITY = 600, 500
 
 def peering_rows(peering: Peering, network: Network, remote: Sequence[Prefix], priorities: Mapping[str, int]) -> list[Row]:
     """Return all rows except the port on the transit switch. C(priorities) lists the gateway chassis."""
-    rows = [*_transit_router(peering, network, priorities),
-            *_network_router(peering, network, [prefix for prefix in remote if prefix.version in network.addresses])]
+    rows = [
+        *_transit_router(peering, network, priorities),
+        *_network_router(peering, network, [prefix for prefix in remote if prefix.version in network.addresses]),
+    ]
     for each in rows:
         each.columns.setdefault("external_ids", Merge({INTERCONNECT_MARK: peering.switch}))
     return rows
@@ -38,10 +40,17 @@ def peering_rows(peering: Peering, network: Network, remote: Sequence[Prefix], p
 
 def switch_port(peering: Peering) -> Row:
     """Return the port on the transit switch, which ovn-ic creates in the site's northbound database."""
-    return row(nb.LOGICAL_SWITCH_PORT, (peering.base,), {
-        "type": "router", "addresses": ["router"], "options": Merge({"router-port": f"{peering.base}-lrp-transit"}),
-        "external_ids": Merge({INTERCONNECT_MARK: peering.switch}),
-    }, parent=Ref(nb.LOGICAL_SWITCH, (peering.switch,)))
+    return row(
+        nb.LOGICAL_SWITCH_PORT,
+        (peering.base,),
+        {
+            "type": "router",
+            "addresses": ["router"],
+            "options": Merge({"router-port": f"{peering.base}-lrp-transit"}),
+            "external_ids": Merge({INTERCONNECT_MARK: peering.switch}),
+        },
+        parent=Ref(nb.LOGICAL_SWITCH, (peering.switch,)),
+    )
 
 
 def absent_rows(peering: Peering) -> list[Row]:
@@ -57,33 +66,57 @@ def scopes(peering: Peering) -> list[Scope]:
 
 def _transit_router(peering: Peering, network: Network, priorities: Mapping[str, int]) -> Iterator[Row]:
     marks = {INTERCONNECT_MARK: peering.switch, SITE_MARK + peering.site: peering.stored()}
-    router, group = row(nb.LOGICAL_ROUTER, (f"{peering.base}-lr",), {"external_ids": Merge(marks)}), row(nb.HA_CHASSIS_GROUP, (peering.base,))
+    router, group = (
+        row(nb.LOGICAL_ROUTER, (f"{peering.base}-lr",), {"external_ids": Merge(marks)}),
+        row(nb.HA_CHASSIS_GROUP, (peering.base,)),
+    )
     yield from (router, group)
     for name, priority in sorted(priorities.items()):
         yield row(nb.HA_CHASSIS, (name,), {"priority": priority}, parent=group.ref)
-    yield row(nb.LOGICAL_ROUTER_PORT, (f"{peering.base}-lrp-transit",), {
-        "mac": f"02:00:00:1c:00:0{peering.number}", "networks": [each.format(peering.number) for each in TRANSIT_ADDRESSES], "ha_chassis_group": group.ref,
-    }, parent=router.ref)
+    yield row(
+        nb.LOGICAL_ROUTER_PORT,
+        (f"{peering.base}-lrp-transit",),
+        {
+            "mac": f"02:00:00:1c:00:0{peering.number}",
+            "networks": [each.format(peering.number) for each in TRANSIT_ADDRESSES],
+            "ha_chassis_group": group.ref,
+        },
+        parent=router.ref,
+    )
     port = f"{peering.base}-lrp-network"
-    yield row(nb.LOGICAL_ROUTER_PORT, (port,), {"mac": LINK_MAC, "networks": [f"{LINK_ADDRESSES[4]}/32"], "peer": f"{peering.base}-lrp-peer"},
-              parent=router.ref)
+    yield row(
+        nb.LOGICAL_ROUTER_PORT,
+        (port,),
+        {"mac": LINK_MAC, "networks": [f"{LINK_ADDRESSES[4]}/32"], "peer": f"{peering.base}-lrp-peer"},
+        parent=router.ref,
+    )
     for prefix in network.routing.subnets:
-        yield row(nb.STATIC_ROUTE, (values.prefix(str(prefix)), network.addresses[prefix.version]), {"output_port": port}, parent=router.ref)
+        yield row(
+            nb.STATIC_ROUTE, (values.prefix(str(prefix)), network.addresses[prefix.version]), {"output_port": port}, parent=router.ref
+        )
 
 
 def _network_router(peering: Peering, network: Network, remote: Sequence[Prefix]) -> Iterator[Row]:
     router, port = Ref(nb.LOGICAL_ROUTER, (network.names.router,)), f"{peering.base}-lrp-peer"
-    yield row(nb.LOGICAL_ROUTER_PORT, (port,), {
-        "mac": network.mac, "networks": [f"{address}/{32 if version == 4 else 128}" for version, address in network.addresses.items()],
-        "peer": f"{peering.base}-lrp-network",
-    }, parent=router)
+    yield row(
+        nb.LOGICAL_ROUTER_PORT,
+        (port,),
+        {
+            "mac": network.mac,
+            "networks": [f"{address}/{32 if version == 4 else 128}" for version, address in network.addresses.items()],
+            "peer": f"{peering.base}-lrp-network",
+        },
+        parent=router,
+    )
     for prefix in remote:
         yield row(nb.STATIC_ROUTE, (values.prefix(str(prefix)), LINK_ADDRESSES[prefix.version]), {"output_port": port}, parent=router)
     # ACLs identify the other site by address. Accept only its addresses from the peering, and accept none of them from the uplink.
     policies = [(DROP_PRIORITY, f'inport == "{port}"', "drop")]
     for version in sorted({prefix.version for prefix in remote}):
         source = f"ip{version}.src == {{{', '.join(str(prefix) for prefix in remote if prefix.version == version)}}}"
-        policies += [(ALLOW_PRIORITY, f'inport == "{port}" && {source}', "allow"),
-                     (DROP_PRIORITY, f'inport == "{network.names.external_router_port}" && {source}', "drop")]
+        policies += [
+            (ALLOW_PRIORITY, f'inport == "{port}" && {source}', "allow"),
+            (DROP_PRIORITY, f'inport == "{network.names.external_router_port}" && {source}', "drop"),
+        ]
     for priority, match, action in policies:
         yield row(nb.ROUTER_POLICY, (priority, match), {"action": action}, parent=router)

@@ -19,9 +19,13 @@ from ...system.units import UNITS
 
 FOLDER, RUN = Path("/etc/overlay-ovn/interconnect"), Path("/var/run/ovn")
 HEADER = "# Written by the role overlay.ovn.interconnect.\n"
-UNMANAGED = ("this file was not created by the interconnect role, and may belong to another OVN interconnection. Remove the file, or let "
-             "the role take it over with force: true (-e ovn_interconnect_force=true).")
-UNIT = HEADER + """\
+UNMANAGED = (
+    "this file was not created by the interconnect role, and may belong to another OVN interconnection. Remove the file, or let "
+    "the role take it over with force: true (-e ovn_interconnect_force=true)."
+)
+UNIT = (
+    HEADER
+    + """\
 [Unit]
 Description={description}
 After=network.target
@@ -37,6 +41,7 @@ RestartSec=1
 [Install]
 WantedBy=multi-user.target
 """
+)
 
 
 def reject_unmanaged(paths: list[Path]) -> None:

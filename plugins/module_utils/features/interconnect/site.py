@@ -37,12 +37,16 @@ ARGUMENTS = merge(
         "force": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 60},
     },
-    STATE, REPORT, state.ARGUMENTS,
+    STATE,
+    REPORT,
+    state.ARGUMENTS,
 )
 RULES = {"required_if": [("state", "present", ["site"])]}
 TABLES = {
-    "OVN_Northbound": northbound.TABLES, "OVN_Southbound": southbound.TABLES,
-    client.IC_NORTHBOUND: client.IC_NB_TABLES, client.IC_SOUTHBOUND: client.IC_SB_TABLES,
+    "OVN_Northbound": northbound.TABLES,
+    "OVN_Southbound": southbound.TABLES,
+    client.IC_NORTHBOUND: client.IC_NB_TABLES,
+    client.IC_SOUTHBOUND: client.IC_SB_TABLES,
 }
 
 
@@ -66,7 +70,12 @@ class Writer:
     def result(self) -> dict[str, Any]:
         """Return the combined result."""
         lists = {key: [item for each in self.results for item in each[key]] for key in ("diff", "commands")}
-        return {"changed": bool(self.results), "plan": together(*(each["plan"] for each in self.results)), **lists, "warnings": self.warnings}
+        return {
+            "changed": bool(self.results),
+            "plan": together(*(each["plan"] for each in self.results)),
+            **lists,
+            "warnings": self.warnings,
+        }
 
 
 def run_interconnect(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
@@ -77,9 +86,16 @@ def run_interconnect(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
     present, absent = parse_peerings(params["site"], params["peers"] if joining else [], "peers", params["origin"])
     name, stored = state.read_membership(params)
     if name and params["site"] not in (None, name):
-        raise InvalidInput([Fault("site", (
-            f"this site is already named {name}, not {params['site']}. Use that name, or remove the site from the interconnection first."
-        ))])
+        raise InvalidInput(
+            [
+                Fault(
+                    "site",
+                    (
+                        f"this site is already named {name}, not {params['site']}. Use that name, or remove the site from the interconnection first."
+                    ),
+                )
+            ]
+        )
     with ExitStack() as stack:
         writer = Writer(check_mode, stack)
         if not (joining or stored):
@@ -99,10 +115,15 @@ def _validate_names(site: Site, chassis: dict[str, bool], is_new: bool) -> None:
     faults = list(chassis_faults("site", site.name, chassis, gateways))
     registered = sorted(name for name, owner in gateways.items() if owner == site.name)
     if is_new and registered and chassis.keys().isdisjoint(registered):
-        faults.append(Fault("site", (
-            f"another site with the gateways {', '.join(registered)} is already named {site.name}. Choose another name. "
-            "If this site replaces that one, set force: true (-e ovn_interconnect_force=true)."
-        )))
+        faults.append(
+            Fault(
+                "site",
+                (
+                    f"another site with the gateways {', '.join(registered)} is already named {site.name}. Choose another name. "
+                    "If this site replaces that one, set force: true (-e ovn_interconnect_force=true)."
+                ),
+            )
+        )
     if faults:
         raise InvalidInput(faults)
 
@@ -113,14 +134,21 @@ def _plan(site: Site, present: list[Peering], absent: list[Peering], params: dic
     unlisted = [each for name, each in sorted(state.read_peerings(site, state.read_switches(site.ic_nb)).items()) if name not in listed]
     existing = state.read_networks(site.nb, {each.network for each in unlisted}, ())
     obsolete = [each for each in unlisted if each.network not in existing or params["prune"] and each.origin == params["origin"]]
-    writer.warnings += [f"The {each} is no longer listed. To delete it, list it with state: absent, or set prune: true "
-                        "(in playbooks, define ovn_interconnect_peers and add -e ovn_prune=true)."
-                        for each in unlisted if each not in obsolete and each.origin == params["origin"] != "task"]
+    writer.warnings += [
+        f"The {each} is no longer listed. To delete it, list it with state: absent, or set prune: true "
+        "(in playbooks, define ovn_interconnect_peers and add -e ovn_prune=true)."
+        for each in unlisted
+        if each not in obsolete and each.origin == params["origin"] != "task"
+    ]
     networks = state.read_networks(site.nb, {each.network for each in present}, listed | {each.switch for each in obsolete})
     missing = [each for each in present if each.network not in networks]
     if missing and not writer.check_mode:
-        raise InvalidInput([Fault(f"{each.path}.network", f"there is no network {each.network} with a subnet. Create it first, or correct the name.")
-                            for each in missing])
+        raise InvalidInput(
+            [
+                Fault(f"{each.path}.network", f"there is no network {each.network} with a subnet. Create it first, or correct the name.")
+                for each in missing
+            ]
+        )
     for each in missing:
         writer.warnings.append(f"Network {each.network} does not exist yet. Check mode assumes that an earlier task creates it.")
         writer.results.append({"plan": together(), "diff": [{"prepared": f"Create the {each}.\n"}], "commands": []})
@@ -141,7 +169,14 @@ def _apply(change: Change, writer: Writer, timeout: int) -> None:
     writer.write(site.nb, change.northbound, adopt=True)
     left = [name for name, marks in change.switches.items() if INTERCONNECT_MARK in marks and SITE_MARK + site.name not in marks]
     if left and not writer.check_mode:
-        _await(site.ic_sb, "Port_Binding", "logical_port", {f"{name}-{site.name}" for name in left}.isdisjoint, timeout, "withdraw the deleted ports")
+        _await(
+            site.ic_sb,
+            "Port_Binding",
+            "logical_port",
+            {f"{name}-{site.name}" for name in left}.isdisjoint,
+            timeout,
+            "withdraw the deleted ports",
+        )
     # Check mode cannot predict which routes ovn-ic withdraws itself, but it reports those that an interrupted task left.
     if left and not (writer.check_mode and writer.results):
         writer.write(site.ic_sb, lambda _: changes.stale_routes(site, left))
@@ -166,8 +201,10 @@ def _incomplete(change: Change, check_mode: bool) -> Iterator[str]:
             again = "" if each.target_subnets else " Then run this playbook again to add the routes."
             yield f"The {each} is pending. Add the matching peering in site {each.target_site}.{again}"
         elif unmatched := [str(prefix) for prefix in each.target_subnets if not intersection([prefix], other.subnets)]:
-            yield (f"The {each} carries no traffic to {', '.join(unmatched)}, because site {each.target_site} publishes only "
-                   f"{', '.join(map(str, other.subnets))}. Correct target_subnets.")
+            yield (
+                f"The {each} carries no traffic to {', '.join(unmatched)}, because site {each.target_site} publishes only "
+                f"{', '.join(map(str, other.subnets))}. Correct target_subnets."
+            )
         elif change.networks[each.network].addresses.keys().isdisjoint(prefix.version for prefix in each.remote_subnets(change.switches)):
             yield f"The {each} carries no traffic, because the networks have no IP version in common."
     if change.present and not check_mode and not any(state.read_chassis(change.site.sb).values()):
@@ -177,11 +214,15 @@ def _incomplete(change: Change, check_mode: bool) -> Iterator[str]:
 def _leave(site: Site, writer: Writer, force: bool) -> None:
     """Delete the site's peerings and everything that ovn-ic copied in either direction. ovn-ic must be stopped."""
     try:
-        writer.write(site.ic_nb, Change(site, absent=list(state.read_peerings(site, state.read_switches(site.ic_nb)).values())).transit_switches)
+        writer.write(
+            site.ic_nb, Change(site, absent=list(state.read_peerings(site, state.read_switches(site.ic_nb)).values())).transit_switches
+        )
         writer.write(site.ic_sb, lambda _: changes.exported_rows(site))
     except Unreachable as exc:
         if not force:
-            raise Unreachable(f"{exc.reason} To clean up only this site's databases, set force: true (-e ovn_interconnect_force=true).") from exc
+            raise Unreachable(
+                f"{exc.reason} To clean up only this site's databases, set force: true (-e ovn_interconnect_force=true)."
+            ) from exc
         writer.warnings.append(f"Site {site.name} remains registered in the interconnection databases. {exc.reason}")
     writer.write(site.nb, Change(site, absent=list(state.read_peerings(site, {}).values())).northbound, adopt=True)
     writer.write(site.nb, changes.imported_rows, adopt=True)

@@ -79,15 +79,20 @@ def read_switches(ic_nb: Session) -> dict[str, dict[str, str]]:
 
 def read_gateways(ic_sb: Session) -> dict[str, str]:
     """Return the site of each interconnection gateway."""
-    zones, gateways = ic_sb.read([op.select("Availability_Zone", [], ["_uuid", "name"]), op.select("Gateway", [], ["name", "availability_zone"])])
+    zones, gateways = ic_sb.read(
+        [op.select("Availability_Zone", [], ["_uuid", "name"]), op.select("Gateway", [], ["name", "availability_zone"])]
+    )
     names = {row["_uuid"]: row["name"] for row in zones}
     return {row["name"]: names[row["availability_zone"]] for row in gateways}
 
 
 def read_chassis(sb: Session) -> dict[str, bool]:
     """Return the local chassis, and for each whether it is enabled as an interconnection gateway."""
-    return {row["name"]: row["other_config"].get("is-interconn") == "true"
-            for row in select(sb, "Chassis", "name", "other_config") if row["other_config"].get("is-remote") != "true"}
+    return {
+        row["name"]: row["other_config"].get("is-interconn") == "true"
+        for row in select(sb, "Chassis", "name", "other_config")
+        if row["other_config"].get("is-remote") != "true"
+    }
 
 
 def read_peerings(site: Site, switches: Switches) -> dict[str, Peering]:
@@ -100,12 +105,14 @@ def read_networks(nb: Session, wanted: Collection[str], rewritten: Collection[st
     """Return the wanted networks that exist and have a router. The routes of the peerings in C(rewritten) are ignored."""
     if not wanted:
         return {}
-    switches, routers, ports, routes = nb.read([
-        op.select("Logical_Switch", [["external_ids", "includes", ["map", [[KIND_MARK, "networks"]]]]], ["external_ids"]),
-        op.select("Logical_Router", [], ["_uuid", "name", "ports", "static_routes"]),
-        op.select("Logical_Router_Port", [], ["_uuid", "name", "mac", "networks"]),
-        op.select("Logical_Router_Static_Route", [], ["_uuid", "ip_prefix", "output_port", "external_ids"]),
-    ])
+    switches, routers, ports, routes = nb.read(
+        [
+            op.select("Logical_Switch", [["external_ids", "includes", ["map", [[KIND_MARK, "networks"]]]]], ["external_ids"]),
+            op.select("Logical_Router", [], ["_uuid", "name", "ports", "static_routes"]),
+            op.select("Logical_Router_Port", [], ["_uuid", "name", "mac", "networks"]),
+            op.select("Logical_Router_Static_Route", [], ["_uuid", "ip_prefix", "output_port", "external_ids"]),
+        ]
+    )
     named = {row["name"]: row for row in (*routers, *ports)}
     networks = {}
     for marks in (row["external_ids"] for row in switches):
@@ -114,11 +121,21 @@ def read_networks(nb: Session, wanted: Collection[str], rewritten: Collection[st
             continue
         port = named[names.internal_router_port]
         addresses = {6 if ":" in text else 4: text.partition("/")[0] for text in port["networks"]}
-        own = [text for version in addresses for row in select(nb, "Address_Set", "addresses", name=names.routes(version)) for text in row["addresses"]]
-        others = [(prefix, f"the uplink of {name}") for prefix in _destinations(named.get(names.external_router_port, {}).get("networks", ()))]
-        outgoing = [(prefix, row["external_ids"].get(INTERCONNECT_MARK, "")) for row in routes
-                    if row["_uuid"] in named[names.router]["static_routes"] and row["output_port"] != port["name"]
-                    for prefix in _destinations([row["ip_prefix"]])]
+        own = [
+            text
+            for version in addresses
+            for row in select(nb, "Address_Set", "addresses", name=names.routes(version))
+            for text in row["addresses"]
+        ]
+        others = [
+            (prefix, f"the uplink of {name}") for prefix in _destinations(named.get(names.external_router_port, {}).get("networks", ()))
+        ]
+        outgoing = [
+            (prefix, row["external_ids"].get(INTERCONNECT_MARK, ""))
+            for row in routes
+            if row["_uuid"] in named[names.router]["static_routes"] and row["output_port"] != port["name"]
+            for prefix in _destinations([row["ip_prefix"]])
+        ]
         others += [(prefix, f"another peer or route of {name}") for prefix, switch in sorted(outgoing, key=str) if switch not in rewritten]
         routing = Routing(prefixes(map(str, _destinations(own))), tuple(others), frozenset(outgoing))
         connected = [named[each] for each in (names.internal_router_port, names.external_router_port) if each in named]

@@ -19,8 +19,14 @@ from ...reconcile.engine import reconcile
 from .client import IC_NB_TABLES, IC_NORTHBOUND, TRANSIT_SWITCH, connect
 
 ARGUMENTS = merge(
-    own_arguments(TRANSIT_SWITCH), {"ic_nb_connection": endpoints("OVN_IC_NB_DB", "unix:/var/run/ovn/ovn_ic_nb_db.sock")},
-    STATE, REPLACE, TLS, TIMEOUT, OWNER, REPORT,
+    own_arguments(TRANSIT_SWITCH),
+    {"ic_nb_connection": endpoints("OVN_IC_NB_DB", "unix:/var/run/ovn/ovn_ic_nb_db.sock")},
+    STATE,
+    REPLACE,
+    TLS,
+    TIMEOUT,
+    OWNER,
+    REPORT,
 )
 MANAGERS = {"incus-managed": "Incus", INTERCONNECT_MARK: "the overlay.ovn.interconnect module"}
 
@@ -33,9 +39,16 @@ def run_transit_switch(params: dict[str, Any], check_mode: bool) -> dict[str, An
         (rows,) = session.read([op.select(TRANSIT_SWITCH.name, [["name", "==", params["name"]]], ["external_ids"])])
         for key, manager in MANAGERS.items():
             if rows and key in rows[0]["external_ids"]:
-                raise InvalidInput([Fault("name", (
-                    f"the transit switch {params['name']} belongs to a peering that {manager} manages. Change or delete that peering instead."
-                ))])
+                raise InvalidInput(
+                    [
+                        Fault(
+                            "name",
+                            (
+                                f"the transit switch {params['name']} belongs to a peering that {manager} manages. Change or delete that peering instead."
+                            ),
+                        )
+                    ]
+                )
         return want
 
     with connect(IC_NORTHBOUND, params) as session:

@@ -45,7 +45,11 @@ def read_credentials(source: Path, target: Path) -> Credentials:
     trusted, name = certificates(pems[TRUSTED]), _name(pems[CERTIFICATE])
     issuer_hash = openssl("x509", "-noout", "-issuer_hash", given=pems[CERTIFICATE])
     issuer = next((ca for ca in trusted if openssl("x509", "-noout", "-subject_hash", given=ca) == issuer_hash), trusted[0])
-    own = {target / f"certs/{name}.pem": pems[CERTIFICATE], target / f"private/{name}.pem": pems[KEY], target / f"certs/{name}-ca.pem": issuer}
+    own = {
+        target / f"certs/{name}.pem": pems[CERTIFICATE],
+        target / f"private/{name}.pem": pems[KEY],
+        target / f"certs/{name}-ca.pem": issuer,
+    }
     return Credentials({**own, **{target / f"cacerts/{_name(ca)}.pem": ca for ca in trusted}}, dict(zip(OVS_KEYS, map(str, own))))
 
 

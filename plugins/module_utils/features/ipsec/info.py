@@ -54,17 +54,23 @@ class Switch:
 
 def read_switch(connection: Connection) -> Switch:
     """Return the settings of Open vSwitch, which are empty if it is not running yet."""
-    if all(each.startswith("unix:") and not Path(each[len("unix:"):]).exists() for each in connection.ovs):
+    if all(each.startswith("unix:") and not Path(each[len("unix:") :]).exists() for each in connection.ovs):
         return Switch()
     with connection.open_vswitch() as session:
-        roots, bridges, interfaces = session.read([
-            op.select("Open_vSwitch", [], ["external_ids", "other_config"]),
-            op.select("Bridge", [], ["name", "datapath_type"]),
-            op.select("Interface", [["type", "==", "geneve"]], ["name", "options"]),
-        ])
+        roots, bridges, interfaces = session.read(
+            [
+                op.select("Open_vSwitch", [], ["external_ids", "other_config"]),
+                op.select("Bridge", [], ["name", "datapath_type"]),
+                op.select("Interface", [["type", "==", "geneve"]], ["name", "options"]),
+            ]
+        )
     external_ids, other_config = (roots[0]["external_ids"], roots[0]["other_config"]) if roots else ({}, {})
     datapath = next((each["datapath_type"] for each in bridges if each["name"] == external_ids.get("ovn-bridge", "br-int")), "")
-    tunnels = {spelt(each["options"].get("remote_ip", "")): "remote_name" in each["options"] for each in interfaces if each["name"].startswith("ovn")}
+    tunnels = {
+        spelt(each["options"].get("remote_ip", "")): "remote_name" in each["options"]
+        for each in interfaces
+        if each["name"].startswith("ovn")
+    }
     return Switch(datapath, external_ids, other_config, tunnels)
 
 
@@ -82,12 +88,19 @@ def run_ipsec_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
         return {"changed": False, **_health(switch, peers, params["received_from"], params["since"])}
     if params["check"] == "probe":
         _silent_peers(switch.peers, False, HEALTH_WAIT)
-        return {"changed": False, "address": spelt(switch.external_ids.get("ovn-encap-ip", "")), "counters": xfrm.association_counts(),
-                "received_from": sorted(+xfrm.packet_counts(params["since"])[1])}
+        return {
+            "changed": False,
+            "address": spelt(switch.external_ids.get("ovn-encap-ip", "")),
+            "counters": xfrm.association_counts(),
+            "received_from": sorted(+xfrm.packet_counts(params["since"])[1]),
+        }
     address = spelt(params["address"] or "")
     if faults := [*switch_faults(switch), *_host_faults(address, peers)]:
         raise InvalidInput(faults)
-    return {"changed": False, "warnings": firewalld_warnings(dict.fromkeys(peers, IKE_PORTS)) + ufw_warnings(dict.fromkeys(peers, [*IKE_PORTS, "esp"]))}
+    return {
+        "changed": False,
+        "warnings": firewalld_warnings(dict.fromkeys(peers, IKE_PORTS)) + ufw_warnings(dict.fromkeys(peers, [*IKE_PORTS, "esp"])),
+    }
 
 
 def _silent_peers(peers: list[str], receiving: bool, timeout: float) -> list[str]:
@@ -106,10 +119,14 @@ def _silent_peers(peers: list[str], receiving: bool, timeout: float) -> list[str
 def switch_faults(switch: Switch) -> Iterator[Fault]:
     """Yield an error for each current Open vSwitch setting that rules out IPsec."""
     if switch.datapath not in ("", "system"):
-        yield Fault("datapath_type", f"the integration bridge uses the {switch.datapath} datapath, which cannot encrypt. Use the kernel datapath.")
+        yield Fault(
+            "datapath_type", f"the integration bridge uses the {switch.datapath} datapath, which cannot encrypt. Use the kernel datapath."
+        )
     for key, values in (("hw-offload", switch.other_config), ("ovn-enable-flow-based-tunnels", switch.external_ids)):
         if values.get(key, "").lower() == "true":
-            yield Fault(key, "this Open vSwitch setting is true, so tunnel traffic would bypass IPsec. Set it to false, or unset ovn_ipsec.")
+            yield Fault(
+                key, "this Open vSwitch setting is true, so tunnel traffic would bypass IPsec. Set it to false, or unset ovn_ipsec."
+            )
     certificate = switch.other_config.get("certificate", "")
     if certificate and not Path(certificate).name.startswith(credentials.PREFIX):
         yield Fault("other_config:certificate", f"Open vSwitch already uses {certificate} for IPsec. Remove that configuration first.")
@@ -117,20 +134,27 @@ def switch_faults(switch: Switch) -> Iterator[Fault]:
 
 def _host_faults(address: str, peers: list[str]) -> Iterator[Fault]:
     if not xfrm.supports_esp(":" in address):
-        yield Fault("", "The kernel does not support ESP with AES-GCM. Make sure that the modules xfrm_user, esp4 or esp6, and gcm can be loaded.")
+        yield Fault(
+            "", "The kernel does not support ESP with AES-GCM. Make sure that the modules xfrm_user, esp4 or esp6, and gcm can be loaded."
+        )
     yield from strongswan.configuration_faults()
     for package, program in (("charon-systemd", "/usr/sbin/charon-systemd"), ("libreswan", "/usr/libexec/ipsec/pluto")):
         if Path(program).exists():
             yield Fault("", f"The package {package} is installed, and a host can run only one IKE daemon. Remove the package first.")
     for peer in peers if address else ():
         if (source := source_address(peer)) not in (address, None):
-            yield Fault(f"route to {peer}", (
-                f"strongSwan would use the route's source address {source}, but the tunnel address is {address}. "
-                f"Add 'src {address}' to the route, or change ovn_encap_ip."
-            ))
+            yield Fault(
+                f"route to {peer}",
+                (
+                    f"strongSwan would use the route's source address {source}, but the tunnel address is {address}. "
+                    f"Add 'src {address}' to the route, or change ovn_encap_ip."
+                ),
+            )
 
 
-def _health(switch: Switch, probing: Collection[str], received_earlier: Collection[str], since: dict[str, int] | None = None) -> dict[str, Any]:
+def _health(
+    switch: Switch, probing: Collection[str], received_earlier: Collection[str], since: dict[str, int] | None = None
+) -> dict[str, Any]:
     """Return the findings and lines. C(probing) are the peers that have just sent test packets; the others may simply be idle."""
     findings = []
 
@@ -142,8 +166,11 @@ def _health(switch: Switch, probing: Collection[str], received_earlier: Collecti
     if clear := [peer for peer, encrypted in switch.tunnels.items() if not encrypted]:
         report("disabled", f"OVN does not request encryption for the tunnels to {first_few(clear)}")
     if xfrm.block_policies() != len(xfrm.BLOCK_SELECTORS):
-        report("not-enforced", "The kernel policies that block unencrypted Geneve packets are missing",
-               f"{SITE} If all policies were flushed, also run 'systemctl restart {services.IKE}' on the host.")
+        report(
+            "not-enforced",
+            "The kernel policies that block unencrypted Geneve packets are missing",
+            f"{SITE} If all policies were flushed, also run 'systemctl restart {services.IKE}' on the host.",
+        )
     pem = read(Path(switch.other_config["certificate"])) if switch.other_config.get("certificate") else ""
     days = int((read_certificate(pem).ends - time.time()) // 86400) if pem else -1
     if days < WARNING:
@@ -155,9 +182,17 @@ def _health(switch: Switch, probing: Collection[str], received_earlier: Collecti
     received = {*+xfrm.packet_counts(since)[1], *received_earlier}
     one_way = [peer for peer in switch.peers if peer not in silent and peer not in received]
     if blocked := [peer for peer in one_way if peer in probing]:
-        report("not-receiving", f"The key exchange with {first_few(blocked)} succeeded, but encrypted packets from there do not arrive", FIREWALL)
+        report(
+            "not-receiving",
+            f"The key exchange with {first_few(blocked)} succeeded, but encrypted packets from there do not arrive",
+            FIREWALL,
+        )
     if untested := [peer for peer in one_way if peer not in probing]:
-        report("not-tested", f"No encrypted packet was received from {first_few(untested)}, and no test packets were sent from there",
-               "Run the playbook overlay.ovn.status when it can reach all chassis.", "warning")
+        report(
+            "not-tested",
+            f"No encrypted packet was received from {first_few(untested)}, and no test packets were sent from there",
+            "Run the playbook overlay.ovn.status when it can reach all chassis.",
+            "warning",
+        )
     connected = len(switch.peers) - len(silent) - len(one_way)
     return {"findings": findings, "lines": [f"{connected} of {len(switch.tunnels)} tunnels are encrypted and connected"]}

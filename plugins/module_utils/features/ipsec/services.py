@@ -72,7 +72,9 @@ Restart=always
 WantedBy=openvswitch-switch.service
 """,
 }
-BLOCK_UNIT = HEADER + """\
+BLOCK_UNIT = (
+    HEADER
+    + """\
 # Stopping this service keeps the policies, so that no clear text is sent during shutdown.
 [Unit]
 Description=Block unencrypted Geneve packets
@@ -86,7 +88,9 @@ WantedBy=multi-user.target ovs-vswitchd.service
 [Service]
 Type=oneshot
 RemainAfterExit=yes
-""" + "".join(f"ExecStart=ip xfrm policy update {each} action block priority {xfrm.BLOCK_PRIORITY}\n" for each in xfrm.BLOCK_SELECTORS)
+"""
+    + "".join(f"ExecStart=ip xfrm policy update {each} action block priority {xfrm.BLOCK_PRIORITY}\n" for each in xfrm.BLOCK_SELECTORS)
+)
 
 
 def is_active(unit: str) -> bool:

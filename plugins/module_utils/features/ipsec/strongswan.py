@@ -49,7 +49,9 @@ def configuration_faults(etc: Path = ETC) -> Iterator[Fault]:
     """Yield an error for each strongSwan configuration file that another VPN uses."""
     for name, (pattern, problem) in CONFLICTS.items():
         if not _text(etc / name).startswith(GENERATED) and any(re.match(pattern, line) for line in _settings(etc / name, set())):
-            yield Fault(str(etc / name), f"this file, or a file that it includes, {problem}. Move that VPN to another host, or unset ovn_ipsec.")
+            yield Fault(
+                str(etc / name), f"this file, or a file that it includes, {problem}. Move that VPN to another host, or unset ovn_ipsec."
+            )
 
 
 def save_configuration(host: Host, etc: Path = ETC) -> None:

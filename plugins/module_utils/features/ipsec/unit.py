@@ -9,5 +9,8 @@ from pathlib import Path
 
 from ...system.service import Service
 
-IPSEC_MONITOR = Service("openvswitch-ipsec.service", Path("/var/run/openvswitch/ovs-monitor-ipsec.pid"),
-                        script=Path("/usr/share/openvswitch/scripts/ovs-monitor-ipsec"))
+IPSEC_MONITOR = Service(
+    "openvswitch-ipsec.service",
+    Path("/var/run/openvswitch/ovs-monitor-ipsec.pid"),
+    script=Path("/usr/share/openvswitch/scripts/ovs-monitor-ipsec"),
+)

@@ -31,8 +31,11 @@ def find_socket(given: str | None) -> str:
     found = existing_sockets(given)
     if len(found) == 1:
         return found[0]
-    problem = (f"this host has several LXD or Incus daemons: {', '.join(found)}. Select one" if found else
-               f"no LXD or Incus socket exists at {given or ', '.join(SOCKETS)}. Install and start LXD or Incus, or give its socket")
+    problem = (
+        f"this host has several LXD or Incus daemons: {', '.join(found)}. Select one"
+        if found
+        else f"no LXD or Incus socket exists at {given or ', '.join(SOCKETS)}. Install and start LXD or Incus, or give its socket"
+    )
     raise InvalidInput([Fault("socket", f"{problem} with this option (ovn_lxd_socket in playbooks).")])
 
 
@@ -63,7 +66,9 @@ class Client:
             response = connection.getresponse()
             reply = json.loads(response.read())
         except (OSError, HTTPException, ValueError) as exc:
-            raise Unreachable(f"LXD or Incus did not answer {method} {url} on {self.path}: {exc}. Check that the daemon is running.") from exc
+            raise Unreachable(
+                f"LXD or Incus did not answer {method} {url} on {self.path}: {exc}. Check that the daemon is running."
+            ) from exc
         finally:
             connection.close()
         if response.status >= HTTPStatus.BAD_REQUEST:
@@ -102,8 +107,11 @@ class Client:
 
     def store_config(self, key: str, value: str) -> None:
         """Write a cluster-wide server key to the database. The daemon loads it with the next update, without acting on the change."""
-        query = (f"INSERT OR REPLACE INTO config (key, value) VALUES ({sql_string(key)}, {sql_string(value)})" if value else
-                 f"DELETE FROM config WHERE key = {sql_string(key)}")
+        query = (
+            f"INSERT OR REPLACE INTO config (key, value) VALUES ({sql_string(key)}, {sql_string(value)})"
+            if value
+            else f"DELETE FROM config WHERE key = {sql_string(key)}"
+        )
         self.request("POST", "/internal/sql", {"database": "global", "query": query})
 
 
@@ -120,5 +128,10 @@ def feature_project(project: Json, feature: str) -> str:
 def identity(server: Json) -> Json:
     """Return what identifies a daemon, given its /1.0 resource. All members of a cluster have the same fingerprint."""
     environment = server["environment"]
-    return {"product": environment["server"], "version": environment["server_version"], "name": environment["server_name"],
-            "clustered": environment["server_clustered"], "fingerprint": environment["certificate_fingerprint"]}
+    return {
+        "product": environment["server"],
+        "version": environment["server_version"],
+        "name": environment["server_name"],
+        "clustered": environment["server_clustered"],
+        "fingerprint": environment["certificate_fingerprint"],
+    }

@@ -83,9 +83,13 @@ def _load() -> Json:
 def _connect(params: Json, record: Json, check_mode: bool) -> Json:
     wanted = _wanted(params, record)
     if params["skip_if_stopped"] and not any(_answers(Client(path, params["timeout"])) for path in existing_sockets(params["socket"])):
-        return {"changed": False, "restarted": False, "warnings": [
-            f"LXD or Incus is not running on {platform.node()}, so its OVN settings were not updated. Start it, and run the playbook again."
-        ]}
+        return {
+            "changed": False,
+            "restarted": False,
+            "warnings": [
+                f"LXD or Incus is not running on {platform.node()}, so its OVN settings were not updated. Start it, and run the playbook again."
+            ],
+        }
     client = Client(find_socket(params["socket"]), params["timeout"])
     server = client.get()
     _require_cluster_address(server)
@@ -136,10 +140,17 @@ def _disconnect(params: Json, record: Json, check_mode: bool) -> Json:
     if has_socket and not server and not params["force"]:
         raise Unreachable(f"LXD or Incus does not answer on {client.path}, and may still have OVN networks. Start the daemon, or {FORCE}.")
     if server and not params["force"] and (networks := _ovn_networks(client)):
-        raise InvalidInput([Fault("state", (
-            f"LXD or Incus still has the OVN networks {first_few(networks)}, and could no longer start instances on them. "
-            f"Delete the networks in LXD or Incus first, or {FORCE}."
-        ))])
+        raise InvalidInput(
+            [
+                Fault(
+                    "state",
+                    (
+                        f"LXD or Incus still has the OVN networks {first_few(networks)}, and could no longer start instances on them. "
+                        f"Delete the networks in LXD or Incus first, or {FORCE}."
+                    ),
+                )
+            ]
+        )
     links = _own_links(record)
     if server:
         _require_cluster_address(server)
@@ -182,8 +193,9 @@ def _wanted(params: Json, record: Json) -> Settings:
 def _current(client: Client | None, links: dict[str, str]) -> Settings:
     config = client.stored_config(CONNECTION, BRIDGE) if client else {}
     # The database keeps the default value of a key that was unset, whereas the API omits it.
-    return Settings({key: "" if (key, value) == (BRIDGE, "br-int") else value for key, value in config.items()},
-                    {name: _target(name) for name in links})
+    return Settings(
+        {key: "" if (key, value) == (BRIDGE, "br-int") else value for key, value in config.items()}, {name: _target(name) for name in links}
+    )
 
 
 def _require_cluster_address(server: Json) -> None:
@@ -220,13 +232,23 @@ def _tls_faults(config: Json, current: Settings, wanted: Settings, record: Json)
     """Reject certificates that the daemon already has from another source."""
     if not any(wanted.links.values()):
         return []
-    files = [str(OVN_DIR / name) for name, target in wanted.links.items()
-             if os.path.lexists(OVN_DIR / name) and current.links[name] != target and name not in _own_links(record)]
+    files = [
+        str(OVN_DIR / name)
+        for name, target in wanted.links.items()
+        if os.path.lexists(OVN_DIR / name) and current.links[name] != target and name not in _own_links(record)
+    ]
     keys = [key for key in INLINE_TLS if config.get(key)]
-    return [Fault("certificate_dir", message) for found, message in (
-        (files, f"the daemon already has TLS files that the collection did not create: {', '.join(files)}. Move them to another directory."),
-        (keys, f"the server configuration ({', '.join(keys)}) would override the certificate files. Unset these keys in LXD or Incus."),
-    ) if found]
+    return [
+        Fault("certificate_dir", message)
+        for found, message in (
+            (
+                files,
+                f"the daemon already has TLS files that the collection did not create: {', '.join(files)}. Move them to another directory.",
+            ),
+            (keys, f"the server configuration ({', '.join(keys)}) would override the certificate files. Unset these keys in LXD or Incus."),
+        )
+        if found
+    ]
 
 
 def _other_database_faults(client: Client, current: Settings, wanted: Settings, record: Json) -> list[Fault]:
@@ -235,21 +257,30 @@ def _other_database_faults(client: Client, current: Settings, wanted: Settings, 
     old_servers, new_servers = ({endpoint.partition(":")[2] for endpoint in text.split(",")} for text in (old, new))
     if old_servers & new_servers or old == record.get("connection") or not (networks := _ovn_networks(client)):
         return []
-    return [Fault("endpoints", (
-        f"LXD or Incus stores the OVN networks {first_few(networks)} in the database at {old or 'the local socket'}, not at {new}. "
-        f"Use the daemon's current endpoints. If both lead to the same database, {FORCE}."
-    ))]
+    return [
+        Fault(
+            "endpoints",
+            (
+                f"LXD or Incus stores the OVN networks {first_few(networks)} in the database at {old or 'the local socket'}, not at {new}. "
+                f"Use the daemon's current endpoints. If both lead to the same database, {FORCE}."
+            ),
+        )
+    ]
 
 
 def _ovn_networks(client: Client) -> list[str]:
     projects = sorted({feature_project(project, "networks") for project in client.items("projects")})
-    return [f"{project}/{each['name']}" for project in projects for each in client.items("networks", project=project) if each["type"] == "ovn"]
+    return [
+        f"{project}/{each['name']}" for project in projects for each in client.items("networks", project=project) if each["type"] == "ovn"
+    ]
 
 
 def _result(current: Settings, wanted: Settings, stale: bool, restart: bool) -> Json:
     result: Json = {"changed": current != wanted or stale, "restarted": stale and restart}
     if result["changed"]:
-        result["diff"] = [{"before": current.as_diff(), "after": wanted.as_diff() | ({"incus.service": "restarted"} if stale and restart else {})}]
+        result["diff"] = [
+            {"before": current.as_diff(), "after": wanted.as_diff() | ({"incus.service": "restarted"} if stale and restart else {})}
+        ]
     if stale and not restart:
         result["warnings"] = ["Incus keeps its previous OVN endpoints and certificate until you run: systemctl restart incus.service"]
     return result
@@ -276,8 +307,10 @@ def _write_config(client: Client, config: dict[str, str]) -> None:
         # Incus reverts only its database. An update without changes makes every member discard the rejected values.
         with suppress(Refused, Unreachable):
             client.update_config(client.stored_config(*config))
-        raise Refused(f"{exc.reason} Check that the daemon can reach both OVN databases. In a cluster, every member must be a chassis "
-                      "with a client certificate (in playbooks, a host of the group ovn_lxd).") from exc
+        raise Refused(
+            f"{exc.reason} Check that the daemon can reach both OVN databases. In a cluster, every member must be a chassis "
+            "with a client certificate (in playbooks, a host of the group ovn_lxd)."
+        ) from exc
 
 
 def _restore_config(client: Client, config: dict[str, str]) -> None:

@@ -34,8 +34,13 @@ def _certificates(settings: dict[str, Any]) -> Iterator[Sample]:
             with own_files(settings["timeout"]):
                 expiries = [read_certificate(pem).ends for pem in pems]
             if expiries:
-                yield sample("certificate_expiry_timestamp_seconds", "Unix time at which a host certificate expires, or the earliest expiry of its CAs.",
-                             min(expiries), identity=folder.parent.name, kind=kind)
+                yield sample(
+                    "certificate_expiry_timestamp_seconds",
+                    "Unix time at which a host certificate expires, or the earliest expiry of its CAs.",
+                    min(expiries),
+                    identity=folder.parent.name,
+                    kind=kind,
+                )
 
 
 def _storage(settings: dict[str, Any]) -> Iterator[Sample]:
@@ -45,12 +50,20 @@ def _storage(settings: dict[str, Any]) -> Iterator[Sample]:
     if newest := newest_backup(settings["backup_folder"]):
         yield sample("backup_timestamp_seconds", "Unix time at which the newest backup was created.", newest[0])
     if settings["backup_schedule"]:
-        yield sample("backup_deadline_timestamp_seconds", "Unix time at which the next scheduled backup becomes overdue.",
-                     backup_deadline(settings["backup_folder"], settings["backup_schedule"]))
+        yield sample(
+            "backup_deadline_timestamp_seconds",
+            "Unix time at which the next scheduled backup becomes overdue.",
+            backup_deadline(settings["backup_folder"], settings["backup_schedule"]),
+        )
 
 
-CENTRAL: dict[str, Collector] = {"northbound": partial(database_metrics, "OVN_Northbound"), "southbound": partial(database_metrics, "OVN_Southbound"),
-                                 "northd": northd_metrics, "networks": network_metrics, "storage": _storage}
+CENTRAL: dict[str, Collector] = {
+    "northbound": partial(database_metrics, "OVN_Northbound"),
+    "southbound": partial(database_metrics, "OVN_Southbound"),
+    "northd": northd_metrics,
+    "networks": network_metrics,
+    "storage": _storage,
+}
 CHASSIS: dict[str, Collector] = {"controller": controller_metrics, "switch": switch_metrics}
 
 

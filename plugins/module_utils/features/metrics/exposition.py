@@ -31,7 +31,11 @@ def render(samples: Iterable[Sample]) -> str:
         families.setdefault((each.name, each.help), {})[f"{{{labels}}}" if labels else ""] = each.value
     lines = []
     for (name, description), series in families.items():
-        lines += [f"# HELP {name} {description}", f"# TYPE {name} gauge", *(f"{name}{labels} {value:.15g}" for labels, value in series.items())]
+        lines += [
+            f"# HELP {name} {description}",
+            f"# TYPE {name} gauge",
+            *(f"{name}{labels} {value:.15g}" for labels, value in series.items()),
+        ]
     return "".join(f"{line}\n" for line in lines)
 
 

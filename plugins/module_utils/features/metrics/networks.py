@@ -41,8 +41,10 @@ def _is_connected(place: Places) -> bool:
 
 
 def _read(place: Places, *operations: dict[str, Any]) -> list[list[dict[str, Any]]]:
-    return [[{column: _decode(value) for column, value in row.items()} for row in rows]
-            for rows in select(place.socket, place.timeout, place.database, *operations)]
+    return [
+        [{column: _decode(value) for column, value in row.items()} for row in rows]
+        for rows in select(place.socket, place.timeout, place.database, *operations)
+    ]
 
 
 def _decode(value: Any) -> Any:
@@ -58,24 +60,39 @@ def _decode(value: Any) -> Any:
 def _gateways(north: Places, south: Places) -> Iterator[Sample]:
     """A witness is in a group of its own, so it does not count as a gateway."""
     roots, switches, ports, groups, members = _read(
-        north, op.select("NB_Global", [], ["external_ids"]),
+        north,
+        op.select("NB_Global", [], ["external_ids"]),
         op.select("Logical_Switch", [["external_ids", "includes", ["map", [[KIND_MARK, "networks"]]]]], ["external_ids"]),
-        op.select("Logical_Router_Port", [], ["name"]), op.select("HA_Chassis_Group", [], ["name", "ha_chassis", "external_ids"]),
-        op.select("HA_Chassis", [], ["_uuid", "chassis_name", "priority", "external_ids"]))
-    registered, bindings = _read(south, op.select("Chassis", [], ["name"]),
-                                 op.select("Port_Binding", [["type", "==", "chassisredirect"], ["chassis", "!=", EMPTY]], ["logical_port"]))
+        op.select("Logical_Router_Port", [], ["name"]),
+        op.select("HA_Chassis_Group", [], ["name", "ha_chassis", "external_ids"]),
+        op.select("HA_Chassis", [], ["_uuid", "chassis_name", "priority", "external_ids"]),
+    )
+    registered, bindings = _read(
+        south,
+        op.select("Chassis", [], ["name"]),
+        op.select("Port_Binding", [["type", "==", "chassisredirect"], ["chassis", "!=", EMPTY]], ["logical_port"]),
+    )
     existing, bound = {row["name"] for row in ports}, {row["logical_port"] for row in bindings}
     used = set()
     for marks in (row["external_ids"] for row in switches):
         names = Names(marks.get(NETWORK_MARK, ""))
         if names.external_router_port in existing:
             used.add(names.chassis_group)
-            yield sample("network_gateway_active", "Whether a chassis has claimed the gateway port of a network with an uplink.",
-                         f"cr-{names.external_router_port}" in bound, network=_network_name(marks))
+            yield sample(
+                "network_gateway_active",
+                "Whether a chassis has claimed the gateway port of a network with an uplink.",
+                f"cr-{names.external_router_port}" in bound,
+                network=_network_name(marks),
+            )
     gateways, failed = _members([row for row in groups if row["name"] in used], {row["_uuid"][0]: row for row in members})
     running = {row["name"] for row in registered}
     for name in sorted(gateways.difference(*(evacuated(row["external_ids"]) for row in roots))):
-        yield sample("gateway_registered", "Whether a gateway or cold standby is registered in the southbound database.", name in running, chassis=name)
+        yield sample(
+            "gateway_registered",
+            "Whether a gateway or cold standby is registered in the southbound database.",
+            name in running,
+            chassis=name,
+        )
         yield sample("gateway_demoted", "Whether uplink failover ranks a gateway last for any network.", name in failed, chassis=name)
 
 
@@ -102,8 +119,10 @@ def _network_name(marks: Mapping[str, str]) -> str:
 def _backends(north: Places, south: Places) -> Iterator[Sample]:
     """A backend without a logical port cannot be checked, and counts as up."""
     balancers, checks = _read(
-        north, op.select("Load_Balancer", [["health_check", "!=", EMPTY]], ["name", "protocol", "vips", "ip_port_mappings", "health_check"]),
-        op.select("Load_Balancer_Health_Check", [], ["_uuid", "vip"]))
+        north,
+        op.select("Load_Balancer", [["health_check", "!=", EMPTY]], ["name", "protocol", "vips", "ip_port_mappings", "health_check"]),
+        op.select("Load_Balancer_Health_Check", [], ["_uuid", "vip"]),
+    )
     (monitors,) = _read(south, op.select("Service_Monitor", [["status", "==", "online"]], ["logical_port", "ip", "port", "protocol"]))
     online = {(row["logical_port"], row["ip"], str(row["port"]), row["protocol"] or "tcp") for row in monitors}
     vips = {row["_uuid"][0]: row["vip"] for row in checks}
@@ -112,6 +131,12 @@ def _backends(north: Places, south: Places) -> Iterator[Sample]:
         for backend in filter(None, row["vips"].get(vip, "").split(",")):
             address, _colon, port = backend.rpartition(":")
             logical_port = row["ip_port_mappings"].get(address, "").partition(":")[0]
-            yield sample("load_balancer_backend_up", "Whether a backend of a load balancer passes its health check.",
-                         not logical_port or (logical_port, address.strip("[]"), port, protocol) in online,
-                         load_balancer=row["name"], vip=vip, backend=backend, logical_port=logical_port)
+            yield sample(
+                "load_balancer_backend_up",
+                "Whether a backend of a load balancer passes its health check.",
+                not logical_port or (logical_port, address.strip("[]"), port, protocol) in online,
+                load_balancer=row["name"],
+                vip=vip,
+                backend=backend,
+                logical_port=logical_port,
+            )

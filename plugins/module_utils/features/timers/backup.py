@@ -41,10 +41,15 @@ def run_backup_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
         validate(params, schedule)
         findings += timer.findings()
         if backup_deadline(params["folder"], schedule) < time.time():
-            findings.append(Finding("backup-age", f"the scheduled backup ({schedule}) in {params['folder']} is overdue", timer.remedy, ERROR))
-        timer.install(create_backup, {name: params[name] for name in SETTINGS},
-                      [f"OnCalendar={schedule}", "Persistent=yes", f"RandomizedDelaySec={SPREAD_SECONDS}"],
-                      [f"TimeoutStartSec={run_limit}", "Restart=on-failure", f"RestartSec={RETRY_SECONDS}"])
+            findings.append(
+                Finding("backup-age", f"the scheduled backup ({schedule}) in {params['folder']} is overdue", timer.remedy, ERROR)
+            )
+        timer.install(
+            create_backup,
+            {name: params[name] for name in SETTINGS},
+            [f"OnCalendar={schedule}", "Persistent=yes", f"RandomizedDelaySec={SPREAD_SECONDS}"],
+            [f"TimeoutStartSec={run_limit}", "Restart=on-failure", f"RestartSec={RETRY_SECONDS}"],
+        )
         if findings:
             timer.run_now()
     return {**host.result(), "findings": [each._asdict() for each in findings]}

@@ -16,5 +16,7 @@ from ...errors import Refused
 def create_backup(settings: dict[str, Any]) -> None:
     """Create a timestamped backup, unless a restore is under way: half-restored data must not displace the backup being restored."""
     if Path(settings["database_folder"], RESTORE_MARKER).exists():
-        raise Refused("A database restore is in progress or was interrupted. Complete it with the overlay.ovn.central_restore playbook.", NONE_MADE)
+        raise Refused(
+            "A database restore is in progress or was interrupted. Complete it with the overlay.ovn.central_restore playbook.", NONE_MADE
+        )
     run_database_backup({**settings, "name": None, "compact": False}, False)

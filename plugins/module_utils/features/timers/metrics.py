@@ -54,8 +54,12 @@ def run_metrics_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any
             findings.append(Finding("metrics-stale", f"{file} is missing or out of date", timer.remedy, ERROR))
         if not folder.exists() and host.announce(f"Create {folder}."):
             create_directory(folder)
-        timer.install(write_metrics, {name: params[name] for name in SETTINGS}, [f"OnActiveSec={interval}", f"OnUnitActiveSec={interval}"],
-                      [f"TimeoutStartSec={RUN_LIMIT}", "LogLevelMax=notice"])
+        timer.install(
+            write_metrics,
+            {name: params[name] for name in SETTINGS},
+            [f"OnActiveSec={interval}", f"OnUnitActiveSec={interval}"],
+            [f"TimeoutStartSec={RUN_LIMIT}", "LogLevelMax=notice"],
+        )
         if host.diff or findings:
             timer.run_now()
         if previous and Path(previous).resolve() != folder.resolve():
@@ -66,7 +70,9 @@ def run_metrics_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any
 def validate(params: dict[str, Any]) -> None:
     faults = folder_faults(params)
     if params["interval"] < SHORTEST_INTERVAL:
-        faults.append(Fault("interval", f"{params['interval']} is too short an interval for metrics. Use {SHORTEST_INTERVAL} seconds or more."))
+        faults.append(
+            Fault("interval", f"{params['interval']} is too short an interval for metrics. Use {SHORTEST_INTERVAL} seconds or more.")
+        )
     if faults:
         raise InvalidInput(faults)
 

@@ -35,9 +35,13 @@ def build_program(function: Callable[..., object], main: str = MAIN) -> bytes:
 
     The function's file, and the files that it imports, must not import Ansible. `main` is the template of the entry point.
     """
-    files = {name.replace(MODULE_UTILS, PACKAGE).replace(".", "/") + ".py": source for name, source in _sources(function.__module__).items()}
+    files = {
+        name.replace(MODULE_UTILS, PACKAGE).replace(".", "/") + ".py": source for name, source in _sources(function.__module__).items()
+    }
     files |= {f"{parent}/__init__.py": "" for path in files for parent in PurePosixPath(path).parents if parent.name}
-    files["__main__.py"] = main.format(package=PACKAGE, module=function.__module__.replace(MODULE_UTILS, PACKAGE), function=function.__name__)
+    files["__main__.py"] = main.format(
+        package=PACKAGE, module=function.__module__.replace(MODULE_UTILS, PACKAGE), function=function.__name__
+    )
     data = io.BytesIO()
     with zipfile.ZipFile(data, "w") as archive:
         for path, source in sorted(files.items()):
@@ -57,5 +61,7 @@ def _sources(first: str) -> dict[str, str]:
         for node in ast.parse(sources[name]).body:
             if isinstance(node, ast.ImportFrom) and node.level:
                 imported = resolve_name("." * node.level + (node.module or ""), name.rpartition(".")[0])
-                pending += [f"{imported}.{alias.name}" for alias in node.names] if hasattr(sys.modules[imported], "__path__") else [imported]
+                pending += (
+                    [f"{imported}.{alias.name}" for alias in node.names] if hasattr(sys.modules[imported], "__path__") else [imported]
+                )
     return sources

@@ -20,7 +20,9 @@ from .program import build_program
 
 PROGRAMS = Path("/usr/local/lib/overlay-ovn")
 HEADER = "# Written by the Ansible collection overlay.ovn.\n"
-SERVICE = HEADER + """\
+SERVICE = (
+    HEADER
+    + """\
 [Unit]
 Description={description}
 After=ovn-ovsdb-server-nb.service ovn-ovsdb-server-sb.service
@@ -35,7 +37,10 @@ NoNewPrivileges=yes
 UMask=0022
 {options}
 """
-TIMER = HEADER + """\
+)
+TIMER = (
+    HEADER
+    + """\
 [Unit]
 Description={description}
 
@@ -46,6 +51,7 @@ AccuracySec=1
 [Install]
 WantedBy=timers.target
 """
+)
 PATH_MAX, NAME_MAX = 4096, 255
 
 
@@ -78,8 +84,10 @@ class Timer:
         program = build_program(function)
         if not (self.program.exists() and self.program.read_bytes() == program) and self.host.announce(f"Write {self.program}."):
             write_file(self.program, program, 0o644)
-        outdated = [self.host.write(unit, template.format(**vars(self), python=interpreter(), options="\n".join(options)))
-                    for unit, template, options in ((self.service, SERVICE, service), (self.timer, TIMER, timer))]
+        outdated = [
+            self.host.write(unit, template.format(**vars(self), python=interpreter(), options="\n".join(options)))
+            for unit, template, options in ((self.service, SERVICE, service), (self.timer, TIMER, timer))
+        ]
         if (any(outdated) or not self._is_active()) and self.host.announce(f"Enable and start {self.timer.name}."):
             self.host.systemd.enable(self.timer.name)
             self.host.systemd.restart(self.timer.name)
@@ -91,7 +99,9 @@ class Timer:
                 self.host.systemd.restart(self.service.name)
             except Refused as exc:
                 log = self.host.run("journalctl", f"--identifier={self.name}", "--since=-1min", "--lines=1", "--output=cat", check=False)
-                raise Refused(f"{self.service.name} failed: {log.strip() or exc.reason}", "The timer is installed and will try again.") from exc
+                raise Refused(
+                    f"{self.service.name} failed: {log.strip() or exc.reason}", "The timer is installed and will try again."
+                ) from exc
 
     def remove(self) -> None:
         """Stop the units and delete their files."""
@@ -119,8 +129,11 @@ def interpreter() -> str:
 
 def folder_faults(params: dict[str, Any]) -> list[Fault]:
     """Return an error for each directory option that the service could not use."""
-    return [Fault(name, f"{value!r} is not usable as a directory. Give an absolute path of valid length that is not an existing file.")
-            for name, value in params.items() if name.endswith("folder") and not _is_usable(value)]
+    return [
+        Fault(name, f"{value!r} is not usable as a directory. Give an absolute path of valid length that is not an existing file.")
+        for name, value in params.items()
+        if name.endswith("folder") and not _is_usable(value)
+    ]
 
 
 def _is_usable(directory: str) -> bool:

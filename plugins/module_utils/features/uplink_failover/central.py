@@ -73,8 +73,12 @@ def update_priorities(northbound: Session, southbound: Session) -> bool:
 
 
 def _watch(connection: Connection) -> None:
-    with connection.northbound() as nb, closing(Watch(nb, NORTHBOUND)) as north, \
-            connection.southbound() as sb, closing(Watch(sb, {"Chassis": CHASSIS})) as south:
+    with (
+        connection.northbound() as nb,
+        closing(Watch(nb, NORTHBOUND)) as north,
+        connection.southbound() as sb,
+        closing(Watch(sb, {"Chassis": CHASSIS})) as south,
+    ):
         north.idl.set_lock(LOCK)
         failures = _failures(south)
         due: float | None = 0
@@ -85,7 +89,11 @@ def _watch(connection: Connection) -> None:
             if south.changed(POLL) and (current := _failures(south)) != failures:
                 due = time.monotonic() + (FAILURE_DELAY if current - failures else RECOVERY_DELAY)
                 failures = current
-            if north.changed(0) and due is None and (failures or any(PRIORITY_MARK in row.external_ids for row in north.rows("HA_Chassis"))):
+            if (
+                north.changed(0)
+                and due is None
+                and (failures or any(PRIORITY_MARK in row.external_ids for row in north.rows("HA_Chassis")))
+            ):
                 due = 0
 
 
@@ -95,17 +103,27 @@ def _failures(south: Watch) -> Failures:
 
 def _read_groups(session: Session) -> list[Group]:
     """Return the groups of this collection's networks."""
-    groups, members, switches, uplinks = session.read([
-        op.select("HA_Chassis_Group", [], ["name", "ha_chassis", "external_ids"]), op.select("HA_Chassis", [], ["_uuid", *MEMBER]),
-        *(op.select(table, [["external_ids", "includes", ["map", [[KIND_MARK, kind]]]]], ["external_ids"])
-          for table, kind in (("Logical_Switch", "networks"), ("Copp", "uplinks"))),
-    ])
+    groups, members, switches, uplinks = session.read(
+        [
+            op.select("HA_Chassis_Group", [], ["name", "ha_chassis", "external_ids"]),
+            op.select("HA_Chassis", [], ["_uuid", *MEMBER]),
+            *(
+                op.select(table, [["external_ids", "includes", ["map", [[KIND_MARK, kind]]]]], ["external_ids"])
+                for table, kind in (("Logical_Switch", "networks"), ("Copp", "uplinks"))
+            ),
+        ]
+    )
     # Each host has its own managed bridge, whose ports do not lead to the external network.
     managed = {options.get("name") for options in map(_stored_options, uplinks) if options.get("managed")}
-    uplink_of = {row["external_ids"].get(NETWORK_MARK): uplink for row in switches if (uplink := _stored_options(row).get("network")) not in managed}
+    uplink_of = {
+        row["external_ids"].get(NETWORK_MARK): uplink for row in switches if (uplink := _stored_options(row).get("network")) not in managed
+    }
     rows = {row["_uuid"]: row for row in members}
-    return [Group(group["name"], uplink_of.get(base), {rows[uuid]["chassis_name"]: rows[uuid] for uuid in group["ha_chassis"]})
-            for group in groups if (base := group["external_ids"].get(NETWORK_MARK))]
+    return [
+        Group(group["name"], uplink_of.get(base), {rows[uuid]["chassis_name"]: rows[uuid] for uuid in group["ha_chassis"]})
+        for group in groups
+        if (base := group["external_ids"].get(NETWORK_MARK))
+    ]
 
 
 def _stored_options(row: Mapping[str, Any]) -> dict[str, Any]:
@@ -132,8 +150,11 @@ def _changes(group: Group, failures: Failures) -> Iterator[tuple[str, list[dict[
         if (priority, saved) != (row["priority"], row["external_ids"].get(PRIORITY_MARK)):
             where = [op.by_uuid(row["_uuid"])]
             before = {"priority": row["priority"], "external_ids": ["map", list(row["external_ids"].items())]}
-            yield f"{group.name}: {name} has the {'temporary' if saved else 'normal'} priority {priority}.", [
-                op.expect("HA_Chassis", where, list(before), [before]),
-                op.update("HA_Chassis", where, {"priority": priority}),
-                op.set_external_id("HA_Chassis", where, PRIORITY_MARK, saved),
-            ]
+            yield (
+                f"{group.name}: {name} has the {'temporary' if saved else 'normal'} priority {priority}.",
+                [
+                    op.expect("HA_Chassis", where, list(before), [before]),
+                    op.update("HA_Chassis", where, {"priority": priority}),
+                    op.set_external_id("HA_Chassis", where, PRIORITY_MARK, saved),
+                ],
+            )

@@ -56,8 +56,10 @@ def report_working() -> None:
 
 def will_resume(unit: str) -> bool:
     """Return whether the unit stops for a requested restart or a shutdown of the host, which must not move any gateway."""
-    return ("restart" in command_output(*systemctl_command("list-jobs", "--no-legend", unit)).split()
-            or command_output(*systemctl_command("show", "--value", "--property=SystemState")).strip() == "stopping")
+    return (
+        "restart" in command_output(*systemctl_command("list-jobs", "--no-legend", unit)).split()
+        or command_output(*systemctl_command("show", "--value", "--property=SystemState")).strip() == "stopping"
+    )
 
 
 class Watch:

@@ -22,8 +22,12 @@ from ...ovsdb.session import Session
 from .daemon import TICK, Watch, log, report_working, run_forever
 from .damping import Damper
 
-COLUMNS = {"Open_vSwitch": ["external_ids"], "Bridge": ["name", "ports"], "Port": ["interfaces", "external_ids"],
-           "Interface": ["name", "type", "link_state", "error"]}
+COLUMNS = {
+    "Open_vSwitch": ["external_ids"],
+    "Bridge": ["name", "ports"],
+    "Port": ["interfaces", "external_ids"],
+    "Interface": ["name", "type", "link_state", "error"],
+}
 # The types of Open vSwitch interfaces that have a carrier. The dummy datapath simulates one.
 PHYSICAL = ("", "system", "dpdk", "afxdp", "afxdp-nonpmd", "dummy")
 
@@ -46,9 +50,16 @@ def watched_interfaces(watch: Watch) -> dict[str, list[Any]]:
     for mapping in _external_ids(watch).get("ovn-bridge-mappings", "").split(","):
         uplink, _colon, bridge = mapping.strip().partition(":")
         if bridge in bridges:
-            interfaces = [each for port in bridges[bridge].ports if "ovn-localnet-port" not in port.external_ids
-                          for each in port.interfaces if each.type != "internal"]
-            hidden = any(each.type not in PHYSICAL or each.name in uplink_pair(uplink) or _is_vlan_of(each.name, bridges) for each in interfaces)
+            interfaces = [
+                each
+                for port in bridges[bridge].ports
+                if "ovn-localnet-port" not in port.external_ids
+                for each in port.interfaces
+                if each.type != "internal"
+            ]
+            hidden = any(
+                each.type not in PHYSICAL or each.name in uplink_pair(uplink) or _is_vlan_of(each.name, bridges) for each in interfaces
+            )
             found[uplink] = [] if hidden else interfaces
     return found
 
@@ -89,6 +100,10 @@ def _report(session: Session, uplinks: Sequence[str]) -> None:
         before = row["external_ids"]
         if failed_uplinks(before) != set(uplinks):
             options = Entries({FAILED_UPLINKS: ":".join(uplinks) or None}, pair="=").apply(before.get(CMS_OPTIONS))
-            session.commit([op.expect("Open_vSwitch", [], ["external_ids"], [{"external_ids": ["map", list(before.items())]}]),
-                            op.set_external_id("Open_vSwitch", [], CMS_OPTIONS, options)])
+            session.commit(
+                [
+                    op.expect("Open_vSwitch", [], ["external_ids"], [{"external_ids": ["map", list(before.items())]}]),
+                    op.set_external_id("Open_vSwitch", [], CMS_OPTIONS, options),
+                ]
+            )
             log(f"Failed uplinks: {', '.join(uplinks) or 'none'}.")

@@ -56,7 +56,9 @@ try:
 except OvnError as error:
     sys.exit(str(error))
 """
-UNIT = HEADER + """\
+UNIT = (
+    HEADER
+    + """\
 [Unit]
 Description={description}
 After=ovsdb-server.service
@@ -77,6 +79,7 @@ NoNewPrivileges=yes
 [Install]
 WantedBy=multi-user.target
 """
+)
 
 
 class Service:
@@ -91,8 +94,12 @@ class Service:
         if not self._is_running(host):
             yield Finding("failover-service", f"{self.unit.name} is not enabled and running", "Run the overlay.ovn.site playbook.", ERROR)
         elif error := host.run(*systemctl_command("show", "--value", "--property=StatusText", self.unit.name)).strip():
-            yield Finding("failover-service", f"{self.unit.name} does not work: {error}",
-                          "Check the database, then run the overlay.ovn.site playbook.", ERROR)
+            yield Finding(
+                "failover-service",
+                f"{self.unit.name} does not work: {error}",
+                "Check the database, then run the overlay.ovn.site playbook.",
+                ERROR,
+            )
 
     def install(self, host: Host, params: dict[str, Any]) -> None:
         """Write the files, and restart the service if one of them has changed."""
@@ -123,7 +130,9 @@ class Service:
 
 SERVICES = {
     "gateway": Service("uplink-monitor", "Report OVN uplinks without carrier", monitor.serve, ("ovs_connection", "hold_time")),
-    "central": Service("uplink-failover", "Demote OVN gateways whose uplink has failed", central.serve, ("nb_connection", "sb_connection", *TLS)),
+    "central": Service(
+        "uplink-failover", "Demote OVN gateways whose uplink has failed", central.serve, ("nb_connection", "sb_connection", *TLS)
+    ),
 }
 
 
@@ -141,9 +150,12 @@ def run_uplink_failover(params: dict[str, Any], check_mode: bool) -> dict[str, A
         elif params[option] is not None:
             service.remove(host)
     uplinks = _watched(Connection.of(params)) if params["gateway"] else {}
-    warnings = [f"The uplink {name} does not fail over when it loses its carrier, because its parent hides the physical interface. "
-                "Use an interface, a bond or a VLAN as the parent, or carry the tunnels on the same cable."
-                for name, interfaces in uplinks.items() if host.diff and not interfaces]
+    warnings = [
+        f"The uplink {name} does not fail over when it loses its carrier, because its parent hides the physical interface. "
+        "Use an interface, a bond or a VLAN as the parent, or carry the tunnels on the same cable."
+        for name, interfaces in uplinks.items()
+        if host.diff and not interfaces
+    ]
     return {**host.result(), "uplinks": uplinks, "findings": [each._asdict() for each in findings], "warnings": warnings}
 
 
@@ -159,5 +171,7 @@ def _watched(connection: Connection) -> dict[str, list[str]]:
     with suppress(OvnError):
         require_library()
         with connection.open_vswitch() as session, closing(Watch(session, monitor.COLUMNS)) as watch:
-            return {uplink: sorted(each.name for each in interfaces) for uplink, interfaces in sorted(monitor.watched_interfaces(watch).items())}
+            return {
+                uplink: sorted(each.name for each in interfaces) for uplink, interfaces in sorted(monitor.watched_interfaces(watch).items())
+            }
     return {}

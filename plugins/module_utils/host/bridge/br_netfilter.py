@@ -35,8 +35,12 @@ def blockages(bridge: str, versions: Iterable[int], docker_firewall: bool = Fals
         for name, table, chain, remedy in _forward_chains(bridge, version, docker_firewall):
             if table.drops(chain, packet):
                 certain = table.always_drops(chain, packet)
-                yield Blockage(f"{name} {'drops' if certain else 'can drop'} the IPv{version} packets between OVN and the other ports of {bridge}, "
-                               "because br_netfilter is enabled", remedy, certain)
+                yield Blockage(
+                    f"{name} {'drops' if certain else 'can drop'} the IPv{version} packets between OVN and the other ports of {bridge}, "
+                    "because br_netfilter is enabled",
+                    remedy,
+                    certain,
+                )
 
 
 def _forward_chains(bridge: str, version: int, docker_firewall: bool) -> Iterator[tuple[str, Table, str, str]]:
@@ -49,11 +53,21 @@ def _forward_chains(bridge: str, version: int, docker_firewall: bool) -> Iterato
     if table.is_ufw:
         yield "ufw", table, "FORWARD", f"To allow them, run: ufw route allow in on {device} out on {device}"
     elif "DOCKER-USER" in table.policies and by_policy and not docker_firewall:
-        yield "Docker's firewall", table, "FORWARD", f"Run the overlay.ovn.site playbook with ovn_docker_firewall: true. To allow them yourself, {manual}"
+        yield (
+            "Docker's firewall",
+            table,
+            "FORWARD",
+            f"Run the overlay.ovn.site playbook with ovn_docker_firewall: true. To allow them yourself, {manual}",
+        )
     else:
         yield IPTABLES[version], table, "FORWARD", f"To allow them, {manual}"
     for chain, rules in nft_chains({version: table}, ("forward",)):
         if chain["family"] in ("inet", NFT_FAMILIES[version]):
             name = f"{chain['family']} {chain['table']}"
             command = shlex.quote(f'insert rule {name} {chain["name"]} iifname "{bridge}" oifname "{bridge}" accept')
-            yield f"the nftables table {name}", rules, chain["name"], f"Add this rule to the host's nftables configuration, and run: nft {command}"
+            yield (
+                f"the nftables table {name}",
+                rules,
+                chain["name"],
+                f"Add this rule to the host's nftables configuration, and run: nft {command}",
+            )

@@ -43,10 +43,15 @@ def host_conflicts(bridge: Bridge) -> tuple[list[Fault], list[str]]:
     if 6 in bridge.settings.families and read_sysctl("ipv6", "all", "forwarding") is None:
         errors.append(Fault("ipv6_address", "IPv6 is disabled in the host's kernel. Enable IPv6, or remove this option."))
     if bridge.serves_dns and not bridge.names.file("conf").exists() and _has_wildcard_dns_server():
-        errors.append(Fault("dns_nameservers", (
-            "the bridge cannot serve DNS, because another program listens on port 53 of all addresses (see ss -lnup). "
-            "Restrict that program to its own addresses, or set this option to DNS servers other than the bridge."
-        )))
+        errors.append(
+            Fault(
+                "dns_nameservers",
+                (
+                    "the bridge cannot serve DNS, because another program listens on port 53 of all addresses (see ss -lnup). "
+                    "Restrict that program to its own addresses, or set this option to DNS servers other than the bridge."
+                ),
+            )
+        )
     return errors, warnings
 
 
@@ -54,18 +59,25 @@ def mutual_conflicts(bridges: Sequence[Bridge]) -> Iterator[Fault]:
     """Yield an error for each pair of bridges that have the same name or overlapping prefixes."""
     for first, second in combinations(bridges, 2):
         if first.name == second.name:
-            yield Fault("parent", f"the uplink {first.uplink.name} also manages the bridge {first.name}. Choose another name.", second.uplink.name)
+            yield Fault(
+                "parent", f"the uplink {first.uplink.name} also manages the bridge {first.name}. Choose another name.", second.uplink.name
+            )
         for (_option, taken), (option, prefix) in product(_prefixes(first), _prefixes(second)):
             if prefix.version == taken.version and prefix.overlaps(taken):
-                yield Fault(option, f"{prefix} overlaps {taken} of the uplink {first.uplink.name}. Choose another subnet.", second.uplink.name)
+                yield Fault(
+                    option, f"{prefix} overlaps {taken} of the uplink {first.uplink.name}. Choose another subnet.", second.uplink.name
+                )
 
 
 def name_in_use(name: str) -> Fault:
     """Return the error for an existing interface or bridge that belongs to somebody else."""
-    return Fault("parent", (
-        f"the host already has an interface {name} that was not created for this uplink. "
-        "Set parent to an unused name, or remove managed: true to use an existing bridge as it is."
-    ))
+    return Fault(
+        "parent",
+        (
+            f"the host already has an interface {name} that was not created for this uplink. "
+            "Set parent to an unused name, or remove managed: true to use an existing bridge as it is."
+        ),
+    )
 
 
 def _identity_errors(bridge: Bridge, record: Mapping[str, Any]) -> Iterator[Fault]:

@@ -37,7 +37,9 @@ class DeleteStaleUdp:
                 for entry in [each for each in table.dump() if self._is_stale(each)]:
                     _delete(table, entry)
         except (OSError, library.NetlinkError) as exc:
-            raise HostError(f"Cannot delete the tracked UDP connections to {self.address}: {exc}. Load the kernel module nf_conntrack_netlink.") from exc
+            raise HostError(
+                f"Cannot delete the tracked UDP connections to {self.address}: {exc}. Load the kernel module nf_conntrack_netlink."
+            ) from exc
 
     def _is_stale(self, entry: Any) -> bool:
         protocol, field = entry.get_nested("CTA_TUPLE_ORIG", "CTA_TUPLE_PROTO"), f"CTA_IP_V{self.address.version}"
@@ -45,14 +47,18 @@ class DeleteStaleUdp:
         # Open vSwitch keeps its connections in other zones.
         if protocol.get_attr("CTA_PROTO_NUM") != socket.IPPROTO_UDP or port not in self.receivers or entry.get_attr("CTA_ZONE"):
             return False
-        return (ip_address(entry.get_nested("CTA_TUPLE_ORIG", "CTA_TUPLE_IP", f"{field}_DST")) == self.address
-                and ip_address(entry.get_nested("CTA_TUPLE_REPLY", "CTA_TUPLE_IP", f"{field}_SRC")) != self.receivers[port])
+        return (
+            ip_address(entry.get_nested("CTA_TUPLE_ORIG", "CTA_TUPLE_IP", f"{field}_DST")) == self.address
+            and ip_address(entry.get_nested("CTA_TUPLE_REPLY", "CTA_TUPLE_IP", f"{field}_SRC")) != self.receivers[port]
+        )
 
 
 def _delete(table: Any, entry: Any) -> None:
     """Delete one entry, unless it has just expired."""
     original, request = entry.get_attr("CTA_TUPLE_ORIG"), type(entry)()
-    parts = [(name, {"attrs": [(each[0], each[1]) for each in original.get_attr(name)["attrs"]]}) for name in ("CTA_TUPLE_IP", "CTA_TUPLE_PROTO")]
+    parts = [
+        (name, {"attrs": [(each[0], each[1]) for each in original.get_attr(name)["attrs"]]}) for name in ("CTA_TUPLE_IP", "CTA_TUPLE_PROTO")
+    ]
     request["attrs"] = [("CTA_TUPLE_ORIG", {"attrs": parts})]
     try:
         list(table.request(request, IPCTNL_MSG_CT_DELETE, msg_flags=NLM_F_REQUEST | NLM_F_ACK))

@@ -98,25 +98,27 @@ def syntax_errors(bridge: Bridge) -> list[Fault]:
 
 def _unit(names: Names) -> str:
     pid_file = f"/run/{names.dnsmasq_unit}.pid"
-    return "\n".join([
-        HEADER,
-        "[Unit]",
-        "Description=DNS and DHCP for a managed OVN uplink bridge",
-        f"After=network.target {names.boot_unit}.service",
-        "StartLimitIntervalSec=0",
-        "",
-        "[Service]",
-        "Type=forking",
-        f"PIDFile={pid_file}",
-        f"ExecStart=dnsmasq --conf-file={_configuration_file(names)} --pid-file={pid_file}",
-        "Restart=on-failure",
-        "RestartSec=5",
-        "ProtectSystem=full",
-        "ProtectHome=yes",
-        "",
-        "[Install]",
-        f"WantedBy={boot.WANTED_BY}",
-    ])
+    return "\n".join(
+        [
+            HEADER,
+            "[Unit]",
+            "Description=DNS and DHCP for a managed OVN uplink bridge",
+            f"After=network.target {names.boot_unit}.service",
+            "StartLimitIntervalSec=0",
+            "",
+            "[Service]",
+            "Type=forking",
+            f"PIDFile={pid_file}",
+            f"ExecStart=dnsmasq --conf-file={_configuration_file(names)} --pid-file={pid_file}",
+            "Restart=on-failure",
+            "RestartSec=5",
+            "ProtectSystem=full",
+            "ProtectHome=yes",
+            "",
+            "[Install]",
+            f"WantedBy={boot.WANTED_BY}",
+        ]
+    )
 
 
 def dnsmasq_steps(names: Names, text: str, restart: bool = False) -> list[Step]:
@@ -127,7 +129,9 @@ def dnsmasq_steps(names: Names, text: str, restart: bool = False) -> list[Step]:
     steps += file_steps(names.file("conf"), "")  # the path of earlier releases
     if link.is_symlink() != bool(text):
         enable, disable = (AddSymlink(str(link), str(path)),), (DeleteFile(str(link)),)
-        steps.append(Step(f"unit {unit}", {"enabled": not text}, {"enabled": bool(text)}, *((enable, disable) if text else (disable, enable))))
+        steps.append(
+            Step(f"unit {unit}", {"enabled": not text}, {"enabled": bool(text)}, *((enable, disable) if text else (disable, enable)))
+        )
     if not steps and (not text or not restart and unit_state(unit).active):
         return []
     label, reload = f"service {unit}", systemctl("daemon-reload")

@@ -25,8 +25,11 @@ from .spec import Bridge
 NFT_FAMILIES = {4: "ip", 6: "ip6"}
 NFT_KEYS = {"iif": "iifname", "oif": "oifname"}
 # The types of traffic that are checked, each with its netfilter hook and its description.
-TRAFFIC = {"outbound": ("forward", "forwarded traffic"), "inbound": ("forward", "inbound connections to the routed prefixes"),
-           "services": ("input", "DNS and DHCP requests")}
+TRAFFIC = {
+    "outbound": ("forward", "forwarded traffic"),
+    "inbound": ("forward", "inbound connections to the routed prefixes"),
+    "services": ("input", "DNS and DHCP requests"),
+}
 
 
 class Drop(NamedTuple):
@@ -73,21 +76,35 @@ def published_port_warnings(publications: Collection[Publication], only_certain:
     found = []
     for each in publications:
         version, table = each.address.version, tables[each.address.version]
-        packet = {"nfproto": f"ipv{version}", "state": "new", "status": "dnat", "oifname": each.bridge, "daddr": str(each.router),
-                  "l4proto": each.protocol, "dport": str(min(each.ports))}
+        packet = {
+            "nfproto": f"ipv{version}",
+            "state": "new",
+            "status": "dnat",
+            "oifname": each.bridge,
+            "daddr": str(each.router),
+            "l4proto": each.protocol,
+            "dport": str(min(each.ports)),
+        }
         if only_certain:  # Rules for other input interfaces are irrelevant to the clients of this address.
             packet.update(("iifname", link.name) for link in read_interfaces() if str(each.address) in link.addresses and link.name != "lo")
         # iptables treats DNAT as another state.
         if all(drops(table, "FORWARD", {**packet, "state": state}) for state in ("new", "dnat")):
             hook = "DOCKER-USER" if "DOCKER-USER" in table.policies else "FORWARD"
             command = f"{IPTABLES[version]} -I {hook} -o {each.bridge} -m conntrack --ctstate DNAT -j ACCEPT"
-            found.append(("ufw", f"To allow them, run: ufw route allow out on {each.bridge} to {each.router}") if table.is_ufw
-                         else (IPTABLES[version], f"To allow them, now and after every reboot, run: {command}"))
+            found.append(
+                ("ufw", f"To allow them, run: ufw route allow out on {each.bridge} to {each.router}")
+                if table.is_ufw
+                else (IPTABLES[version], f"To allow them, now and after every reboot, run: {command}")
+            )
         for chain, rules in chains:
             if chain["family"] in ("inet", NFT_FAMILIES[version]) and drops(rules, chain["name"], packet):
                 name, rule = f"{chain['family']} {chain['table']}", f'oifname "{each.bridge}" ct status dnat accept'
-                found.append((f"the nftables table {name}",
-                              f"Add this rule to the host's nftables configuration, and run: nft 'insert rule {name} {chain['name']} {rule}'"))
+                found.append(
+                    (
+                        f"the nftables table {name}",
+                        f"Add this rule to the host's nftables configuration, and run: nft 'insert rule {name} {chain['name']} {rule}'",
+                    )
+                )
     return [f"On {socket.gethostname()}, {name} drops connections to published ports. {remedy}" for name, remedy in dict.fromkeys(found)]
 
 
@@ -116,17 +133,27 @@ def _is_outage(bridge: Bridge, version: int, traffic: str, table: Table, chain: 
         return False
     # The firewall may allow only a VPN, which need not have the default route.
     exits = [each.name for each in read_interfaces() if each.name not in (bridge.name, "lo") and not each.is_runtime_bridge]
-    return all(table.always_drops(chain, {**request, "oifname": name, "l4proto": protocol}) for name in exits for protocol in ("tcp", "udp"))
+    return all(
+        table.always_drops(chain, {**request, "oifname": name, "l4proto": protocol}) for name in exits for protocol in ("tcp", "udp")
+    )
 
 
 def _firewalld(bridge: Bridge) -> Iterator[Drop]:
     # An administrator who assigned a zone to the bridge has decided what to allow.
     zones = firewalld.read_zones()
     if zones and not any(bridge.name in zone.values("interfaces") for zone in zones):
-        note = "A reload can delete the rules of ovn_docker_firewall, so run the overlay.ovn.site playbook afterwards. " if bridge.docker_firewall else ""
-        yield Drop("firewalld", "", (
-            f"{note}To allow the traffic, run: firewall-cmd --permanent --zone=trusted --change-interface={bridge.name} && firewall-cmd --reload"
-        ))
+        note = (
+            "A reload can delete the rules of ovn_docker_firewall, so run the overlay.ovn.site playbook afterwards. "
+            if bridge.docker_firewall
+            else ""
+        )
+        yield Drop(
+            "firewalld",
+            "",
+            (
+                f"{note}To allow the traffic, run: firewall-cmd --permanent --zone=trusted --change-interface={bridge.name} && firewall-cmd --reload"
+            ),
+        )
 
 
 def _iptables(bridge: Bridge, tables: Mapping[int, Table]) -> Iterator[Drop]:
@@ -159,14 +186,18 @@ def _iptables_remedy(bridge: Bridge, version: int, table: Table, traffic: str) -
     }[traffic]
     docker = hook == "forward" and "DOCKER-USER" in table.policies
     commands = " && ".join(f"{program} -I {'DOCKER-USER' if docker else hook.upper()} {rule} -j ACCEPT" for rule in rules)
-    opening = "Set ovn_docker_firewall: true. To allow the traffic yourself" if docker and not bridge.docker_firewall else "To allow the traffic"
+    opening = (
+        "Set ovn_docker_firewall: true. To allow the traffic yourself" if docker and not bridge.docker_firewall else "To allow the traffic"
+    )
     return "Docker's firewall" if docker else program, f"{opening}, now and after every reboot, run: {commands}"
 
 
 def nft_chains(iptables: Mapping[int, Table], hooks: Collection[str]) -> Iterator[tuple[dict[str, Any], Table]]:
     """Yield the base chains of other software at these hooks, each with its table."""
     # firewalld and iptables also store their rules in nftables, and are checked separately.
-    checked = {(NFT_FAMILIES[version], "filter", chain) for version, table in iptables.items() if table.in_nftables for chain in table.policies}
+    checked = {
+        (NFT_FAMILIES[version], "filter", chain) for version, table in iptables.items() if table.in_nftables for chain in table.policies
+    }
     for chain in _nft_list("chain", "chains"):
         family, name = chain["family"], chain["table"]
         if chain.get("hook") not in hooks or name.startswith(("overlay_ovn_", "firewalld")) or (family, name, chain["name"]) in checked:
@@ -182,10 +213,18 @@ def _nftables(bridge: Bridge, iptables: Mapping[int, Table]) -> Iterator[Drop]:
         family, name = chain["family"], chain["table"]
         versions = [version for version in bridge.settings.families if family in ("inet", NFT_FAMILIES[version])]
         for traffic in (traffic for traffic, (hook, _effect) in TRAFFIC.items() if hook == chain["hook"]):
-            if dropped := [version for version in versions if any(table.drops(chain["name"], each) for each in _packets(bridge, version, traffic))]:
-                commands = " && ".join(f"nft 'insert rule {family} {name} {chain['name']} {rule} accept'" for rule in _nft_rules(bridge, dropped, traffic))
-                yield Drop(f"the nftables table {family} {name}", traffic, f"Add these rules to the host's nftables configuration, and run: {commands}",
-                           tuple(version for version in dropped if _is_outage(bridge, version, traffic, table, chain["name"])))
+            if dropped := [
+                version for version in versions if any(table.drops(chain["name"], each) for each in _packets(bridge, version, traffic))
+            ]:
+                commands = " && ".join(
+                    f"nft 'insert rule {family} {name} {chain['name']} {rule} accept'" for rule in _nft_rules(bridge, dropped, traffic)
+                )
+                yield Drop(
+                    f"the nftables table {family} {name}",
+                    traffic,
+                    f"Add these rules to the host's nftables configuration, and run: {commands}",
+                    tuple(version for version in dropped if _is_outage(bridge, version, traffic, table, chain["name"])),
+                )
 
 
 def _nft_rules(bridge: Bridge, versions: list[int], traffic: str) -> list[str]:
@@ -193,7 +232,9 @@ def _nft_rules(bridge: Bridge, versions: list[int], traffic: str) -> list[str]:
     leaving, entering = f'iifname "{bridge.name}"', f'oifname "{bridge.name}"'
     return {
         "outbound": [leaving, f"{entering} ct state established,related"],
-        "inbound": [f"{entering} {NFT_FAMILIES[version]} daddr {prefix}" for version in versions for prefix in bridge.uplink.sides[version].routes],
+        "inbound": [
+            f"{entering} {NFT_FAMILIES[version]} daddr {prefix}" for version in versions for prefix in bridge.uplink.sides[version].routes
+        ],
         "services": [f"{leaving} udp dport {{ 53, 67, 547 }}", f"{leaving} tcp dport 53"],
     }[traffic]
 
@@ -214,7 +255,9 @@ def _parse_nft_rule(statements: list[dict[str, Any]]) -> Iterator[Rule]:
             conditions.append((_nft_key(value["left"]), _nft_values(value["right"]), value["op"] == "!="))
         elif kind == "xt" and (value or {}).get("type") != "target":  # An iptables match, whose details nftables does not show.
             conditions.append(("xt", [], False))
-        elif kind in ("limit", "meter", "quota", "ct count", "set") and "accept" not in statements[-1]:  # It may apply only to excess traffic.
+        elif (
+            kind in ("limit", "meter", "quota", "ct count", "set") and "accept" not in statements[-1]
+        ):  # It may apply only to excess traffic.
             conditions.append((kind, [], False))
         elif kind == "vmap" and isinstance(value["data"], dict):
             for element, verdict in value["data"].get("set", ()):

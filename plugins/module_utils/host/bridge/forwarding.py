@@ -68,8 +68,10 @@ class Kernel:
         """Return the Linux bridges with an address that belong to other software, such as docker0."""
         addresses = self.links.all_global_addresses()
         return sorted(
-            link.name for link in self.links.all()
-            if link.kind == "bridge" and not (link.alias or "").startswith(MARK)
+            link.name
+            for link in self.links.all()
+            if link.kind == "bridge"
+            and not (link.alias or "").startswith(MARK)
             and any((":" in each) == (self.family == "ipv6") for each in addresses.get(link.index, ()))
         )
 
@@ -78,13 +80,18 @@ class Kernel:
         if self.get(SWITCH) != "0":
             return {}
         links = self.links.all()
-        settings = [SWITCH, *(f"{name}/forwarding" for name in ("default", *(link.name for link in links)) if self.get(f"{name}/forwarding") == "1")]
+        settings = [
+            SWITCH,
+            *(f"{name}/forwarding" for name in ("default", *(link.name for link in links)) if self.get(f"{name}/forwarding") == "1"),
+        ]
         if self.family == "ipv4":
             settings.append("all/accept_redirects")
         else:
             settings += [
-                f"{link.name}/accept_ra" for link in links
-                if not link.is_loopback and (link.up or link.kind is None)
+                f"{link.name}/accept_ra"
+                for link in links
+                if not link.is_loopback
+                and (link.up or link.kind is None)
                 and [self.get(f"{link.name}/{key}") for key in ("accept_ra", "forwarding", "disable_ipv6")] == ["1", "0", "0"]
             ]
         return {setting: self.get(setting) or "0" for setting in settings}
@@ -134,8 +141,13 @@ def forwarding_steps(links: Links, uplink: str, versions: Collection[int]) -> tu
 
 
 def _late_unit_steps(versions: Collection[int]) -> list[Step]:
-    unit = Unit(LATE_UNIT, "IP forwarding for managed OVN uplink bridges", tuple(_boot_actions(versions)),
-                before="", after=" ".join(("network.target", *DOCKER_UNITS)))
+    unit = Unit(
+        LATE_UNIT,
+        "IP forwarding for managed OVN uplink bridges",
+        tuple(_boot_actions(versions)),
+        before="",
+        after=" ".join(("network.target", *DOCKER_UNITS)),
+    )
     return unit_steps(unit) if versions else unit_removal_steps(LATE_UNIT)
 
 
@@ -163,7 +175,8 @@ def advertisement_warnings() -> list[str]:
         f"{socket.gethostname()} has no IPv6 default route, and ignores router advertisements on {name} because a managed bridge enabled IPv6 "
         f"forwarding. Run 'sysctl -w net/ipv6/conf/{name}/accept_ra=2' and add that setting to /etc/sysctl.d. Use 0 if the network has no IPv6."
         for name in dict.fromkeys(default_interfaces(4))
-        if f"{name}/accept_ra" not in original and [read_sysctl("ipv6", name, key) for key in ("accept_ra", "forwarding", "disable_ipv6")] == ["1", "1", "0"]
+        if f"{name}/accept_ra" not in original
+        and [read_sysctl("ipv6", name, key) for key in ("accept_ra", "forwarding", "disable_ipv6")] == ["1", "1", "0"]
     ]
 
 
@@ -187,8 +200,12 @@ def _sysctl_file() -> Path:
 
 
 def _persistent(record: Mapping[str, Any]) -> str:
-    lines = [f"net/{family}/conf/{key} = {value}" for family in sorted(record) for key, value in _enabled(record[family]["original"]).items()
-             if key != SWITCH or not record[family].get("after_docker")]
+    lines = [
+        f"net/{family}/conf/{key} = {value}"
+        for family in sorted(record)
+        for key, value in _enabled(record[family]["original"]).items()
+        if key != SWITCH or not record[family].get("after_docker")
+    ]
     return "\n".join([HEADER, *lines]) if record else ""
 
 

@@ -37,8 +37,11 @@ class Interface:
 
 def read_interfaces() -> list[Interface]:
     return [
-        Interface(link["ifname"], link.get("linkinfo", {}).get("info_kind") == "bridge",
-                  tuple(each["local"] for each in link.get("addr_info", ()) if each.get("scope") == "global" and not each.get("temporary")))
+        Interface(
+            link["ifname"],
+            link.get("linkinfo", {}).get("info_kind") == "bridge",
+            tuple(each["local"] for each in link.get("addr_info", ()) if each.get("scope") == "global" and not each.get("temporary")),
+        )
         for link in json.loads(run("ip", "-json", "-details", "address", "show"))
     ]
 
@@ -50,5 +53,11 @@ def managed_bridges() -> set[str]:
 
 def host_addresses(interfaces: Collection[Interface], bridges: Collection[str]) -> list[str]:
     """Return the addresses at which other hosts can reach this one. Those of NAT bridges are local, and change with every Compose project."""
-    return sorted({address for each in interfaces if not each.is_runtime_bridge and each.name not in (*bridges, KUBE_PROXY)
-                   for address in each.addresses})
+    return sorted(
+        {
+            address
+            for each in interfaces
+            if not each.is_runtime_bridge and each.name not in (*bridges, KUBE_PROXY)
+            for address in each.addresses
+        }
+    )

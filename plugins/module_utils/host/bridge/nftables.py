@@ -17,9 +17,11 @@ from .spec import Bridge, Names
 from .systemd import systemctl
 
 HOOKS = {
-    "postrouting": "type nat hook postrouting priority 100", "forward": "type filter hook forward priority 0",
+    "postrouting": "type nat hook postrouting priority 100",
+    "forward": "type filter hook forward priority 0",
     # The DNAT rules of other software, at priority -100, take precedence.
-    "prerouting": "type nat hook prerouting priority -99", "output": "type nat hook output priority -99",
+    "prerouting": "type nat hook prerouting priority -99",
+    "output": "type nat hook output priority -99",
 }
 
 

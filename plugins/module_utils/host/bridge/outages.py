@@ -54,13 +54,19 @@ def _forwarding(bridge: Bridge) -> Iterator[Outage]:
     for version in enabled_versions(bridge.uplink.name):
         if version in bridge.routed_versions and read_sysctl(f"ipv{version}", bridge.name if version == 4 else "all", "forwarding") == "0":
             only_here = read_sysctl(f"ipv{version}", "all", "forwarding") == "1"
-            yield Outage(f"IPv{version} forwarding is disabled", (f"IPv{version}",),
-                         f"To enable it, run: sysctl -w net/ipv4/conf/{bridge.name}/forwarding=1" if only_here else "")
+            yield Outage(
+                f"IPv{version} forwarding is disabled",
+                (f"IPv{version}",),
+                f"To enable it, run: sysctl -w net/ipv4/conf/{bridge.name}/forwarding=1" if only_here else "",
+            )
 
 
 def _nat(bridge: Bridge) -> Iterator[Outage]:
     stored, loaded = read_text(str(bridge.names.file("nft"))), command_output("nft", "list", "table", "inet", bridge.names.table)
-    lost = tuple(f"IPv{version}" for version, match in ((4, "ip saddr"), (6, "ip6 saddr"))
-                 if version in bridge.routed_versions and bridge.settings.families[version].nat and match in stored and match not in loaded)
+    lost = tuple(
+        f"IPv{version}"
+        for version, match in ((4, "ip saddr"), (6, "ip6 saddr"))
+        if version in bridge.routed_versions and bridge.settings.families[version].nat and match in stored and match not in loaded
+    )
     if lost:
         yield Outage(f"the NAT rules of the nftables table {bridge.names.table} are missing", lost)

@@ -82,7 +82,9 @@ def plan_bridge(links: Links, bridge: Bridge, userspace: bool) -> BridgePlan:
         raise InvalidInput([name_in_use(bridge.name)])
     record = read_record(names.file("json"))
     applied, desired = IpConfig.from_record(record), bridge.ip_config
-    recording = record_steps(names.file("json"), {"uplink": names.uplink, "name": bridge.name, "is_ovs": settings.is_ovs, **desired.to_record()})
+    recording = record_steps(
+        names.file("json"), {"uplink": names.uplink, "name": bridge.name, "is_ovs": settings.is_ovs, **desired.to_record()}
+    )
     setup = _setup_actions(bridge, userspace)
     current = read_ip_config(links, link, with_routes=bool(applied.routes or desired.routes)) if link else IpConfig()
     addresses = ip_steps(bridge.name, None, current=current, applied=applied, desired=desired)
@@ -145,7 +147,8 @@ def _boot_unit(bridge: Bridge, setup: tuple[object, ...], forwarding: list[Run])
     create = [] if is_ovs else [(AddBridge(bridge.name, bridge.settings.hwaddr),)]
     rules = [load_rules(names)] if ruleset(bridge) else []
     return Unit(
-        names.boot_unit, f"Managed bridge of the OVN uplink {names.uplink}",
+        names.boot_unit,
+        f"Managed bridge of the OVN uplink {names.uplink}",
         (*forwarding, *rules, *create, *setup, *bridge.ip_config.actions(bridge.name)),
         before=f"overlay-ovn-uplink-{names.key}.service ovn-controller.service",
         after="network.target nftables.service ovs-vswitchd.service",
@@ -160,15 +163,28 @@ def plan_removal(links: Links, uplink: str, new_parent: str | None) -> BridgePla
     if not record:
         return BridgePlan()
     if new_parent == record["name"]:
-        raise InvalidInput([Fault("parent", (
-            f"{new_parent} was created as a managed bridge, and is deleted when the uplink no longer manages it. "
-            "Set managed: true on the uplink again, or choose another parent."
-        ))])
+        raise InvalidInput(
+            [
+                Fault(
+                    "parent",
+                    (
+                        f"{new_parent} was created as a managed bridge, and is deleted when the uplink no longer manages it. "
+                        "Set managed: true on the uplink again, or choose another parent."
+                    ),
+                )
+            ]
+        )
     forwarding, warnings, _at_boot = forwarding_steps(links, uplink, ())
     unit = unit_removal_steps(names.boot_unit)
     steps = [
-        *dnsmasq_steps(names, ""), *unit, *forwarding, *nftables_steps(names, ""), *_deletion_steps(links, names, record["name"]),
-        *docker_steps(names, None), *bridge_steps(record["name"], present=False), *record_steps(names.file("json"), {}),
+        *dnsmasq_steps(names, ""),
+        *unit,
+        *forwarding,
+        *nftables_steps(names, ""),
+        *_deletion_steps(links, names, record["name"]),
+        *docker_steps(names, None),
+        *bridge_steps(record["name"], present=False),
+        *record_steps(names.file("json"), {}),
     ]
     # With a new parent, traffic moves there first. Otherwise the bridge mapping is deleted last, because later runs look for it.
     return BridgePlan([], steps, warnings) if new_parent else BridgePlan(steps, [], warnings)
@@ -179,7 +195,14 @@ def _deletion_steps(links: Links, names: Names, name: str) -> list[Step]:
     if not link or not _is_own(link, names):
         return []
     if ports := sorted(set(links.ports_of(link)) - set(uplink_pair(names.uplink))):
-        raise InvalidInput([Fault("name", (
-            f"the managed bridge {name} has unmanaged ports that would be disconnected: {', '.join(ports)}. Move or delete those ports first."
-        ))])
+        raise InvalidInput(
+            [
+                Fault(
+                    "name",
+                    (
+                        f"the managed bridge {name} has unmanaged ports that would be disconnected: {', '.join(ports)}. Move or delete those ports first."
+                    ),
+                )
+            ]
+        )
     return [delete_step(link)]

@@ -71,8 +71,12 @@ def _record(publications: Sequence[Publication]) -> dict[str, list[int]]:
 def port_changes(publications: Sequence[Publication]) -> list[str]:
     """Describe the ports that are added and removed."""
     before, after = read_record(NAMES.file("json")), _record(publications)
-    return [f"{verb} {key} port {_ranges(ports)}" for verb, one, other in (("publish", after, before), ("stop publishing", before, after))
-            for key in one if (ports := set(one[key]).difference(other.get(key, ())))]
+    return [
+        f"{verb} {key} port {_ranges(ports)}"
+        for verb, one, other in (("publish", after, before), ("stop publishing", before, after))
+        for key in one
+        if (ports := set(one[key]).difference(other.get(key, ())))
+    ]
 
 
 def port_conflicts(publications: Sequence[Publication], timeout: float) -> tuple[list[Fault], list[str]]:
@@ -86,8 +90,10 @@ def port_conflicts(publications: Sequence[Publication], timeout: float) -> tuple
             message = f"{each.address} is not an address of {host}. Set listen_address to one of its addresses: {', '.join(local)}."
             found[Fault(f"{each.path}.listen_address", message)] = each.key in applied
         for port in sorted(each.ports.intersection(_used_ports(each))):
-            message = (f"{host} itself listens on {each.protocol} port {port} of {each.address} (see ss -lntup), and publishing that port "
-                       "makes the service unreachable. Choose another listen_port, or stop the service.")
+            message = (
+                f"{host} itself listens on {each.protocol} port {port} of {each.address} (see ss -lntup), and publishing that port "
+                "makes the service unreachable. Choose another listen_port, or stop the service."
+            )
             found[Fault(f"{each.path}.ports", message)] = port in applied.get(each.key, ())
     return [fault for fault, is_old in found.items() if not is_old], [fault.message for fault, is_old in found.items() if is_old]
 

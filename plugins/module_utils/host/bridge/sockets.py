@@ -24,5 +24,5 @@ def listening_sockets(protocol: str) -> Iterator[tuple[Address, int]]:
             if state == LISTENING[protocol]:
                 digits, port = local.split(":")
                 # The kernel prints each 32-bit word in the host's byte order.
-                address = ipaddress.ip_address(b"".join(struct.pack("=I", int(digits[at:at + 8], 16)) for at in range(0, len(digits), 8)))
+                address = ipaddress.ip_address(b"".join(struct.pack("=I", int(digits[at : at + 8], 16)) for at in range(0, len(digits), 8)))
                 yield getattr(address, "ipv4_mapped", None) or address, int(port, 16)

@@ -70,7 +70,11 @@ class Policy:
 def install_steps(policy: Policy, interfaces: Collection[Interface]) -> list[Step]:
     """Return the steps that store and load the rules. Managed bridges, Docker and libvirt all start after network.target."""
     unit = Unit(NAMES.boot_unit, "Underlay firewall of OVN", (load_rules(NAMES),), before="network.target", after="nftables.service")
-    return [*record_steps(NAMES.file("json"), asdict(policy)), *nftables_steps(NAMES, _ruleset(policy, interfaces, managed_bridges())), *unit_steps(unit)]
+    return [
+        *record_steps(NAMES.file("json"), asdict(policy)),
+        *nftables_steps(NAMES, _ruleset(policy, interfaces, managed_bridges())),
+        *unit_steps(unit),
+    ]
 
 
 def removal_steps() -> list[Step]:
@@ -87,26 +91,33 @@ def bridge_steps(name: str, present: bool) -> list[Step]:
 
 def _ruleset(policy: Policy, interfaces: Collection[Interface], managed: Collection[str]) -> str:
     hosts, clients = _sets(policy.hosts), _sets(policy.clients)
-    return table_script(NAMES, {
-        # With one of these ports as its source, a connection would receive the packets that other hosts send to that port.
-        "postrouting": [f"{match} ct status snat ct direction original jump masqueraded"
-                        for side in ("dport", "sport") for match in _port_matches({*policy.ports, TUNNEL_PORTS["vxlan"]}, side)],
-        "masqueraded": [
-            *(f"ct original {ip} saddr {members} return" for ip, members in hosts.items()),
-            *(f"meta l4proto tcp ct original {ip} saddr {members} return" for ip, members in clients.items()),
-            *(f"{ip} daddr {members} counter drop" for ip, members in hosts.items()),
-        ],
-        "prerouting": [f"{match} jump bridges" for match in _port_matches(policy.ports, "dport")],
-        "bridges": list(_bridge_rules(interfaces, {*managed, *policy.bridges})),
-        "from_bridge": [
-            *(f"{ip} saddr {members} goto trusted" for ip, members in hosts.items()),
-            *(f"meta l4proto tcp {ip} saddr {members} goto trusted" for ip, members in clients.items()),
-            "ct direction reply return",
-            "fib daddr type local counter drop",
-        ],
-        # A forged source is not masqueraded, but the route to it does not lead through the bridge.
-        "trusted": ["fib saddr . iif oif missing counter drop"],
-    }, HOOKS)
+    return table_script(
+        NAMES,
+        {
+            # With one of these ports as its source, a connection would receive the packets that other hosts send to that port.
+            "postrouting": [
+                f"{match} ct status snat ct direction original jump masqueraded"
+                for side in ("dport", "sport")
+                for match in _port_matches({*policy.ports, TUNNEL_PORTS["vxlan"]}, side)
+            ],
+            "masqueraded": [
+                *(f"ct original {ip} saddr {members} return" for ip, members in hosts.items()),
+                *(f"meta l4proto tcp ct original {ip} saddr {members} return" for ip, members in clients.items()),
+                *(f"{ip} daddr {members} counter drop" for ip, members in hosts.items()),
+            ],
+            "prerouting": [f"{match} jump bridges" for match in _port_matches(policy.ports, "dport")],
+            "bridges": list(_bridge_rules(interfaces, {*managed, *policy.bridges})),
+            "from_bridge": [
+                *(f"{ip} saddr {members} goto trusted" for ip, members in hosts.items()),
+                *(f"meta l4proto tcp {ip} saddr {members} goto trusted" for ip, members in clients.items()),
+                "ct direction reply return",
+                "fib daddr type local counter drop",
+            ],
+            # A forged source is not masqueraded, but the route to it does not lead through the bridge.
+            "trusted": ["fib saddr . iif oif missing counter drop"],
+        },
+        HOOKS,
+    )
 
 
 def _bridge_rules(interfaces: Collection[Interface], named: Collection[str]) -> Iterator[str]:

@@ -21,7 +21,11 @@ def validate_ports(ports: list[Port]) -> list[Port]:
         if isinstance(port, Interface):
             _require_interface(port, "parent" if port.parent else "name", port.parent or port.name)
             if address := _ipv4_address(port.name):
-                raise invalid(port.path, "name", f"{port.name} has the address {address}, which would stop working. Use an interface without addresses.")
+                raise invalid(
+                    port.path,
+                    "name",
+                    f"{port.name} has the address {address}, which would stop working. Use an interface without addresses.",
+                )
         elif port.local and not _is_local(port.local):
             if port.if_local:
                 continue

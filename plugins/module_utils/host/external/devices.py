@@ -54,7 +54,9 @@ def local_ports(links: Links, ports: list[Port]) -> Iterator[Port]:
         if isinstance(port, Interface) or port.local is None or port.local in addresses:
             yield port
         elif not port.if_local:
-            raise invalid(port.path, "local", f"this host does not have the address {port.local}. Use one of: {', '.join(sorted(addresses))}.")
+            raise invalid(
+                port.path, "local", f"this host does not have the address {port.local}. Use one of: {', '.join(sorted(addresses))}."
+            )
 
 
 def find_device(links: Links, port: Port, alias: str) -> Device:
@@ -93,7 +95,9 @@ def _vlan(links: Links, port: Interface, parent: str, vlan: int, alias: str) -> 
     if named and named.alias != alias:
         raise invalid(port.path, "name", f"{port.name} already exists, but is not VLAN {vlan} on {parent}. Choose another name.")
     if tagged and tagged.alias != alias:
-        raise invalid(port.path, "vlan", f"VLAN {vlan} on {parent} already has the interface {tagged.name}. Use that name, or another VLAN.")
+        raise invalid(
+            port.path, "vlan", f"VLAN {vlan} on {parent} already has the interface {tagged.name}. Use that name, or another VLAN."
+        )
     return Device(port, port.name, link, (AddVlan(port.name, parent, vlan),), lower)
 
 
@@ -102,7 +106,11 @@ def _tunnel(links: Links, tunnel: Tunnel) -> Device:
     lower = _underlay(links, tunnel)
     is_vxlan = tunnel.protocol == "vxlan"
     if is_vxlan and lower and tunnel.mtu and (needed := tunnel.mtu + VXLAN_OVERHEAD[tunnel.is_ipv6]) > lower.mtu:
-        raise invalid(tunnel.path, "interface", f"{lower.name} has MTU {lower.mtu}, but the tunnel needs {needed}. Raise it, or lower the network's MTU.")
+        raise invalid(
+            tunnel.path,
+            "interface",
+            f"{lower.name} has MTU {lower.mtu}, but the tunnel needs {needed}. Raise it, or lower the network's MTU.",
+        )
     add = AddTunnel(
         name="",
         kind="vxlan" if is_vxlan else "ip6gretap" if tunnel.is_ipv6 else "gretap",
@@ -127,5 +135,9 @@ def _underlay(links: Links, tunnel: Tunnel) -> Link | None:
     # Every IPv6 interface has a multicast route, so the routing table gives no stable answer.
     link = None if tunnel.is_ipv6 else links.route_interface(tunnel.group)
     if link is None:
-        raise invalid(tunnel.path, "interface", f"this option is required, because the host has no unique route to the multicast group {tunnel.group}.")
+        raise invalid(
+            tunnel.path,
+            "interface",
+            f"this option is required, because the host has no unique route to the multicast group {tunnel.group}.",
+        )
     return link

@@ -48,7 +48,11 @@ def plan_ports(session: Session, links: Links, ports: list[Port], bridge: str, o
             continue
         device = find_device(links, port, alias)
         if device.name not in owned and (holder := bridge_with(session, device.name)):
-            raise invalid(port.path, "name", f"{device.name} is already a port of the Open vSwitch bridge {holder[0]}. Remove it from that bridge first.")
+            raise invalid(
+                port.path,
+                "name",
+                f"{device.name} is already a port of the Open vSwitch bridge {holder[0]}. Remove it from that bridge first.",
+            )
         devices[device.name] = device
     created = {link.name: link for link in links.with_alias(alias)}
     for name in sorted({*owned, *created} - devices.keys()):
@@ -78,8 +82,12 @@ def _attach(plan: Plan, device: Device, external_ids: dict[str, str], bridge: st
         plan.reopened += [name] if external_ids else []
     original = external_ids.get(EXTERNAL_PORT_MARK) or _settings(link) if link and not create else "{}"
     note, columns = opened({TYPE_MARK: ""} if name in plan.reopened else external_ids)
-    plan.rows += model.port(bridge, name, {"external_ids": Merge({EXTERNAL_PORT_MARK: original, **note})},
-                            {**columns, "external_ids": Merge({IFACE_ID: device.port.iface_id})})
+    plan.rows += model.port(
+        bridge,
+        name,
+        {"external_ids": Merge({EXTERNAL_PORT_MARK: original, **note})},
+        {**columns, "external_ids": Merge({IFACE_ID: device.port.iface_id})},
+    )
     at_boot = (*([create] if create else []), *(SetLink(each.name, up=True) for each in parent), *start)
     needs = name if not create else device.lower.name if device.lower else None
     plan.after += unit_steps(Unit(_unit_name(name), f"Interface of the OVN port {device.port.iface_id}", at_boot, needs=needs))

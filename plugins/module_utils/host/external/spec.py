@@ -95,7 +95,13 @@ def _tunnel(path: str, given: dict[str, Any]) -> Tunnel:
     if local in remotes:
         raise invalid(path, "remote", f"{local} is also the local address. List only the other ends of the tunnel.")
     return Tunnel(
-        path, given["iface_id"], given["protocol"], local, remotes, group, given.get("interface"),
+        path,
+        given["iface_id"],
+        given["protocol"],
+        local,
+        remotes,
+        group,
+        given.get("interface"),
         vni=DEFAULT_VNI if given.get("id") is None else given["id"],
         port=given.get("port") or DEFAULT_PORT,
         ttl=given.get("ttl") or (1 if group else 64),
@@ -112,7 +118,9 @@ def _address(path: str, option: str, text: str) -> str:
         raise invalid(path, option, f"{text!r} is not an IP address. Use an address without a prefix length.") from None
     if address.is_multicast != (option == "group") or address.is_unspecified:
         kind = "multicast" if option == "group" else "unicast"
-        raise invalid(path, option, f"{text} is not a {kind} address. Use unicast addresses for local and remote, and a multicast address for group.")
+        raise invalid(
+            path, option, f"{text} is not a {kind} address. Use unicast addresses for local and remote, and a multicast address for group."
+        )
     return str(address)
 
 

@@ -89,25 +89,27 @@ def unit_text(unit: Unit) -> str:
         wait = f"until test -e /sys/class/net/{shlex.quote(unit.needs)}; do sleep 0.2; done"
         lines.insert(0, f"-timeout {PATIENCE} sh -c {_word(wait)}")
     version = hashlib.sha256("\n".join(lines).encode()).hexdigest()[:12]
-    return "\n".join([
-        f"# Version {version}. The collection overlay.ovn wrote this file, and removes it with what it is for.",
-        "[Unit]",
-        f"Description={_description(unit.title)}",
-        f"After={unit.after}",
-        f"Before={unit.before}",
-        "",
-        "[Service]",
-        "Type=oneshot",
-        f"RemainAfterExit={'no' if unit.devices else 'yes'}",
-        "# systemd may still try what an earlier version said.",
-        f"ExecCondition=grep -q {version} {UNITS}/{unit.name}.service",
-        *(f"ExecStart={line}" for line in lines),
-        "Restart=on-failure",
-        f"RestartSec={AGAIN}",
-        "",
-        "[Install]",
-        f"WantedBy={' '.join([WANTED_BY, *unit.devices])}",
-    ])
+    return "\n".join(
+        [
+            f"# Version {version}. The collection overlay.ovn wrote this file, and removes it with what it is for.",
+            "[Unit]",
+            f"Description={_description(unit.title)}",
+            f"After={unit.after}",
+            f"Before={unit.before}",
+            "",
+            "[Service]",
+            "Type=oneshot",
+            f"RemainAfterExit={'no' if unit.devices else 'yes'}",
+            "# systemd may still try what an earlier version said.",
+            f"ExecCondition=grep -q {version} {UNITS}/{unit.name}.service",
+            *(f"ExecStart={line}" for line in lines),
+            "Restart=on-failure",
+            f"RestartSec={AGAIN}",
+            "",
+            "[Install]",
+            f"WantedBy={' '.join([WANTED_BY, *unit.devices])}",
+        ]
+    )
 
 
 def command_line(action: Any) -> str:

@@ -76,7 +76,10 @@ class SetAddress:
         with _request(self, links) as index:
             links.socket.addr(
                 "replace" if self.present else delete_command(links.socket, RTM_DELADDR),
-                index=index, address=address, prefixlen=int(length), **({"flags": IFA_F_NODAD} if ":" in address else {}),
+                index=index,
+                address=address,
+                prefixlen=int(length),
+                **({"flags": IFA_F_NODAD} if ":" in address else {}),
             )
 
 
@@ -100,8 +103,12 @@ class SetRoute:
         with _request(self, links) as index:
             links.socket.route(
                 "replace" if self.present else delete_command(links.socket, RTM_DELROUTE),
-                family=AF_INET6 if ":" in to else AF_INET, dst=to, oif=index, priority=metric,
-                scope=RT_SCOPE_UNIVERSE if via else RT_SCOPE_LINK, **({"gateway": via} if via else {}),
+                family=AF_INET6 if ":" in to else AF_INET,
+                dst=to,
+                oif=index,
+                priority=metric,
+                scope=RT_SCOPE_UNIVERSE if via else RT_SCOPE_LINK,
+                **({"gateway": via} if via else {}),
             )
 
 
@@ -127,12 +134,17 @@ def read_ip_config(links: Links, link: Link, with_routes: bool = True) -> IpConf
     """Return the permanent addresses and the routes of an interface."""
     addresses = [
         f"{message.get_attr('IFA_ADDRESS')}/{message['prefixlen']}"
-        for message in read_listing(partial(links.socket.get_addr, index=link.index)) if message["flags"] & IFA_F_PERMANENT
+        for message in read_listing(partial(links.socket.get_addr, index=link.index))
+        if message["flags"] & IFA_F_PERMANENT
     ]
     routes = [
-        Route(str(ipaddress.ip_network((message.get_attr("RTA_DST") or anywhere, message["dst_len"]))),
-              message.get_attr("RTA_GATEWAY"), message.get_attr("RTA_PRIORITY") or 0)
-        for family, anywhere in ((AF_INET, "0.0.0.0"), (AF_INET6, "::")) if with_routes
+        Route(
+            str(ipaddress.ip_network((message.get_attr("RTA_DST") or anywhere, message["dst_len"]))),
+            message.get_attr("RTA_GATEWAY"),
+            message.get_attr("RTA_PRIORITY") or 0,
+        )
+        for family, anywhere in ((AF_INET, "0.0.0.0"), (AF_INET6, "::"))
+        if with_routes
         for message in read_listing(partial(links.socket.get_routes, family=family))
         if (message["family"], message["table"], message.get_attr("RTA_OIF")) == (family, RT_TABLE_MAIN, link.index)
     ]

@@ -44,8 +44,10 @@ def plan_containers(view: View, plan: LinkPlan) -> None:
             continue
         netns, unit = named_netns(container.netns), units[unit_name(link)]
         # With IPv6, the parent would configure the container's addresses and answer for a stopped container.
-        setup = (Run((*netns.prefix, "sysctl", "--ignore", "-w", f"net/ipv6/conf/{container.parent}/disable_ipv6=1")),
-                 *([disable_checksum_offload(container.parent, netns.prefix)] if userspace else []))
+        setup = (
+            Run((*netns.prefix, "sysctl", "--ignore", "-w", f"net/ipv6/conf/{container.parent}/disable_ipv6=1")),
+            *([disable_checksum_offload(container.parent, netns.prefix)] if userspace else []),
+        )
         batch = batch_text(container, unit.actions, userspace) if container.pool else ""
         if container.pool:
             pools[container.netns] = pool_unit(container)
@@ -72,8 +74,11 @@ def _pool_removal_steps(view: View) -> Iterator[Step]:
 
 def pooled_plan(view: View, result: dict[str, Any]) -> dict[str, Any]:
     """Return the plan of a result with one item per pool instead of its interfaces, files, units and rows."""
-    pools = {nic_link(nic.iface_id).removeprefix("ovn"): ("destroy" if not nic.present else "change" if state.host else "add", found[1])
-             for nic, state in view.nics if (found := POOL_PORT.search(nic.iface_id))}
+    pools = {
+        nic_link(nic.iface_id).removeprefix("ovn"): ("destroy" if not nic.present else "change" if state.host else "add", found[1])
+        for nic, state in view.nics
+        if (found := POOL_PORT.search(nic.iface_id))
+    }
     changed: dict[tuple[str, str], set[str]] = {}
     items = []
     for each in result["diff"] if pools else ():
@@ -93,4 +98,6 @@ def _supported(nic: ContainerNic) -> ContainerNic:
     """Return the NIC without its IPv6 settings if the kernel has no IPv6."""
     if read_sysctl("ipv6", "all", "forwarding") is not None:
         return nic
-    return nic._replace(addresses=[each for each in nic.addresses if ":" not in each], routes=[each for each in nic.routes if ":" not in each[0]])
+    return nic._replace(
+        addresses=[each for each in nic.addresses if ":" not in each], routes=[each for each in nic.routes if ":" not in each[0]]
+    )

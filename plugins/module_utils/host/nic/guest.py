@@ -50,15 +50,22 @@ def plan_guests(links: Links, view: View, plan: LinkPlan) -> None:
             steps = [replace(step, actions=(*setup, *step.actions)) for step in steps] + record_steps(_path(nic), after)
             boot_actions[unit_name(nic_link(nic.iface_id))] = (*setup, *IpConfig.from_record(after).actions(nic.guest_name, netns))
             if _is_unmanaged(path := etc("netns", str(netns), "resolv.conf")):
-                plan.faults.append(nic.fault("guest_config", (
-                    f"{path} exists and was not written by this collection. Stop any DHCP client in the namespace and delete the file."
-                )))
+                plan.faults.append(
+                    nic.fault(
+                        "guest_config",
+                        (
+                            f"{path} exists and was not written by this collection. Stop any DHCP client in the namespace and delete the file."
+                        ),
+                    )
+                )
         elif state.namespace:
             steps = [replace(step, actions=(*step.actions, _accept_ra(nic, state.namespace.netns, True))) for step in steps]
         plan.before += [(nic, step) for step in steps]
     plan.at_boot = [replace(unit, actions=unit.actions + boot_actions.get(unit.name, ())) for unit in plan.at_boot]
     paths = [_path(nic) for nic, _state in nics]
-    for name, created in {records[path]["netns"]: records[path]["created"] for records in (old, new) for path in paths if path in records}.items():
+    for name, created in {
+        records[path]["netns"]: records[path]["created"] for records in (old, new) for path in paths if path in records
+    }.items():
         remaining = [record for record in new.values() if record["netns"] == name]
         plan.after += _resolver_steps(name, remaining)
         if created and not remaining:
@@ -94,8 +101,14 @@ def _new_records(view: View, nics: list[tuple[Nic, State]], old: dict[Path, Reco
                 tuple(each for each in config.addresses if has_ipv6 or ":" not in each),
                 tuple(Route(to, via, metric) for to, via in config.routes if has_ipv6 or ":" not in to),
             )
-            new[_path(nic)] = {"netns": nic.netns, "created": nic.netns in created, "metric": metric, "nameservers": config.nameservers,
-                               "search": config.search, **ip.to_record()}
+            new[_path(nic)] = {
+                "netns": nic.netns,
+                "created": nic.netns in created,
+                "metric": metric,
+                "nameservers": config.nameservers,
+                "search": config.search,
+                **ip.to_record(),
+            }
     return new
 
 
@@ -108,7 +121,9 @@ def _address_steps(nic: Nic, state: State, before: Record, after: Record) -> lis
             current = read_ip_config(guest, state.peer)
         if state.peer.name != nic.guest_name:  # renaming sets the interface down, which leaves only its IPv4 addresses
             current = IpConfig(tuple(each for each in current.addresses if ":" not in each))
-    return ip_steps(nic.guest_name, state.namespace.netns, current=current, applied=IpConfig.from_record(before), desired=IpConfig.from_record(after))
+    return ip_steps(
+        nic.guest_name, state.namespace.netns, current=current, applied=IpConfig.from_record(before), desired=IpConfig.from_record(after)
+    )
 
 
 def _is_unmanaged(path: Path) -> bool:

@@ -21,7 +21,11 @@ NAMED = Path("/run/netns")
 
 def joined_links(links: Links, known: Iterable[Link], wanted: Collection[str]) -> frozenset[str]:
     """Return the veth interfaces that lead into persistent namespaces in use, except `wanted`. Only persistent veths are recreated at boot."""
-    persistent = [link for link in known if link.is_pair and link.name not in wanted and (has_unit(unit_name(link.name)) or boot_file(link.name).exists())]
+    persistent = [
+        link
+        for link in known
+        if link.is_pair and link.name not in wanted and (has_unit(unit_name(link.name)) or boot_file(link.name).exists())
+    ]
     if not persistent:
         return frozenset()
     used = set(_identities(Path("/proc").glob("[0-9]*/ns/net")))

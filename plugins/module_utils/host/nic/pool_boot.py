@@ -33,16 +33,31 @@ def pool_unit(nic: ContainerNic) -> Unit:
         return Run(("sh", "-c", f"grep -hF '{netns} {name} ' {shlex.quote(str(files.parent))}/{files.name} | cut -d' ' -f3- | {program}"))
 
     # A nested tuple may fail, as the first stage does for the interfaces that exist.
-    actions = (AddNetns(netns), (stage("create", IP),), (stage("host-sysctl", SYSCTL),), stage("pool-sysctl", f"{inside} {SYSCTL}"),
-               stage("pool-shell", f"{inside} sh"), stage("host-link", IP), stage("pool-link", f"{inside} {IP}"))
-    return Unit(nic.netns, f"Interfaces of the OVN pool {nic.pool}", actions, after=AFTER,
-                before="docker.service snap.docker.dockerd.service" if nic.runtime == DOCKER else "network.target")
+    actions = (
+        AddNetns(netns),
+        (stage("create", IP),),
+        (stage("host-sysctl", SYSCTL),),
+        stage("pool-sysctl", f"{inside} {SYSCTL}"),
+        stage("pool-shell", f"{inside} sh"),
+        stage("host-link", IP),
+        stage("pool-link", f"{inside} {IP}"),
+    )
+    return Unit(
+        nic.netns,
+        f"Interfaces of the OVN pool {nic.pool}",
+        actions,
+        after=AFTER,
+        before="docker.service snap.docker.dockerd.service" if nic.runtime == DOCKER else "network.target",
+    )
 
 
 def batch_text(nic: ContainerNic, actions: Iterable[Any], userspace: bool) -> str:
     """Return the file for the boot actions of a veth pair, or an empty string if a name has characters that 'ip -batch' cannot quote."""
-    lines = [*_lines(actions), f"pool-sysctl net/ipv6/conf/{nic.parent}/disable_ipv6=1",
-             *([f"pool-shell {disable_checksum_offload(nic.parent).command()}"] if userspace else [])]
+    lines = [
+        *_lines(actions),
+        f"pool-sysctl net/ipv6/conf/{nic.parent}/disable_ipv6=1",
+        *([f"pool-shell {disable_checksum_offload(nic.parent).command()}"] if userspace else []),
+    ]
     if any(set(line) & set('#"\\') or not (line.isascii() and line.isprintable()) for line in lines):
         return ""
     return "\n".join(f"{nic.netns} {line}" for line in lines)

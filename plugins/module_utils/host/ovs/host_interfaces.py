@@ -17,10 +17,15 @@ def interface_faults(links: Links, path: str, link: Link) -> list[Fault]:
     """Return an error if the interface has an address, belongs to a bridge or bond, or is shared."""
     addresses, master, sharing = links.global_addresses(link), links.at(link.master), links.sharing(link)
     if addresses:
-        return [Fault(path, (
-            f"{link.name} has the address {', '.join(addresses)}, which would stop working when the interface is added to a bridge. "
-            "Move the address to the bridge first."
-        ))]
+        return [
+            Fault(
+                path,
+                (
+                    f"{link.name} has the address {', '.join(addresses)}, which would stop working when the interface is added to a bridge. "
+                    "Move the address to the bridge first."
+                ),
+            )
+        ]
     if master and master.kind != OVS_LINK:
         return [Fault(path, f"{link.name} is already a member of {master.name}. Remove it from {master.name} first.")]
     return [Fault(path, f"{link.name} {shared(sharing)} Delete the interfaces that share it first.")] if sharing else []

@@ -32,9 +32,33 @@ def with_hairpin(links: Links, uplink: Uplink, bridge: Link, plan: WiringPlan) -
     listing = command_output("tc", "filter", "show", "dev", name, "ingress") if port and port.address == bridge.address else ""
     label, filters, state = f"tc filters of {name}", listing.count(f"to device {bridge.name})"), {"redirect": bridge.name}
     delete = (_tc("qdisc", "delete", "dev", name, "ingress"),)
-    add = (_tc("qdisc", "replace", "dev", name, "ingress"), _tc("filter", "delete", "dev", name, "ingress"), *(
-        _tc("filter", "add", "dev", name, "ingress", "protocol", protocol, "u32", "match", "ether", "dst", sure(bridge.address),
-            "action", "mirred", "ingress", "redirect", "dev", bridge.name) for protocol in PROTOCOLS))
+    add = (
+        _tc("qdisc", "replace", "dev", name, "ingress"),
+        _tc("filter", "delete", "dev", name, "ingress"),
+        *(
+            _tc(
+                "filter",
+                "add",
+                "dev",
+                name,
+                "ingress",
+                "protocol",
+                protocol,
+                "u32",
+                "match",
+                "ether",
+                "dst",
+                sure(bridge.address),
+                "action",
+                "mirred",
+                "ingress",
+                "redirect",
+                "dev",
+                bridge.name,
+            )
+            for protocol in PROTOCOLS
+        ),
+    )
     # The filters exist only while the port has the bridge's address.
     if not uplink.port_hwaddr:
         return replace(plan, steps=[Step(label, state, {}, delete, add), *plan.steps]) if filters else plan

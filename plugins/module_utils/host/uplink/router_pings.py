@@ -20,7 +20,10 @@ def run_ping_routers(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
     """Run the module and return its result."""
     routers = [] if check_mode else params["routers"]
     with ThreadPoolExecutor(CONCURRENT_PINGS) as pool:
-        return {"changed": False, "unanswered": [each["address"] for each, answered in zip(routers, pool.map(_answers, routers)) if not answered]}
+        return {
+            "changed": False,
+            "unanswered": [each["address"] for each, answered in zip(routers, pool.map(_answers, routers)) if not answered],
+        }
 
 
 def _answers(router: dict[str, Any]) -> bool:

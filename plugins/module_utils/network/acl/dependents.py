@@ -22,7 +22,9 @@ from .rule import DIRECTIONS
 
 def migration_dependents(acls: Iterable[str], network: str, document: Document) -> list[Address]:
     """Return the outdated ACLs among `acls` and the network that uses them, so that the same transaction updates their rows."""
-    outdated: list[Address] = [("network_acls", (name,)) for name in sorted(acls) if name in document.acls and name in document.outdated_acls]
+    outdated: list[Address] = [
+        ("network_acls", (name,)) for name in sorted(acls) if name in document.acls and name in document.outdated_acls
+    ]
     return [*outdated, ("networks", (network,))] if outdated else []
 
 
@@ -30,15 +32,23 @@ def usage_dependents(acls: Collection[str], network: str, document: Document) ->
     """Return the peers whose rules depend on the members that these ACLs have in a network."""
     if not acls or network not in document.networks:
         return []
-    return [("networks", (peer.name,)) for peer in peer_networks(document.networks[network], document)
-            if not _matched_acls(peer, document).isdisjoint(acls)]
+    return [
+        ("networks", (peer.name,))
+        for peer in peer_networks(document.networks[network], document)
+        if not _matched_acls(peer, document).isdisjoint(acls)
+    ]
 
 
 def network_dependents(network: str, document: Document, former: Document) -> list[Address]:
     """Return the outdated ACLs that a network uses or used, and the peers whose rules change with its security_acls."""
     now, before = (set(acls_in_force(side.networks[network], side)) if network in side.networks else set() for side in (document, former))
-    same_members = is_same("networks", (network,), document, former, lambda settings: (settings.addressing, settings.acls, settings.defaults))
-    return [*migration_dependents(now | before, network, document), *usage_dependents(now ^ before if same_members else now | before, network, document)]
+    same_members = is_same(
+        "networks", (network,), document, former, lambda settings: (settings.addressing, settings.acls, settings.defaults)
+    )
+    return [
+        *migration_dependents(now | before, network, document),
+        *usage_dependents(now ^ before if same_members else now | before, network, document),
+    ]
 
 
 def member_dependents(identity: tuple[str, ...], document: Document) -> list[Address]:
@@ -47,7 +57,11 @@ def member_dependents(identity: tuple[str, ...], document: Document) -> list[Add
     if not nics:
         return []
     network = document.networks[identity[0]]
-    peers = usage_dependents(_acl_names(nics, network), network.name, document) if any(extra_prefixes(nic, network.settings) for nic in nics) else []
+    peers = (
+        usage_dependents(_acl_names(nics, network), network.name, document)
+        if any(extra_prefixes(nic, network.settings) for nic in nics)
+        else []
+    )
     rewritten = _active_acls(network, document) if document.outdated_acls and _is_listed(nics, network, document) else []
     return [*peers, *migration_dependents({name for acl in rewritten for name in (acl.name, *acl.matched_acls)}, network.name, document)]
 
@@ -69,7 +83,11 @@ def relisted_scopes(nic: Nic, document: Document) -> list[Scope]:
 def _relisted_network(nic: Nic, document: Document) -> Network | None:
     """Return a NIC's network, if this is the first NIC of the task that changes its rules."""
     key = "NIC that rewrites the rules", nic.network
-    if key not in document.cache and (nics := _changed_member(nic.identity, document)) and _is_listed(nics, document.networks[nic.network], document):
+    if (
+        key not in document.cache
+        and (nics := _changed_member(nic.identity, document))
+        and _is_listed(nics, document.networks[nic.network], document)
+    ):
         document.cache[key] = nic.identity
     return document.networks[nic.network] if document.cache.get(key) == nic.identity else None
 

@@ -26,7 +26,9 @@ from .rule import DIRECTIONS
 
 def outdated_acls(homes: Mapping[Address, list[Remembered]]) -> frozenset[str]:
     """Return the names of the stored ACLs whose rows have the layout of an earlier release."""
-    return frozenset(identity[0] for (kind, identity), rows in homes.items() if kind == "network_acls" and ACL_LAYOUT not in rows[0].marks.items())
+    return frozenset(
+        identity[0] for (kind, identity), rows in homes.items() if kind == "network_acls" and ACL_LAYOUT not in rows[0].marks.items()
+    )
 
 
 def peer_networks(network: Network, document: Document) -> list[Network]:
@@ -55,7 +57,9 @@ def member_group_rows(acl: Acl, network: Network, document: Document) -> list[Ro
     Each NIC normally adds its own port. The groups of an outdated ACL are filled here, because the task may not include its NICs.
     """
     nics = document.nics_of(network.name) if acl.name in document.outdated_acls else []
-    members = [(nic.port, joined_groups(acl, nic, network)) for nic in nics if nic.is_known and acl.name in (*network.settings.acls, *nic.acls)]
+    members = [
+        (nic.port, joined_groups(acl, nic, network)) for nic in nics if nic.is_known and acl.name in (*network.settings.acls, *nic.acls)
+    ]
     rows = []
     for group in acl.address_groups:
         ports = frozenset(Ref(nb.LOGICAL_SWITCH_PORT, (port,)) for port, joined in members if group in joined)
@@ -68,14 +72,20 @@ def member_nics(acl: Acl, group: str, network: Network, document: Document) -> l
     """Return the NICs of a network that belong in one of an ACL's groups, including those of stopped instances."""
     key = "members of an ACL", acl.name, group, network.name
     if key not in document.cache:
-        document.cache[key] = [nic for nic in document.nics_of(network.name)
-                               if acl.name in (*network.settings.acls, *nic.acls) and group in joined_groups(acl, nic, network)]
+        document.cache[key] = [
+            nic
+            for nic in document.nics_of(network.name)
+            if acl.name in (*network.settings.acls, *nic.acls) and group in joined_groups(acl, nic, network)
+        ]
     return document.cache[key]
 
 
 def joined_groups(acl: Acl, nic: Nic, network: Network) -> set[str]:
     """Return the groups of an ACL that a NIC belongs in, given its default actions."""
-    return acl.flavor.joined(acl.group, {
-        direction: nic.options.get(f"security_acls_default_{direction}_action") or network.settings.defaults[direction].action
-        for direction in DIRECTIONS
-    })
+    return acl.flavor.joined(
+        acl.group,
+        {
+            direction: nic.options.get(f"security_acls_default_{direction}_action") or network.settings.defaults[direction].action
+            for direction in DIRECTIONS
+        },
+    )

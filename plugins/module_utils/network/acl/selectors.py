@@ -64,7 +64,9 @@ class Selectors:
     def router(self, end: str) -> str:
         """Match the router's port."""
         settings = sure(self.network).settings
-        return f"eth.dst == {settings.mac}" if self._lacks_port(end) else f'{PORT[self.field(end)]} == "{settings.names.internal_switch_port}"'
+        return (
+            f"eth.dst == {settings.mac}" if self._lacks_port(end) else f'{PORT[self.field(end)]} == "{settings.names.internal_switch_port}"'
+        )
 
     def group(self, end: str, acl: Acl, group: str) -> Condition:
         """Match the ports of one of the ACL's own groups."""
@@ -77,8 +79,11 @@ class Selectors:
         local = fixed(f"({frames} && (inport == @{group}))")
         if self.stage == FROM_PORT or not values:
             return local
-        return Condition(f"({frames} && (inport == @{group} || inport == {value_set(values)}))",
-                         (*local.terms, Term(f"{frames} && inport", values, for_remote_senders=True)), len(values))
+        return Condition(
+            f"({frames} && (inport == @{group} || inport == {value_set(values)}))",
+            (*local.terms, Term(f"{frames} && inport", values, for_remote_senders=True)),
+            len(values),
+        )
 
     def sender(self, acl: Acl, group: str) -> Condition:
         """Match the senders of an egress rule. An allow rule also matches their packets that the router sends back into the network."""
@@ -95,15 +100,21 @@ class Selectors:
 
     def routed_members(self, end: str, acl: Acl, group: str, networks: Sequence[Network]) -> Condition:
         """Match routed packets by the addresses of a group's NICs in these networks."""
-        extras = {prefix for network in networks for nic in member_nics(acl, group, network, self.document)
-                  for prefix in extra_prefixes(nic, network.settings)}
+        extras = {
+            prefix
+            for network in networks
+            for nic in member_nics(acl, group, network, self.document)
+            for prefix in extra_prefixes(nic, network.settings)
+        }
         alternatives, to_router = [], self._is_output(end)
         for version in VERSIONS:
             field = f"{self.router(end)} && ip{version}.{self.field(end)}"
             assigned = [f"${member_group(group, network.names)}_ip{version}" for network in networks]
             listed = tuple(sorted(str(prefix) for prefix in extras if prefix.version == version))
-            terms = (Term(f"({field} == {value_set(assigned)})", is_unbounded=True, to_router=to_router),
-                     *([Term(field, listed, to_router=to_router)] if listed else []))
+            terms = (
+                Term(f"({field} == {value_set(assigned)})", is_unbounded=True, to_router=to_router),
+                *([Term(field, listed, to_router=to_router)] if listed else []),
+            )
             alternatives.append(Condition(f"({field} == {value_set([*assigned, *listed])})", terms, len(listed)))
         return any_of(alternatives)
 
@@ -127,17 +138,26 @@ class Selectors:
         """Fail if a stored rule refers to a resource whose row was deleted or damaged. The rules of the task itself are already validated."""
         document = self.document
         kinds: dict[str, tuple[str, Any]] = {
-            "set": ("address set", document.address_sets), "acl": ("ACL", document.acls), "peer": ("network", document.networks),
+            "set": ("address set", document.address_sets),
+            "acl": ("ACL", document.acls),
+            "peer": ("network", document.networks),
         }
         if subject.kind not in kinds:
             return
         title, stored = kinds[subject.kind]
         if missing := [name for name in subject.words if name not in stored]:
             document.looks.require()
-            raise InvalidInput([Fault("", (
-                f"this change rewrites an ACL rule that refers to the {title} {missing[0]}, whose stored configuration is missing or cannot be "
-                f"read. Apply that {title} again, or remove the rule."
-            ))])
+            raise InvalidInput(
+                [
+                    Fault(
+                        "",
+                        (
+                            f"this change rewrites an ACL rule that refers to the {title} {missing[0]}, whose stored configuration is missing or cannot be "
+                            f"read. Apply that {title} again, or remove the rule."
+                        ),
+                    )
+                ]
+            )
 
     def _named(self, end: str, acl: Acl) -> Condition:
         """Match the NICs of an ACL. They are listed, because OVN ignores a row whose port group has no port on the switch."""

@@ -28,8 +28,11 @@ class Values:
     is_any: bool
 
     def covers(self, other: Values) -> bool:
-        return self.is_any or other.names <= self.names and all(
-            any(low <= first and last <= high for low, high in self.ranges) for first, last in other.ranges)
+        return (
+            self.is_any
+            or other.names <= self.names
+            and all(any(low <= first and last <= high for low, high in self.ranges) for first, last in other.ranges)
+        )
 
 
 def warn_in_acl(acl: Acl, document: Document) -> None:
@@ -64,23 +67,38 @@ def _warn(messages: Iterable[str], document: Document) -> None:
 
 def _shadowed(acls: Sequence[Acl], direction: str, allows_by_default: bool, versions: Collection[int]) -> Iterator[str]:
     """Yield a message for each rule that is covered in all of these IP versions."""
-    ranked = [(acl.flavor.variants(acl.group, direction)[-1 if allows_by_default else 0].priorities[rule.action], acl, rule)
-              for acl in acls for rule in acl.enabled_rules if rule.direction == direction]
-    stronger = {(priority, action): [(acl, rule) for other, acl, rule in ranked if other > priority and rule.action != action]
-                for priority, action in {(priority, rule.action) for priority, _acl, rule in ranked}}
+    ranked = [
+        (acl.flavor.variants(acl.group, direction)[-1 if allows_by_default else 0].priorities[rule.action], acl, rule)
+        for acl in acls
+        for rule in acl.enabled_rules
+        if rule.direction == direction
+    ]
+    stronger = {
+        (priority, action): [(acl, rule) for other, acl, rule in ranked if other > priority and rule.action != action]
+        for priority, action in {(priority, rule.action) for priority, _acl, rule in ranked}
+    }
     for priority, acl, rule in ranked:
         conflicting = [each for each in stronger[priority, rule.action] if not (rule.allows and each[1].allows)]
-        winners = [next((each for each in conflicting if _covers(each[1], rule, version)), None)
-                   for version in versions if conflicting and _fields(rule, version)]
+        winners = [
+            next((each for each in conflicting if _covers(each[1], rule, version)), None)
+            for version in versions
+            if conflicting and _fields(rule, version)
+        ]
         if winners and winners[0] and all(winners):
             other, winner = winners[0]
-            yield (f"Rule {rule.where} of ACL {acl.name} never applies{'' if other is acl else f' together with ACL {other.name}'}: "
-                   f"{winner.where} of ACL {other.name} matches all of its packets, and {winner.action} takes precedence over {rule.action} in any order. "
-                   f"Narrow that rule, or replace it with security_acls_default_{direction}_action and security_acls_default_{direction}_logged.")
+            yield (
+                f"Rule {rule.where} of ACL {acl.name} never applies{'' if other is acl else f' together with ACL {other.name}'}: "
+                f"{winner.where} of ACL {other.name} matches all of its packets, and {winner.action} takes precedence over {rule.action} in any order. "
+                f"Narrow that rule, or replace it with security_acls_default_{direction}_action and security_acls_default_{direction}_logged."
+            )
 
 
 def _covers(strong: Rule, weak: Rule, version: int) -> bool:
-    if strong.protocol not in (None, weak.protocol) or strong.icmp_type not in (None, weak.icmp_type) or strong.icmp_code not in (None, weak.icmp_code):
+    if (
+        strong.protocol not in (None, weak.protocol)
+        or strong.icmp_type not in (None, weak.icmp_type)
+        or strong.icmp_code not in (None, weak.icmp_code)
+    ):
         return False
     fields = _fields(strong, version)
     return bool(fields) and all(map(Values.covers, fields, _fields(weak, version)))
@@ -89,7 +107,12 @@ def _covers(strong: Rule, weak: Rule, version: int) -> bool:
 @lru_cache(maxsize=8192)
 def _fields(rule: Rule, version: int) -> tuple[Values, ...]:
     """Return the ports and addresses of a rule, or nothing if it matches no packet of this IP version."""
-    fields = _ports(rule.destination_ports), _ports(rule.source_ports), _addresses(rule.source, version), _addresses(rule.destination, version)
+    fields = (
+        _ports(rule.destination_ports),
+        _ports(rule.source_ports),
+        _addresses(rule.source, version),
+        _addresses(rule.destination, version),
+    )
     return fields if ICMP.get(rule.protocol or "", version) == version and all(each.ranges or each.names for each in fields) else ()
 
 
@@ -101,7 +124,9 @@ def _ports(texts: Sequence[str]) -> Values:
 
 def _addresses(subjects: Sequence[Subject], version: int) -> Values:
     ranges = [(int(ip_network(each.words[0])[0]), int(ip_network(each.words[-1])[-1])) for each in subjects if each.version == version]
-    return _values(ranges if subjects else [(0, LAST_ADDRESS[version])], (each.meaning for each in subjects if not each.version), LAST_ADDRESS[version])
+    return _values(
+        ranges if subjects else [(0, LAST_ADDRESS[version])], (each.meaning for each in subjects if not each.version), LAST_ADDRESS[version]
+    )
 
 
 def _values(ranges: Iterable[tuple[int, int]], names: Iterable[tuple[str, ...]], highest: int) -> Values:

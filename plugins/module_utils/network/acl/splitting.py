@@ -60,8 +60,11 @@ def fixed(text: str, *, is_unbounded: bool = False, to_router: bool = False) -> 
 
 def any_of(conditions: Sequence[Condition]) -> Condition:
     """Return the OR of one or more conditions."""
-    return Condition(" || ".join(each.text for each in conditions), tuple(term for each in conditions for term in each.terms),
-                     max(each.longest for each in conditions))
+    return Condition(
+        " || ".join(each.text for each in conditions),
+        tuple(term for each in conditions for term in each.terms),
+        max(each.longest for each in conditions),
+    )
 
 
 def split_matches(conditions: Sequence[Condition], label: str, rules: int) -> Iterator[str]:
@@ -101,7 +104,7 @@ def _row_terms(condition: Condition) -> list[list[Term]]:
 def _bucketed(parts: list[list[Term]], limit: int) -> list[list[list[Term]]]:
     """Return a row for each bucket of the longest list. It stays whole if every bucket would repeat another large set."""
     index = max(range(len(parts)), key=lambda each: len(parts[each][0].values))
-    before, listed, after = parts[:index], parts[index][0], parts[index + 1:]
+    before, listed, after = parts[:index], parts[index][0], parts[index + 1 :]
     others = [term for terms in (*before, *after) for term in terms]
     if not listed.values or any(term.is_unbounded for term in others) or sum(len(term.values) or 1 for term in others) > MAX_REPEATED:
         return [parts]

@@ -39,8 +39,10 @@ def spoofing_rows(network: Network) -> list[Row]:
             ]
     if network.settings.sides[6].subnet:
         policies.append((LINK_LOCAL_PRIORITY, f'inport == "{names.internal_router_port}" && ip6.dst == fe80::/10', "drop"))
-    return [row(nb.ROUTER_POLICY, (priority, match), {"action": action, "external_ids": derived_marks(names)}, parent=refs_of(names).router)
-            for priority, match, action in policies]
+    return [
+        row(nb.ROUTER_POLICY, (priority, match), {"action": action, "external_ids": derived_marks(names)}, parent=refs_of(names).router)
+        for priority, match, action in policies
+    ]
 
 
 def transit_matches(network: Network, own: Collection[Prefix], of_peer: Collection[Prefix]) -> list[str]:

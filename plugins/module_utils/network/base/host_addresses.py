@@ -26,7 +26,7 @@ class HostAddresses:
         if not isinstance(span, Range):
             prefix = ip_network(span)
             span = Range(prefix.network_address, prefix.broadcast_address)
-        return self._sorted[bisect_left(self._keys, _key(span.first)):bisect_right(self._keys, _key(span.last))]
+        return self._sorted[bisect_left(self._keys, _key(span.first)) : bisect_right(self._keys, _key(span.last))]
 
     def describe(self, addresses: Iterable[Address]) -> str:
         """Return some of the addresses with their hosts, for a message."""

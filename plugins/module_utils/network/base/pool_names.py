@@ -40,5 +40,7 @@ def address_count(number: int) -> str:
 
 def pooled_labels(labels: Iterable[str]) -> list[str]:
     """Return resource labels such as "NIC NETWORK INSTANCE NAME", with one label for the dynamic addresses of each pool."""
-    return [f"pool {members[0].split()[1]} {pool} ({address_count(len(members))})" if pool else members[0]
-            for pool, members in by_pool(labels, lambda label: label if label.startswith("NIC ") else "", lambda label: label.split()[1])]
+    return [
+        f"pool {members[0].split()[1]} {pool} ({address_count(len(members))})" if pool else members[0]
+        for pool, members in by_pool(labels, lambda label: label if label.startswith("NIC ") else "", lambda label: label.split()[1])
+    ]

@@ -45,8 +45,11 @@ def address_usage(document: Document, names: list[str] | None) -> dict[str, list
     The free space of an uplink always takes all networks into account.
     """
     networks = [network for name, network in sorted(document.networks.items()) if names is None or name in names]
-    uplinks = [uplink for _identity, uplink in sorted(document.entries["uplinks"].items())
-               if names is None or any(network.settings.uplink == uplink for network in networks)]
+    uplinks = [
+        uplink
+        for _identity, uplink in sorted(document.entries["uplinks"].items())
+        if names is None or any(network.settings.uplink == uplink for network in networks)
+    ]
     by_network = {name: list(_network_allocations(network, document)) for name, network in document.networks.items()}
     listed = [each for network in networks for each in by_network[network.name]]
     ranges = [each for network in networks for each in _network_ranges(network, by_network[network.name])]

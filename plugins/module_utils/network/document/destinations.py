@@ -110,8 +110,10 @@ class RouterCheck:
         return own | with_peers | {peer.name for name in with_peers for _peering, peer in self.document.peers_of(name)}
 
     def _report(self, router: str, pair: tuple[Destination, Destination], is_stored: bool) -> None:
-        message = (f"{pair[0]} overlaps {pair[1]}. The router of network {router} reaches both, so one can capture the other's traffic. "
-                   f"Change one of them{'' if pair[0].network == pair[1].network else ', or remove the peering'}.")
+        message = (
+            f"{pair[0]} overlaps {pair[1]}. The router of network {router} reaches both, so one can capture the other's traffic. "
+            f"Change one of them{'' if pair[0].network == pair[1].network else ', or remove the peering'}."
+        )
         if is_stored:
             self.document.notices.append(f"Existing route conflict: {message}")
         else:
@@ -127,8 +129,16 @@ class RouterCheck:
             if each.network != router:
                 peering = tuple(sorted((router, each.network)))
                 causes.append((peering not in self.former.entries[PEERS], (PEERS, peering), "target_network"))
-        _is_new, resource, option = max(causes, key=lambda cause: (
-            cause[1] in self.touched, cause[0], not self.readings[cause[1]].is_remembered, SPECIFICITY.index(cause[1][0]), self.touched.get(cause[1], 0)))
+        _is_new, resource, option = max(
+            causes,
+            key=lambda cause: (
+                cause[1] in self.touched,
+                cause[0],
+                not self.readings[cause[1]].is_remembered,
+                SPECIFICITY.index(cause[1][0]),
+                self.touched.get(cause[1], 0),
+            ),
+        )
         return self.readings[resource], option
 
 
@@ -173,11 +183,27 @@ def _destinations(name: str, document: Document) -> Iterator[Destination]:
     for nic in (each for each in document.nics_of(name) if each.all_routes):
         description = f"routed to NIC {nic.instance} {nic.device} of network {name}"
         for option, routes, via in (("routes", nic.routes, None), ("routes_external", nic.external, uplink)):
-            yield from (Destination(prefix, (NICS, nic.identity), via.name if via else None, f"ipv{version}_{option}[{index}]", description,
-                                    anycast=bool(via and via.anycast(version)), active=nic.enabled)
-                        for version in routes for index, prefix in enumerate(routes[version]))
+            yield from (
+                Destination(
+                    prefix,
+                    (NICS, nic.identity),
+                    via.name if via else None,
+                    f"ipv{version}_{option}[{index}]",
+                    description,
+                    anycast=bool(via and via.anycast(version)),
+                    active=nic.enabled,
+                )
+                for version in routes
+                for index, prefix in enumerate(routes[version])
+            )
     for listener in listeners(name, document):
         address = listener.is_automatic and listener.picked or listen_address(listener, document)
         if uplink and address and not is_internal(address, network):
-            yield Destination(ipaddress.ip_network(address), (listener.kind, listener.identity), uplink.name, "listen_address", listener.title,
-                              anycast=uplink.anycast(address.version))
+            yield Destination(
+                ipaddress.ip_network(address),
+                (listener.kind, listener.identity),
+                uplink.name,
+                "listen_address",
+                listener.title,
+                anycast=uplink.anycast(address.version),
+            )

@@ -61,8 +61,17 @@ class Orphan:
     def result(self) -> dict[str, str]:
         """Return the orphan as an element of the module's return value C(orphans)."""
         kind, identity = self.address
-        values = {"type": kind, "name": " ".join(map(str, identity)), "label": _label(self.address), "status": self.status,
-                  "lsp": self.lsp, "chassis": self.chassis, "used_by": self.used_by, "migrate_to": self.migrate_to, "origin": self.origin}
+        values = {
+            "type": kind,
+            "name": " ".join(map(str, identity)),
+            "label": _label(self.address),
+            "status": self.status,
+            "lsp": self.lsp,
+            "chassis": self.chassis,
+            "used_by": self.used_by,
+            "migrate_to": self.migrate_to,
+            "origin": self.origin,
+        }
         return {key: value for key, value in values.items() if value}
 
 
@@ -73,12 +82,16 @@ def stored_origin(homes: Iterable[Remembered]) -> str:
 
 def origins_in_scope(scope: PruneScope, homes: Mapping[Address, list[Remembered]]) -> dict[Address, str]:
     """Return the origin of each of the owner's resources that came, or may have come, from the scope's origin."""
-    return {address: origin for address, rows in homes.items()
-            if rows[0].owner == scope.owner and (origin := stored_origin(rows)) in (scope.origin, UNKNOWN_ORIGIN)}
+    return {
+        address: origin
+        for address, rows in homes.items()
+        if rows[0].owner == scope.owner and (origin := stored_origin(rows)) in (scope.origin, UNKNOWN_ORIGIN)
+    }
 
 
-def classify(scope: PruneScope, unlisted: Mapping[Address, str], resources: Collection[Address], listed: Collection[Address],
-             document: Document) -> list[Orphan]:
+def classify(
+    scope: PruneScope, unlisted: Mapping[Address, str], resources: Collection[Address], listed: Collection[Address], document: Document
+) -> list[Orphan]:
     """Decide which C(unlisted) resources, given with their origins, are deleted. C(resources) are all that exist before pruning."""
     orphans = {address: _orphan(scope, address, origin, document) for address, origin in unlisted.items()}
     deleted = {address for address, orphan in orphans.items() if orphan.status == DELETED}
@@ -98,8 +111,14 @@ def out_of_scope(scope: PruneScope, address: Address, homes: Iterable[Remembered
     return replace(_orphan(scope, address, origin, document), status=IGNORED if is_ignored else OTHER_ORIGIN, origin=origin)
 
 
-def _keep_dependencies(orphans: dict[Address, Orphan], deleted: set[Address], kept: list[Address], resources: Collection[Address],
-                       listed: Collection[Address], document: Document) -> None:
+def _keep_dependencies(
+    orphans: dict[Address, Orphan],
+    deleted: set[Address],
+    kept: list[Address],
+    resources: Collection[Address],
+    listed: Collection[Address],
+    document: Document,
+) -> None:
     """Mark the orphans that the C(kept) resources need as in use, and remove them from C(deleted)."""
     while kept and deleted:
         user = kept.pop()
@@ -147,23 +166,37 @@ def limit_faults(scope: PruneScope, limits: PurgeLimits, deleted: list[Address],
     """Validate the deletions against the limits. The origin has C(total) resources in the database and C(listed) in the task."""
     what = f"pruning would delete {len(deleted)} of {total} resources ({first_few(map(_label, deleted))})"
     if deleted and not listed and not scope.allow_empty:
-        return [Fault("allow_empty", (
-            f"no resources are listed, so {what}. If this is intended, set allow_empty (ovn_prune_allow_empty in playbooks) to true."
-        ))]
+        return [
+            Fault(
+                "allow_empty",
+                (f"no resources are listed, so {what}. If this is intended, set allow_empty (ovn_prune_allow_empty in playbooks) to true."),
+            )
+        ]
     most = limits.allowed(total)
     if most is not None and len(deleted) > most:
-        return [Fault("max_deletes", (
-            f"too many deletions: the limit is {limits.most}, but {what}. "
-            "If this is intended, raise max_deletes (ovn_prune_max_deletes in playbooks)."
-        ))]
+        return [
+            Fault(
+                "max_deletes",
+                (
+                    f"too many deletions: the limit is {limits.most}, but {what}. "
+                    "If this is intended, raise max_deletes (ovn_prune_max_deletes in playbooks)."
+                ),
+            )
+        ]
     return []
 
 
 def origin_guards(orphans: Iterable[Orphan], homes: Mapping[Address, list[Remembered]]) -> list[Guard]:
     """Return preconditions that fail the transaction if another origin concurrently takes over a resource that is being pruned."""
     rows = [home for orphan in orphans if orphan.status == DELETED for home in homes[orphan.address] if ORIGIN_MARK in home.marks]
-    return [Guard(row.table, (("_uuid", "==", ("uuid", row.uuid)), ("external_ids", "includes", ("map", ((ORIGIN_MARK, row.marks[ORIGIN_MARK]),)))),
-                  frozenset([row.uuid])) for row in rows]
+    return [
+        Guard(
+            row.table,
+            (("_uuid", "==", ("uuid", row.uuid)), ("external_ids", "includes", ("map", ((ORIGIN_MARK, row.marks[ORIGIN_MARK]),)))),
+            frozenset([row.uuid]),
+        )
+        for row in rows
+    ]
 
 
 def _label(address: Address) -> str:

@@ -24,7 +24,7 @@ def address_range(zone: str) -> range:
     """Return the addresses that a reverse zone covers, as integers. The range is empty if the name is malformed."""
     if found := CLASSLESS.fullmatch(zone):
         first = int(found["first"])
-        return address_range(found["parent"])[first:first + _classless_size(first, found["separator"], int(found["second"]))]
+        return address_range(found["parent"])[first : first + _classless_size(first, found["separator"], int(found["second"]))]
     pattern, base, bits, free_bits = ("0|[1-9][0-9]{0,2}", 10, 8, 32) if zone.endswith("in-addr.arpa") else ("[0-9a-f]", 16, 4, 128)
     start = 0
     for label in reversed(zone.split(".")[:-2]):
@@ -39,6 +39,6 @@ def _classless_size(first: int, separator: str, second: int) -> int:
     """Return the number of addresses in 64/26, 64-26 or 64-127. A label such as 0-31, which is a whole subnet, is read as a range."""
     count = second - first + 1
     is_subnet = count > 0 and count & (count - 1) == 0 and first % count == 0
-    if (separator == "/" or not is_subnet) and 24 <= second <= 32 and first % 2**(32 - second) == 0:
-        return 2**(32 - second)
+    if (separator == "/" or not is_subnet) and 24 <= second <= 32 and first % 2 ** (32 - second) == 0:
+        return 2 ** (32 - second)
     return max(count, 0) if separator == "-" else 0

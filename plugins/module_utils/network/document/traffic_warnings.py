@@ -43,29 +43,43 @@ def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, 
 def _network(network: Network, reading: Reading) -> Iterator[str]:
     settings, six = network.settings, network.settings.sides[6]
     if settings.advertises_externally and not reading.get("ipv6_address"):
-        yield (f"Network {network.name} omits ipv6_address, so it advertises an automatic IPv6 prefix and a default route to the machines on its "
-               "external interfaces and tunnels. Set ipv6_address: none to stop that, or ipv6_address: auto to confirm it.")
+        yield (
+            f"Network {network.name} omits ipv6_address, so it advertises an automatic IPv6 prefix and a default route to the machines on its "
+            "external interfaces and tunnels. Set ipv6_address: none to stop that, or ipv6_address: auto to confirm it."
+        )
     if not (uplink := settings.uplink):
         return
     if six.subnet and six.nat and 6 in network.outer and (source := six.nat_address or network.outer[6].ip).is_link_local:
-        yield (f"Network {network.name} has no external IPv6 access, because its NAT address {source} is link-local. "
-               f"Set ipv6_subnet of uplink {uplink.name} to your own prefix.")
+        yield (
+            f"Network {network.name} has no external IPv6 access, because its NAT address {source} is link-local. "
+            f"Set ipv6_subnet of uplink {uplink.name} to your own prefix."
+        )
     four, gateway = settings.sides[4], uplink.sides[4].gateway
     if four.subnet and uplink.is_routed and gateway and gateway.is_off_subnet and (four.nat_address or not four.nat):
-        yield (f"The router of network {network.name} answers ARP requests for its own address only from {gateway.network}, so the gateway "
-               f"{gateway.ip} needs a static ARP entry to route to it. Otherwise, set ovn_ingress_mode: l2proxy on uplink {uplink.name}.")
+        yield (
+            f"The router of network {network.name} answers ARP requests for its own address only from {gateway.network}, so the gateway "
+            f"{gateway.ip} needs a static ARP entry to route to it. Otherwise, set ovn_ingress_mode: l2proxy on uplink {uplink.name}."
+        )
 
 
 def _nic(nic: Nic, document: Document) -> Iterator[str]:
     settings = document.networks[nic.network].settings
     for version, routes in nic.routes.items():
         if undecided := [str(prefix) for prefix in routes if is_translated(prefix, settings) is None]:
-            yield (f"NAT of network {nic.network} does not cover ipv{version}_routes of NIC {nic.instance} {nic.device} ({', '.join(undecided)}), "
-                   f"so those addresses get no replies from outside unless the upstream router has a route to them. Set ipv{version}_nat_routes "
-                   "on the network: true translates them, and false keeps them as they are.")
-    if settings.proxy == ARP_PROXY and () < northd_release(document.observed.northd) < UPLINK_ARP_PROXY and addressing(nic, document).published:
-        yield (f"The uplink cannot resolve the addresses that network {nic.network} publishes, because l2proxy: arp_proxy needs OVN 23.06 or newer. "
-               "Upgrade OVN, or set l2proxy: dnat_and_snat on the network.")
+            yield (
+                f"NAT of network {nic.network} does not cover ipv{version}_routes of NIC {nic.instance} {nic.device} ({', '.join(undecided)}), "
+                f"so those addresses get no replies from outside unless the upstream router has a route to them. Set ipv{version}_nat_routes "
+                "on the network: true translates them, and false keeps them as they are."
+            )
+    if (
+        settings.proxy == ARP_PROXY
+        and () < northd_release(document.observed.northd) < UPLINK_ARP_PROXY
+        and addressing(nic, document).published
+    ):
+        yield (
+            f"The uplink cannot resolve the addresses that network {nic.network} publishes, because l2proxy: arp_proxy needs OVN 23.06 or newer. "
+            "Upgrade OVN, or set l2proxy: dnat_and_snat on the network."
+        )
 
 
 def _listener(listener: Listener, document: Document) -> Iterator[str]:
@@ -75,7 +89,13 @@ def _listener(listener: Listener, document: Document) -> Iterator[str]:
         return
     side, router = network.settings.sides[version], network.outer[version].ip
     address = router if listener.host else listen_address(listener, document)
-    if side.nat and address == (side.nat_address or router) or any(nic.egress.get(version) == address for nic in document.nics_of(network.name)):
-        yield (f"The {listener.title} uses {len(ports)} ephemeral ports ({min(ports)} to {max(ports)}) of the NAT address {address}. On some OVN "
-               f"releases, including 26.03, outbound connections from these source ports fail. Use ports below {FIRST_EPHEMERAL_PORT}"
-               f"{'' if listener.host else ', or another listen address'}.")
+    if (
+        side.nat
+        and address == (side.nat_address or router)
+        or any(nic.egress.get(version) == address for nic in document.nics_of(network.name))
+    ):
+        yield (
+            f"The {listener.title} uses {len(ports)} ephemeral ports ({min(ports)} to {max(ports)}) of the NAT address {address}. On some OVN "
+            f"releases, including 26.03, outbound connections from these source ports fail. Use ports below {FIRST_EPHEMERAL_PORT}"
+            f"{'' if listener.host else ', or another listen address'}."
+        )

@@ -46,5 +46,7 @@ def quoted_strings(text: str) -> str:
     """Return TXT data that is already quoted. Raise ValueError if its syntax is invalid or one of its strings is too long."""
     for field in re.findall(FIELD, record_data(text)):
         if len(re.sub(r"\\(\d{3}|.)", "x", field).strip('"').encode()) > MAX_STRING_BYTES:
-            raise ValueError(f"{text!r} contains a string longer than {MAX_STRING_BYTES} bytes. Omit the quotes to have it split automatically.")
+            raise ValueError(
+                f"{text!r} contains a string longer than {MAX_STRING_BYTES} bytes. Omit the quotes to have it split automatically."
+            )
     return text

@@ -33,8 +33,10 @@ def desired_reserves(settings: Settings, former: Settings | None, observed: Obse
         return Reserves()
     stored = observed.reserves(settings.names)
     standby = () if _has_moved(settings, former) else stored.standby
-    return Reserves(standby if settings.chassis_standby is None else settings.chassis_standby,
-                    stored.witnesses if settings.chassis_witnesses is None else settings.chassis_witnesses)
+    return Reserves(
+        standby if settings.chassis_standby is None else settings.chassis_standby,
+        stored.witnesses if settings.chassis_witnesses is None else settings.chassis_witnesses,
+    )
 
 
 def _has_moved(settings: Settings, former: Settings | None) -> bool:
@@ -44,8 +46,14 @@ def _has_moved(settings: Settings, former: Settings | None) -> bool:
 def kept(network: Network, former: Settings | None, evacuated: Container[str]) -> list[str]:
     """Return a warning if chassis in chassis_absent stay because they are the last gateways."""
     staying = sorted(network.members.keys() & set(network.settings.chassis_absent) - set(member_changes(network, former, evacuated)[1]))
-    return [f"network {network.name}: chassis_absent names {', '.join(staying)}, but no other gateway would be left, so no chassis is removed. "
-            "Add another gateway to chassis, or set chassis: [] for a network without gateways."] if staying else []
+    return (
+        [
+            f"network {network.name}: chassis_absent names {', '.join(staying)}, but no other gateway would be left, so no chassis is removed. "
+            "Add another gateway to chassis, or set chassis: [] for a network without gateways."
+        ]
+        if staying
+        else []
+    )
 
 
 def undo_options(network: Network, former: Settings, observed: Observed) -> dict[str, list[str]]:
@@ -66,5 +74,8 @@ def combine_undo_options(later: dict, earlier: dict) -> dict[str, list[str]]:
     joining = {*later.get("chassis", ()), *earlier.get("chassis", ())} - {*earlier.get("chassis_absent", ())}
     leaving = {*later.get("chassis_absent", ()), *earlier.get("chassis_absent", ())} - joining
     reserves = {option: each[option] for each in (later, earlier) for option in RESERVE_OPTIONS if option in each}
-    return {**reserves, **({"chassis": sorted(joining)} if joining or earlier.get("chassis") == [] else {}),
-            **({"chassis_absent": sorted(leaving)} if leaving else {})}
+    return {
+        **reserves,
+        **({"chassis": sorted(joining)} if joining or earlier.get("chassis") == [] else {}),
+        **({"chassis_absent": sorted(leaving)} if leaving else {}),
+    }

@@ -22,8 +22,14 @@ def witness_rows(names: Names, witness: str | None, current: Collection[str]) ->
     """Return the rows that replace the C(current) members of the witness group, or that delete the group and its port."""
     switch = refs_of(names).internal_switch
     if witness is None:
-        return [row(nb.LOGICAL_SWITCH_PORT, (names.witness_port,), parent=switch, state="absent"),
-                row(nb.HA_CHASSIS_GROUP, (names.witness_group,), state="absent")] if current else []
+        return (
+            [
+                row(nb.LOGICAL_SWITCH_PORT, (names.witness_port,), parent=switch, state="absent"),
+                row(nb.HA_CHASSIS_GROUP, (names.witness_group,), state="absent"),
+            ]
+            if current
+            else []
+        )
     group = row(nb.HA_CHASSIS_GROUP, (names.witness_group,), {"external_ids": derived_marks(names)})
     port = {"type": "external", "enabled": False, "ha_chassis_group": group.ref, "external_ids": derived_marks(names)}
     return [

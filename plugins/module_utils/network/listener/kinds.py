@@ -24,8 +24,17 @@ LISTENERS = ("network_forwards", "network_load_balancers")
 def _of_listener(identity: tuple, document: Document, former: Document) -> list[Address]:
     """Return the network if its reserved or port addresses, the hosts that publish its ports, or its shared rows change."""
     name = identity[0]
-    kept, was = ((reserved(name, side), publishing_hosts(name, side), shared_rows(side.networks[name], side), port_address_inputs(side.networks[name], side))
-                 if name in side.networks else () for side in (document, former))
+    kept, was = (
+        (
+            reserved(name, side),
+            publishing_hosts(name, side),
+            shared_rows(side.networks[name], side),
+            port_address_inputs(side.networks[name], side),
+        )
+        if name in side.networks
+        else ()
+        for side in (document, former)
+    )
     return [("networks", identity[:1])] if kept != was else []
 
 

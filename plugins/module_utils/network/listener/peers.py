@@ -25,12 +25,21 @@ def peer_switch_rows(own_rows: list[Row], address: Address, network: Network, do
     """Repeat the attachments that `own_rows` make to the network's switch for each peer that needs them, and undo them for other and former peers."""
     switch = refs_of(network.names).internal_switch
     edits = [each.columns["load_balancer"] for each in own_rows if each.ref == switch]
-    needed = {name: False for pair in dict.keys(document.former.get("network_peers", {})) if network.name in pair
-              for name in pair if name != network.name and name in document.networks}
+    needed = {
+        name: False
+        for pair in dict.keys(document.former.get("network_peers", {}))
+        if network.name in pair
+        for name in pair
+        if name != network.name and name in document.networks
+    }
     needed |= {peer.name: _needs_load_balancers(peer, address, network) for _peering, peer in document.peers_of(network.name)}
     return [
-        Row(refs_of(document.networks[name].names).internal_switch, {"load_balancer": edit if needed[name] else Members(remove=edit.add | edit.remove)})
-        for name in sorted(needed) for edit in edits
+        Row(
+            refs_of(document.networks[name].names).internal_switch,
+            {"load_balancer": edit if needed[name] else Members(remove=edit.add | edit.remove)},
+        )
+        for name in sorted(needed)
+        for edit in edits
     ]
 
 

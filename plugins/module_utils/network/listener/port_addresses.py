@@ -42,8 +42,11 @@ def port_address_inputs(network: Network, document: Document) -> set[tuple[objec
 def _candidates(network: Network, document: Document) -> list[Listener]:
     if not (network.settings.shared_switch and network.outer):
         return []
-    return [each for each in listeners(network.name, document)
-            if not each.host and not _is_nat_rule(each, network) and (each.is_automatic or responder(each.address, network))]
+    return [
+        each
+        for each in listeners(network.name, document)
+        if not each.host and not _is_nat_rule(each, network) and (each.is_automatic or responder(each.address, network))
+    ]
 
 
 def _is_nat_rule(listener: Listener, network: Network) -> bool:

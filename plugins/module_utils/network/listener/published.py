@@ -31,10 +31,14 @@ def published_ports(document: Document) -> dict[str, list[dict[str, Any]]]:
     for forward in sorted(document.all("network_forwards"), key=lambda each: each.identity):
         network = document.networks.get(forward.network) if forward.host else None
         if network and (uplink := network.settings.uplink) and uplink.bridge and (router := network.outer.get(forward.address.version)):
-            found.setdefault(forward.host, []).append({
-                "listen_address": str(forward.address), "router_address": str(router.ip), "bridge": uplink.bridge.name,
-                "ports": [{key: port[key] for key in ("protocol", "listen_port")} for port in forward.options.get("ports") or ()],
-            })
+            found.setdefault(forward.host, []).append(
+                {
+                    "listen_address": str(forward.address),
+                    "router_address": str(router.ip),
+                    "bridge": uplink.bridge.name,
+                    "ports": [{key: port[key] for key in ("protocol", "listen_port")} for port in forward.options.get("ports") or ()],
+                }
+            )
     return found
 
 
@@ -44,18 +48,29 @@ def check_published(forward: Listener, network: Network, document: Document, rea
     if not forward.host:
         reading.fault("host", "the name is empty. Set it to the gateway host that has the listen address, or remove this option.")
     if not (uplink and uplink.bridge):
-        reading.fault("host", f"{forward.host} cannot publish ports of network {network.name}, because its uplink is not a managed bridge. "
-                              "Remove this option, and listen on an address in the uplink's routes.")
+        reading.fault(
+            "host",
+            f"{forward.host} cannot publish ports of network {network.name}, because its uplink is not a managed bridge. "
+            "Remove this option, and listen on an address in the uplink's routes.",
+        )
         return
     family = uplink.bridge.families.get(address.version)
     if not (family and family.routing and address.version in network.outer):
-        reading.fault("listen_address", f"{address} cannot be published, because the managed bridge {uplink.name} does not route IPv{address.version}. "
-                                        f"Set its ipv{address.version}_address, and leave ipv{address.version}_routing enabled.")
+        reading.fault(
+            "listen_address",
+            f"{address} cannot be published, because the managed bridge {uplink.name} does not route IPv{address.version}. "
+            f"Set its ipv{address.version}_address, and leave ipv{address.version}_routing enabled.",
+        )
     elif address.is_unspecified or address.is_loopback or address.is_link_local or address.is_multicast:
-        reading.fault("listen_address", f"{address} is not a routable unicast address. Use the address at which clients reach {forward.host}.")
+        reading.fault(
+            "listen_address", f"{address} is not a routable unicast address. Use the address at which clients reach {forward.host}."
+        )
     elif is_internal(address, network) or address in family.address.network or uplink.sides[address.version].routed(alone(address)):
-        reading.fault("listen_address", f"{address} is in network {network.name}, or in the subnet or routes of uplink {uplink.name}. "
-                                        f"Use an address of {forward.host} that is outside these, or remove the host option.")
+        reading.fault(
+            "listen_address",
+            f"{address} is in network {network.name}, or in the subnet or routes of uplink {uplink.name}. "
+            f"Use an address of {forward.host} that is outside these, or remove the host option.",
+        )
     if not reading.get("ports") and None not in ports:
         reading.fault("ports", "this option is required with the host option. List the ports to publish.")
     for protocol, port in (each for each in OVN_PORTS if each in ports):
@@ -63,8 +78,11 @@ def check_published(forward: Listener, network: Network, document: Document, rea
     _check_other_networks(forward, document, reading)
     order = network.settings.chassis_order
     if order and order[0] not in publishing_hosts(network.name, document):
-        reading.warn("host", f"the ports work only while {forward.host} is the active gateway of network {network.name}, but its chassis_order "
-                             f"prefers {order[0]}. Put {forward.host} first, or publish the ports on {order[0]} too.")
+        reading.warn(
+            "host",
+            f"the ports work only while {forward.host} is the active gateway of network {network.name}, but its chassis_order "
+            f"prefers {order[0]}. Put {forward.host} first, or publish the ports on {order[0]} too.",
+        )
 
 
 def _check_other_networks(forward: Listener, document: Document, reading: Reading) -> None:
@@ -85,10 +103,15 @@ def check_router_ports(listener: Listener, network: Network, document: Document,
     for other in listeners(network.name, document):
         if other.address != listener.address and other.address.version == router.version and (other.host or other.address == router.ip):
             theirs = other.listen_ports()
-            if clash := min((port for port in {*own, *theirs} if port and _differ(own.get(port, own.get(None)), theirs.get(port, theirs.get(None)))),
-                            default=None):
-                reading.fault("ports", f"{clash[0]} port {clash[1]} has another target in {other.title}, and both use that port of the router's "
-                                       f"address {router.ip}. Use the same target, or choose another listen_port.")
+            if clash := min(
+                (port for port in {*own, *theirs} if port and _differ(own.get(port, own.get(None)), theirs.get(port, theirs.get(None)))),
+                default=None,
+            ):
+                reading.fault(
+                    "ports",
+                    f"{clash[0]} port {clash[1]} has another target in {other.title}, and both use that port of the router's "
+                    f"address {router.ip}. Use the same target, or choose another listen_port.",
+                )
 
 
 def _differ(one: object, other: object) -> bool:

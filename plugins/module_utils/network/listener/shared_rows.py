@@ -33,13 +33,19 @@ def shared_rows(network: Network, document: Document) -> list[Row]:
         flood = "true" if any(_is_solicited_off_subnet(each, network) for each in own) else None
         rows.append(Row(Ref(nb.LOGICAL_SWITCH_PORT, (network.names.external_switch_port,)), {"options": Merge({"mcast_flood": flood})}))
     if network.outer:
-        rows += [_uplink_drop_row(address, network) for address in sorted((each.address for each in own if _is_private(each, network)), key=str)]
+        rows += [
+            _uplink_drop_row(address, network) for address in sorted((each.address for each in own if _is_private(each, network)), key=str)
+        ]
     return rows
 
 
 def rows_needed_by(listener: Listener, network: Network, document: Document) -> list[Row]:
     """Return the shared rows if this forward or load balancer depends on them."""
-    return shared_rows(network, document) if listener.is_probed or _is_private(listener, network) or _is_solicited_off_subnet(listener, network) else []
+    return (
+        shared_rows(network, document)
+        if listener.is_probed or _is_private(listener, network) or _is_solicited_off_subnet(listener, network)
+        else []
+    )
 
 
 def _probe_rows(versions: set[int], network: Network, document: Document) -> list[Row]:
@@ -49,9 +55,14 @@ def _probe_rows(versions: set[int], network: Network, document: Document) -> lis
     """
     routers = {version: network.settings.sides[version].router for version in sorted(versions)}
     return [
-        row(nb.ACL, ("to-lport", SHARED_PRIORITY, f"{PROBE_MATCH} && ip{version}.src == {router}", None),
-            {"action": "allow", "external_ids": derived_marks(network.names)}, parent=refs_of(network.names).internal_switch)
-        for version, router in routers.items() if router and probe_source(network, version, document) == router
+        row(
+            nb.ACL,
+            ("to-lport", SHARED_PRIORITY, f"{PROBE_MATCH} && ip{version}.src == {router}", None),
+            {"action": "allow", "external_ids": derived_marks(network.names)},
+            parent=refs_of(network.names).internal_switch,
+        )
+        for version, router in routers.items()
+        if router and probe_source(network, version, document) == router
     ]
 
 
@@ -66,8 +77,12 @@ def _uplink_drop_row(address: Address, network: Network) -> Row:
     if shared := network.settings.shared_switch:
         # Other routers on the switch are senders too, and may use the same address.
         switch, direction, port = shared, "to-lport", f"outport == {json.dumps(network.settings.external_switch_port)}"
-    return row(nb.ACL, (direction, SHARED_PRIORITY, f"{port} && ({match})", None),
-               {"action": "drop", "external_ids": derived_marks(network.names)}, parent=Ref(nb.LOGICAL_SWITCH, (switch,)))
+    return row(
+        nb.ACL,
+        (direction, SHARED_PRIORITY, f"{port} && ({match})", None),
+        {"action": "drop", "external_ids": derived_marks(network.names)},
+        parent=Ref(nb.LOGICAL_SWITCH, (switch,)),
+    )
 
 
 def _is_solicited_off_subnet(listener: Listener, network: Network) -> bool:

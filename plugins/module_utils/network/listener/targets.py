@@ -28,8 +28,14 @@ class Target:
 
     def nic(self, listener: Listener, document: Document) -> Nic | None:
         """Return the named NIC. An instance has only one NIC in each network that is not nested."""
-        return next((nic for nic in document.nics_of(listener.network)
-                     if nic.instance == self.instance and (nic.device == self.device if self.device else not nic.nested)), None)
+        return next(
+            (
+                nic
+                for nic in document.nics_of(listener.network)
+                if nic.instance == self.instance and (nic.device == self.device if self.device else not nic.nested)
+            ),
+            None,
+        )
 
     def resolve(self, listener: Listener, document: Document) -> Address | None:
         """Return the address that receives the traffic, or None if the NIC is missing or has no address of the listener's IP version."""

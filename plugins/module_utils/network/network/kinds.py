@@ -38,7 +38,7 @@ def _of_uplink(identity: tuple, document: Document, former: Document) -> list[Ad
     """Return the networks on a changed uplink, and the resources in those networks."""
     if _only_tells(identity, document, former):
         return []
-    networks = [name for side in (document, former) for name, in side.using("networks", ("uplinks", identity))]
+    networks = [name for side in (document, former) for (name,) in side.using("networks", ("uplinks", identity))]
     return [dependent for name in networks for dependent in [("networks", (name,)), *_of_network((name,), document, former)]]
 
 
@@ -52,13 +52,25 @@ def _told_by_uplink(identity: tuple, document: Document, former: Document) -> li
 
 def _only_tells(identity: tuple, document: Document, former: Document) -> bool:
     """Return whether a change to an uplink affects at most the DNS servers that its networks announce."""
-    return is_same("uplinks", identity, document, former, lambda uplink: (uplink.sides, uplink.ingress_mode, uplink.is_unattached, uplink.shared_switch))
+    return is_same(
+        "uplinks",
+        identity,
+        document,
+        former,
+        lambda uplink: (uplink.sides, uplink.ingress_mode, uplink.is_unattached, uplink.shared_switch),
+    )
 
 
 def _of_network(identity: tuple, document: Document, former: Document) -> list[Address]:
     """Return the resources to recompute when a network changes, which include all resources in it."""
-    inside = [(plural, each) for plural in document.inside for side in (document, former) for each in side.using(plural, ("networks", identity))]
-    peers = [] if is_same("networks", identity, document, former, _path_to_peers) else [each.name for _peering, each in document.peers_of(identity[0])]
+    inside = [
+        (plural, each) for plural in document.inside for side in (document, former) for each in side.using(plural, ("networks", identity))
+    ]
+    peers = (
+        []
+        if is_same("networks", identity, document, former, _path_to_peers)
+        else [each.name for _peering, each in document.peers_of(identity[0])]
+    )
     return [*inside, *network_dependents(identity[0], document, former), *listeners_in(peers, document)]
 
 

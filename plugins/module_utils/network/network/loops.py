@@ -28,7 +28,11 @@ def loop_rows(network: Network, document: Document) -> list[Row]:
         side = network.settings.sides[version]
         if attracted := {str(each) for each in sure(network.settings.uplink).sides[version].routes or [side.nat_address] if each}:
             own = {str(each) for each in (outer.ip, side.router, *port_addresses(network, document)) if each and each.version == version}
-            policies += [(OWN_REPLY_PRIORITY, f"{returning} && ip{version}.src == {value_set(sorted(own))}", "allow"),
-                         (LOOP_PRIORITY, f"{returning} && ip{version}.dst == {value_set(sorted(attracted))}", "drop")]
-    return [row(nb.ROUTER_POLICY, (priority, match), {"action": action, "external_ids": derived_marks(names)}, parent=refs_of(names).router)
-            for priority, match, action in policies]
+            policies += [
+                (OWN_REPLY_PRIORITY, f"{returning} && ip{version}.src == {value_set(sorted(own))}", "allow"),
+                (LOOP_PRIORITY, f"{returning} && ip{version}.dst == {value_set(sorted(attracted))}", "drop"),
+            ]
+    return [
+        row(nb.ROUTER_POLICY, (priority, match), {"action": action, "external_ids": derived_marks(names)}, parent=refs_of(names).router)
+        for priority, match, action in policies
+    ]

@@ -44,5 +44,8 @@ def own_switch_absent(settings: Settings, former: Settings | None) -> list[Row]:
 def shared_switch_scopes(settings: Settings, former: Settings | None) -> list[Scope]:
     """Return the scopes of a network's rows on its current and its previous shared switch."""
     names = sorted({each.shared_switch for each in (settings, former) if each and each.shared_switch})
-    return [Scope(table, ((NETWORK_MARK, settings.names.base),), (Link(Ref(nb.LOGICAL_SWITCH, (name,)), column),))
-            for name in names for table, column in ((nb.LOGICAL_SWITCH_PORT, "ports"), (nb.ACL, "acls"))]
+    return [
+        Scope(table, ((NETWORK_MARK, settings.names.base),), (Link(Ref(nb.LOGICAL_SWITCH, (name,)), column),))
+        for name in names
+        for table, column in ((nb.LOGICAL_SWITCH_PORT, "ports"), (nb.ACL, "acls"))
+    ]

@@ -25,8 +25,13 @@ from .shared_addresses import shared_addresses
 Resource = tuple[str, tuple]
 
 
-def allocate_nics(document: Document, touched: Iterable[Resource], readings: Mapping[Resource, Reading],
-                  preferred: Mapping[str, Address | None], former: Document | None = None) -> list[Guard]:
+def allocate_nics(
+    document: Document,
+    touched: Iterable[Resource],
+    readings: Mapping[Resource, Reading],
+    preferred: Mapping[str, Address | None],
+    former: Document | None = None,
+) -> list[Guard]:
     """Store new addresses for the NICs among C(touched) in C(document.allocated), and return the transaction's preconditions.
 
     C(preferred) maps port names to the addresses that a rollback restores; None releases the current one. C(former) is the stored
@@ -78,10 +83,16 @@ def report_abandoned(document: Document, changed: Iterable[Resource]) -> None:
                 lost.setdefault(former.network, {})[address] = former
     for network, holders in lost.items():
         references = [each for each in dict.fromkeys(service_references(network, document)) if each.address in holders]
-        held = {address for nic in document.nics_of(network) for address in (*addressing(nic, document).known, *nic.shared)} if references else set()
+        held = (
+            {address for nic in document.nics_of(network) for address in (*addressing(nic, document).known, *nic.shared)}
+            if references
+            else set()
+        )
         document.notices += [
             f"{_label(holders[each.address])} no longer has the address {each.address}, which is still used by {each.user}. "
-            "Update that resource, or give the address to another NIC." for each in references if each.address not in held
+            "Update that resource, or give the address to another NIC."
+            for each in references
+            if each.address not in held
         ]
 
 
@@ -98,16 +109,22 @@ def check_kept(settings: Settings, document: Document, reading: Reading) -> None
     if reading.is_remembered or document.force or former is None or former.addressing == settings.addressing:
         return
     nics = document.nics_of(settings.name) if former.sides[4].subnet == settings.sides[4].subnet else []
-    losing = [(nic, address) for nic in nics
-              if is_dynamic(nic, settings) and (address := _former_allocation(nic, document)) and not is_assignable(address, settings)]
+    losing = [
+        (nic, address)
+        for nic in nics
+        if is_dynamic(nic, settings) and (address := _former_allocation(nic, document)) and not is_assignable(address, settings)
+    ]
     if losing:
         option = "ipv4_address" if settings.sides[4].router in [address for _nic, address in losing] else "ipv4_dhcp_ranges"
         names = first_few(f"{nic.instance} {nic.device} ({address})" for nic, address in losing)
-        reading.fault(option, (
-            f"this change revokes the dynamic addresses of {len(losing)} NIC(s): {names}. "
-            "The instances would keep using them until their leases expire. "
-            "Set ipv4_address on these NICs to keep their addresses, or set force: true (-e ovn_networks_force=true)."
-        ))
+        reading.fault(
+            option,
+            (
+                f"this change revokes the dynamic addresses of {len(losing)} NIC(s): {names}. "
+                "The instances would keep using them until their leases expire. "
+                "Set ipv4_address on these NICs to keep their addresses, or set force: true (-e ovn_networks_force=true)."
+            ),
+        )
 
 
 def _former_allocation(nic: Nic, document: Document) -> Address | None:
@@ -145,8 +162,11 @@ def _used_addresses(settings: Settings, pending: list[Nic], rewritten: set[str],
 
 def _reuse(nics: list[Nic], settings: Settings, used: set[Address], preferred: Mapping[str, Address | None], document: Document) -> None:
     """Give each NIC its preferred address, else its current one, if that is available. Add these addresses to C(used)."""
-    current = {nic.port: document.observed.ipv4_address((document.former_nic(nic.identity) or nic).port)
-               for nic in nics if nic.port not in preferred or preferred[nic.port]}
+    current = {
+        nic.port: document.observed.ipv4_address((document.former_nic(nic.identity) or nic).port)
+        for nic in nics
+        if nic.port not in preferred or preferred[nic.port]
+    }
     for candidates in (preferred, current):
         for nic in nics:
             address = candidates.get(nic.port)
@@ -167,23 +187,34 @@ def _allocate(nics: list[Nic], settings: Settings, used: set[Address], document:
     withheld = {each.address: each for each in references if each.grants and each.address in stored}
     users = {each.address: each.user for each in references}
     blocks = document.reserved_ranges.get(settings.name, [])
-    free = (each for is_reserved in (False, True) for each in _free_addresses(settings, used)
-            if each not in document.hosts.names and any(each in block for block in blocks) == is_reserved)
+    free = (
+        each
+        for is_reserved in (False, True)
+        for each in _free_addresses(settings, used)
+        if each not in document.hosts.names and any(each in block for block in blocks) == is_reserved
+    )
     skipped: list[Reference] = []
     for nic in nics:
         while (address := next(free, None)) and address in withheld:
             skipped.append(withheld[address])
         document.allocated[nic.port] = address
-        document.notices += [f"{_label(nic)} gets {address} from the reserved range {block}, because no other address is free. "
-                             "A container pool cannot grow beyond that address. Extend the network's subnet or ipv4_dhcp_ranges."
-                             for block in blocks if address and address in block]
+        document.notices += [
+            f"{_label(nic)} gets {address} from the reserved range {block}, because no other address is free. "
+            "A container pool cannot grow beyond that address. Extend the network's subnet or ipv4_dhcp_ranges."
+            for block in blocks
+            if address and address in block
+        ]
         if address and address in users:
-            document.notices.append(f"{_label(nic)} gets the automatic address {address}, which is used by {users[address]}. "
-                                    "Set ipv4_address on the intended NIC, because automatic addresses depend on the order of creation.")
+            document.notices.append(
+                f"{_label(nic)} gets the automatic address {address}, which is used by {users[address]}. "
+                "Set ipv4_address on the intended NIC, because automatic addresses depend on the order of creation."
+            )
     description = first_few(f"{each.address} ({each.user})" for each in skipped)
     if skipped:
-        document.notices.append(f"New NICs of network {settings.name} do not get these addresses, because other resources refer to them: "
-                                f"{description}. If a NIC should have one of them, set its ipv4_address.")
+        document.notices.append(
+            f"New NICs of network {settings.name} do not get these addresses, because other resources refer to them: "
+            f"{description}. If a NIC should have one of them, set its ipv4_address."
+        )
     return description
 
 
@@ -203,15 +234,20 @@ def _preconditions(settings: Settings, document: Document) -> list[Guard]:
     return [switch.unchanged(), *(port.unchanged() for port in _ports(settings, document) if not port.is_managed)] if switch else []
 
 
-def _report_exhaustion(nics: list[Nic], settings: Settings, readings: Mapping[Resource, Reading], document: Document, withheld: str) -> None:
+def _report_exhaustion(
+    nics: list[Nic], settings: Settings, readings: Mapping[Resource, Reading], document: Document, withheld: str
+) -> None:
     """Record one error for all NICs that got no address, except unlisted ones that an earlier release already left without one."""
     listed = [reading for nic in nics if not (reading := readings[KIND, nic.identity]).is_remembered]
     if not listed and not any((before := former_addressing(nic, document)) and before.addresses is not None for nic in nics):
         return
     side, names = settings.sides[4], first_few(f"{nic.instance} {nic.device}" for nic in nics)
     reading = listed[0] if listed else readings["networks", settings.identity]
-    reading.fault("ipv4_dhcp_ranges" if side.ranges and not listed else "ipv4_address", (
-        f"no free IPv4 address is left in {', '.join(map(str, side.ranges)) or side.subnet} of network {settings.name} "
-        f"for {len(nics)} NIC(s): {names}. Extend the network's subnet or ipv4_dhcp_ranges, or delete unused NICs or ports."
-        + (f" Other resources refer to these addresses, so a NIC gets them only through ipv4_address: {withheld}." if withheld else "")
-    ))
+    reading.fault(
+        "ipv4_dhcp_ranges" if side.ranges and not listed else "ipv4_address",
+        (
+            f"no free IPv4 address is left in {', '.join(map(str, side.ranges)) or side.subnet} of network {settings.name} "
+            f"for {len(nics)} NIC(s): {names}. Extend the network's subnet or ipv4_dhcp_ranges, or delete unused NICs or ports."
+            + (f" Other resources refer to these addresses, so a NIC gets them only through ipv4_address: {withheld}." if withheld else "")
+        ),
+    )

@@ -79,7 +79,8 @@ def _nic_around(nic: Nic) -> list[tuple]:
 def _sources_of(kind: str) -> Callable[[Any, Document], list[tuple]]:
     """Return a function that finds the forwards or load balancers whose listen addresses a NIC uses for SNAT."""
     return lambda nic, document: [
-        each.identity for each in (listeners(nic.network, document) if nic.egress else ())
+        each.identity
+        for each in (listeners(nic.network, document) if nic.egress else ())
         if each.kind == kind and listen_address(each, document) in nic.egress.values()
     ]
 

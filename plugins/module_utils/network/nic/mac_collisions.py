@@ -22,6 +22,7 @@ ATTEMPTS = 8
 
 def resolve_mac_collisions(document: Document, listed: Iterable[Address], readings: dict[Address, Reading]) -> None:
     """Set hwaddr in `document` and `readings` for the listed NICs that need a replacement or already have one."""
+
     def assign(nic: Nic, mac: str) -> None:
         given = readings[KIND, nic.identity]
         reading = readings[KIND, nic.identity] = Reading({**given.options, "hwaddr": mac}, given.path)

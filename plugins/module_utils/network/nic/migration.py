@@ -32,10 +32,16 @@ def check_migration(nic: Nic, document: Document, reading: Reading) -> None:
             _warn_about_acls(nic, "another host", document)
         return
     if not nic.chassis or nic.chassis == nic.migrate_to or "," in nic.chassis + nic.migrate_to:
-        reading.fault("migrate_to", f"a migration to {nic.migrate_to!r} needs one source and a different destination. "
-                                    "Set requested_chassis to the current chassis, or remove this option.")
+        reading.fault(
+            "migrate_to",
+            f"a migration to {nic.migrate_to!r} needs one source and a different destination. "
+            "Set requested_chassis to the current chassis, or remove this option.",
+        )
     if nic.nested:
-        reading.fault("migrate_to", f"a nested NIC cannot migrate to {nic.migrate_to}, because QEMU sends no RARP packet in its VLAN. Remove this option.")
+        reading.fault(
+            "migrate_to",
+            f"a nested NIC cannot migrate to {nic.migrate_to}, because QEMU sends no RARP packet in its VLAN. Remove this option.",
+        )
     if not reading.is_remembered:
         _warn_about_acls(nic, nic.migrate_to, document)
     if not reading.is_remembered and not (former and former.migrate_to == nic.migrate_to):

@@ -35,11 +35,16 @@ def check_port_security(here: Addressing, reading: Reading) -> None:
     value = "true" if nic.port_security else f"true (the default of network {nic.network})"
     lacks_ipv4 = here.settings.sides[4].subnet and 4 not in nic.denied and all(address.version != 4 for address in here.known)
     if nic.promiscuous:
-        reading.fault("port_security", f"{value} limits the NIC to one MAC address, which conflicts with security_promiscuous. "
-                                       "Set one of them to false on the NIC.")
+        reading.fault(
+            "port_security",
+            f"{value} limits the NIC to one MAC address, which conflicts with security_promiscuous. Set one of them to false on the NIC.",
+        )
     elif lacks_ipv4 or not _allowed(here):
-        reading.fault("port_security", f"{value} limits the NIC to its assigned addresses, but it has no {'IPv4' if lacks_ipv4 else 'IP'} address. "
-                                       "Assign one or enable DHCP on the network, or set port_security: false on the NIC.")
+        reading.fault(
+            "port_security",
+            f"{value} limits the NIC to its assigned addresses, but it has no {'IPv4' if lacks_ipv4 else 'IP'} address. "
+            "Assign one or enable DHCP on the network, or set port_security: false on the NIC.",
+        )
 
 
 def port_security_columns(here: Addressing, before: Addressing | None) -> dict[str, list[str]]:
@@ -76,8 +81,12 @@ def port_security_rows(settings: Settings, document: Document) -> list[Row]:
     return [
         row(nb.PORT_GROUP, group.key, {**marks}),
         row(nb.ACL, ("from-lport", PRIORITY, f"{secured} && ({DHCP_REPLIES})", None), {"action": "drop", **marks}, parent=group),
-        row(nb.QOS, ("from-lport", PRIORITY, f"{secured} && ({ADVERTISEMENTS})"), {"bandwidth": NEVER_REFILLED, **marks},
-            parent=refs_of(settings.names).internal_switch),
+        row(
+            nb.QOS,
+            ("from-lport", PRIORITY, f"{secured} && ({ADVERTISEMENTS})"),
+            {"bandwidth": NEVER_REFILLED, **marks},
+            parent=refs_of(settings.names).internal_switch,
+        ),
     ]
 
 

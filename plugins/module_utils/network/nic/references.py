@@ -48,8 +48,11 @@ def all_references(network: str, document: Document) -> Iterator[Reference]:
         names.update(each.settings.acls, *(nic.acls for nic in document.nics_of(each.name)))
     for acl in filter(None, map(document.acls.get, sorted(names))):
         for rule in acl.enabled_rules:
-            yield from (Reference(address, f"ACL {acl.name}", grants=rule.action.startswith("allow"))
-                        for subject in (*rule.source, *rule.destination) for address in _single_addresses(subject, document))
+            yield from (
+                Reference(address, f"ACL {acl.name}", grants=rule.action.startswith("allow"))
+                for subject in (*rule.source, *rule.destination)
+                for address in _single_addresses(subject, document)
+            )
 
 
 def _single_addresses(subject: Subject, document: Document) -> list[Address]:

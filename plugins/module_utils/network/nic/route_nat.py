@@ -42,7 +42,11 @@ def route_nat_rows(network: Network, document: Document) -> list[Row]:
     settings = network.settings
     prefixes = {prefix for nic in document.nics_of(network.name) for prefix in translated_routes(nic, settings)}
     return [
-        row(nb.NAT, ("snat", str(settings.sides[prefix.version].nat_address or network.outer[prefix.version].ip), values.prefix(str(prefix)), None),
-            {"options": Merge({"stateless": "false"}), "external_ids": derived_marks(network.names)}, parent=refs_of(network.names).router)
+        row(
+            nb.NAT,
+            ("snat", str(settings.sides[prefix.version].nat_address or network.outer[prefix.version].ip), values.prefix(str(prefix)), None),
+            {"options": Merge({"stateless": "false"}), "external_ids": derived_marks(network.names)},
+            parent=refs_of(network.names).router,
+        )
         for prefix in sorted(prefixes, key=str)
     ]

@@ -33,8 +33,11 @@ def check_shared_addresses(nic: Nic, document: Document, reading: Reading) -> No
         holder = others.other(others.shared, address, nic)
         stored = document.former_nic(holder.identity) if holder else None
         if stored and address in stored.shared:  # otherwise the holder reports the conflict
-            reading.fault(f"ipv{address.version}_address", f"{address} is a shared address of NIC {stored.instance} {stored.device}. "
-                                                           "Choose another address, or list this one in shared_addresses.")
+            reading.fault(
+                f"ipv{address.version}_address",
+                f"{address} is a shared address of NIC {stored.instance} {stored.device}. "
+                "Choose another address, or list this one in shared_addresses.",
+            )
 
 
 def _check_address(nic: Nic, address: Address, document: Document) -> None:
@@ -46,7 +49,9 @@ def _check_address(nic: Nic, address: Address, document: Document) -> None:
     if address not in side.subnet or address == side.router or not is_host(address, side.subnet):
         raise ValueError(f"{address} is not an instance address in {side.subnet}. Choose an unused host address in that subnet.")
     if side.l3only:
-        raise ValueError(f"{address} cannot move between NICs, because network {nic.network} has ipv{version}_l3only. Use a load balancer instead.")
+        raise ValueError(
+            f"{address} cannot move between NICs, because network {nic.network} has ipv{version}_l3only. Use a load balancer instead."
+        )
     if address in reserved(nic.network, document):
         raise ValueError(f"{address} is reserved for a forward or a load balancer of network {nic.network}. Choose another address.")
     if holders := neighbours(nic.network, document).addresses.get(spelt(address)):

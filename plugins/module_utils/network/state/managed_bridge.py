@@ -16,8 +16,16 @@ from ..base.addresses import Address, Interface, stable_mac
 from ..base.reading import Reading
 
 MANAGED_ONLY = (
-    "bridge_driver", "bridge_hwaddr", "bridge_mtu", "ipv4_dhcp_gateway", "ipv6_dhcp_stateful", "dns_domain", "dns_mode", "dns_search",
-    "raw_dnsmasq", *(f"ipv{version}_{key}" for version in (4, 6) for key in ("nat", "nat_address", "routing", "dhcp", "dhcp_expiry")),
+    "bridge_driver",
+    "bridge_hwaddr",
+    "bridge_mtu",
+    "ipv4_dhcp_gateway",
+    "ipv6_dhcp_stateful",
+    "dns_domain",
+    "dns_mode",
+    "dns_search",
+    "raw_dnsmasq",
+    *(f"ipv{version}_{key}" for version in (4, 6) for key in ("nat", "nat_address", "routing", "dhcp", "dhcp_expiry")),
 )
 MTU_RANGE = range(1280, 16385)
 # Stricter than the kernel, because the name also appears in nftables rules and in the dnsmasq configuration.
@@ -62,7 +70,9 @@ def read_managed_bridge(reading: Reading, addresses: Mapping[int, Interface | No
     if not reading.get("managed"):
         for option in MANAGED_ONLY:
             if reading.get(option) is not None:
-                reading.fault(option, "this option applies only to a managed bridge. Set type: bridge and managed: true, or remove the option.")
+                reading.fault(
+                    option, "this option applies only to a managed bridge. Set type: bridge and managed: true, or remove the option."
+                )
         return None
     if reading.get("type") != "bridge":
         reading.fault("managed", "only a bridge can be managed. Set type: bridge, or remove this option.")
@@ -105,9 +115,13 @@ def _family(reading: Reading, version: int, address: Interface | None) -> Bridge
         lease_seconds=_lease(reading, f"{ip}_dhcp_expiry"),
     )
     if family.leases and not ranges and reading.get(f"{ip}_ovn_ranges"):
-        reading.fault(f"{ip}_dhcp_ranges", f"this option is required to assign addresses through DHCP. Use a range outside {ip}_ovn_ranges.")
+        reading.fault(
+            f"{ip}_dhcp_ranges", f"this option is required to assign addresses through DHCP. Use a range outside {ip}_ovn_ranges."
+        )
     if ranges and version == 6 and not reading.get("ipv6_dhcp_stateful"):
-        reading.warn("ipv6_dhcp_ranges", "this option has no effect without stateful DHCPv6. Set ipv6_dhcp_stateful: true, or remove this option.")
+        reading.warn(
+            "ipv6_dhcp_ranges", "this option has no effect without stateful DHCPv6. Set ipv6_dhcp_stateful: true, or remove this option."
+        )
     if family.leases and version == 6 and address.network.prefixlen < 64:
         reading.fault("ipv6_address", f"{address} is too large a subnet for stateful DHCPv6. Use a prefix length of at least 64.")
     if family.nat_address and not family.nat:
@@ -134,7 +148,9 @@ def _gateway(reading: Reading, bridge: Interface | None) -> str | None:
         return ""
     gateway = _parsed(reading, "ipv4_dhcp_gateway", forms.address, 4)
     if gateway and bridge and gateway not in bridge.network:
-        reading.warn("ipv4_dhcp_gateway", f"{gateway} is outside the bridge's subnet {bridge.network}. Use an address in that subnet, or none.")
+        reading.warn(
+            "ipv4_dhcp_gateway", f"{gateway} is outside the bridge's subnet {bridge.network}. Use an address in that subnet, or none."
+        )
     return str(gateway) if gateway else None
 
 

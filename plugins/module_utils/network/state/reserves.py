@@ -28,7 +28,9 @@ class Reserves:
         return cls(_names(marks.get(STANDBY_MARK)), _names(marks.get(WITNESSES_MARK)))
 
     def marks(self) -> dict[str, str | None]:
-        return {key: json.dumps(names) if names else None for key, names in ((STANDBY_MARK, self.standby), (WITNESSES_MARK, self.witnesses))}
+        return {
+            key: json.dumps(names) if names else None for key, names in ((STANDBY_MARK, self.standby), (WITNESSES_MARK, self.witnesses))
+        }
 
     def options(self, other: Reserves) -> dict[str, list[str]]:
         """Return the network options that turn C(other) into these lists."""

@@ -55,11 +55,15 @@ class SwitchPort:
     def unchanged(self) -> Guard:
         """Return the precondition that the port still has these addresses."""
         uuid, assigned = self.row["_uuid"], self.row["dynamic_addresses"]
-        return Guard(nb.LOGICAL_SWITCH_PORT.name, (
-            ("_uuid", "==", ("uuid", uuid)),
-            ("addresses", "==", ("set", tuple(sorted(self.row["addresses"])))),
-            ("dynamic_addresses", "==", ("set", () if assigned is None else (assigned,))),
-        ), frozenset([uuid]))
+        return Guard(
+            nb.LOGICAL_SWITCH_PORT.name,
+            (
+                ("_uuid", "==", ("uuid", uuid)),
+                ("addresses", "==", ("set", tuple(sorted(self.row["addresses"])))),
+                ("dynamic_addresses", "==", ("set", () if assigned is None else (assigned,))),
+            ),
+            frozenset([uuid]),
+        )
 
 
 def _parse_ipv4(entries: Iterable[str]) -> Iterator[Address]:

@@ -25,7 +25,9 @@ from .taken import Taken
 from .written import Written
 
 
-def check_plan(plan: Plan, want: Want, left: Want, have: Have, database: Database, *, owner: str, strict: bool) -> Callable[[], list[Fault]]:
+def check_plan(
+    plan: Plan, want: Want, left: Want, have: Have, database: Database, *, owner: str, strict: bool
+) -> Callable[[], list[Fault]]:
     """Raise InvalidInput with all validation errors, and add transaction preconditions to the plan.
 
     Return a function that computes the warnings; with C(strict) they are errors. C(left) is C(want) without its unchanged rows.

@@ -55,10 +55,13 @@ def _duplicates(changes: list[RowChange], others: Iterable[Existing]) -> Iterato
         ref = change.wanted.ref
         if ref.key in ids:
             other = f"the id {ids[ref.key]!r}" if ids[ref.key] else "no id"
-            yield change.wanted.fault("id", (
-                f"{ref} already exists with {other}. "
-                "Make the id option match the existing row, or delete the existing row in the same task."
-            ))
+            yield change.wanted.fault(
+                "id",
+                (
+                    f"{ref} already exists with {other}. "
+                    "Make the id option match the existing row, or delete the existing row in the same task."
+                ),
+            )
         ids[ref.key] = ref.id
 
 
@@ -69,10 +72,13 @@ def _left_behind(changes: list[RowChange], others: list[Existing]) -> Iterator[F
         for each in others:
             key = key_of(ref.table, each.columns)
             if sure(ref.table.edited)(new, _by_column(ref.table, key)):
-                yield change.wanted.fault("", (
-                    f"{ref} looks like an edited version of {Ref(ref.table, key)}, which still exists. "
-                    "Delete the old row if it is obsolete. To update a row in place when you edit it later, set its id option."
-                ))
+                yield change.wanted.fault(
+                    "",
+                    (
+                        f"{ref} looks like an edited version of {Ref(ref.table, key)}, which still exists. "
+                        "Delete the old row if it is obsolete. To update a row in place when you edit it later, set its id option."
+                    ),
+                )
 
 
 def _is_plainly(existing: Existing, owner: str) -> bool:

@@ -27,7 +27,7 @@ class UuidReadAhead(ReadAhead):
         return sieve.left(want, have)
 
     def _is_mostly_there(self, rows: list[Row]) -> bool:
-        sample = rows[::1 + len(rows) // MANY]
+        sample = rows[:: 1 + len(rows) // MANY]
         refs = [row.ref for row in sample if row.state == "present" and row.ref.table.name in self._schema.tables]
         answers = self._database.read([op.select(ref.table.name, [op.by_uuid(ref.uuid)], ["_uuid"]) for ref in refs])
         return 2 * sum(map(len, answers)) > len(sample)

@@ -59,7 +59,7 @@ class ReadAhead:
         """Read rows in batches, comparing one batch while the server sends the next."""
         name, named = table.name, set().union(*(row.columns for row in rows))
         _uuid, *columns = self.columns[name] = self._readable(table, named.union(column for column, _name in table.key_parts))
-        pieces = (rows[start:start + PIECE] for start in range(0, len(rows), PIECE))
+        pieces = (rows[start : start + PIECE] for start in range(0, len(rows), PIECE))
         answers = self._database.read_each([op.select(name, [op.by_uuid(row.ref.uuid)], columns) for row in piece] for piece in pieces)
         kept = self.rows[name] = {}
         for found, row in zip(chain.from_iterable(answers), rows):

@@ -42,8 +42,12 @@ def _left(value: object, have: Have, coming: set[str]) -> object:
     """Return C(value) without additions of members that no longer exist."""
     if not isinstance(value, Members):
         return value
-    return replace(value, add=frozenset(
-        each for each in value.add if not (isinstance(each, Ref) and each.is_uuid) or have.found.get(each) or each.key[0] in coming))
+    return replace(
+        value,
+        add=frozenset(
+            each for each in value.add if not (isinstance(each, Ref) and each.is_uuid) or have.found.get(each) or each.key[0] in coming
+        ),
+    )
 
 
 def _placed(row: Row, links: dict[str, Link]) -> Row:

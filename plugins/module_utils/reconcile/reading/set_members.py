@@ -50,8 +50,10 @@ def read_joined(want: Want, have: Have, database: Database) -> None:
             existing.columns[name] = frozenset()
             edit = row.columns[name]
             asked += [(existing, name, have.uuid_of(each) if isinstance(each, Ref) else each) for each in edit.add | edit.remove]
-    queries = [op.select(existing.table, [op.by_uuid(existing.uuid), [name, "includes", ["set", [["uuid", uuid]]]]], ["_uuid"])
-               for existing, name, uuid in asked]
+    queries = [
+        op.select(existing.table, [op.by_uuid(existing.uuid), [name, "includes", ["set", [["uuid", uuid]]]]], ["_uuid"])
+        for existing, name, uuid in asked
+    ]
     for (existing, name, uuid), rows in zip(asked, database.read_in_pieces(queries)):
         if rows:
             existing.columns[name] |= {uuid}

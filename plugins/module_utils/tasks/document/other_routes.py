@@ -32,15 +32,21 @@ def check_other_routes(database: Database, change: Compiled) -> None:
     networks = {each.network for each in change.new_routes}
     routers, routes = _read_children(database, change, networks, "static_routes", ["ip_prefix", "policy", "route_table", "external_ids"])
     change.want.guards += [Guard.same_references(nb.LOGICAL_ROUTER.name, router, "static_routes") for router in routers]
-    others = {name: [(prefix, route["external_ids"].get(INTERCONNECT_MARK)) for route in routes[name] if (prefix := _other_prefix(route))]
-              for name in networks}
+    others = {
+        name: [(prefix, route["external_ids"].get(INTERCONNECT_MARK)) for route in routes[name] if (prefix := _other_prefix(route))]
+        for name in networks
+    }
     faults = []
     for new in change.new_routes:
         for prefix, switch in others[new.network]:
             if prefix.overlaps(new.destination.prefix):
                 overlap = f"{new.destination} overlaps {prefix}, which the router of network {new.network} reaches through"
                 if switch:
-                    faults.append(Fault(new.path, f"{overlap} a peering with another site ({switch}). Change the prefix, or delete that peering first."))
+                    faults.append(
+                        Fault(
+                            new.path, f"{overlap} a peering with another site ({switch}). Change the prefix, or delete that peering first."
+                        )
+                    )
                 else:
                     change.document.notices.append(f"{overlap} a manually added route. The longer prefix gets the traffic.")
     if faults:
@@ -52,11 +58,13 @@ def report_site_peerings(database: Database, change: Compiled) -> None:
     document = change.document
     if not (document.observed.notes and MEMBERSHIP_MARK in dict(document.observed.notes.marks)):
         return
-    deleted = sorted(name for name, in dict.keys(document.former["networks"]) - dict.keys(document.entries["networks"]))
+    deleted = sorted(name for (name,) in dict.keys(document.former["networks"]) - dict.keys(document.entries["networks"]))
     for name, ports in _read_children(database, change, deleted, "ports", ["external_ids"])[1].items():
         document.notices += [
             f"The deleted network {name} has a peering with another site ({switch}). That site keeps its routes until the interconnect "
-            "module or the site playbook deletes the peering." for port in ports if (switch := port["external_ids"].get(INTERCONNECT_MARK))
+            "module or the site playbook deletes the peering."
+            for port in ports
+            if (switch := port["external_ids"].get(INTERCONNECT_MARK))
         ]
 
 
@@ -69,8 +77,9 @@ def _other_prefix(route: Record) -> Prefix | None:
     return None
 
 
-def _read_children(database: Database, change: Compiled, networks: Collection[str], column: str,
-                   columns: list[str]) -> tuple[list[Record], dict[str, list[Record]]]:
+def _read_children(
+    database: Database, change: Compiled, networks: Collection[str], column: str, columns: list[str]
+) -> tuple[list[Record], dict[str, list[Record]]]:
     """Return the routers of stored networks and, by network, the rows that one of their columns references."""
     table = {"ports": nb.LOGICAL_ROUTER_PORT, "static_routes": nb.STATIC_ROUTE}[column]
     questions = Questions(database)

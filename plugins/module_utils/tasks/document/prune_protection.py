@@ -18,8 +18,11 @@ from ...ovsdb.database import Database
 
 def protected_networks(database: Database, change: Compiled) -> dict[Address, str]:
     """Return the networks that a change would prune although they contain a row that belongs to no resource, each with one such row."""
-    networks = {sure(change.document.former_network(each.address[1])).names.base: each.address
-                for each in change.orphans if each.status == DELETED and each.address[0] == "networks"}
+    networks = {
+        sure(change.document.former_network(each.address[1])).names.base: each.address
+        for each in change.orphans
+        if each.status == DELETED and each.address[0] == "networks"
+    }
     if not networks:
         return {}
     children: list[tuple[Address, str, str]] = []

@@ -14,7 +14,12 @@ from ...network.document.compiler import Compiled
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 
-CHILDREN = {"ports": ("Logical_Switch_Port", "name"), "acls": ("ACL", "match"), "qos_rules": ("QoS", "match"), "load_balancer": ("Load_Balancer", "name")}
+CHILDREN = {
+    "ports": ("Logical_Switch_Port", "name"),
+    "acls": ("ACL", "match"),
+    "qos_rules": ("QoS", "match"),
+    "load_balancer": ("Load_Balancer", "name"),
+}
 
 
 def check_replaced_switches(database: Database, change: Compiled) -> None:
@@ -22,16 +27,33 @@ def check_replaced_switches(database: Database, change: Compiled) -> None:
     if not (names := sorted(_replaced(change))):
         return
     switches = database.read([op.select(nb.LOGICAL_SWITCH.name, [["name", "==", name]], list(CHILDREN)) for name in names])
-    children = [(name, uuid, *child) for name, rows in zip(names, switches) for row in rows for column, child in CHILDREN.items() for uuid in row[column]]
+    children = [
+        (name, uuid, *child)
+        for name, rows in zip(names, switches)
+        for row in rows
+        for column, child in CHILDREN.items()
+        for uuid in row[column]
+    ]
     replies = database.read([op.select(table, [op.by_uuid(uuid)], [label, "external_ids"]) for _name, uuid, table, label in children])
     # LXD and Incus do not tag their two ports.
-    added = sorted(f"{table} {row[label]!r} on {name}" for (name, _uuid, table, label), rows in zip(children, replies) for row in rows
-                   if ENTRY_MARKS.isdisjoint(row["external_ids"]) and row[label] not in (f"{name}-lsp-router", f"{name}-lsp-provider"))
+    added = sorted(
+        f"{table} {row[label]!r} on {name}"
+        for (name, _uuid, table, label), rows in zip(children, replies)
+        for row in rows
+        if ENTRY_MARKS.isdisjoint(row["external_ids"]) and row[label] not in (f"{name}-lsp-router", f"{name}-lsp-provider")
+    )
     if added:
-        raise InvalidInput([Fault("shared_switch", (
-            f"this change deletes external switches that contain rows of your own: {first_few(added)}. "
-            "Remove those rows first, and create them again on the new switch if you still need them."
-        ))])
+        raise InvalidInput(
+            [
+                Fault(
+                    "shared_switch",
+                    (
+                        f"this change deletes external switches that contain rows of your own: {first_few(added)}. "
+                        "Remove those rows first, and create them again on the new switch if you still need them."
+                    ),
+                )
+            ]
+        )
 
 
 def _replaced(change: Compiled) -> Iterator[str]:
@@ -40,7 +62,9 @@ def _replaced(change: Compiled) -> Iterator[str]:
     for identity, before in dict.items(stored["uplinks"]):
         after = dict.get(desired["uplinks"], identity)
         # As with a network, an explicit deletion includes the added rows, and pruning does not.
-        if before.shared_switch and (not after.shared_switch if after else any(each.address == ("uplinks", identity) for each in change.orphans)):
+        if before.shared_switch and (
+            not after.shared_switch if after else any(each.address == ("uplinks", identity) for each in change.orphans)
+        ):
             yield before.shared_switch
     for identity, after in dict.items(desired["networks"]):
         before = dict.get(stored["networks"], identity)

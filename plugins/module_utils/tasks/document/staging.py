@@ -45,12 +45,22 @@ def staging_rows(document: Document) -> list[Row]:
     for network in dict.values(document.networks):
         now, before = network.settings, dict.get(document.former["networks"], network.settings.identity)
         uplink = now.uplink
-        if network.members and uplink and before and before.uplink and before.uplink.name == uplink.name and before.shared_switch != now.shared_switch:
+        if (
+            network.members
+            and uplink
+            and before
+            and before.uplink
+            and before.uplink.name == uplink.name
+            and before.shared_switch != now.shared_switch
+        ):
             marks = Merge({UPLINK_MARK: uplink.name}) if now.shared_switch else network_marks(now.names)
             switch = row(nb.LOGICAL_SWITCH, (now.shared_switch or now.names.external_switch,), {"external_ids": marks})
             anchor = {"type": "external", "ha_chassis_group": refs_of(now.names).chassis_group, "external_ids": derived_marks(now.names)}
-            rows += [switch, localnet_port(switch.ref, uplink, marks),
-                     row(nb.LOGICAL_SWITCH_PORT, (f"{switch.ref.key[0]}-lsp-staging-{now.names.base}",), anchor, parent=switch.ref)]
+            rows += [
+                switch,
+                localnet_port(switch.ref, uplink, marks),
+                row(nb.LOGICAL_SWITCH_PORT, (f"{switch.ref.key[0]}-lsp-staging-{now.names.base}",), anchor, parent=switch.ref),
+            ]
     return combine(rows)
 
 

@@ -43,7 +43,11 @@ def stale_streams(plan: Plan, document: Document) -> list[dict[str, str | int]]:
         with suppress(ValueError):  # a row that was damaged by hand translated nothing
             if change.table == "NAT":
                 found.update(_of_nat(change, networks))
-            elif "vips" in change.columns and not change.label.endswith("-tcp") and change.label.split()[-1].rpartition("-lb-")[0] in networks:
+            elif (
+                "vips" in change.columns
+                and not change.label.endswith("-tcp")
+                and change.label.split()[-1].rpartition("-lb-")[0] in networks
+            ):
                 found.update(_of_load_balancer(change))
     # A NAT filter also matches the hairpin entry of an instance that sends to its own forward. Only a new connection restores that entry.
     hairpins = {Stream(each.source, destination=each.nat_source) for each in found if each.nat_source}

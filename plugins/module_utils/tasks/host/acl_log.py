@@ -76,7 +76,9 @@ def read_query(params: dict[str, Any], prefix: str = "") -> Query:
     """Return the validated filters. Raises InvalidInput, with C(prefix) before the option name."""
     since, until = (_parse_time(prefix + option, params.get(option), option == "until") for option in ("since", "until"))
     if since and until and since > until:
-        raise InvalidInput([Fault(f"{prefix}since", f"{params['since']!r} is later than {prefix}until ({params['until']!r}). Swap the two values.")])
+        raise InvalidInput(
+            [Fault(f"{prefix}since", f"{params['since']!r} is later than {prefix}until ({params['until']!r}). Swap the two values.")]
+        )
     if not 1 <= params["limit"] <= MAX_LIMIT:
         raise InvalidInput([Fault(f"{prefix}limit", f"{params['limit']} is out of range. Valid values: 1 to {MAX_LIMIT}.")])
     names = re.compile("|".join(map(fnmatch.translate, params["names"]))) if params.get("names") else None
@@ -95,9 +97,9 @@ def _parse_time(option: str, text: str | None, end_of_day: bool) -> str | None:
             moment += timedelta(days=1, milliseconds=-1)
         return _timestamp(moment if moment.tzinfo else moment.replace(tzinfo=timezone.utc))
     except (ValueError, OverflowError):
-        raise InvalidInput([Fault(option, (
-            f"{text!r} is not a time. Use an age such as 30s, 10m, 2h or 1d, or a UTC time such as 2026-03-01T14:30."
-        ))]) from None
+        raise InvalidInput(
+            [Fault(option, (f"{text!r} is not a time. Use an age such as 30s, 10m, 2h or 1d, or a UTC time such as 2026-03-01T14:30."))]
+        ) from None
 
 
 def _timestamp(moment: datetime) -> str:
@@ -116,19 +118,29 @@ def run_acl_log_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any
         found[:0] = deque(filter(query.selects, _entries(file, deadline, skipped)), maxlen=query.limit + 1 - len(found))
         if len(found) > query.limit:
             break
-    entries = sorted(map(_parse_entry, found[-query.limit:]), key=lambda entry: entry["time"])
-    return {"changed": False, "log_entries": entries, "truncated": len(found) > query.limit, "skipped_files": skipped,
-            "warnings": [f"Cannot read all of the log file {each['path']}: {each['reason']}" for each in skipped]}
+    entries = sorted(map(_parse_entry, found[-query.limit :]), key=lambda entry: entry["time"])
+    return {
+        "changed": False,
+        "log_entries": entries,
+        "truncated": len(found) > query.limit,
+        "skipped_files": skipped,
+        "warnings": [f"Cannot read all of the log file {each['path']}: {each['reason']}" for each in skipped],
+    }
 
 
 def _log_files(path: Path, since: str | None) -> list[Path]:
     """Return the log file and its rotated copies, newest first, without the copies that were last written before C(since)."""
     if not path.is_file():
-        raise OvnError(f"The log file {path} does not exist. Check that ovn-controller runs on this host, "
-                       "or set the path of its log file (ovn_acl_log_path in playbooks).")
+        raise OvnError(
+            f"The log file {path} does not exist. Check that ovn-controller runs on this host, "
+            "or set the path of its log file (ovn_acl_log_path in playbooks)."
+        )
     rotated = re.compile(re.escape(path.name) + r"[.-][-0-9]+(\.\w+)?")
-    copies = [(_timestamp(datetime.fromtimestamp(each.stat().st_mtime, timezone.utc)), each)
-              for each in path.parent.iterdir() if rotated.fullmatch(each.name) and each.is_file()]
+    copies = [
+        (_timestamp(datetime.fromtimestamp(each.stat().st_mtime, timezone.utc)), each)
+        for each in path.parent.iterdir()
+        if rotated.fullmatch(each.name) and each.is_file()
+    ]
     return [path, *(each for written, each in sorted(copies, reverse=True) if not since or written >= since)]
 
 
@@ -143,7 +155,9 @@ def _entries(file: Path, deadline: float, skipped: list[dict[str, str]]) -> Iter
         with (gzip.open if file.suffix == ".gz" else open)(file, "rt", encoding="utf-8", errors="replace") as stream:
             for piece in iter(partial(stream.readline, MAX_LINE), ""):
                 if time.monotonic() > deadline:
-                    raise OvnError(f"Timed out while reading the log file {file}. Set the option since to skip older files, or raise timeout.")
+                    raise OvnError(
+                        f"Timed out while reading the log file {file}. Set the option since to skip older files, or raise timeout."
+                    )
                 line = piece if line.endswith("\n") else line[-MAX_LINE:] + piece
                 if "|acl_log" in line and line.endswith("\n"):
                     try:
@@ -163,7 +177,7 @@ def _last_message(line: str, written: datetime) -> str:
         return line
     if not (found := LAST_MESSAGE.match(line)):
         raise ValueError("unknown log format")
-    return (found["native"] or _timestamp(_syslog_time(found["syslog"], written))) + line[found.end():]
+    return (found["native"] or _timestamp(_syslog_time(found["syslog"], written))) + line[found.end() :]
 
 
 def _syslog_time(text: str, written: datetime) -> datetime:

@@ -53,8 +53,12 @@ def run_external_ports(params: dict[str, Any], check_mode: bool) -> dict[str, An
         if ports and bridge not in bridges(session):
             if check_mode:
                 return {"changed": True, "attached": plan.interfaces}
-            raise InvalidInput([Fault("", f"the integration bridge {bridge} does not exist. Configure the host with the chassis role first.")])
-        result = apply_host(session, params, check_mode, lambda _database: Want(plan.rows), before=plan.before, after=plan.after, reopened=plan.reopened)
+            raise InvalidInput(
+                [Fault("", f"the integration bridge {bridge} does not exist. Configure the host with the chassis role first.")]
+            )
+        result = apply_host(
+            session, params, check_mode, lambda _database: Want(plan.rows), before=plan.before, after=plan.after, reopened=plan.reopened
+        )
         for name in () if check_mode else plan.interfaces.values():
             require_interface(session, name)
     return {**result, "attached": plan.interfaces}

@@ -32,14 +32,22 @@ def run_host_firewall(params: dict[str, Any], check_mode: bool) -> dict[str, Any
     ports = {_address(source): needed for source, needed in params["ports"].items()}
     bridges = [read_bridge(each) for each in params["uplinks"]]
     names = [each.name for each in bridges]
-    rules = [*(ufw_config.port_rule(source, port) for source, needed in ports.items() for port in needed),
-             *(rule for each in bridges for rule in _bridge_rules(each)),
-             *(f"route allow out on {each['bridge']} to {_address(each['router_address'])}" for each in params["forwards"]
-               if each.get("bridge") in names and each.get("router_address"))]
+    rules = [
+        *(ufw_config.port_rule(source, port) for source, needed in ports.items() for port in needed),
+        *(rule for each in bridges for rule in _bridge_rules(each)),
+        *(
+            f"route allow out on {each['bridge']} to {_address(each['router_address'])}"
+            for each in params["forwards"]
+            if each.get("bridge") in names and each.get("router_address")
+        ),
+    ]
     keeps = partial(_keeps, params["keep"], names)
     ufw, firewalld = ufw_config.update(rules, keeps, check_mode), firewalld_config.update(ports, names, keeps, check_mode)
-    return {"changed": bool(ufw or firewalld), "changes": [*_summarize("ufw", ufw), *_summarize("firewalld", firewalld)],
-            "diff": [{"prepared": f"{each}\n"} for each in (*ufw, *firewalld)]}
+    return {
+        "changed": bool(ufw or firewalld),
+        "changes": [*_summarize("ufw", ufw), *_summarize("firewalld", firewalld)],
+        "diff": [{"prepared": f"{each}\n"} for each in (*ufw, *firewalld)],
+    }
 
 
 def _summarize(firewall: str, commands: list[str]) -> list[str]:
@@ -55,7 +63,9 @@ def _address(text: str) -> str:
     try:
         return str(ip_address(text if "%" not in text else ""))
     except ValueError:
-        raise InvalidInput([Fault("ports", f"{text!r} is not an IP address. Correct ovn_encap_ip or ovn_central_address of that host.")]) from None
+        raise InvalidInput(
+            [Fault("ports", f"{text!r} is not an IP address. Correct ovn_encap_ip or ovn_central_address of that host.")]
+        ) from None
 
 
 def _bridge_rules(bridge: Bridge) -> Iterator[str]:

@@ -48,7 +48,11 @@ def read_bridge(params: Mapping[str, Any]) -> Bridge:
 
 
 def plan_managed(
-    session: Session, links: Links, wiring: CurrentWiring, params: dict[str, Any], check_mode: bool,
+    session: Session,
+    links: Links,
+    wiring: CurrentWiring,
+    params: dict[str, Any],
+    check_mode: bool,
 ) -> tuple[UplinkParent, WiringPlan, BridgePlan]:
     """Return the uplink's parent, the plan that connects it to OVN, and the plan that creates it."""
     bridge, uplink = read_bridge(params), read_uplink(params)
@@ -69,7 +73,10 @@ def plan_managed(
 
 
 def _require_programs(bridge: Bridge) -> None:
-    for program, package, needed in (("nft", "nftables", ruleset(bridge)), ("dnsmasq", "dnsmasq (Debian: dnsmasq-base)", bridge.needs_dnsmasq)):
+    for program, package, needed in (
+        ("nft", "nftables", ruleset(bridge)),
+        ("dnsmasq", "dnsmasq (Debian: dnsmasq-base)", bridge.needs_dnsmasq),
+    ):
         if needed and not find_program(program):
             raise Refused(f"the managed bridge {bridge.name} needs the program {program}. Install the package {package}.")
 
@@ -81,9 +88,12 @@ def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     the host, which would hide them.
     """
     valid = read_bridges(params["uplinks"], lambda bridge: [] if params.get("outages") else host_conflicts(bridge)[0])
-    return {"changed": False, "firewalls": [warning for bridge in valid for warning in firewall_warnings(bridge)],
-            "advertisements": advertisement_warnings(),
-            "outages": {bridge.uplink.name: [each._asdict() for each in outages(bridge)] for bridge in valid if params.get("outages")}}
+    return {
+        "changed": False,
+        "firewalls": [warning for bridge in valid for warning in firewall_warnings(bridge)],
+        "advertisements": advertisement_warnings(),
+        "outages": {bridge.uplink.name: [each._asdict() for each in outages(bridge)] for bridge in valid if params.get("outages")},
+    }
 
 
 def read_bridges(uplinks: list[dict[str, Any]], conflicts: Callable[[Bridge], list[Fault]]) -> list[Bridge]:

@@ -18,14 +18,20 @@ from ...network.base.reading import Reading
 from ...network.state.managed_bridge import NAME
 from ...reconcile.summary import summary
 
-PORT = {"protocol": {"type": "str", "choices": ["tcp", "udp"], "required": True}, "listen_port": {"type": "list", "elements": "str", "required": True}}
+PORT = {
+    "protocol": {"type": "str", "choices": ["tcp", "udp"], "required": True},
+    "listen_port": {"type": "list", "elements": "str", "required": True},
+}
 FORWARD = {
     "listen_address": {"type": "str", "required": True},
     "bridge": {"type": "str"},
     "router_address": {"type": "str"},
     "ports": {"type": "list", "elements": "dict", "required": True, "options": PORT},
 }
-ARGUMENTS = {"forwards": {"type": "list", "elements": "dict", "required": True, "options": FORWARD}, "timeout": {"type": "int", "default": 60}}
+ARGUMENTS = {
+    "forwards": {"type": "list", "elements": "dict", "required": True, "options": FORWARD},
+    "timeout": {"type": "int", "default": 60},
+}
 
 
 def run_published_ports(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
@@ -41,19 +47,31 @@ def run_published_ports(params: dict[str, Any], check_mode: bool) -> dict[str, A
     steps, firewalls = publication_steps(publications), published_port_warnings(publications)
     if not check_mode:
         carry_out(steps)
-    return {**result, "changed": bool(steps), "plan": summary(step.item() for step in steps), "diff": [step.diff() for step in steps],
-            "firewalls": firewalls, "blocking_firewalls": published_port_warnings(publications, only_certain=True) if firewalls else [],
-            "warnings": conflicts + firewalls}
+    return {
+        **result,
+        "changed": bool(steps),
+        "plan": summary(step.item() for step in steps),
+        "diff": [step.diff() for step in steps],
+        "firewalls": firewalls,
+        "blocking_firewalls": published_port_warnings(publications, only_certain=True) if firewalls else [],
+        "warnings": conflicts + firewalls,
+    }
 
 
 def _read(forward: Reading, check_mode: bool) -> Iterator[Publication]:
-    address, bridge, router = forward.checked("listen_address", forms.address, forward.get("listen_address")), forward.get("bridge", ""), None
+    address, bridge, router = (
+        forward.checked("listen_address", forms.address, forward.get("listen_address")),
+        forward.get("bridge", ""),
+        None,
+    )
     if address is None:
         return
     if forward.get("router_address") or not check_mode:
         router = forward.checked("router_address", forms.address, forward.get("router_address", ""), address.version)
         if not NAME.fullmatch(bridge):
-            forward.fault("bridge", f"{bridge!r} is not a valid name for a managed bridge. Set it to the bridge that leads to router_address.")
+            forward.fault(
+                "bridge", f"{bridge!r} is not a valid name for a managed bridge. Set it to the bridge that leads to router_address."
+            )
     ports: dict[str, set[int]] = {}
     for port in forward.each("ports"):
         ports.setdefault(port.get("protocol"), set()).update(read_listen(port))

@@ -30,7 +30,12 @@ DIRECTIONS = ({"source": "src", "destination": "dst"}, {"target": "src", "nat_so
 ADDRESSES = [option for direction in DIRECTIONS for option in direction]
 ARGUMENTS = {
     **OPEN_VSWITCH_CONNECTION,
-    "streams": {"type": "list", "elements": "dict", "required": True, "options": {**{each: {"type": "str"} for each in ADDRESSES}, "port": {"type": "int"}}},
+    "streams": {
+        "type": "list",
+        "elements": "dict",
+        "required": True,
+        "options": {**{each: {"type": "str"} for each in ADDRESSES}, "port": {"type": "int"}},
+    },
     "nb_cfg": {"type": "int", "default": 0},
     "wait_timeout": {"type": "int", "default": 30},
 }
@@ -47,20 +52,30 @@ def run_udp_flush(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
             _flush(filters, params)
     except (OSError, RpcError, OvnError) as exc:
         reason = (exc.reason if isinstance(exc, OvnError) else str(exc)).strip().rstrip(".")
-        return {"changed": False, "warnings": [
-            f"Cannot delete the outdated UDP connections on {socket.gethostname()}: {reason}. Running UDP streams can keep their old target or "
-            "source address until the client uses a new socket."]}
+        return {
+            "changed": False,
+            "warnings": [
+                f"Cannot delete the outdated UDP connections on {socket.gethostname()}: {reason}. Running UDP streams can keep their old target or "
+                "source address until the client uses a new socket."
+            ],
+        }
     return {"changed": False}
 
 
 def _tuples(stream: Reading) -> list[str]:
     """Return the arguments of dpctl/flush-conntrack for one item of the option streams."""
-    given = {option: address for option in ADDRESSES if stream.get(option) and (address := stream.checked(option, forms.address, stream.get(option)))}
+    given = {
+        option: address
+        for option in ADDRESSES
+        if stream.get(option) and (address := stream.checked(option, forms.address, stream.get(option)))
+    }
     # Open vSwitch treats a missing or unspecified address as a wildcard.
     if len({each.version for each in given.values()}) != 1 or any(each.is_unspecified for each in given.values()):
         stream.fault("", f"set at least one of {', '.join(ADDRESSES)}, and use host addresses of one IP version.")
-    original, reply = ([f"ct_{'nw' if given[option].version == 4 else 'ipv6'}_{end}={given[option]}" for option, end in each.items() if option in given]
-                       for each in DIRECTIONS)
+    original, reply = (
+        [f"ct_{'nw' if given[option].version == 4 else 'ipv6'}_{end}={given[option]}" for option, end in each.items() if option in given]
+        for each in DIRECTIONS
+    )
     if stream.get("port") is not None:
         original.append(f"ct_tp_dst={stream.checked('port', forms.within, stream.get('port'), range(1, HIGHEST + 1))}")
     return [",".join(fields) for fields in ([f"ct_nw_proto={socket.IPPROTO_UDP:d}", *original], reply) if fields]
@@ -73,7 +88,9 @@ def _flush(filters: list[list[str]], params: dict[str, Any]) -> None:
     with Connection.of(params).open_vswitch() as session:
         if params["nb_cfg"] and not watch_until(session, {"Bridge": ["external_ids"]}, is_applied, params["wait_timeout"]):
             raise Refused(f"ovn-controller did not apply the change within {params['wait_timeout']} s.")
-    folder = next((Path(each.removeprefix("unix:")).parent for each in params["ovs_connection"] or () if each.startswith("unix:")), RUN_FOLDER)
+    folder = next(
+        (Path(each.removeprefix("unix:")).parent for each in params["ovs_connection"] or () if each.startswith("unix:")), RUN_FOLDER
+    )
     vswitchd = find_daemon(str(folder), "ovs-vswitchd", params["timeout"])
     if not vswitchd:
         raise Refused(f"{folder} has no control socket of ovs-vswitchd.")

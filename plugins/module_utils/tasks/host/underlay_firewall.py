@@ -38,8 +38,10 @@ def run_underlay_firewall(params: dict[str, Any], check_mode: bool) -> dict[str,
     interfaces, managed = read_interfaces() if find_program("ip") else [], managed_bridges()
     state = {"addresses": host_addresses(interfaces, managed), "forwards": bool(managed) or _forwards()}
     if params["optional"] and not find_program("nft"):
-        warning = (f"On {socket.gethostname()}, masqueraded traffic can reach the tunnel and database ports of OVN, because the program nft is "
-                   f"missing. Install the package nftables. {TURN_OFF}")
+        warning = (
+            f"On {socket.gethostname()}, masqueraded traffic can reach the tunnel and database ports of OVN, because the program nft is "
+            f"missing. Install the package nftables. {TURN_OFF}"
+        )
         return {**state, "changed": False, "warnings": [warning] if state["forwards"] else []}
     stored = Policy.load()
     hosts = sorted({*params["hosts"], *(stored.hosts if stored and params["keep_hosts"] else ())})
@@ -57,7 +59,9 @@ def _describe(stored: Policy | None, policy: Policy) -> str:
     if not stored:
         return "install the underlay firewall"
     before, after = ({*each.hosts, *each.clients, *each.ports, *each.bridges} for each in (stored, policy))
-    details = "; ".join(f"{verb} {first_few(sorted(items))}" for verb, items in (("add", after - before), ("remove", before - after)) if items)
+    details = "; ".join(
+        f"{verb} {first_few(sorted(items))}" for verb, items in (("add", after - before), ("remove", before - after)) if items
+    )
     return f"update the underlay firewall ({details})" if details else "reload the underlay firewall"
 
 

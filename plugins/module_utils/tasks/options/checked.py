@@ -21,7 +21,9 @@ class Checker:
 
     def check(self, entry: dict) -> tuple[dict, list[str]]:
         """Return the resource with its defaults added, and its error messages."""
-        if self.required <= entry.keys() <= self.options.keys() and all(_is_right(self.options[name], value) for name, value in entry.items()):
+        if self.required <= entry.keys() <= self.options.keys() and all(
+            _is_right(self.options[name], value) for name, value in entry.items()
+        ):
             return {**self.defaults, **entry}, []
         checked = self.validator.validate(entry)
         return dict(checked.validated_parameters), checked.error_messages

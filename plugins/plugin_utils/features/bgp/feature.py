@@ -46,13 +46,16 @@ class Bgp(Feature):
         site, host = self.site, self.site.host
         gateways = site.hosts.gateways if any(each.get("managed") for each in site.resources.uplinks) else ()
         defaults = [host.facts.get(f"default_ipv{version}", {}).get("address", "") for version in (4, 6)]
-        return speaker_settings(site.resources.given("ovn_uplinks") or [], {
-            **{option: self.variables.value(f"ovn_bgp_{option}") for option in ("asn", "router_id")},
-            "source_addresses": self.setting("ovn_bgp_source_addresses"),
-            "addresses": [*tunnel_addresses(host.name, site.hostvars[host.name]), *defaults],
-            "parents": host.uplink_parents,
-            "gateway_parents": [told(site.hostvars[each], "ovn_uplink_parents") or {} for each in gateways],
-        })
+        return speaker_settings(
+            site.resources.given("ovn_uplinks") or [],
+            {
+                **{option: self.variables.value(f"ovn_bgp_{option}") for option in ("asn", "router_id")},
+                "source_addresses": self.setting("ovn_bgp_source_addresses"),
+                "addresses": [*tunnel_addresses(host.name, site.hostvars[host.name]), *defaults],
+                "parents": host.uplink_parents,
+                "gateway_parents": [told(site.hostvars[each], "ovn_uplink_parents") or {} for each in gateways],
+            },
+        )
 
     @property
     def arguments(self) -> dict[str, Any]:
@@ -109,7 +112,11 @@ class Bgp(Feature):
 
     def missing_input(self) -> str:
         uplinks = self.variables.value("ovn_uplinks", ())
-        return "" if any(any(bgp_keys(each, OPTION)) for each in uplinks if isinstance(each, Mapping)) else f"no uplink has the option {OPTION}"
+        return (
+            ""
+            if any(any(bgp_keys(each, OPTION)) for each in uplinks if isinstance(each, Mapping))
+            else f"no uplink has the option {OPTION}"
+        )
 
 
 def validate(context: Context) -> None:
@@ -132,7 +139,9 @@ def plan_refresh(context: Context) -> Refresh:
 def report_unreachable(context: Context) -> None:
     """Warn about the `hosts` that could not be updated."""
     if hosts := context.options["hosts"]:
-        text = (f"Cannot reach {', '.join(hosts)}, which may announce outdated BGP prefixes. "
-                "Once the connection works again, run the site playbook with --tags ovn_bgp.")
+        text = (
+            f"Cannot reach {', '.join(hosts)}, which may announce outdated BGP prefixes. "
+            "Once the connection works again, run the site playbook with --tags ovn_bgp."
+        )
         context.lines.append(text)
         journal.notice(text)

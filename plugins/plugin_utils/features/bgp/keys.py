@@ -42,9 +42,15 @@ def is_speaker(variables: Mapping[str, Any]) -> bool:
     """Return whether a host is a gateway and one of its uplinks has BGP peers."""
     uplinks = variables.get("ovn_uplinks")
     try:
-        has_peers = bool(uplinks) and isinstance(uplinks, list) and any(
-            options[key] and fold(uplink.get("state")) != "absent"
-            for uplink in uplinks if isinstance(uplink, Mapping) for options, key in bgp_keys(uplink, OPTION)
+        has_peers = (
+            bool(uplinks)
+            and isinstance(uplinks, list)
+            and any(
+                options[key] and fold(uplink.get("state")) != "absent"
+                for uplink in uplinks
+                if isinstance(uplink, Mapping)
+                for options, key in bgp_keys(uplink, OPTION)
+            )
         )
     except FAILURE:  # The uplinks depend on facts that were not gathered.
         has_peers = "ovn_bgp_asn" in variables

@@ -36,20 +36,29 @@ def speaker_settings(uplinks: list[Any], host: Mapping[str, Any]) -> Speaker:
         path = f"ovn_uplinks[{index}]"
         if not (isinstance(uplinks[index], Mapping) and host_uplinks([uplink], host.get("parents"), all_go=False)):
             continue
-        own = [(where, {**_peer_options(where, peer, parser.faults), "uplinks": [uplink["name"]]})
-               for where, peer in _peers(path, uplinks[index], parser.faults)]
+        own = [
+            (where, {**_peer_options(where, peer, parser.faults), "uplinks": [uplink["name"]]})
+            for where, peer in _peers(path, uplinks[index], parser.faults)
+        ]
         peers += own
         if own and uplink.get("managed") and sum(len(host_uplinks([uplink], each, all_go=False)) for each in host["gateway_parents"]) > 1:
-            parser.faults.append(Fault(f"{path}.{OPTION}", (
-                f"the managed bridge {uplink['name']} exists separately on several gateway hosts, so BGP peers cannot tell which host "
-                "serves a network. Use one gateway host, or a physical uplink."
-            )))
+            parser.faults.append(
+                Fault(
+                    f"{path}.{OPTION}",
+                    (
+                        f"the managed bridge {uplink['name']} exists separately on several gateway hosts, so BGP peers cannot tell which host "
+                        "serves a network. Use one gateway host, or a physical uplink."
+                    ),
+                )
+            )
         managed = bool(uplink.get("managed"))
         if own and ((next_hops := list(_next_hops(path, uplinks[index], addresses if managed else [], parser))) or managed):
             prefixes = list(bridge_prefixes(uplink)) if managed else []
             bridges.append({"uplink": uplink["name"], "next_hops": next_hops, "prefixes": prefixes, "managed": managed})
     router_id = host.get("router_id") or _first(addresses, 4)
-    return parser.speaker({"asn": host.get("asn"), "router_id": router_id, "source_addresses": sources, "bridges": bridges}, peers, "ovn_bgp_")
+    return parser.speaker(
+        {"asn": host.get("asn"), "router_id": router_id, "source_addresses": sources, "bridges": bridges}, peers, "ovn_bgp_"
+    )
 
 
 def _first(addresses: list[str], version: int) -> str | None:
@@ -70,7 +79,9 @@ def bridge_prefixes(uplink: Mapping[str, Any]) -> Iterator[str]:
     for family in ("ipv4", "ipv6"):
         # The value can be missing or "none". The uplink role reports invalid addresses.
         with suppress(ValueError):
-            yield str(ip_network(uplink.get(f"{family}_nat_address" if uplink.get(f"{family}_nat") else f"{family}_address", ""), strict=False))
+            yield str(
+                ip_network(uplink.get(f"{family}_nat_address" if uplink.get(f"{family}_nat") else f"{family}_address", ""), strict=False)
+            )
 
 
 def _peers(path: str, uplink: Mapping[str, Any], faults: list[Fault]) -> Iterator[tuple[str, Mapping[str, Any]]]:
@@ -79,7 +90,7 @@ def _peers(path: str, uplink: Mapping[str, Any], faults: list[Fault]) -> Iterato
     for options, key in bgp_keys(uplink, OPTION):
         value = options[key]
         if fold(key) != OPTION:
-            name, _separator, option = key[len(OPTION) + 1:].rpartition("." if "." in key else "_")
+            name, _separator, option = key[len(OPTION) + 1 :].rpartition("." if "." in key else "_")
             # Without a space after the colon, YAML reads the value as part of the key.
             named.setdefault(name.partition(":")[0], {})[option] = value
         elif isinstance(value, list) and all(isinstance(peer, Mapping) for peer in value):

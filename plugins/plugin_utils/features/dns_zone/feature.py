@@ -55,12 +55,16 @@ class DnsZones(Feature):
         (zones,) = checks([{"configuration": dns.configuration}], "dns_zones")
         # The item makes the plan ID depend on the zones, but not on their keys.
         item = [dns.zone_arguments, [line for line in text.splitlines() if "provide-xfr:" in line]]
-        return [*checks([{"config": {"files": [dns.manifest], "units": [{"name": "nsd", "enabled": True}]}}], "host_config"),
-                {**zones, "secret_digest": configuration_digest(text), "item": item}]
+        return [
+            *checks([{"config": {"files": [dns.manifest], "units": [{"name": "nsd", "enabled": True}]}}], "host_config"),
+            {**zones, "secret_digest": configuration_digest(text), "item": item},
+        ]
 
     def health(self, context: Context) -> Result:
         result, remedy = context.module("_dns_zones", {}), "Run the overlay.ovn.site playbook."
-        findings = [Finding("dns-zone-outdated", f"the DNS zone {name} differs from the networks", remedy, WARNING) for name in result["outdated"]]
+        findings = [
+            Finding("dns-zone-outdated", f"the DNS zone {name} differs from the networks", remedy, WARNING) for name in result["outdated"]
+        ]
         if not result["running"]:
             findings.append(Finding("dns-server-down", "NSD is not running", remedy, ERROR))
         return {"lines": [f"DNS zone {name}" for name in result["zones"]], "findings": [each._asdict() for each in findings]}

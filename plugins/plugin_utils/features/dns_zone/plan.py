@@ -33,8 +33,10 @@ def validate(context: Context) -> None:
         raise PlanError(f"ovn_dns_zones: {'; '.join(messages).rstrip('.')}. Correct the variable. {UNTOUCHED}")
     zones = require_resolved(DnsZone(context.site).zones)
     if anonymous := anonymous_peers(zones):
-        raise PlanError(f"ovn_dns_zones: {', '.join(anonymous)}: the peer has neither address nor key, so anyone could transfer the zone. "
-                        f"Set address, key or both. {UNTOUCHED}")
+        raise PlanError(
+            f"ovn_dns_zones: {', '.join(anonymous)}: the peer has neither address nor key, so anyone could transfer the zone. "
+            f"Set address, key or both. {UNTOUCHED}"
+        )
     if errors := list(template_value_errors({"ovn_dns_zones": zones, "ovn_dns_addresses": variables.value("ovn_dns_addresses")})):
         raise InvalidInput(errors)
 
@@ -56,5 +58,8 @@ def plan(context: Context) -> ZoneWork:
         for path in (*(zone["path"] for zone in dns.zones), dns.configuration):
             journal.predict(site.host.name, f"write {path}")
         return {"apply": False, "changed": True}
-    return {"apply": True, "zones": dns.zone_arguments,
-            "files": [dns.manifest, *({"path": path} for path in sorted(existing - {zone["path"] for zone in dns.zones}))]}
+    return {
+        "apply": True,
+        "zones": dns.zone_arguments,
+        "files": [dns.manifest, *({"path": path} for path in sorted(existing - {zone["path"] for zone in dns.zones}))],
+    }

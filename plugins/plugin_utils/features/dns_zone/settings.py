@@ -52,8 +52,14 @@ class DnsZone(RoleSettings):
     def manifest(self) -> dict[str, Any]:
         """The file from which other playbooks update the zones, so that they apply no edits of the inventory."""
         db = self.site.db
-        tls = {option: value for option in ("ca_cert", "certificate", "private_key", "verify_host") if (value := db.credentials.get(f"OVN_{option.upper()}"))}
-        content = json.dumps([{**zone, **tls, "nb_connection": db.northbound} for zone in self.zone_arguments], indent=2, sort_keys=True, default=str)
+        tls = {
+            option: value
+            for option in ("ca_cert", "certificate", "private_key", "verify_host")
+            if (value := db.credentials.get(f"OVN_{option.upper()}"))
+        }
+        content = json.dumps(
+            [{**zone, **tls, "nb_connection": db.northbound} for zone in self.zone_arguments], indent=2, sort_keys=True, default=str
+        )
         return {"path": self.manifest_path, "content": f"{content}\n" if self.variables.flag("ovn_dns_auto_update") else None}
 
     @property

@@ -37,8 +37,14 @@ class Interconnect(Feature):
     coordinated = True
     depends_on = ("pki", "network")
     delegate_module = "interconnect_database_info"
-    events = {Event.STATUS: "status", Event.BACKUP: "backup_and_fetch", Event.BEFORE_ROTATION: "require_reachable", Event.AFTER_ROTATION: "rotate",
-              Event.UPGRADED: "upgrade", Event.CENTRAL_STOPPING: "stop"}
+    events = {
+        Event.STATUS: "status",
+        Event.BACKUP: "backup_and_fetch",
+        Event.BEFORE_ROTATION: "require_reachable",
+        Event.AFTER_ROTATION: "rotate",
+        Event.UPGRADED: "upgrade",
+        Event.CENTRAL_STOPPING: "stop",
+    }
 
     @exported
     def site_name(self) -> str:
@@ -108,9 +114,17 @@ class Interconnect(Feature):
         """Raise InvalidInput if the site's gateways would take over only because all interconnection gateways left the inventory."""
         hosts, current, group = self.site.hosts, self._current_gateways, "ovn_interconnect_gateways"
         if hosts.is_empty(group) and current and current.isdisjoint(hosts.system_ids.values()):
-            raise InvalidInput([Fault(hosts.group_name(group), (
-                f"the group has no hosts and the inventory lacks chassis {first_few(sorted(current))}, so every gateway would become an "
-                "interconnection gateway. Add the missing host again (in AWX, enable it), or list the new gateways in the group."))])
+            raise InvalidInput(
+                [
+                    Fault(
+                        hosts.group_name(group),
+                        (
+                            f"the group has no hosts and the inventory lacks chassis {first_few(sorted(current))}, so every gateway would become an "
+                            "interconnection gateway. Add the missing host again (in AWX, enable it), or list the new gateways in the group."
+                        ),
+                    )
+                ]
+            )
 
     @property
     def former_gateways(self) -> list[dict[str, str]]:
@@ -122,15 +136,21 @@ class Interconnect(Feature):
         hosts = [host for host, name in site.hosts.system_ids.items() if name in names]
         if self.variables.value("interconnect_action") != "leave":
             hosts = [host for host in hosts if host not in self.gateways] if set(hosts) & set(self.gateways) else []
-        endpoints = {host: site.hostvars[host].value("ovn_ovs_connection", DEFAULT_OVS) for host in hosts
-                     if host not in site.hosts.lost and "is_interconn" not in site.hostvars[host].value("ovn_chassis_settings", {})}
+        endpoints = {
+            host: site.hostvars[host].value("ovn_ovs_connection", DEFAULT_OVS)
+            for host in hosts
+            if host not in site.hosts.lost and "is_interconn" not in site.hostvars[host].value("ovn_chassis_settings", {})
+        }
         return [{"host": host, "ovs_connection": given if isinstance(given, str) else ",".join(given)} for host, given in endpoints.items()]
 
     @property
     def pending(self) -> bool:
         """Whether clients may be unable to connect, because check mode did not create the databases or install the CA certificates."""
         site = self.site
-        results = (self.variables.value("__interconnect_servers", {}), site.hostvars[site.db.central_host].value("__interconnect_daemon", {}))
+        results = (
+            self.variables.value("__interconnect_servers", {}),
+            site.hostvars[site.db.central_host].value("__interconnect_daemon", {}),
+        )
         return site.run.check_mode and (site.db.missing or any(each.get("changed") for each in results))
 
     def enabled(self) -> bool:
@@ -149,43 +169,71 @@ class Interconnect(Feature):
         """Raise InvalidInput if the settings are invalid, or conflict with what the other sites have published."""
         site = self.site
         self._require_gateways()
-        validate_inventory(DatabaseHosts(self.databases, site.hostvars), site.hostvars, {
-            "site": self.site_name,
-            "peers": site.resources.given(PEERS) or [],
-            "connections": self.external_endpoints,
-            "ca_cert": self.setting("ovn_interconnect_ca_cert"),
-            "other_sites": self.setting("ovn_interconnect_trusted_sites"),
-            "tls": site.db.tls,
-            "ipsec": site.variables.flag("ovn_ipsec"),
-            "manages_services": site.host.manages_services,
-            "central": site.hosts.central,
-            "chassis": site.hosts.system_ids,
-            "gateways": self.gateways,
-            "networks": site.resources.networks,
-            "uplinks": site.resources.uplinks,
-            "instances": site.resources.instances,
-            "force": self.force,
-            "existing_networks": [each["name"] for each in site.stored.document.get("networks", ())],
-            "local_peers": site.resources.canonical("ovn_network_peers"),
-        })
+        validate_inventory(
+            DatabaseHosts(self.databases, site.hostvars),
+            site.hostvars,
+            {
+                "site": self.site_name,
+                "peers": site.resources.given(PEERS) or [],
+                "connections": self.external_endpoints,
+                "ca_cert": self.setting("ovn_interconnect_ca_cert"),
+                "other_sites": self.setting("ovn_interconnect_trusted_sites"),
+                "tls": site.db.tls,
+                "ipsec": site.variables.flag("ovn_ipsec"),
+                "manages_services": site.host.manages_services,
+                "central": site.hosts.central,
+                "chassis": site.hosts.system_ids,
+                "gateways": self.gateways,
+                "networks": site.resources.networks,
+                "uplinks": site.resources.uplinks,
+                "instances": site.resources.instances,
+                "force": self.force,
+                "existing_networks": [each["name"] for each in site.stored.document.get("networks", ())],
+                "local_peers": site.resources.canonical("ovn_network_peers"),
+            },
+        )
 
     def plan(self, pki: Result, action: str | None = None) -> Result:
         """Return the result of plan_databases() for the CAs in a result of pki_info."""
-        return plan_databases(DatabaseHosts(self.databases, self.site.hostvars), Request(
-            site="" if action == "leave" else self.site_name, ca_certs=pki["trusted"]["central"], retired=pki["retired"],
-            other_sites=self.setting("ovn_interconnect_trusted_sites"), renew=action == "renew", convert=action == "convert", force=self.force))
+        return plan_databases(
+            DatabaseHosts(self.databases, self.site.hostvars),
+            Request(
+                site="" if action == "leave" else self.site_name,
+                ca_certs=pki["trusted"]["central"],
+                retired=pki["retired"],
+                other_sites=self.setting("ovn_interconnect_trusted_sites"),
+                renew=action == "renew",
+                convert=action == "convert",
+                force=self.force,
+            ),
+        )
 
     def daemon_arguments(self, clients: Result) -> dict[str, Any]:
         """Return the options of the interconnect_daemon module. `clients` has the `endpoints` and `ca_certs` of the databases."""
-        return {**self.site.db.central["admin"], "ic_northbound": clients["endpoints"][0], "ic_southbound": clients["endpoints"][1],
-                "ca_certs": [*clients["ca_certs"], self.setting("ovn_interconnect_ca_cert")], "force": self.force}
+        return {
+            **self.site.db.central["admin"],
+            "ic_northbound": clients["endpoints"][0],
+            "ic_southbound": clients["endpoints"][1],
+            "ca_certs": [*clients["ca_certs"], self.setting("ovn_interconnect_ca_cert")],
+            "force": self.force,
+        }
 
     def site_arguments(self, clients: Result) -> dict[str, Any]:
         """Return the options of the interconnect module, except for the client certificate."""
         site, admin = self.site, self.site.db.central["admin"]
-        return {"site": self.site_name, "peers": site.resources.given(PEERS) or [], "gateways": self.gateway_chassis, "origin": site.run.origin,
-                "prune": self.prune, "force": self.force, "nb_connection": admin["northbound"], "sb_connection": admin["southbound"],
-                "ic_nb_connection": clients["endpoints"][0], "ic_sb_connection": clients["endpoints"][1], "ic_ca_cert": f"{self.folder}/ca.pem"}
+        return {
+            "site": self.site_name,
+            "peers": site.resources.given(PEERS) or [],
+            "gateways": self.gateway_chassis,
+            "origin": site.run.origin,
+            "prune": self.prune,
+            "force": self.force,
+            "nb_connection": admin["northbound"],
+            "sb_connection": admin["southbound"],
+            "ic_nb_connection": clients["endpoints"][0],
+            "ic_sb_connection": clients["endpoints"][1],
+            "ic_ca_cert": f"{self.folder}/ca.pem",
+        }
 
     @property
     def planned_daemon(self) -> dict[str, Any]:
@@ -210,17 +258,25 @@ class Interconnect(Feature):
             return []
         hosts = DatabaseHosts(self.databases, site.hostvars)
         clients = {"endpoints": hosts.endpoints if hosts.addresses else self.external_endpoints, "ca_certs": list(hosts.members().values())}
-        own = [*checks([{"names": self.packages()}] if host.manages_packages and self.packages() else [], "packages"),
-               *checks([self.daemon_arguments(clients)], "interconnect_daemon")]
+        own = [
+            *checks([{"names": self.packages()}] if host.manages_packages and self.packages() else [], "packages"),
+            *checks([self.daemon_arguments(clients)], "interconnect_daemon"),
+        ]
         if host.name != site.db.central_host:
             return own
         self.validate()
         files = {name.removeprefix("OVN_").lower(): path for name, path in self.credentials.items()}
-        return [*checks([{"authorities_folder": site.run.ca_dir}], "pki_info"), *own, *checks([self.site_arguments(clients)], self.name, **files)]
+        return [
+            *checks([{"authorities_folder": site.run.ca_dir}], "pki_info"),
+            *own,
+            *checks([self.site_arguments(clients)], self.name, **files),
+        ]
 
     def differences(self, results: Mapping[str, Result]) -> Iterator[str]:
-        yield from (f"the interconnection database host {host} {'cannot be read' if host in self.missed else 'is not set up'}"
-                    for host in sorted(set(self.database_hosts) - set(self.prepared)))
+        yield from (
+            f"the interconnection database host {host} {'cannot be read' if host in self.missed else 'is not set up'}"
+            for host in sorted(set(self.database_hosts) - set(self.prepared))
+        )
         try:
             calls = self.plan(results["pki_info"])["calls"] if "pki_info" in results else []
         except InvalidInput:
@@ -237,7 +293,9 @@ class Interconnect(Feature):
         return {"is_interconn": True} if self.switched_on and self.site.host.name in self.gateways else {}
 
     def database_endpoints(self) -> list[Any]:
-        endpoints = [each for host in self.hosts(self.site.hosts.central) for each in Interconnect(Site(self.site.hostvars[host])).external_endpoints]
+        endpoints = [
+            each for host in self.hosts(self.site.hosts.central) for each in Interconnect(Site(self.site.hostvars[host])).external_endpoints
+        ]
         if hosts := self.database_hosts:
             with suppress(InvalidInput):
                 endpoints += DatabaseHosts([{"item": host, "unreachable": True} for host in hosts], self.site.hostvars).endpoints
@@ -274,6 +332,8 @@ def plan_changes(context: Context) -> Result:
     if plan["calls"]:
         context.require_linear("change the interconnection databases", site.hosts.selected)
         if action in ("renew", "convert"):
-            journal.warn("The interconnection databases may restart. Afterwards, wait a minute before you move a gateway in any site, or its "
-                         "peerings are interrupted until ovn-ic has reconnected.")
+            journal.warn(
+                "The interconnection databases may restart. Afterwards, wait a minute before you move a gateway in any site, or its "
+                "peerings are interrupted until ovn-ic has reconnected."
+            )
     return plan if feature.database_hosts else {**plan, "endpoints": feature.external_endpoints}  # pylint: disable=using-constant-test

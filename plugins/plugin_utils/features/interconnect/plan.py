@@ -41,10 +41,20 @@ class DatabaseHosts:
         self.unreachable = sorted(everyone.keys() - self.states.keys())
         _require([Fault(host, state["msg"]) for host, state in self.states.items() if state.get("failed")])
         # The address in use comes before the derived one, because the inventories of two sites may reach a host differently.
-        self.addresses = {host: _ip(told(hostvars[host], "ovn_interconnect_address") or self.states.get(host, {}).get("address") or derived)
-                          for host, derived in central_databases(hostvars, sorted(everyone), True)["addresses"].items()}
-        _require([Fault("ovn_interconnect_address", f"the IP address of {host} is unknown or invalid. Set this variable to an IP address for that host.")
-                  for host, address in self.addresses.items() if not address])
+        self.addresses = {
+            host: _ip(told(hostvars[host], "ovn_interconnect_address") or self.states.get(host, {}).get("address") or derived)
+            for host, derived in central_databases(hostvars, sorted(everyone), True)["addresses"].items()
+        }
+        _require(
+            [
+                Fault(
+                    "ovn_interconnect_address",
+                    f"the IP address of {host} is unknown or invalid. Set this variable to an IP address for that host.",
+                )
+                for host, address in self.addresses.items()
+                if not address
+            ]
+        )
         places = {host: bracketed(address) for host, address in self.addresses.items()}
         self.endpoints = [[f"ssl:{place}:{port}" for place in places.values()] for port in IC_PORTS.values()]
         self.clusters = sites(everyone, places, list(self.states), True, IC_CLUSTER_PORTS) if everyone else []
@@ -55,8 +65,10 @@ class DatabaseHosts:
 
     def members(self) -> dict[str, str]:
         """Return the CA certificate of each host by its address. That of an unreachable host comes from the others."""
-        return {address: self.states[host]["ca_cert"] if host in self.states else self.merged("members").get(address, "")
-                for host, address in self.addresses.items()}
+        return {
+            address: self.states[host]["ca_cert"] if host in self.states else self.merged("members").get(address, "")
+            for host, address in self.addresses.items()
+        }
 
     def faults(self, force: bool = False) -> Iterator[Fault]:
         """Yield the conditions under which the hosts cannot form one cluster without losing data. C(force) accepts unmanaged files."""
@@ -83,14 +95,18 @@ def _cluster_problems(cluster: Site) -> Iterator[str]:
         if state["model"] == DAMAGED:
             yield f"the database file on {host} is corrupt. {reset} that host."
         elif host in cluster.members and state["address"] != cluster.addresses[host]:
-            yield (f"the RAFT address of {host} cannot change from {state['address']} to {cluster.addresses[host]}. Revert "
-                   "ovn_interconnect_address, or remove the host from the cluster first.")
+            yield (
+                f"the RAFT address of {host} cannot change from {state['address']} to {cluster.addresses[host]}. Revert "
+                "ovn_interconnect_address, or remove the host from the cluster first."
+            )
     if len({state["cluster_id"] for state in cluster.members.values()} - {""}) + len(cluster.filled) > 1:
         yield f"{first_few([*cluster.members, *cluster.filled])} have separate databases, which cannot be merged. {reset} the hosts whose data is obsolete."
     for server in cluster.counted or {each["id"]: each for state in cluster.members.values() for each in state["servers"]}.values():
         if not cluster.host_of(server):
-            yield (f"the cluster has the member {server['id']} at {server['address']}, which is not in this group. List the same hosts in all sites. "
-                   "If the host is permanently lost, remove the member with the overlay.ovn.cluster_member module.")
+            yield (
+                f"the cluster has the member {server['id']} at {server['address']}, which is not in this group. List the same hosts in all sites. "
+                "If the host is permanently lost, remove the member with the overlay.ovn.cluster_member module."
+            )
     if cluster.members and cluster.joining and not cluster.leader and all(state["running"] for state in cluster.members.values()):
         yield f"{first_few(cluster.joining)} cannot join, because the cluster has no leader. Start the other members first."
 
@@ -117,7 +133,9 @@ def plan_databases(hosts: DatabaseHosts, request: Request) -> dict[str, Any]:
         return {"calls": _removal_calls(hosts, names, request)}
     # Not part of validate_inventory(): a site that is cut off from the others must still be able to change its own networks.
     if hosts.unreachable and not any(each.members for each in hosts.clusters):
-        raise InvalidInput([Fault(GROUP, f"cannot reach {first_few(hosts.unreachable)}. Run the playbook again when the database hosts are reachable.")])
+        raise InvalidInput(
+            [Fault(GROUP, f"cannot reach {first_few(hosts.unreachable)}. Run the playbook again when the database hosts are reachable.")]
+        )
     _require([*hosts.faults(request.force), *_trust_faults(request, registered, names, own)])
     changes = {**request.other_sites, request.site: "".join(certificates(*request.ca_certs))}
     members = hosts.members()
@@ -127,7 +145,9 @@ def plan_databases(hosts: DatabaseHosts, request: Request) -> dict[str, Any]:
     for host, state in sorted(hosts.states.items(), key=lambda item: item[0] in joining):
         trusted = changes if state["address"] else {**registered, **changes}
         arguments = {"address": hosts.addresses[host], "members": members}
-        differs = any(state[key] != value for key, value in arguments.items()) or any(state["sites"].get(key) != pem for key, pem in trusted.items())
+        differs = any(state[key] != value for key, value in arguments.items()) or any(
+            state["sites"].get(key) != pem for key, pem in trusted.items()
+        )
         if differs or steps[host] or state["outdated"] or request.renew or request.convert:
             options = {"renew": request.renew, "convert": request.convert, "force": request.force}
             calls.append({"host": host, "args": {**arguments, **options, "sites": trusted, "cluster": steps[host]}})
@@ -137,15 +157,21 @@ def plan_databases(hosts: DatabaseHosts, request: Request) -> dict[str, Any]:
 def _trust_faults(request: Request, registered: Mapping[str, str], names: list[str], own: set[str]) -> Iterator[Fault]:
     sharing = {*names, *(name for name, pem in request.other_sites.items() if own.intersection(certificates(pem or "")))}
     for name in sorted(sharing - {request.site}):
-        yield Fault(SITE, (
-            f"site {name} has the same central CA as {request.site}, so each could modify the other's northbound database. Give each site "
-            "its own CA. To rename a site, remove it from the interconnection first."
-        ))
+        yield Fault(
+            SITE,
+            (
+                f"site {name} has the same central CA as {request.site}, so each could modify the other's northbound database. Give each site "
+                "its own CA. To rename a site, remove it from the interconnection first."
+            ),
+        )
     if request.site in registered and request.site not in names and not request.force:
-        yield Fault(SITE, (
-            f"a site with another CA is already named {request.site}. Choose another name. If this site replaces that one, add "
-            "-e ovn_interconnect_force=true."
-        ))
+        yield Fault(
+            SITE,
+            (
+                f"a site with another CA is already named {request.site}. Choose another name. If this site replaces that one, add "
+                "-e ovn_interconnect_force=true."
+            ),
+        )
 
 
 def _cluster_steps(hosts: DatabaseHosts) -> tuple[dict[str, list[dict[str, Any]]], set[str]]:
@@ -167,12 +193,22 @@ def _cluster_steps(hosts: DatabaseHosts) -> tuple[dict[str, list[dict[str, Any]]
 def _removal_calls(hosts: DatabaseHosts, names: list[str], request: Request) -> list[dict[str, Any]]:
     """Return the calls that revoke the site's access. The databases are removed with the last site."""
     if hosts.unreachable and not request.force:
-        raise InvalidInput([Fault(GROUP, f"cannot reach {first_few(hosts.unreachable)}, so this site's access cannot be revoked there. Run the playbook "
-                                         "again when all database hosts are reachable, or add -e ovn_interconnect_force=true.")])
+        raise InvalidInput(
+            [
+                Fault(
+                    GROUP,
+                    f"cannot reach {first_few(hosts.unreachable)}, so this site's access cannot be revoked there. Run the playbook "
+                    "again when all database hosts are reachable, or add -e ovn_interconnect_force=true.",
+                )
+            ]
+        )
     if hosts.merged("sites").keys() <= set(names):
         return [{"host": host, "args": {"state": "absent", "force": True}} for host, state in hosts.states.items() if state["ca_cert"]]
-    return [{"host": host, "args": {"address": state["address"], "sites": dict.fromkeys(names)}}
-            for host, state in hosts.states.items() if state["sites"].keys() & set(names)]
+    return [
+        {"host": host, "args": {"address": state["address"], "sites": dict.fromkeys(names)}}
+        for host, state in hosts.states.items()
+        if state["sites"].keys() & set(names)
+    ]
 
 
 def validate_inventory(hosts: DatabaseHosts, hostvars: HostVars, settings: Mapping[str, Any]) -> None:
@@ -186,49 +222,86 @@ def validate_inventory(hosts: DatabaseHosts, hostvars: HostVars, settings: Mappi
     known = {*subnets, *(name for name in settings["existing_networks"] if name not in listed)}
     pairs = [(each["network"], each["target_network"]) for each in settings["local_peers"] if each.get("state") != "absent"]
     uplinks = {each["name"]: _prefixes(each, "gateway") for each in settings["uplinks"]}
-    networks = {name: peering.Routing((*own, *_nic_routes(name, settings["instances"])), (
-        *((prefix, f"{other}, another peer of {name}") for pair in pairs if name in pair for other in pair if other != name
-          for prefix in subnets.get(other, ())),
-        *((prefix, f"the uplink of {name}") for prefix in uplinks.get(listed[name].get("network"), ())
-          if any(prefix.version == each.version for each in own)),
-    )) for name, own in subnets.items() if any(each.network == name for each in present)}
-    _require([
-        *hosts.faults(settings["force"]), *peering.chassis_faults(SITE, site, settings["chassis"].values(), hosts.merged("gateways")),
-        *(Fault(f"{each.path}.network", f"there is no network {each.network}. Add it to ovn_networks, or delete the peering.")
-          for each in present if known and each.network not in known),
-        *peering.overlap_faults(present, networks, hosts.merged("transit_switches")),
-    ])
+    networks = {
+        name: peering.Routing(
+            (*own, *_nic_routes(name, settings["instances"])),
+            (
+                *(
+                    (prefix, f"{other}, another peer of {name}")
+                    for pair in pairs
+                    if name in pair
+                    for other in pair
+                    if other != name
+                    for prefix in subnets.get(other, ())
+                ),
+                *(
+                    (prefix, f"the uplink of {name}")
+                    for prefix in uplinks.get(listed[name].get("network"), ())
+                    if any(prefix.version == each.version for each in own)
+                ),
+            ),
+        )
+        for name, own in subnets.items()
+        if any(each.network == name for each in present)
+    }
+    _require(
+        [
+            *hosts.faults(settings["force"]),
+            *peering.chassis_faults(SITE, site, settings["chassis"].values(), hosts.merged("gateways")),
+            *(
+                Fault(f"{each.path}.network", f"there is no network {each.network}. Add it to ovn_networks, or delete the peering.")
+                for each in present
+                if known and each.network not in known
+            ),
+            *peering.overlap_faults(present, networks, hosts.merged("transit_switches")),
+        ]
+    )
 
 
 def _setting_faults(hosts: DatabaseHosts, hostvars: HostVars, settings: Mapping[str, Any]) -> Iterator[Fault]:
     external = list(map(bool, settings["connections"]))
     if external != [not hosts.addresses] * 2:
-        yield Fault(GROUP, "either list the hosts of the interconnection databases in this group, or set both ovn_interconnect_northbound_connection "
-                           "and ovn_interconnect_southbound_connection.")
+        yield Fault(
+            GROUP,
+            "either list the hosts of the interconnection databases in this group, or set both ovn_interconnect_northbound_connection "
+            "and ovn_interconnect_southbound_connection.",
+        )
     external_tls = "ssl:" in str(settings["connections"])
     if not settings["tls"] and (hosts.addresses or external_tls):
-        yield Fault("ovn_tls", "this site uses plain TCP, but the interconnection databases require a client certificate. Set ovn_tls: true.")
+        yield Fault(
+            "ovn_tls", "this site uses plain TCP, but the interconnection databases require a client certificate. Set ovn_tls: true."
+        )
     bundles = {f"ovn_interconnect_trusted_sites.{name}": pem for name, pem in settings["other_sites"].items() if pem is not None}
     for path, pem in {**bundles, **({"ovn_interconnect_ca_cert": settings["ca_cert"]} if external_tls else {})}.items():
         if not certificates(str(pem)):
             yield Fault(path, "the value contains no PEM certificate. Set it to the content of the CA file.")
     if settings["ipsec"]:
-        yield Fault("ovn_ipsec", "tunnels to other sites cannot be encrypted, because each site has its own CA. Unset ovn_ipsec or ovn_interconnect_site.")
+        yield Fault(
+            "ovn_ipsec",
+            "tunnels to other sites cannot be encrypted, because each site has its own CA. Unset ovn_ipsec or ovn_interconnect_site.",
+        )
     if not settings["manages_services"]:
-        yield Fault("ovn_manage_services", "the value is false, but the interconnect role must start ovn-ic. Use the interconnect module instead.")
+        yield Fault(
+            "ovn_manage_services", "the value is false, but the interconnect role must start ovn-ic. Use the interconnect module instead."
+        )
     if unknown := [host for host in settings["gateways"] if host not in settings["chassis"]]:
         yield Fault("ovn_interconnect_gateways", f"{first_few(unknown)} is not in the group ovn_chassis. List only chassis of this site.")
     values = {host: str(told(hostvars[host], SITE, "")) for host in (*settings["central"], *settings["gateways"])}
     if len(set(values.values())) > 1:
-        yield Fault(SITE, f"the value is not {settings['site']} on {first_few(host for host in values if values[host] != settings['site'])}. "
-                          "Set the variable for all hosts of the site.")
+        yield Fault(
+            SITE,
+            f"the value is not {settings['site']} on {first_few(host for host in values if values[host] != settings['site'])}. "
+            "Set the variable for all hosts of the site.",
+        )
 
 
 def _entries(value: Any) -> list[dict[str, Any]]:
     """Return the entries of ovn_interconnect_peers as the module would receive them. Raises InvalidInput."""
     entries = normalize({PEERS: {"type": "list", "elements": "dict", "options": peering.OPTIONS}}, {PEERS: value}).get(PEERS) or []
     if not (isinstance(entries, list) and all(isinstance(each, dict) for each in entries)):
-        raise InvalidInput([Fault(PEERS, f"{value!r} is not a list of dictionaries. Give each peering the keys network, target_site and target_network.")])
+        raise InvalidInput(
+            [Fault(PEERS, f"{value!r} is not a list of dictionaries. Give each peering the keys network, target_site and target_network.")]
+        )
     checked = list(map(Checker(peering.OPTIONS).check, entries))
     _require(Fault(f"{PEERS}[{index}]", message) for index, (_entry, messages) in enumerate(checked) for message in messages)
     return [entry for entry, _messages in checked]

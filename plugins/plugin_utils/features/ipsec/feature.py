@@ -44,9 +44,18 @@ class Ipsec(Feature):
     outlasts_networks = True
     coordinated = True
     depends_on = ("pki", "chassis")
-    events = {Event.STATUS: "status", Event.CERTIFICATES_CHANGED: "reload", Event.RESTORED: "restored", Event.HOST_RETURNING: "return_to_service"}
-    causes = {**dict.fromkeys(("ipsec-daemon-stopped", "ipsec-not-enforced", "ipsec-peer-down"), f"ipsec-peer-down ipsec-not-receiving {TUNNELS}"),
-              "ipsec-not-receiving": f"ipsec-not-receiving {TUNNELS}"}
+    events = {
+        Event.STATUS: "status",
+        Event.CERTIFICATES_CHANGED: "reload",
+        Event.RESTORED: "restored",
+        Event.HOST_RETURNING: "return_to_service",
+    }
+    causes = {
+        **dict.fromkeys(
+            ("ipsec-daemon-stopped", "ipsec-not-enforced", "ipsec-peer-down"), f"ipsec-peer-down ipsec-not-receiving {TUNNELS}"
+        ),
+        "ipsec-not-receiving": f"ipsec-not-receiving {TUNNELS}",
+    }
 
     @cached_property
     def stored(self) -> dict[str, bool]:
@@ -117,9 +126,17 @@ class Ipsec(Feature):
     def save_plan(self) -> None:
         """Record the result of ipsec_plan(), or raise InvalidInput."""
         site = self.site
-        run = Run(chassis=site.hosts.chassis, running=site.hosts.active, membership=site.stored.membership, setting=site.variables.value(self.switch),
-                  tls=site.db.tls, returning=site.variables.flag("ipsec_returning"), validate_only=bool(self.step_options.get("validate_only")),
-                  tags=self.run_tags, networks=site.resources.networks)
+        run = Run(
+            chassis=site.hosts.chassis,
+            running=site.hosts.active,
+            membership=site.stored.membership,
+            setting=site.variables.value(self.switch),
+            tls=site.db.tls,
+            returning=site.variables.flag("ipsec_returning"),
+            validate_only=bool(self.step_options.get("validate_only")),
+            tags=self.run_tags,
+            networks=site.resources.networks,
+        )
         run_state.save(PLAN, ipsec_plan(site.hostvars, run))
 
     def validate_offline(self) -> None:
@@ -139,9 +156,11 @@ class Ipsec(Feature):
             return []
         host = self.site.host
         requirements = {"check": "requirements", "address": self.addresses.get(host.name), "peers": self.peers}
-        return [*checks([{"names": self.setting("ovn_ipsec_packages")}] if host.manages_packages else [], "packages"),
-                *checks([requirements], "ipsec_info", ovs_connection=host.ovs_connection),
-                *checks([{}], "ipsec_host", ovs_connection=host.ovs_connection)]
+        return [
+            *checks([{"names": self.setting("ovn_ipsec_packages")}] if host.manages_packages else [], "packages"),
+            *checks([requirements], "ipsec_info", ovs_connection=host.ovs_connection),
+            *checks([{}], "ipsec_host", ovs_connection=host.ovs_connection),
+        ]
 
     def differences(self, results: Mapping[str, Result]) -> list[str]:
         # pylint takes an exported property for a method.
@@ -160,13 +179,29 @@ class Ipsec(Feature):
         host = self.site.host
         if not (host.is_chassis and (self.variables.flag(self.switch) or self.enabled() or self.stored.get("requested"))):
             return []
-        return [{"name": "ipsec", "issuer": "chassis", "common_name": host.system_id, "names": [host.system_id], "unit": "ipsec", "key_type": "rsa",
-                 "trusts": ["chassis"]}]
+        return [
+            {
+                "name": "ipsec",
+                "issuer": "chassis",
+                "common_name": host.system_id,
+                "names": [host.system_id],
+                "unit": "ipsec",
+                "key_type": "rsa",
+                "trusts": ["chassis"],
+            }
+        ]
 
     def health(self, context: Context) -> Result:
         baseline, probe = (self.variables.value(name, {}) for name in ("__ipsec_baseline", "__ipsec_probe"))
-        result = context.module("ipsec_info", {"peers": run_state.load(SENDERS, []), "received_from": probe.get("received_from"),
-                                               "since": baseline.get("counters"), "ovs_connection": self.site.host.ovs_connection})
+        result = context.module(
+            "ipsec_info",
+            {
+                "peers": run_state.load(SENDERS, []),
+                "received_from": probe.get("received_from"),
+                "since": baseline.get("counters"),
+                "ovs_connection": self.site.host.ovs_connection,
+            },
+        )
         # Without the baseline, old packets would make a broken tunnel look healthy.
         return baseline if baseline.get("failed") and not result.get("findings") else result
 
@@ -213,5 +248,7 @@ def require_removable(context: Context) -> None:
     else:
         safe = _local_fact(site.variables) is None or not Ipsec(site).stored.get("enabled")
     if not safe:
-        raise PlanError(f"IPsec cannot be removed from {site.host.name} while other chassis encrypt their tunnels. To remove this chassis, list it in "
-                        "the chassis group and run the playbook overlay.ovn.decommission. To disable encryption for the site, set ovn_ipsec: false.")
+        raise PlanError(
+            f"IPsec cannot be removed from {site.host.name} while other chassis encrypt their tunnels. To remove this chassis, list it in "
+            "the chassis group and run the playbook overlay.ovn.decommission. To disable encryption for the site, set ovn_ipsec: false."
+        )

@@ -54,8 +54,11 @@ def ipsec_plan(hostvars: HostVars, run: Run) -> dict[str, Any]:
     if wanted is None:
         wanted = stored.get("requested", any("ovn_ipsec" in facts_of(its).get("ansible_local", {}) for its in hosts.values()))
     switch = wanted != stored.get("enabled", False)
-    in_service = [host for host, its in hosts.items()
-                  if system_id(host, its) not in run.membership.get("evacuated", ()) or run.returning and host in run.running]
+    in_service = [
+        host
+        for host, its in hosts.items()
+        if system_id(host, its) not in run.membership.get("evacuated", ()) or run.returning and host in run.running
+    ]
     faults = list(_requirement_faults(hosts, run)) if wanted else []
     if switch:
         faults += _switch_faults(hosts, in_service, run, wanted)
@@ -77,7 +80,9 @@ def _setting(hosts: HostVars, of_play: Any) -> bool | None:
         except TypeError:
             raise InvalidInput([Fault("ovn_ipsec", f"{value!r} is not a boolean. Use true or false.", host)]) from None
     if len(groups) > 1:
-        values = " and ".join(f"{'unset' if value is None else str(value).lower()} on {first_few(names)}" for value, names in groups.items())
+        values = " and ".join(
+            f"{'unset' if value is None else str(value).lower()} on {first_few(names)}" for value, names in groups.items()
+        )
         raise InvalidInput([Fault("ovn_ipsec", f"the variable is {values}, but OVN encrypts all tunnels or none. Set it for all hosts.")])
     return next(iter(groups), None)
 
@@ -85,20 +90,29 @@ def _setting(hosts: HostVars, of_play: Any) -> bool | None:
 def _switch_faults(hosts: HostVars, in_service: list[str], run: Run, wanted: bool) -> Iterator[Fault]:
     action = "enabling" if wanted else "disabling"
     if not run.validate_only and (missed := [host for host in in_service if host not in run.running]):
-        yield Fault("ovn_ipsec", (
-            f"{action} encryption would disconnect {first_few(missed)}, which this run does not reach. Run the playbook overlay.ovn.site "
-            "without --limit when all chassis are reachable, or evacuate the unreachable ones first."
-        ))
+        yield Fault(
+            "ovn_ipsec",
+            (
+                f"{action} encryption would disconnect {first_few(missed)}, which this run does not reach. Run the playbook overlay.ovn.site "
+                "without --limit when all chassis are reachable, or evacuate the unreachable ones first."
+            ),
+        )
     if not wanted:
         return
     known = {system_id(host, its) for host, its in hosts.items()}
     if others := [each["name"] for each in run.membership.get("chassis", ()) if each["registered"] and each["name"] not in known]:
-        yield Fault("ovn_ipsec", (
-            f"enabling encryption would disconnect the chassis {first_few(others)}, which the inventory does not list. Add them to the "
-            "inventory, or decommission them."
-        ))
+        yield Fault(
+            "ovn_ipsec",
+            (
+                f"enabling encryption would disconnect the chassis {first_few(others)}, which the inventory does not list. Add them to the "
+                "inventory, or decommission them."
+            ),
+        )
     if not run.validate_only and set(run.tags) <= SITE_TAGS and not {"chassis", "networks", "nics"} <= set(run.tags):
-        yield Fault("--tags", "enabling encryption must also issue certificates and lower the MTU of networks and NICs. Run the playbook without --tags.")
+        yield Fault(
+            "--tags",
+            "enabling encryption must also issue certificates and lower the MTU of networks and NICs. Run the playbook without --tags.",
+        )
 
 
 def _requirement_faults(hosts: HostVars, run: Run) -> Iterator[Fault]:
@@ -117,7 +131,10 @@ def _requirement_faults(hosts: HostVars, run: Run) -> Iterator[Fault]:
 def _host_faults(host: str, variables: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     settings, name = told(variables, "ovn_chassis_settings") or {}, system_id(host, variables)
     if (datapath := told(variables, "ovn_bridge_datapath_type") or settings.get("datapath_type") or "system") != "system":
-        yield "ovn_bridge_datapath_type", f"the {datapath} datapath cannot encrypt tunnels. Use the kernel datapath (system), or unset ovn_ipsec."
+        yield (
+            "ovn_bridge_datapath_type",
+            f"the {datapath} datapath cannot encrypt tunnels. Use the kernel datapath (system), or unset ovn_ipsec.",
+        )
     for key in ("hw_offload", "enable_flow_based_tunnels"):
         if boolean(settings.get(key, False), strict=False):
             yield f"ovn_chassis_settings.{key}", "with the value true, tunnel traffic would bypass IPsec. Set it to false."

@@ -21,17 +21,29 @@ class Deployment:
 
     def __init__(self, hosts: Mapping[str, Json]) -> None:
         if len({info["server"]["fingerprint"] for info in hosts.values()}) > 1:
-            raise InvalidInput([Fault("ovn_hosts", (
-                f"{', '.join(hosts)} do not belong to the same LXD or Incus cluster. "
-                "Import one cluster or standalone host at a time, with -e ovn_hosts=HOST[,HOST...]."
-            ))])
+            raise InvalidInput(
+                [
+                    Fault(
+                        "ovn_hosts",
+                        (
+                            f"{', '.join(hosts)} do not belong to the same LXD or Incus cluster. "
+                            "Import one cluster or standalone host at a time, with -e ovn_hosts=HOST[,HOST...]."
+                        ),
+                    )
+                ]
+            )
         self.hosts = hosts
         self.info = next(info for info in hosts.values() if "instances" in info)
         self._member_hosts = {info["server"]["name"]: host for host, info in hosts.items()}
         if missing := sorted(self.info["members"].keys() - self._member_hosts.keys()):
-            raise InvalidInput([Fault("ovn_hosts", (
-                f"the cluster members {', '.join(missing)} were not read. Add all members to the group ovn_lxd or to ovn_hosts."
-            ))])
+            raise InvalidInput(
+                [
+                    Fault(
+                        "ovn_hosts",
+                        (f"the cluster members {', '.join(missing)} were not read. Add all members to the group ovn_lxd or to ovn_hosts."),
+                    )
+                ]
+            )
         self.product: str = self.info["server"]["product"]
         self.version = tuple(map(int, re.findall(r"\d+", self.info["server"]["version"])[:3]))
         self.networks = {key_of(each): each for each in self.info["networks"] if each["type"] == "ovn" and each["status"] == "Created"}

@@ -40,15 +40,17 @@ class Lxd(Feature):
     def arguments(self) -> dict[str, Any]:
         """The options of the lxd_connection module. Incus reads the southbound endpoints from Open vSwitch."""
         site = self.site
-        return without_nulls({
-            "socket": self.setting("ovn_lxd_socket") or None,
-            "endpoints": site.db.northbound,
-            "integration_bridge": self.variables.value("ovn_integration_bridge"),
-            "certificate_dir": site.db.central_files if site.db.tls else None,
-            "restart": self.setting("ovn_lxd_restart"),
-            "force": self.setting("ovn_lxd_force"),
-            "skip_if_stopped": site.host.name in site.stored.evacuated,
-        })
+        return without_nulls(
+            {
+                "socket": self.setting("ovn_lxd_socket") or None,
+                "endpoints": site.db.northbound,
+                "integration_bridge": self.variables.value("ovn_integration_bridge"),
+                "certificate_dir": site.db.central_files if site.db.tls else None,
+                "restart": self.setting("ovn_lxd_restart"),
+                "force": self.setting("ovn_lxd_force"),
+                "skip_if_stopped": site.host.name in site.stored.evacuated,
+            }
+        )
 
     def enabled(self) -> bool:
         return self.is_in(GROUP)
@@ -62,8 +64,15 @@ class Lxd(Feature):
         host, hosts = self.site.host, self.site.hosts
         if not (host.is_chassis and host.name in hosts.group(GROUP)):
             group = hosts.group_name(GROUP)
-            raise InvalidInput([Fault(group, "LXD and Incus need a local ovn-controller and a client certificate. "
-                                             f"Put {host.name} in both of the groups {hosts.chassis_group} and {group}.")])
+            raise InvalidInput(
+                [
+                    Fault(
+                        group,
+                        "LXD and Incus need a local ovn-controller and a client certificate. "
+                        f"Put {host.name} in both of the groups {hosts.chassis_group} and {group}.",
+                    )
+                ]
+            )
 
     def checks(self) -> list[Check] | None:
         return checks([self.arguments], "lxd_connection") if self.site.host.is_chassis else None
@@ -75,19 +84,40 @@ class Lxd(Feature):
     def health(self, context: Context) -> Result:
         """With restart enabled, the module also reports a restart that ovn_lxd_restart has left to the operator."""
         evacuated = self.site.host.system_id in self.site.stored.networks.get("evacuated", ())
-        result = context.module("lxd_connection", {**self.arguments, "restart": True, "force": True, "skip_if_stopped": evacuated, "timeout": STATUS_TIMEOUT})
+        result = context.module(
+            "lxd_connection", {**self.arguments, "restart": True, "force": True, "skip_if_stopped": evacuated, "timeout": STATUS_TIMEOUT}
+        )
         if "server" not in result:
             return {"lines": ["LXD or Incus is stopped on this evacuated host"], "findings": []}
         product, findings = result["server"]["product"], []
-        differing = sorted(key for each in result.get("diff", ()) for key in {*each["before"], *each["after"]} - {"incus.service"}
-                           if each["before"].get(key) != each["after"].get(key))
+        differing = sorted(
+            key
+            for each in result.get("diff", ())
+            for key in {*each["before"], *each["after"]} - {"incus.service"}
+            if each["before"].get(key) != each["after"].get(key)
+        )
         if differing:
-            findings.append(Finding("lxd-connection", f"The OVN connection of {product} differs from the inventory: {', '.join(differing)}.",
-                                    "Run the overlay.ovn.site playbook.", ERROR))
+            findings.append(
+                Finding(
+                    "lxd-connection",
+                    f"The OVN connection of {product} differs from the inventory: {', '.join(differing)}.",
+                    "Run the overlay.ovn.site playbook.",
+                    ERROR,
+                )
+            )
         elif result["restarted"]:
-            findings.append(Finding("lxd-restart", "Unless you restarted Incus yourself, it still uses its previous OVN endpoints or certificate.",
-                                    "Run the overlay.ovn.site playbook with -e ovn_lxd_restart=true.", WARNING))
-        return {"lines": [f"{product}: OVN connection {'outdated' if findings else 'configured'}"], "findings": [each._asdict() for each in findings]}
+            findings.append(
+                Finding(
+                    "lxd-restart",
+                    "Unless you restarted Incus yourself, it still uses its previous OVN endpoints or certificate.",
+                    "Run the overlay.ovn.site playbook with -e ovn_lxd_restart=true.",
+                    WARNING,
+                )
+            )
+        return {
+            "lines": [f"{product}: OVN connection {'outdated' if findings else 'configured'}"],
+            "findings": [each._asdict() for each in findings],
+        }
 
     def northbound_clients(self) -> list[str]:
         return self.site.hosts.group(GROUP)
@@ -121,13 +151,17 @@ def cluster_error(results: Mapping[str, Result], host: str, force: bool) -> str:
     product = servers[host]["product"]
     peers = {name: server for name, server in servers.items() if server["product"] == product}
     if separate := [name for name, server in peers.items() if server["fingerprint"] != servers[host]["fingerprint"]]:
-        return (f"{host} is not in the same {product} cluster as {', '.join(separate)}. Separate daemons use the same names for OVN objects "
-                "and would overwrite each other's networks. Form one cluster from these hosts, or keep only one of them in the group.")
+        return (
+            f"{host} is not in the same {product} cluster as {', '.join(separate)}. Separate daemons use the same names for OVN objects "
+            "and would overwrite each other's networks. Form one cluster from these hosts, or keep only one of them in the group."
+        )
     missing = sorted(set(results[host]["required_members"]) - {server["name"] for server in peers.values()})
     if missing and not force:
-        return (f"all members of the {product} cluster of {host} must first connect to OVN in the same run, but these members are missing: "
-                f"{', '.join(missing)}. Add their hosts to the group, fix any earlier failure on them, and run the playbook without --limit. "
-                "To continue without a member that is offline, set ovn_lxd_force to true.")
+        return (
+            f"all members of the {product} cluster of {host} must first connect to OVN in the same run, but these members are missing: "
+            f"{', '.join(missing)}. Add their hosts to the group, fix any earlier failure on them, and run the playbook without --limit. "
+            "To continue without a member that is offline, set ovn_lxd_force to true."
+        )
     return ""
 
 

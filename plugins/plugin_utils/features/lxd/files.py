@@ -31,7 +31,9 @@ class Dumper(yaml.SafeDumper):
         super().increase_indent(flow, False)
 
 
-def lxd_import(hostvars: Mapping[str, Mapping[str, Any]], hosts: list[str], chassis: list[str], managed_bridges: bool, directory: str) -> Json:
+def lxd_import(
+    hostvars: Mapping[str, Mapping[str, Any]], hosts: list[str], chassis: list[str], managed_bridges: bool, directory: str
+) -> Json:
     """Return the `files` for `directory` by name, the `unmapped` keys, the `blockers` and the `report` lines, or only an `error`."""
     results = {host: hostvars[host]["__lxd_info"] for host in hosts}
     if errors := [f"{host}: {result.get('msg')}" for host, result in results.items() if "server" not in result]:
@@ -41,10 +43,12 @@ def lxd_import(hostvars: Mapping[str, Mapping[str, Any]], hosts: list[str], chas
     except InvalidInput as exc:
         return {"error": str(exc)}
     if not source.networks and _may_have_networks(previous := Path(_plain(directory), "inventory.yml")):
-        return {"error": (
-            f"LXD or Incus has no OVN networks, so this import would erase the networks of the earlier import in {previous}. If a release "
-            "script has run, keep using that file. Otherwise, move the file or set ovn_lxd_import_dir to another directory. Nothing was changed."
-        )}
+        return {
+            "error": (
+                f"LXD or Incus has no OVN networks, so this import would erase the networks of the earlier import in {previous}. If a release "
+                "script has run, keep using that file. Otherwise, move the file or set ovn_lxd_import_dir to another directory. Nothing was changed."
+            )
+        }
     converter = Converter(source, managed_bridges)
     shared = converter.shared_variables()
     own = {host: converter.host_variables(host) for host in (*hosts, *chassis)}
@@ -53,10 +57,18 @@ def lxd_import(hostvars: Mapping[str, Mapping[str, Any]], hosts: list[str], chas
     origin = f"{source.product} {source.info['server']['version']}"
     counts = ", ".join(f"{name} ({len(value)})" for name, value in shared.items() if isinstance(value, list))
     report = [f"Imported from {origin}: {counts or 'nothing'}.", *(f"Not mapped: {line}" for line in unmapped)]
-    conflicts = sorted({name for host, variables in own.items() for name, value in (shared | variables).items()
-                        if name in hostvars[host] and hostvars[host][name] != value})
+    conflicts = sorted(
+        {
+            name
+            for host, variables in own.items()
+            for name, value in (shared | variables).items()
+            if name in hostvars[host] and hostvars[host][name] != value
+        }
+    )
     if conflicts:
-        report.append(f"Your inventory already sets {', '.join(conflicts)}. Ansible does not merge variables, so combine the values yourself.")
+        report.append(
+            f"Your inventory already sets {', '.join(conflicts)}. Ansible does not merge variables, so combine the values yourself."
+        )
     files = {
         "inventory.yml": f"# Imported from {origin} by overlay.ovn.import_lxd.\n---\n{inventory}",
         "unmapped.txt": "".join(f"{line}\n" for line in unmapped),

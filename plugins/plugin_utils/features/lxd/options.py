@@ -28,7 +28,11 @@ class Mapper:
 
     def options(self, resource: str, spec: Spec, given: Mapping[str, Any], path: str = "") -> Json:
         """Return the options for an API resource, whose keys are at the top level or in `config`."""
-        keys = {key: value for key, value in given.items() if key != "config" and (key in spec or key != "id" and not is_read_only(spec, given, key))}
+        keys = {
+            key: value
+            for key, value in given.items()
+            if key != "config" and (key in spec or key != "id" and not is_read_only(spec, given, key))
+        }
         result: Json = {}
         for key, value in _grouped(spec, keys | (given.get("config") or {})).items():
             name = key.replace(".", "_")
@@ -39,7 +43,9 @@ class Mapper:
             elif name not in spec:
                 self.skip(resource, path + key, "the collection has no equivalent option")
             elif "options" in spec[name] and isinstance(value, list):
-                result[name] = [self.options(resource, spec[name]["options"], item, f"{path}{key}[{index}].") for index, item in enumerate(value)]
+                result[name] = [
+                    self.options(resource, spec[name]["options"], item, f"{path}{key}[{index}].") for index, item in enumerate(value)
+                ]
             else:
                 normalizer = Normalizer()
                 converted = normalizer.value(name, spec[name], value, name, resource=True)

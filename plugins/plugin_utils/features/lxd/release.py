@@ -57,29 +57,43 @@ def release_script(source: Deployment, host: str, blockers: list[str]) -> str:
     backup = f"/var/lib/overlay-ovn/{source.product}-before-release-$(date +%Y%m%dT%H%M%S).sql"
     statements = ";\n".join(_statements(source))
     networks = ", ".join(str(each["id"]) for each in _released_networks(source))
-    return "\n".join([
-        HEADER + f"export {source.product.upper()}_DIR={quote(str(socket.parent))}",
-        "", *_definitions(source, host, sql),
-        "", "# All members of a cluster share the database, so only the first run edits it.",
-        f"if no_rows 'networks WHERE id IN ({networks}) OR type = {OVN_NETWORK_TYPE}'; then",
-        "check_interfaces 'The networks are already released, so do not repeat the import. Restart the instance and run the site playbook.'",
-        "else", *_preconditions(source, sql),
-        "check_interfaces 'Repeat the import, and run the site playbook with the new variables.'",
-        "", "(umask 022; mkdir -p /var/lib/overlay-ovn)", f'{sql} .dump >> "{backup}"',
-        *([f"{sql} - > /dev/null <<'END'", statements, "END"] if statements else []),
-        "fi", "", *_uplink_commands(source, host), "",
-    ])
+    return "\n".join(
+        [
+            HEADER + f"export {source.product.upper()}_DIR={quote(str(socket.parent))}",
+            "",
+            *_definitions(source, host, sql),
+            "",
+            "# All members of a cluster share the database, so only the first run edits it.",
+            f"if no_rows 'networks WHERE id IN ({networks}) OR type = {OVN_NETWORK_TYPE}'; then",
+            "check_interfaces 'The networks are already released, so do not repeat the import. Restart the instance and run the site playbook.'",
+            "else",
+            *_preconditions(source, sql),
+            "check_interfaces 'Repeat the import, and run the site playbook with the new variables.'",
+            "",
+            "(umask 022; mkdir -p /var/lib/overlay-ovn)",
+            f'{sql} .dump >> "{backup}"',
+            *([f"{sql} - > /dev/null <<'END'", statements, "END"] if statements else []),
+            "fi",
+            "",
+            *_uplink_commands(source, host),
+            "",
+        ]
+    )
 
 
 def _definitions(source: Deployment, host: str, sql: str) -> Iterator[str]:
     """Yield commands that fail on another host or without the daemon, and the shell functions no_rows and check_interfaces."""
     system_id = source.hosts[host]["chassis"]["system_id"]
-    yield (f"""[ "$(ovs-vsctl get Open_vSwitch . external_ids:system-id | tr -d '"')" = {quote(system_id)} ] ||\n"""
-           f"    {join(['fail', f'This script is for the host {host}.'])}")
+    yield (
+        f"""[ "$(ovs-vsctl get Open_vSwitch . external_ids:system-id | tr -d '"')" = {quote(system_id)} ] ||\n"""
+        f"    {join(['fail', f'This script is for the host {host}.'])}"
+    )
     yield f"{sql} 'SELECT 1' > /dev/null || fail 'Cannot read the database of LXD or Incus. Start the daemon, then run this script again.'"
     yield f"""no_rows() {{ {sql} "SELECT upper('none') WHERE NOT EXISTS (SELECT 1 FROM $1)" | grep -q '| NONE '; }}"""
-    yield (f'attached() {{\n    ovs-vsctl get Port "$1" external_ids:{NIC_MARK} > /dev/null 2>&1 ||\n'
-           '        fail "The collection does not manage the interface $1 of the instance $2. $advice"\n}')
+    yield (
+        f'attached() {{\n    ovs-vsctl get Port "$1" external_ids:{NIC_MARK} > /dev/null 2>&1 ||\n'
+        '        fail "The collection does not manage the interface $1 of the instance $2. $advice"\n}'
+    )
     yield "check_interfaces() {\n    advice=$1"
     for instance in source.instances:
         for name, device, _network in source.nics(instance):
@@ -92,8 +106,10 @@ def _preconditions(source: Deployment, sql: str) -> Iterator[str]:
     """Yield commands that fail if instances or networks were added after the import, or if any network is not taken over."""
     for table in ("instances", "networks"):
         newest = max((each["id"] for each in source.info[table]), default=0)
-        yield (f"no_rows '{table} WHERE id > {newest}' ||\n"
-               f"    fail 'LXD or Incus has {table} that were created after the import. Repeat the import, and run the site playbook.'")
+        yield (
+            f"no_rows '{table} WHERE id > {newest}' ||\n"
+            f"    fail 'LXD or Incus has {table} that were created after the import. Repeat the import, and run the site playbook.'"
+        )
     yield READ_SWITCHES.format(sql=sql, mark=NETWORK_MARK)
     for key, network in source.networks.items():
         yield join(["taken_over", Names(source.base_name(network)).internal_switch, "/".join(key)])
@@ -101,16 +117,24 @@ def _preconditions(source: Deployment, sql: str) -> Iterator[str]:
 
 def _released_networks(source: Deployment) -> list[Json]:
     """Return the OVN networks, and those of their physical uplinks that no NIC uses directly."""
-    in_use = {device.get("network") for owner in (*source.info["instances"], *source.info["profiles"])
-              if owner["network_project"] == DEFAULT_PROJECT for device in owner["nics"].values()}
+    in_use = {
+        device.get("network")
+        for owner in (*source.info["instances"], *source.info["profiles"])
+        if owner["network_project"] == DEFAULT_PROJECT
+        for device in owner["nics"].values()
+    }
     return [*source.networks.values(), *(each for each in source.uplinks if each["type"] == "physical" and each["name"] not in in_use)]
 
 
 def _statements(source: Deployment) -> Iterator[str]:
     for instance in source.instances:
         for name, device, network in source.nics(instance):
-            config = {"nictype": "p2p", "mtu": network["config"].get("bridge.mtu"), **interface(instance, name),
-                      **{key: value for key, value in device.items() if key in DAEMON_KEYS or key.startswith("user.")}}
+            config = {
+                "nictype": "p2p",
+                "mtu": network["config"].get("bridge.mtu"),
+                **interface(instance, name),
+                **{key: value for key, value in device.items() if key in DAEMON_KEYS or key.startswith("user.")},
+            }
             if device.get("nested"):  # A nested NIC exists only in OVN and inside the instance.
                 config = {}
             yield from _replace_device(instance["id"], name, config)
@@ -133,37 +157,49 @@ def _replace_device(instance: int, name: str, config: Json) -> Iterator[str]:
     yield f"DELETE FROM instances_devices {where}"
     if config:
         yield f"INSERT INTO instances_devices (instance_id, name, type) VALUES ({instance}, {sql_string(name)}, {NIC_DEVICE_TYPE})"
-        yield ("INSERT INTO instances_devices_config (instance_device_id, key, value)\n"
-               f"    SELECT id, column1, column2 FROM instances_devices, {_values(config)}\n    {where}")
+        yield (
+            "INSERT INTO instances_devices_config (instance_device_id, key, value)\n"
+            f"    SELECT id, column1, column2 FROM instances_devices, {_values(config)}\n    {where}"
+        )
 
 
 def _copy_profile_device(source: Deployment, instance: int, name: str, network: str) -> Iterator[str]:
     """Yield statements that copy a NIC into the snapshots that inherit it from a profile. Snapshots use the profiles of their instance."""
     profiles = ", ".join(str(each["id"]) for each in source.info["profiles"] if each["nics"].get(name, {}).get("network") == network)
     if profiles:
-        snapshots = ("FROM instances_snapshots WHERE instance_id IN\n"
-                     f"    (SELECT instance_id FROM instances_profiles WHERE instance_id = {instance} AND profile_id IN ({profiles}))")
+        snapshots = (
+            "FROM instances_snapshots WHERE instance_id IN\n"
+            f"    (SELECT instance_id FROM instances_profiles WHERE instance_id = {instance} AND profile_id IN ({profiles}))"
+        )
         named = f"FROM instances_snapshots_devices WHERE name = {sql_string(name)}"
-        yield ("INSERT INTO instances_snapshots_devices (instance_snapshot_id, name, type)\n"
-               f"    SELECT id, {sql_string(name)}, {NIC_DEVICE_TYPE} {snapshots}\n    AND id NOT IN (SELECT instance_snapshot_id {named})")
-        yield (f"INSERT INTO {SNAPSHOT_CONFIG} (instance_snapshot_device_id, key, value)\n"
-               f"    SELECT id, 'network', {sql_string(network)} {named} AND type = {NIC_DEVICE_TYPE}\n"
-               f"    AND instance_snapshot_id IN (SELECT id {snapshots})\n    AND id NOT IN (SELECT instance_snapshot_device_id FROM {SNAPSHOT_CONFIG})")
+        yield (
+            "INSERT INTO instances_snapshots_devices (instance_snapshot_id, name, type)\n"
+            f"    SELECT id, {sql_string(name)}, {NIC_DEVICE_TYPE} {snapshots}\n    AND id NOT IN (SELECT instance_snapshot_id {named})"
+        )
+        yield (
+            f"INSERT INTO {SNAPSHOT_CONFIG} (instance_snapshot_device_id, key, value)\n"
+            f"    SELECT id, 'network', {sql_string(network)} {named} AND type = {NIC_DEVICE_TYPE}\n"
+            f"    AND instance_snapshot_id IN (SELECT id {snapshots})\n    AND id NOT IN (SELECT instance_snapshot_device_id FROM {SNAPSHOT_CONFIG})"
+        )
 
 
 def _replace_snapshot_devices(instances: list[int], network: str, config: Json, name: str = "") -> Iterator[str]:
     """Yield statements that replace the NICs on a network in snapshots, optionally only those with a name. An empty `config` deletes them."""
-    devices = (f"FROM instances_snapshots_devices WHERE type = {NIC_DEVICE_TYPE}{f' AND name = {sql_string(name)}' if name else ''}\n"
-               f"    AND instance_snapshot_id IN (SELECT id FROM instances_snapshots WHERE instance_id IN ({', '.join(map(str, instances))}))\n"
-               f"    AND id IN (SELECT instance_snapshot_device_id FROM {SNAPSHOT_CONFIG} WHERE key = 'network' AND value = {sql_string(network)})")
+    devices = (
+        f"FROM instances_snapshots_devices WHERE type = {NIC_DEVICE_TYPE}{f' AND name = {sql_string(name)}' if name else ''}\n"
+        f"    AND instance_snapshot_id IN (SELECT id FROM instances_snapshots WHERE instance_id IN ({', '.join(map(str, instances))}))\n"
+        f"    AND id IN (SELECT instance_snapshot_device_id FROM {SNAPSHOT_CONFIG} WHERE key = 'network' AND value = {sql_string(network)})"
+    )
     if not config:
         yield f"DELETE {devices}"
         return
     # The key that selects the devices is deleted last, so that an interrupted script can be repeated.
     delete = f"DELETE FROM {SNAPSHOT_CONFIG} WHERE instance_snapshot_device_id IN (SELECT id {devices})"
     yield f"{delete} AND key != 'network'"
-    yield (f"INSERT INTO {SNAPSHOT_CONFIG} (instance_snapshot_device_id, key, value)\n"
-           f"    SELECT id, column1, column2 FROM {_values(config)}, (SELECT id {devices})")
+    yield (
+        f"INSERT INTO {SNAPSHOT_CONFIG} (instance_snapshot_device_id, key, value)\n"
+        f"    SELECT id, column1, column2 FROM {_values(config)}, (SELECT id {devices})"
+    )
     yield f"{delete} AND key = 'network'"
 
 

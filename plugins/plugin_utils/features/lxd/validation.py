@@ -48,7 +48,9 @@ def _networks(variables: Json, hosts: list[str]) -> None:
         faults += errors
     if faults:
         raise InvalidInput(faults)
-    nic_paths = [f"ovn_instances[{index}].nics[{nic}]" for index, each in enumerate(lists["network_nics"]) for nic in range(len(each["nics"]))]
+    nic_paths = [
+        f"ovn_instances[{index}].nics[{nic}]" for index, each in enumerate(lists["network_nics"]) for nic in range(len(each["nics"]))
+    ]
     lists["network_nics"] = [nic["options"] for nic in instance_nics(lists["network_nics"], lists["networks"], {}, None, {})]
     lists["networks"] = [{"chassis": hosts, **network} for network in lists["networks"]]
     entries = []
@@ -67,4 +69,6 @@ def _networks(variables: Json, hosts: list[str]) -> None:
 def _bgp(variables: Json, _hosts: list[str]) -> None:
     if any("bgp_peers" in uplink for uplink in variables.get("ovn_uplinks", ())):
         # The router ID defaults to an address of each host, so any valid one will do here.
-        speaker_settings(variables["ovn_uplinks"], {"asn": variables.get("ovn_bgp_asn"), "addresses": ["198.18.0.1"], "gateway_parents": []})
+        speaker_settings(
+            variables["ovn_uplinks"], {"asn": variables.get("ovn_bgp_asn"), "addresses": ["198.18.0.1"], "gateway_parents": []}
+        )

@@ -61,8 +61,11 @@ class Converter(Mapper):
 
     def _validate(self, variables: Json) -> None:
         """Report what the playbooks would reject, and block a takeover that would fail or change which packets are allowed."""
-        self.blockers += [each["resource"] for each in self.unmapped
-                          if each["key"].startswith("security.acls") and each["resource"].startswith(("network ", "NIC "))]
+        self.blockers += [
+            each["resource"]
+            for each in self.unmapped
+            if each["key"].startswith("security.acls") and each["resource"].startswith(("network ", "NIC "))
+        ]
         faults = dict.fromkeys(validation_errors(variables, list(self.source.hosts)))
         for fault in faults:
             self.skip(fault.about or "inventory", fault.path, fault.message)
@@ -75,8 +78,11 @@ class Converter(Mapper):
         variables: Json = {}
         if info := self.source.hosts.get(host):
             addresses = split(info["chassis"]["encap_ip"])
-            variables = {"ovn_system_id": info["chassis"]["system_id"], "ovn_encap_ip": addresses[0] if len(addresses) == 1 else addresses,
-                         "ovn_bgp_router_id": info["server"]["config"].get("core.bgp_routerid")}
+            variables = {
+                "ovn_system_id": info["chassis"]["system_id"],
+                "ovn_encap_ip": addresses[0] if len(addresses) == 1 else addresses,
+                "ovn_bgp_router_id": info["server"]["config"].get("core.bgp_routerid"),
+            }
         variables["ovn_uplink_parents"] = {each["name"]: self._parent(host, each) for each in self.source.uplinks}
         return {name: value for name, value in variables.items() if value}
 
@@ -140,8 +146,12 @@ class Converter(Mapper):
         elif uplink["type"] == "bridge":
             bridge = Mapper().options(label, item_options("ovn_uplinks"), config)
             if "bgp_peers" in bridge and (prefixes := ", ".join(bridge_prefixes(bridge))):
-                self.skip(label, "bgp.peers.*", f"the collection does not announce {prefixes}, because it does not manage this bridge; "
-                                                "add a static route on the BGP peers before you stop the daemon's BGP speaker")
+                self.skip(
+                    label,
+                    "bgp.peers.*",
+                    f"the collection does not announce {prefixes}, because it does not manage this bridge; "
+                    "add a static route on the BGP peers before you stop the daemon's BGP speaker",
+                )
             config["mtu"] = config.pop("bridge.mtu", None)
             for key in [key for key in config if key.replace(".", "_") in MANAGED_ONLY]:
                 del config[key]
@@ -153,37 +163,57 @@ class Converter(Mapper):
         product, config, label = self.source.product, network["config"], _label("network", network)
         routes = split(config.get("ipv4.dhcp.routes"))
         given = {
-            "name": self._name("network", *key_of(network)), "base_name": self.source.base_name(network), "flavor": product,
+            "name": self._name("network", *key_of(network)),
+            "base_name": self.source.base_name(network),
+            "flavor": product,
             "l2proxy": "dnat_and_snat" if product == "incus" and self.source.version <= (7, 0, 0) else None,
-            "description": network["description"], "bridge.hwaddr": network["hwaddr"], "dns.domain": product,
-            "ipv4.address": "none", "ipv6.address": "none",
+            "description": network["description"],
+            "bridge.hwaddr": network["hwaddr"],
+            "dns.domain": product,
+            "ipv4.address": "none",
+            "ipv6.address": "none",
             **config,
             "security.acls": self._acl_names(network["project"], config),
             "ipv4.dhcp.routes": [f"{prefix},{gateway}" for prefix, gateway in zip(routes[::2], routes[1::2])],
             "bridge.external_interfaces": [
                 {"chassis": info["chassis"]["system_id"], **dict(zip(("name", "parent", "vlan"), entry.split("/")))}
-                for host, info in self.source.hosts.items() for entry in split(self.source.config_on(host, network).get("bridge.external_interfaces"))
+                for host, info in self.source.hosts.items()
+                for entry in split(self.source.config_on(host, network).get("bridge.external_interfaces"))
             ],
         }
         options = self.options(label, item_options("ovn_networks"), given)
         # The daemon's logical ports and host interfaces for these options have other names than the collection's.
         if "tunnels" in options or "bridge_external_interfaces" in options:
-            self._block(label, "tunnel.*, bridge.external_interfaces", "the keys were imported, but you must unset them in LXD or Incus before a takeover")
+            self._block(
+                label,
+                "tunnel.*, bridge.external_interfaces",
+                "the keys were imported, but you must unset them in LXD or Incus before a takeover",
+            )
         return options
 
     def _address_set(self, address_set: Json) -> Json:
-        given = {**address_set, "name": self._name("address set", *key_of(address_set)), "base_name": f"{self.source.product}_set{address_set['id']}"}
+        given = {
+            **address_set,
+            "name": self._name("address set", *key_of(address_set)),
+            "base_name": f"{self.source.product}_set{address_set['id']}",
+        }
         return self.options(_label("address set", address_set), item_options("ovn_network_address_sets"), given)
 
     def _acl(self, acl: Json) -> Json:
         product, version = self.source.product, self.source.version
         # Earlier Incus releases have one port group per ACL, like LXD.
         several_groups = product == "incus" and (version >= (6, 16) or (6, 0, 6) <= version < (6, 1))
-        given = {"name": self._name("ACL", *key_of(acl)), "base_name": f"{product}_acl{acl['id']}", "flavor": "incus" if several_groups else "lxd",
-                 **without(acl, "name")}
+        given = {
+            "name": self._name("ACL", *key_of(acl)),
+            "base_name": f"{product}_acl{acl['id']}",
+            "flavor": "incus" if several_groups else "lxd",
+            **without(acl, "name"),
+        }
         for direction in ("ingress", "egress"):
-            given[direction] = [rule | {end: [self._subject(acl["project"], each) for each in split(rule.get(end))] for end in ("source", "destination")}
-                                for rule in acl[direction] or ()]
+            given[direction] = [
+                rule | {end: [self._subject(acl["project"], each) for each in split(rule.get(end))] for end in ("source", "destination")}
+                for rule in acl[direction] or ()
+            ]
         label, reported = _label("ACL", acl), len(self.unmapped)
         options = self.options(label, item_options("ovn_network_acls"), given)
         # A rule that lacks a condition would match more traffic. The condition is kept, so that the site playbook rejects the rule.
@@ -212,10 +242,15 @@ class Converter(Mapper):
         return self.options(f"{_label(kind, network)}/{listener['listen_address']}", spec, given)
 
     def _load_balancers(self, network: Json) -> Iterator[Json]:
-        names = {each["name"]: self._name("instance", *key_of(each))
-                 for each in self.source.instances if any(its is network for _name, _device, its in self.source.nics(each))}
-        pools = {pool["name"]: pool | {"instances": [each | {"name": names.get(each["name"], each["name"])} for each in pool["instances"] or ()]}
-                 for pool in network["load_balancer_pools"]}
+        names = {
+            each["name"]: self._name("instance", *key_of(each))
+            for each in self.source.instances
+            if any(its is network for _name, _device, its in self.source.nics(each))
+        }
+        pools = {
+            pool["name"]: pool | {"instances": [each | {"name": names.get(each["name"], each["name"])} for each in pool["instances"] or ()]}
+            for pool in network["load_balancer_pools"]
+        }
         unused = set(pools)
         for balancer in network["load_balancers"]:
             used = {port.get("target_pool") for port in balancer["ports"] or ()}
@@ -258,8 +293,12 @@ class Converter(Mapper):
         return self.options(label, {**spec, "records": {"options": RECORD_OPTIONS}}, {"name": zone["name"], **zone, "records": records})
 
     def _instance(self, instance: Json) -> Json:
-        return {"name": self._name("instance", *key_of(instance)), **({"id": instance["uuid"]} if instance["uuid"] else {}),
-                "host": self.source.host_of(instance), "nics": [self._nic(instance, *each) for each in self.source.nics(instance)]}
+        return {
+            "name": self._name("instance", *key_of(instance)),
+            **({"id": instance["uuid"]} if instance["uuid"] else {}),
+            "host": self.source.host_of(instance),
+            "nics": [self._nic(instance, *each) for each in self.source.nics(instance)],
+        }
 
     def _nic(self, instance: Json, name: str, device: Json, network: Json) -> Json:
         label = f"{_label('NIC', instance)}/{name}"
@@ -270,10 +309,12 @@ class Converter(Mapper):
             self.skip(label, key, "the setting applies inside the instance, which LXD or Incus still configures")
         link = interface(instance, name)
         given = {
-            "name": name, "network": self._name("network", *key_of(network)),
+            "name": name,
+            "network": self._name("network", *key_of(network)),
             **({"hwaddr": link["hwaddr"]} if device.get("nested") else {"type": "link", **link}),
             **without(device, "type", "name", "network", "acceleration", "attached", *inside),
-            "enabled": device.get("attached"), "security.acls": self._acl_names(network["project"], device),
+            "enabled": device.get("attached"),
+            "security.acls": self._acl_names(network["project"], device),
         }
         return self.options(label, item_options("ovn_instances")["nics"]["options"], given)
 

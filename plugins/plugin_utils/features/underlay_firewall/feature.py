@@ -62,14 +62,25 @@ class UnderlayFirewall(Feature):
 
     def lists(self) -> dict[str, list[str]]:
         """Return the LISTS in the variables of this host, or raise InvalidInput."""
-        return {key: [(_interface if key == "bridges" else _subnet)(f"{variable}[{index}]", each) for index, each in enumerate(names(self.setting(variable)))]
-                for key, variable in LISTS.items()}
+        return {
+            key: [
+                (_interface if key == "bridges" else _subnet)(f"{variable}[{index}]", each)
+                for index, each in enumerate(names(self.setting(variable)))
+            ]
+            for key, variable in LISTS.items()
+        }
 
     def arguments(self, hosts: Collection[str] = (), keep_hosts: bool = True) -> dict[str, Any]:
         """Return the options of the module. By default, they accept the addresses that are installed."""
         own = self.lists()
-        return {"hosts": sorted({*hosts, *own["hosts"]}), "keep_hosts": keep_hosts, "clients": [*self.layout.clients, *own["clients"]],
-                "ports": self.layout.ports, "bridges": own["bridges"], "optional": not self.site.host.manages_packages}
+        return {
+            "hosts": sorted({*hosts, *own["hosts"]}),
+            "keep_hosts": keep_hosts,
+            "clients": [*self.layout.clients, *own["clients"]],
+            "ports": self.layout.ports,
+            "bridges": own["bridges"],
+            "optional": not self.site.host.manages_packages,
+        }
 
     @property
     def planned(self) -> dict[str, Any]:
@@ -179,8 +190,13 @@ class UnderlayFirewall(Feature):
             problem = f"does not protect {first_few(missing)}" if missing else ""
             exposed = exposed and any(map(self.layout.uses_family_of, missing))
         if problem:
-            yield Finding("underlay-firewall", f"The underlay firewall {problem}{f', so {EXPOSURE}' if exposed else ''}.", remedy,
-                          ERROR if exposed else WARNING, related=tuple(host for host, own in observed.items() if set(own) & set(missing)))
+            yield Finding(
+                "underlay-firewall",
+                f"The underlay firewall {problem}{f', so {EXPOSURE}' if exposed else ''}.",
+                remedy,
+                ERROR if exposed else WARNING,
+                related=tuple(host for host, own in observed.items() if set(own) & set(missing)),
+            )
 
 
 def _unprotected(addresses: Collection[str], installed: Collection[str]) -> list[str]:
@@ -192,12 +208,16 @@ def _subnet(path: str, text: str) -> str:
     try:
         return str(ip_network(text if "%" not in text else ""))
     except ValueError:
-        raise InvalidInput([Fault(path, f"{text!r} is not an IP address or subnet. Use a value such as 198.18.0.5 or 198.18.0.0/28.")]) from None
+        raise InvalidInput(
+            [Fault(path, f"{text!r} is not an IP address or subnet. Use a value such as 198.18.0.5 or 198.18.0.0/28.")]
+        ) from None
 
 
 def _interface(path: str, text: str) -> str:
     if not re.fullmatch(r"[A-Za-z0-9_.-]{1,15}", text):
-        raise InvalidInput([Fault(path, f"{text!r} is not an interface name. Use at most 15 letters, digits, hyphens, underscores and dots.")])
+        raise InvalidInput(
+            [Fault(path, f"{text!r} is not an interface name. Use at most 15 letters, digits, hyphens, underscores and dots.")]
+        )
     return text
 
 
@@ -232,5 +252,7 @@ def warn_about_others(context: Context) -> None:
     feature = UnderlayFirewall(context.site)
     new = sorted({host for _site, host, _addresses, is_new in run_state.items(INSPECTED) if is_new and host in feature.observed})
     if new and (others := [host for host in feature.layout.members if host not in feature.observed]):
-        journal.warn(f"This run does not update the underlay firewall of {first_few(others)}, where {EXPOSURE} on {first_few(new)}. "
-                     "Run the site playbook on all hosts together. The tag ovn_underlay_firewall updates only the firewall.")
+        journal.warn(
+            f"This run does not update the underlay firewall of {first_few(others)}, where {EXPOSURE} on {first_few(new)}. "
+            "Run the site playbook on all hosts together. The tag ovn_underlay_firewall updates only the firewall."
+        )

@@ -46,8 +46,11 @@ class Layout:
 
     def protected(self, observed: Observed) -> set[str]:
         """Return the addresses to protect. The registered address of an inspected host may be the one that this run replaces."""
-        return {*self.addresses, *(address for address, host in self.registered.items() if host not in observed),
-                *(address for own in observed.values() for address in own)}
+        return {
+            *self.addresses,
+            *(address for address, host in self.registered.items() if host not in observed),
+            *(address for own in observed.values() for address in own),
+        }
 
     def is_complete(self, observed: Observed) -> bool:
         """Return whether all hosts are known, so that any other address can leave the rules."""
@@ -61,7 +64,9 @@ class Layout:
 def read_layout(site: Site, members: list[str]) -> Layout:
     """Read the variables of all hosts. While the site switches to TLS, the database ports count as unencrypted."""
     hosts, variables, membership = site.hosts, site.hostvars, site.stored.membership
-    endpoints = list(_endpoints([*site.db.connections.values(), *site.db.current.connections.values(), *contributions.database_endpoints(site)]))
+    endpoints = list(
+        _endpoints([*site.db.connections.values(), *site.db.current.connections.values(), *contributions.database_endpoints(site)])
+    )
     plain = {each.port for each in endpoints if each.scheme == "tcp"}
     if not (site.db.tls and site.db.current.tls) and site.db.options_files:
         plain.update(PORTS.values())
@@ -69,19 +74,33 @@ def read_layout(site: Site, members: list[str]) -> Layout:
     host_of = {name: host for host, name in hosts.system_ids.items()}
     registered = (run_state.load(SYNC, {}).get("diagnostics") or membership).get("tunnel_addresses", {})
     clients = (*hosts.clients, *hosts.dns, *contributions.northbound_clients(site)) if plain else ()
-    admitted = {str(network) for host in hosts.central for each in variables[host].optional("ovn_central_admitted", [])
-                for network in source_networks(str(each)) or ()}
+    admitted = {
+        str(network)
+        for host in hosts.central
+        for each in variables[host].optional("ovn_central_admitted", [])
+        for network in source_networks(str(each)) or ()
+    }
     return Layout(
         members=members,
-        addresses=_literal([*(reached_by(host, variables[host]) for host in (*hosts.central, *hosts.chassis)), *site.db.central["addresses"].values(),
-                            *(each for host in hosts.chassis for each in names(tunnel_addresses(host, variables[host]))),
-                            *(each.host for each in endpoints)]),
+        addresses=_literal(
+            [
+                *(reached_by(host, variables[host]) for host in (*hosts.central, *hosts.chassis)),
+                *site.db.central["addresses"].values(),
+                *(each for host in hosts.chassis for each in names(tunnel_addresses(host, variables[host]))),
+                *(each.host for each in endpoints),
+            ]
+        ),
         registered={address: host_of.get(name, "") for text, name in registered.items() for address in _literal([text])},
-        knows_all_hosts=("chassis" in membership and all(each["name"] in host_of or each["remote"] for each in membership["chassis"])
-                         and not Central(site).cluster["plan"].get("faults")),
+        knows_all_hosts=(
+            "chassis" in membership
+            and all(each["name"] in host_of or each["remote"] for each in membership["chassis"])
+            and not Central(site).cluster["plan"].get("faults")
+        ),
         clients=[*sorted(admitted), *_literal(reached_by(host, variables[host]) for host in clients)],
-        ports=[*(port for name, port in TUNNEL_PORTS.items() if name in encapsulations),
-               *(f"{port}/tcp" for port in sorted({*plain, *CLUSTER_PORTS.values(), *IC_CLUSTER_PORTS.values(), ADMIN_PORT}))],
+        ports=[
+            *(port for name, port in TUNNEL_PORTS.items() if name in encapsulations),
+            *(f"{port}/tcp" for port in sorted({*plain, *CLUSTER_PORTS.values(), *IC_CLUSTER_PORTS.values(), ADMIN_PORT})),
+        ],
     )
 
 

@@ -31,15 +31,29 @@ def uplink_findings(uplink: Result, gateways: Collection[Iterable[str]]) -> Iter
     if not uplink.get("shared_switch"):
         for chassis, count in Counter(sorted(chassis for each in gateways for chassis in each)).most_common(1):
             if count > SEPARATE_SWITCHES:
-                yield Finding(CHECK, f"uplink {name}: {chassis} is an active or standby gateway of {count} networks, but only about 55 networks "
-                                     "on one gateway can answer ARP and NDP", "Set shared_switch: true on the uplink.")
+                yield Finding(
+                    CHECK,
+                    f"uplink {name}: {chassis} is an active or standby gateway of {count} networks, but only about 55 networks "
+                    "on one gateway can answer ARP and NDP",
+                    "Set shared_switch: true on the uplink.",
+                )
         return
     option = "address" if uplink.get("type") == "bridge" else "gateway"
-    unset = [f"{ip}_gateway_hwaddr" for ip in ("ipv4", "ipv6") if "/" in (uplink.get(f"{ip}_{option}") or "") and not uplink.get(f"{ip}_gateway_hwaddr")]
+    unset = [
+        f"{ip}_gateway_hwaddr"
+        for ip in ("ipv4", "ipv6")
+        if "/" in (uplink.get(f"{ip}_{option}") or "") and not uplink.get(f"{ip}_gateway_hwaddr")
+    ]
     if len(gateways) > LEARNED_GATEWAY and unset:
-        yield Finding(CHECK, f"uplink {name} has {len(gateways)} networks, but a broadcast reaches only about 130. If the upstream router changes its "
-                             "MAC address, the others lose their connection for up to ten minutes",
-                      f"Give the upstream router a fixed or virtual MAC address, and set {' and '.join(unset)}.")
+        yield Finding(
+            CHECK,
+            f"uplink {name} has {len(gateways)} networks, but a broadcast reaches only about 130. If the upstream router changes its "
+            "MAC address, the others lose their connection for up to ten minutes",
+            f"Give the upstream router a fixed or virtual MAC address, and set {' and '.join(unset)}.",
+        )
     if len(gateways) > SHARED_SWITCH:
-        yield Finding(CHECK, f"uplink {name} has {len(gateways)} networks, but a shared switch is tested with at most {SHARED_SWITCH}",
-                      "Move some networks to another uplink.")
+        yield Finding(
+            CHECK,
+            f"uplink {name} has {len(gateways)} networks, but a shared switch is tested with at most {SHARED_SWITCH}",
+            "Move some networks to another uplink.",
+        )

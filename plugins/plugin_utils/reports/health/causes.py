@@ -105,8 +105,12 @@ def root_causes(findings: Sequence[Finding], site: Site) -> list[int]:
         effects = [finding.id]
         if finding.id in ("ping-failed", "resolver-down", "resolver-unconfirmed"):
             effects += ["ping-failed", OUTSIDE_PING] if any(each.startswith(EGRESS) for each in locations) else ["ping-failed"]
-        candidates = [roots[earlier] for location in (*locations, None) for check, earlier in causes.get(location, {}).items()
-                      if any(_can_cause(check, effect, location is None) for effect in effects)]
+        candidates = [
+            roots[earlier]
+            for location in (*locations, None)
+            for check, earlier in causes.get(location, {}).items()
+            if any(_can_cause(check, effect, location is None) for effect in effects)
+        ]
         roots.append(min(candidates, default=index))
         if finding.id in REPEATED and locations and not candidates:
             causes.setdefault(locations[0], {}).setdefault(finding.id, index)
@@ -127,7 +131,9 @@ def root_causes(findings: Sequence[Finding], site: Site) -> list[int]:
 @cache
 def is_symptom(check: str) -> bool:
     """Return whether another check of the same feature can cause this one, which must then be reported after it."""
-    return any(other != check and other.split("-")[0] == check.split("-")[0] and _can_cause(other, check, False) for other in _local_causes())
+    return any(
+        other != check and other.split("-")[0] == check.split("-")[0] and _can_cause(other, check, False) for other in _local_causes()
+    )
 
 
 def _locations(finding: Finding, site: Site) -> list[str]:
@@ -140,11 +146,17 @@ def _locations(finding: Finding, site: Site) -> list[str]:
 def _local_causes() -> dict[str, str]:
     """Return LOCAL with the findings that the features declare."""
     offline = " ".join([OFFLINE, *(check for feature in feature_classes() for check in feature.offline_findings)])
-    return {**{cause: effects.replace(OFFLINE, offline) for cause, effects in LOCAL.items()},
-            **{cause: effects for feature in feature_classes() for cause, effects in feature.causes.items()}}
+    return {
+        **{cause: effects.replace(OFFLINE, offline) for cause, effects in LOCAL.items()},
+        **{cause: effects for feature in feature_classes() for cause, effects in feature.causes.items()},
+    }
 
 
 @cache
 def _can_cause(cause: str, effect: str, site_wide: bool) -> bool:
-    return any(fnmatchcase(effect, pattern) for key, effects in (SITE_WIDE if site_wide else _local_causes()).items() if fnmatchcase(cause, key)
-               for pattern in effects.split())
+    return any(
+        fnmatchcase(effect, pattern)
+        for key, effects in (SITE_WIDE if site_wide else _local_causes()).items()
+        if fnmatchcase(cause, key)
+        for pattern in effects.split()
+    )

@@ -14,8 +14,10 @@ from .catalog import SITE
 from .site import Result, Site, not_evaluated, reason
 
 # The site playbook starts a stopped server, but never kills one, because it may only be busy.
-HUNG = {f"{database}: {HANGS}": f"If this persists, run 'kill -KILL $(cat /var/run/ovn/ovn{short}_db.pid)' on {{host}}, and then {SITE}."
-        for database, short in (("OVN_Northbound", "nb"), ("OVN_Southbound", "sb"))}
+HUNG = {
+    f"{database}: {HANGS}": f"If this persists, run 'kill -KILL $(cat /var/run/ovn/ovn{short}_db.pid)' on {{host}}, and then {SITE}."
+    for database, short in (("OVN_Northbound", "nb"), ("OVN_Southbound", "sb"))
+}
 DAEMONS = {"northd": "ovn-northd", "controller": "ovn-controller", "vswitchd": "ovs-vswitchd", "ovsdb": "the ovsdb-server of Open vSwitch"}
 PORTS = {"northd": "ports 6641, 6642 and 16642", "controller": "port 6642"}
 
@@ -27,10 +29,17 @@ def quorum(site: Site) -> Iterator[Finding]:
         for each in result.get("databases", ()):
             if each["model"] == "clustered":
                 members.setdefault(each["name"], []).append(each)
-    lost = [name for name, some in members.items() if not any(each["leader"] and each["status"] == "cluster member" for each in some)
-            and (not site.is_readable or any(each["running"] for each in some))]
+    lost = [
+        name
+        for name, some in members.items()
+        if not any(each["leader"] and each["status"] == "cluster member" for each in some)
+        and (not site.is_readable or any(each["running"] for each in some))
+    ]
     if lost:
-        yield Finding("raft-quorum", f"RAFT quorum is lost for {' and '.join(lost)}: no reachable member has a leader, so the configuration cannot be changed")
+        yield Finding(
+            "raft-quorum",
+            f"RAFT quorum is lost for {' and '.join(lost)}: no reachable member has a leader, so the configuration cannot be changed",
+        )
 
 
 def databases(site: Site) -> Iterator[Finding]:
@@ -40,8 +49,13 @@ def databases(site: Site) -> Iterator[Finding]:
         if "databases" not in result:
             yield not_evaluated("database-down", "the database servers", reason(result), host)
         for each in result.get("checks", ()):
-            yield Finding(each["id"], f"central host {host}: {each['message']}", HUNG.get(each["message"], ""),
-                          "" if each["evaluated"] else UNKNOWN, host)
+            yield Finding(
+                each["id"],
+                f"central host {host}: {each['message']}",
+                HUNG.get(each["message"], ""),
+                "" if each["evaluated"] else UNKNOWN,
+                host,
+            )
     if not site.is_readable:
         yield Finding("database-unreadable", f"cannot read the databases: {reason(site.info)}", related=(site.info.get("host", ""),))
 
@@ -54,9 +68,13 @@ def daemons(site: Site) -> Iterator[Finding]:
             if daemon["state"] not in ("active", "standby", "running"):
                 yield Finding(f"{subset}-down", f"{subject} is {daemon['state']}", host=host)
             elif daemon.get("disconnected"):
-                yield Finding(f"{subset}-down", f"{subject} is not connected to the {' or '.join(daemon['disconnected'])} database",
-                              f"Make sure that {host} can reach TCP {PORTS[subset]} of the central hosts, then run {SITE}.", host=host,
-                              related=tuple(site.central) if subset == "northd" else ())
+                yield Finding(
+                    f"{subset}-down",
+                    f"{subject} is not connected to the {' or '.join(daemon['disconnected'])} database",
+                    f"Make sure that {host} can reach TCP {PORTS[subset]} of the central hosts, then run {SITE}.",
+                    host=host,
+                    related=tuple(site.central) if subset == "northd" else (),
+                )
             elif "rejected" in daemon:
                 yield from _rejections(host, subject, daemon)
 
@@ -65,9 +83,15 @@ def _rejections(host: str, subject: str, daemon: Result) -> Iterator[Finding]:
     error = daemon["last_error"]
     if error and "RBAC" in error:
         when = "is being" if daemon["rejected"] else "was recently"
-        yield Finding("rbac-rejected", f"{subject} {when} denied write access: {error}", severity=ERROR if daemon["rejected"] else WARNING, host=host)
+        yield Finding(
+            "rbac-rejected", f"{subject} {when} denied write access: {error}", severity=ERROR if daemon["rejected"] else WARNING, host=host
+        )
     elif daemon["rejected"]:
-        yield Finding("transaction-rejected", f"{subject} cannot commit its transactions: {error or 'its log file does not give the reason'}", host=host)
+        yield Finding(
+            "transaction-rejected",
+            f"{subject} cannot commit its transactions: {error or 'its log file does not give the reason'}",
+            host=host,
+        )
 
 
 def progress(site: Site) -> Iterator[Finding]:
@@ -75,19 +99,28 @@ def progress(site: Site) -> Iterator[Finding]:
     sync = site.sync
     if "nb_cfg" not in sync:
         if sync:
-            for check, subject in (("northd-stalled", "the progress of ovn-northd"), ("chassis-lag", "the progress of the chassis"),
-                                   ("version-skew", "the OVN versions"), ("router-path", "the paths through the routers, and unmanaged rules")):
+            for check, subject in (
+                ("northd-stalled", "the progress of ovn-northd"),
+                ("chassis-lag", "the progress of the chassis"),
+                ("version-skew", "the OVN versions"),
+                ("router-path", "the paths through the routers, and unmanaged rules"),
+            ):
                 yield not_evaluated(check, subject, reason(sync))
         return
     northds = site.subsets("northd")
     if sync["sb_cfg"] < sync["nb_cfg"]:
-        yield Finding("northd-stalled", f"ovn-northd has not applied the latest change: it is at sequence number {sync['sb_cfg']} of {sync['nb_cfg']}")
+        yield Finding(
+            "northd-stalled", f"ovn-northd has not applied the latest change: it is at sequence number {sync['sb_cfg']} of {sync['nb_cfg']}"
+        )
     elif len(northds) == len(site.central) and not any(each["state"] == "active" for each in northds.values()):
         yield Finding("northd-stalled", "ovn-northd is not active on any central host, so changes will not reach the chassis")
     for each in sync["lagging"]:
         if host := site.in_service.get(each["name"]):
-            yield Finding("chassis-lag", f"chassis {each['name']} has not applied the latest change: it is at sequence number {each['nb_cfg']} of "
-                                         f"{sync['sb_cfg']}", host=host)
+            yield Finding(
+                "chassis-lag",
+                f"chassis {each['name']} has not applied the latest change: it is at sequence number {each['nb_cfg']} of {sync['sb_cfg']}",
+                host=host,
+            )
 
 
 def versions(site: Site) -> Iterator[Finding]:
@@ -100,6 +133,8 @@ def versions(site: Site) -> Iterator[Finding]:
             version = daemon.get("version", active)
             text = f"host {host}: ovn-{subset} has version {version}, but the active ovn-northd has {active}"
             if version != active and subset == "controller" and site.health[host].get("switch", {}).get("match_northd_version"):
-                yield Finding("version-pinned", f"{text}. The chassis ignores all changes, because ovn-match-northd-version is set", host=host)
+                yield Finding(
+                    "version-pinned", f"{text}. The chassis ignores all changes, because ovn-match-northd-version is set", host=host
+                )
             elif version.split(".")[:2] != str(active).split(".")[:2]:
                 yield Finding("version-skew", text, host=host)

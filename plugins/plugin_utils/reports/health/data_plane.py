@@ -29,8 +29,13 @@ def tunnels(site: Site) -> Iterator[Finding]:
         host = max(sorted(counts), key=lambda name: (_is_suspect(site, name), counts[name], len(silent_peers(site, name))))
         causes = {peer: broken.pop(pair) for pair in list(broken) if host in pair for peer in pair - {host}}
         cause, remedy = _tunnel_diagnosis(site, host) or (min(causes.values()), "")
-        yield Finding("tunnel-down", f"host {host} has no working tunnel to {first_few(sorted(causes))}: {cause}", remedy, host=host,
-                      related=tuple(causes) if len(causes) == 1 else ())
+        yield Finding(
+            "tunnel-down",
+            f"host {host} has no working tunnel to {first_few(sorted(causes))}: {cause}",
+            remedy,
+            host=host,
+            related=tuple(causes) if len(causes) == 1 else (),
+        )
     for host, result in site.results("frames").items():
         if not result.get("running"):
             yield not_evaluated("tunnel-down", "the tunnels without BFD", reason(result), host)
@@ -41,8 +46,14 @@ def broken_tunnels(site: Site) -> dict[frozenset[str], str]:
     broken = {}
     for host, switch in site.subsets("switch").items():
         symptoms = dict.fromkeys(silent_peers(site, host), "test frames do not arrive")
-        symptoms.update((each["chassis"], each["error"] or "BFD is down") for each in switch["tunnels"] if each["error"] or each["bfd"] not in (None, "up"))
-        broken.update({frozenset((host, site.in_service[peer])): text for peer, text in symptoms.items() if site.in_service.get(peer, host) != host})
+        symptoms.update(
+            (each["chassis"], each["error"] or "BFD is down")
+            for each in switch["tunnels"]
+            if each["error"] or each["bfd"] not in (None, "up")
+        )
+        broken.update(
+            {frozenset((host, site.in_service[peer])): text for peer, text in symptoms.items() if site.in_service.get(peer, host) != host}
+        )
     return broken
 
 
@@ -59,7 +70,10 @@ def _tunnel_diagnosis(site: Site, host: str) -> tuple[str, str] | None:
     """Return the cause of a host's broken tunnels and the remedy, if they are known."""
     if filtered := [each for each in silent_peers(site, host).values() if each["answers_ping"]]:
         firewall = " ".join(dict.fromkeys(line for each in filtered for line in each["firewall"]))
-        return "pings arrive, but tunnel packets do not", firewall or f"Allow {', '.join(filtered[0]['ports'])} to {host} in all firewalls between the hosts."
+        return (
+            "pings arrive, but tunnel packets do not",
+            firewall or f"Allow {', '.join(filtered[0]['ports'])} to {host} in all firewalls between the hosts.",
+        )
     return None
 
 
@@ -79,13 +93,23 @@ def tunnel_mtu(site: Site) -> Iterator[Finding]:
             if failed := [(mtus[name], name) for name in shared.get(path["chassis"], ()) if mtus.get(name) in path["failed_mtus"]]:
                 narrow.setdefault((path["chassis"], min(failed)[0] + path["overhead"], min(failed)[1]), []).append(host)
     for (peer, size, network), hosts in sorted(narrow.items(), key=lambda item: (-len(item[1]), item[0])):
-        yield Finding("tunnel-mtu", f"packets of {size} bytes from {first_few(hosts)} do not reach chassis {peer}, but network {network} needs this size "
-                                    f"for its MTU of {mtus[network]}", host=site.in_service[peer], related=tuple(hosts) if len(hosts) == 1 else ())
+        yield Finding(
+            "tunnel-mtu",
+            f"packets of {size} bytes from {first_few(hosts)} do not reach chassis {peer}, but network {network} needs this size "
+            f"for its MTU of {mtus[network]}",
+            host=site.in_service[peer],
+            related=tuple(hosts) if len(hosts) == 1 else (),
+        )
     # Many underlays filter ICMP on purpose, so this does not fail the playbook.
     for peer, hosts in sorted(unmeasured.items()):
-        yield Finding("tunnel-mtu", f"cannot check the path MTU from {first_few(hosts)} to chassis {peer}: it has no tunnel or does not answer pings",
-                      "If the chassis is running, allow ICMP echo requests between the tunnel addresses.", WARNING, site.in_service[peer],
-                      tuple(hosts) if len(hosts) == 1 else ())
+        yield Finding(
+            "tunnel-mtu",
+            f"cannot check the path MTU from {first_few(hosts)} to chassis {peer}: it has no tunnel or does not answer pings",
+            "If the chassis is running, allow ICMP echo requests between the tunnel addresses.",
+            WARNING,
+            site.in_service[peer],
+            tuple(hosts) if len(hosts) == 1 else (),
+        )
 
 
 def _networks_by_chassis(site: Site) -> dict[str, set[str]]:
@@ -116,7 +140,10 @@ def reachability(site: Site) -> Iterator[Finding]:
     """Yield the unmet expectations, and the traces that could not be run."""
     reached, traces = site.shared.get("reached", {}), site.shared.get("ping_traces", {})
     if "msg" in reached:
-        yield Finding("expectation-unmet", reached["msg"]) if "expectations" in reached else not_evaluated(
-            "expectation-unmet", "ovn_expectations", reason(reached))
+        yield (
+            Finding("expectation-unmet", reached["msg"])
+            if "expectations" in reached
+            else not_evaluated("expectation-unmet", "ovn_expectations", reason(reached))
+        )
     if traces and "expectations" not in traces:
         yield not_evaluated("ping-failed", "whether an ACL or a router policy blocks the pings that got no reply", reason(traces))

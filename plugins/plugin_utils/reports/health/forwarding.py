@@ -43,9 +43,15 @@ def flows(site: Site) -> Iterator[Finding]:
     """Yield the chassis that drop packets although their daemons run and their ports are up."""
     for host, state in site.subsets("forwarding").items():
         if state["flow_restore_wait"]:
-            yield Finding("flow-restore-wait", f"host {host}: Open vSwitch forwards no new connections, because flow-restore-wait is still set", host=host)
+            yield Finding(
+                "flow-restore-wait",
+                f"host {host}: Open vSwitch forwards no new connections, because flow-restore-wait is still set",
+                host=host,
+            )
         if not state["has_flows"]:
-            yield Finding("flows-missing", f"host {host}: the bridge {state['bridge']} does not have the flows of ovn-controller", host=host)
+            yield Finding(
+                "flows-missing", f"host {host}: the bridge {state['bridge']} does not have the flows of ovn-controller", host=host
+            )
 
 
 def conntrack(site: Site) -> Iterator[Finding]:
@@ -53,21 +59,41 @@ def conntrack(site: Site) -> Iterator[Finding]:
     for host, state in site.subsets("forwarding").items():
         if (table := state["conntrack"]) and table["count"] >= FULL_SHARE * table["limit"]:
             kind, limit = table["datapath"], max(2 * table["count"], MIN_CONNECTIONS)
-            command = f"sysctl net.netfilter.nf_conntrack_max={limit}" if kind == "system" else f"ovs-appctl dpctl/ct-set-maxconns {kind}@ovs-{kind} {limit}"
-            yield Finding("conntrack-full", f"host {host}: the connection tracking table is full, with {table['count']} of {table['limit']} entries",
-                          f"To raise the limit until the next restart, run '{command}' on {host}.", host=host)
+            command = (
+                f"sysctl net.netfilter.nf_conntrack_max={limit}"
+                if kind == "system"
+                else f"ovs-appctl dpctl/ct-set-maxconns {kind}@ovs-{kind} {limit}"
+            )
+            yield Finding(
+                "conntrack-full",
+                f"host {host}: the connection tracking table is full, with {table['count']} of {table['limit']} entries",
+                f"To raise the limit until the next restart, run '{command}' on {host}.",
+                host=host,
+            )
 
 
 def nics(site: Site) -> Iterator[Finding]:
     """Yield the NICs that are up in the database but not on their host. An instance may be stopped on purpose, and then has no carrier."""
-    down = {(site.system_ids[host], port): link for host, state in site.subsets("forwarding").items() for port, link in state["nics_down"].items()}
+    down = {
+        (site.system_ids[host], port): link
+        for host, state in site.subsets("forwarding").items()
+        for port, link in state["nics_down"].items()
+    }
     disabled = disabled_nics(site.info)
     for nic in site.info.get("nics", ()):
-        if nic["up"] and (link := down.get((nic["chassis"], nic["lsp"]))) and (nic["network"], nic["instance"], nic["name"]) not in disabled:
+        if (
+            nic["up"]
+            and (link := down.get((nic["chassis"], nic["lsp"])))
+            and (nic["network"], nic["instance"], nic["name"]) not in disabled
+        ):
             host = site.aliases[nic["chassis"]]
-            yield Finding("nic-down", f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: on {host}, {_describe(link)}",
-                          _remedy(link, host, "Start the instance, or set its interface up.") or reattach(nic),
-                          WARNING if link["state"] == "no carrier" else ERROR, related=(f"port {nic['lsp']}", nic["chassis"]))
+            yield Finding(
+                "nic-down",
+                f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: on {host}, {_describe(link)}",
+                _remedy(link, host, "Start the instance, or set its interface up.") or reattach(nic),
+                WARNING if link["state"] == "no carrier" else ERROR,
+                related=(f"port {nic['lsp']}", nic["chassis"]),
+            )
 
 
 def uplinks(site: Site) -> Iterator[Finding]:
@@ -81,12 +107,18 @@ def uplinks(site: Site) -> Iterator[Finding]:
                 yield Finding("uplink-down", f"{subject} does not work: {outage[0]}", outage[1], host=host)
                 continue
             for each in uplink.get("firewalls", ()):
-                yield Finding("uplink-firewall", f"{subject}: {each['problem']}", each["remedy"], ERROR if each["certain"] else WARNING, host)
+                yield Finding(
+                    "uplink-firewall", f"{subject}: {each['problem']}", each["remedy"], ERROR if each["certain"] else WARNING, host
+                )
             mtu = required[site.system_ids[host]][name]["mtu"]
             if all(0 < (link["mtu"] or 0) < mtu for link in uplink["interfaces"]):
                 link = uplink["interfaces"][0]
-                yield Finding("uplink-mtu", f"{subject} drops large packets: {link['name']} has the MTU {link['mtu']}, but a network has {mtu}",
-                              f"Run 'ip link set {quote(link['name'])} mtu {max(mtu, ETHERNET_MTU)}' on {host}, or lower bridge_mtu of the network.", host=host)
+                yield Finding(
+                    "uplink-mtu",
+                    f"{subject} drops large packets: {link['name']} has the MTU {link['mtu']}, but a network has {mtu}",
+                    f"Run 'ip link set {quote(link['name'])} mtu {max(mtu, ETHERNET_MTU)}' on {host}, or lower bridge_mtu of the network.",
+                    host=host,
+                )
             if uplink["gateway_answers"] is not None:
                 answers.setdefault(name, {})[host] = uplink["gateway_answers"]
     for name, by_host in answers.items():
@@ -101,7 +133,11 @@ def demotions(site: Site) -> Iterator[Finding]:
             if gateway.get("demoted"):
                 networks.setdefault(gateway["name"], []).append(network["name"])
     for chassis, names in networks.items():
-        yield Finding("gateway-demoted", f"gateway {chassis} is demoted for {first_few(names)}, because its uplink lost its carrier", related=(chassis,))
+        yield Finding(
+            "gateway-demoted",
+            f"gateway {chassis} is demoted for {first_few(names)}, because its uplink lost its carrier",
+            related=(chassis,),
+        )
 
 
 def _outage(uplink: Result | None, host: str) -> tuple[str, str] | None:
@@ -124,7 +160,11 @@ def _silent_router(uplink: str, answers: dict[str, bool]) -> Iterator[Finding]:
     """A router may ignore ARP probes, so silence is an error only if another host gets an answer. The router probe finds a dead router."""
     if answered := [host for host, answer in answers.items() if answer]:
         for host in sorted(answers.keys() - answered):
-            yield Finding("uplink-gateway", f"host {host}: the router of uplink {uplink} does not answer, although it answers {first_few(answered)}", host=host)
+            yield Finding(
+                "uplink-gateway",
+                f"host {host}: the router of uplink {uplink} does not answer, although it answers {first_few(answered)}",
+                host=host,
+            )
 
 
 def _describe(link: Result) -> str:

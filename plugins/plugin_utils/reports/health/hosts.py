@@ -16,11 +16,18 @@ from .site import Result, Site, not_evaluated, reason
 
 # The main check that depends on each subset of the health_info module, and what the subset describes.
 SUBSETS = {
-    "northd": ("northd-down", "ovn-northd"), "controller": ("controller-down", "ovn-controller"), "vswitchd": ("vswitchd-down", "ovs-vswitchd"),
-    "disks": ("disk-low", "the disk space"), "backup": ("backup-age", "the backups"), "switch": ("tunnel-down", "the tunnels"),
-    "paths": ("tunnel-mtu", "the path MTU"), "ovsdb": ("ovsdb-down", "the Open vSwitch database"),
-    "forwarding": ("flows-missing", "the flows and interfaces"), "pings": ("ping-failed", "the instances with pings"),
-    "routers": ("router-path", "the paths through its routers"), "services": ("dhcp-failed", "DHCP and DNS"),
+    "northd": ("northd-down", "ovn-northd"),
+    "controller": ("controller-down", "ovn-controller"),
+    "vswitchd": ("vswitchd-down", "ovs-vswitchd"),
+    "disks": ("disk-low", "the disk space"),
+    "backup": ("backup-age", "the backups"),
+    "switch": ("tunnel-down", "the tunnels"),
+    "paths": ("tunnel-mtu", "the path MTU"),
+    "ovsdb": ("ovsdb-down", "the Open vSwitch database"),
+    "forwarding": ("flows-missing", "the flows and interfaces"),
+    "pings": ("ping-failed", "the instances with pings"),
+    "routers": ("router-path", "the paths through its routers"),
+    "services": ("dhcp-failed", "DHCP and DNS"),
 }
 # Disk space is low if it is below both limits.
 LOW_SHARE, LOW_BYTES = 0.1, 2 << 30
@@ -43,12 +50,17 @@ def certificates(site: Site) -> Iterator[Finding]:
     """Yield the certificates and CAs that are missing, have expired or expire soon. A running daemon hides a missing file."""
     for host, switch in site.subsets("switch").items():
         if switch["tls"] and switch["missing_files"] and "controller" in site.health[host]:
-            yield Finding("certificate-missing", f"host {host}: ovn-controller is configured with {switch['missing_files'][0]}, which is missing", host=host)
+            yield Finding(
+                "certificate-missing",
+                f"host {host}: ovn-controller is configured with {switch['missing_files'][0]}, which is missing",
+                host=host,
+            )
     for host, result in site.results("certificates").items():
         if "findings" not in result:
             yield not_evaluated("certificate-expiring", "the certificates", reason(result), host)
         elif site.observed[host].get("members", {}).get("configuration", {}).get("transport") == TLS and not any(
-                (each["kind"], each["name"]) == ("certificate", "central") for each in result["ends"]):
+            (each["kind"], each["name"]) == ("certificate", "central") for each in result["ends"]
+        ):
             yield Finding("certificate-missing", f"host {host}: the databases use TLS, but the central certificate is missing", host=host)
         for each in result.get("ends", ()):
             kind, remedy = ("certificate", "") if each["kind"] == "certificate" else ("CA certificate", ROTATE)
@@ -56,7 +68,13 @@ def certificates(site: Site) -> Iterator[Finding]:
             if each["days"] < 0:
                 yield Finding("certificate-expired", f"{subject} expired on {each['date']}", remedy, host=host)
             elif each["days"] < pki.WARNING:
-                yield Finding("certificate-expiring", f"{subject} expires on {each['date']}", remedy, ERROR if each["days"] < pki.FINDING else WARNING, host)
+                yield Finding(
+                    "certificate-expiring",
+                    f"{subject} expires on {each['date']}",
+                    remedy,
+                    ERROR if each["days"] < pki.FINDING else WARNING,
+                    host,
+                )
 
 
 def is_low(disk: Result) -> bool:
@@ -69,8 +87,11 @@ def disks(site: Site) -> Iterator[Finding]:
     for host, file_systems in site.subsets("disks").items():
         for each in file_systems:
             if is_low(each):
-                yield Finding("disk-low", f"host {host}: the file system of {each['path']} has {each['free'] >> 20} of {each['size'] >> 20} MiB free",
-                              host=host)
+                yield Finding(
+                    "disk-low",
+                    f"host {host}: the file system of {each['path']} has {each['free'] >> 20} of {each['size'] >> 20} MiB free",
+                    host=host,
+                )
 
 
 def backups(site: Site, max_hours: float) -> Iterator[Finding]:
@@ -93,4 +114,6 @@ def features(site: Site) -> Iterator[Finding]:
         if "findings" not in result or result.get("failed"):
             yield not_evaluated(FEATURE, f"the {role} role", reason(result), host)
         for each in result.get("findings", ()):
-            yield Finding(each["id"], f"host {host}: {each['message']}", each["remedy"], each["severity"], host, tuple(each.get("related", ())))
+            yield Finding(
+                each["id"], f"host {host}: {each['message']}", each["remedy"], each["severity"], host, tuple(each.get("related", ()))
+            )

@@ -25,10 +25,18 @@ def settings(site: Site) -> Iterator[Finding]:
         if not (expected := site.observed[host].get("expected")):
             continue
         if not switch["remote"]:
-            yield Finding("chassis-unconfigured", f"host {host}: the Open vSwitch database has no OVN settings. It was lost or never configured", host=host)
+            yield Finding(
+                "chassis-unconfigured",
+                f"host {host}: the Open vSwitch database has no OVN settings. It was lost or never configured",
+                host=host,
+            )
             continue
         if switch["system_id"] != site.system_ids[host]:
-            yield Finding("chassis-identity", f"host {host} has the system ID {switch['system_id']}, but the inventory has {site.system_ids[host]}", host=host)
+            yield Finding(
+                "chassis-identity",
+                f"host {host} has the system ID {switch['system_id']}, but the inventory has {site.system_ids[host]}",
+                host=host,
+            )
         actual, wanted = _endpoints(switch["remote"]), _endpoints(expected["remote"])
         if wanted - actual:
             text = f"host {host} uses the southbound database {','.join(switch['remote'])}, but the inventory has {','.join(expected['remote'])}"
@@ -49,10 +57,15 @@ def duplicates(site: Site) -> Iterator[Finding]:
         contested = site.diagnostics.get("contested", {}).get(name, ())
         others = sorted({*contested, *registered.get(name, ())} - set(switch.get("addresses", ())))
         # A working ovn-controller corrects its record at once.
-        can_write = daemon.get("state") == "running" and not (daemon["disconnected"] or daemon["rejected"] or switch["match_northd_version"])
+        can_write = daemon.get("state") == "running" and not (
+            daemon["disconnected"] or daemon["rejected"] or switch["match_northd_version"]
+        )
         if contested or (others and can_write):
-            yield Finding("chassis-duplicate", f"host {host}: another host{f' at {first_few(others)}' if others else ''} also registers as chassis {name}",
-                          host=host)
+            yield Finding(
+                "chassis-duplicate",
+                f"host {host}: another host{f' at {first_few(others)}' if others else ''} also registers as chassis {name}",
+                host=host,
+            )
 
 
 def addresses(site: Site) -> Iterator[Finding]:
@@ -62,9 +75,16 @@ def addresses(site: Site) -> Iterator[Finding]:
         switch, expected = health.get("switch", {}), site.observed[host].get("expected", {}).get("addresses")
         has_outage = _failed_checks(site, host) & {"raft-member", "database-down"} or not site.is_readable
         if host in cut_off and expected and switch.get("addresses") and set(switch["addresses"]) != set(expected):
-            yield Finding("host-address", f"host {host} uses the tunnel address {first_few(switch['addresses'])}, but the inventory has {first_few(expected)}",
-                          f"Run {SITE}.", host=host)
-        elif missing := [*(switch.get("foreign_addresses", ()) if host in cut_off else ()), *(health.get("missing_addresses", ()) if has_outage else ())]:
+            yield Finding(
+                "host-address",
+                f"host {host} uses the tunnel address {first_few(switch['addresses'])}, but the inventory has {first_few(expected)}",
+                f"Run {SITE}.",
+                host=host,
+            )
+        elif missing := [
+            *(switch.get("foreign_addresses", ()) if host in cut_off else ()),
+            *(health.get("missing_addresses", ()) if has_outage else ()),
+        ]:
             yield Finding("host-address", f"host {host} does not have its address {missing[0]}", host=host)
 
 
@@ -78,11 +98,17 @@ def partitions(site: Site, found: Iterable[Finding]) -> Iterator[Finding]:
         if finding.id == "tunnel-down" and not finding.severity:
             host = finding.host
             peers = sorted(peer for pair in broken_tunnels(site) if host in pair for peer in pair - {host})
-            silent = [each for end in (host, *peers) for name, each in silent_peers(site, end).items() if host in (end, site.aliases.get(name))]
+            silent = [
+                each for end in (host, *peers) for name, each in silent_peers(site, end).items() if host in (end, site.aliases.get(name))
+            ]
             disconnected = any(_is_disconnected(site, end) for end in (host, *finding.related) if end in site.health)
             if silent and not any(each["answers_ping"] for each in silent) and disconnected:
-                yield Finding("host-network", f"host {host}: tunnels, pings and database connections fail between it and {first_few(peers)}",
-                              host=host, related=finding.related)
+                yield Finding(
+                    "host-network",
+                    f"host {host}: tunnels, pings and database connections fail between it and {first_few(peers)}",
+                    host=host,
+                    related=finding.related,
+                )
 
 
 def _is_disconnected(site: Site, host: str) -> bool:
@@ -97,19 +123,30 @@ def ports(site: Site) -> Iterator[Finding]:
         interfaces = [each for each in attached.get(host, {}).get(nic["lsp"], ()) if each["exists"]]
         if len(interfaces) > 1:
             stale = [each for each in interfaces if not each["managed"]]
-            yield Finding("port-duplicate", f"host {host}: the interfaces {first_few(each['name'] for each in interfaces)} all claim the port of {subject}",
-                          f"Run '{_deletion(stale)}' on {host}." if len(stale) == len(interfaces) - 1 else "", related=nic_locations(nic))
+            yield Finding(
+                "port-duplicate",
+                f"host {host}: the interfaces {first_few(each['name'] for each in interfaces)} all claim the port of {subject}",
+                f"Run '{_deletion(stale)}' on {host}." if len(stale) == len(interfaces) - 1 else "",
+                related=nic_locations(nic),
+            )
         if host and (home := nic.get("host")) in attached and home != host and "migration" not in nic:
-            yield Finding("port-binding", f"{subject} is bound to {host}, but the inventory has it on {home}",
-                          severity=ERROR if nic["lsp"] in attached[home] else WARNING, related=(*nic_locations(nic), home))
+            yield Finding(
+                "port-binding",
+                f"{subject} is bound to {host}, but the inventory has it on {home}",
+                severity=ERROR if nic["lsp"] in attached[home] else WARNING,
+                related=(*nic_locations(nic), home),
+            )
         if "hosts" in nic:
             yield from _host_list(site, nic, host, attached)
     known = {*site.diagnostics.get("ports", ()), *(nic["lsp"] for nic in site.info.get("nics", ()))}
     for host, by_port in attached.items() if site.diagnostics else ():
         for port in sorted(by_port.keys() - known):
             if names := [each["name"] for each in by_port[port] if each["managed"]]:
-                yield Finding("nic-orphaned", f"host {host}: the interface {first_few(names)} belongs to the logical port {port}, which does not exist",
-                              host=host)
+                yield Finding(
+                    "nic-orphaned",
+                    f"host {host}: the interface {first_few(names)} belongs to the logical port {port}, which does not exist",
+                    host=host,
+                )
 
 
 def _host_list(site: Site, nic: Result, bound: str | None, attached: dict[str, Result]) -> Iterator[Finding]:
@@ -118,11 +155,19 @@ def _host_list(site: Site, nic: Result, bound: str | None, attached: dict[str, R
         return
     subject = f"NIC {nic['instance']} {nic['name']}"
     if bound not in nic["hosts"]:
-        yield Finding("port-binding", f"{subject} is bound to {bound}, but the inventory has it on {' or '.join(nic['hosts'])}",
-                      severity=WARNING, related=nic_locations(dict(nic)))
+        yield Finding(
+            "port-binding",
+            f"{subject} is bound to {bound}, but the inventory has it on {' or '.join(nic['hosts'])}",
+            severity=WARNING,
+            related=nic_locations(dict(nic)),
+        )
     requested = nic.get("requested_chassis", [nic["chassis"]])
-    if missing := [host for host in nic["hosts"] if host in attached and (nic["lsp"] not in attached[host] or site.system_ids[host] not in requested)]:
-        yield Finding("migration-unprepared", f"{subject} would not be connected on {first_few(missing)}, although its instance may run there")
+    if missing := [
+        host for host in nic["hosts"] if host in attached and (nic["lsp"] not in attached[host] or site.system_ids[host] not in requested)
+    ]:
+        yield Finding(
+            "migration-unprepared", f"{subject} would not be connected on {first_few(missing)}, although its instance may run there"
+        )
 
 
 def _deletion(interfaces: Iterable[Result]) -> str:

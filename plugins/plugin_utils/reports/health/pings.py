@@ -48,7 +48,9 @@ def failures(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
         related = tuple(name for nic in ends for name in nic_locations(nic))
         if len(ends) == 1 and not ping["error"]:
             network = site.networks[ends[0]["network"]]
-            egress = egress_location(network["active_chassis"], uplinks.get(network["name"], ""), "IPv6" if ":" in ping["address"] else "IPv4")
+            egress = egress_location(
+                network["active_chassis"], uplinks.get(network["name"], ""), "IPv6" if ":" in ping["address"] else "IPv4"
+            )
             related = (*network_locations(network), egress, *related)
         hosts_work = len(_chassis(ping)) == 1 or _chassis(ping) <= connected
         if rule := ping.get("rule"):
@@ -57,8 +59,13 @@ def failures(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
         elif why:
             yield Finding("ping-failed", message, "" if ping["error"] else _trace_remedy(ping), related=related)
         elif len(ends) == 2 and all((nic["lsp"], ":" in ping["address"]) in working for nic in ends) and hosts_work:
-            yield Finding("ping-failed", f"{message}, although other pings of both instances work",
-                          f"If {ping['to']} ignores pings, add it to ovn_status_skip.", WARNING, related=related)
+            yield Finding(
+                "ping-failed",
+                f"{message}, although other pings of both instances work",
+                f"If {ping['to']} ignores pings, add it to ovn_status_skip.",
+                WARNING,
+                related=related,
+            )
         else:
             yield Finding("ping-failed", message, f"The cause is unknown. {_trace_remedy(ping)}", related=related)
 
@@ -66,8 +73,11 @@ def failures(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
 def size_losses(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
     for ping in (each for each in pings if each.get("large_lost")):
         gateways = network_locations(site.networks[ping["nics"][0]["network"]]) if len(ping["nics"]) == 1 else ()
-        yield Finding("packet-size", f"{ping['to']} ({ping['address']}) answers small pings from {ping['from']}, but none of {ping['size']} bytes",
-                      related=(size_location(ping["address"]), *gateways, *(name for nic in ping["nics"] for name in nic_locations(nic))))
+        yield Finding(
+            "packet-size",
+            f"{ping['to']} ({ping['address']}) answers small pings from {ping['from']}, but none of {ping['size']} bytes",
+            related=(size_location(ping["address"]), *gateways, *(name for nic in ping["nics"] for name in nic_locations(nic))),
+        )
 
 
 def size_location(target: str) -> str:
@@ -85,7 +95,9 @@ def _chassis(ping: Result) -> set[str]:
 
 def _trace_remedy(ping: Result) -> str:
     target = ping["to" if len(ping["nics"]) == 2 else "address"]
-    return f"To see the path, run the overlay.ovn.explain playbook with -e {quote('ovn_from=' + ping['from'])} -e {quote('ovn_to=' + target)}."
+    return (
+        f"To see the path, run the overlay.ovn.explain playbook with -e {quote('ovn_from=' + ping['from'])} -e {quote('ovn_to=' + target)}."
+    )
 
 
 def _isolated_hosts(site: Site, lost: Sequence[Result], connected: set[str]) -> Iterator[Finding]:
@@ -94,4 +106,6 @@ def _isolated_hosts(site: Site, lost: Sequence[Result], connected: set[str]) -> 
     for chassis, host in site.in_service.items():
         instances = sorted({nic["instance"] for nic in nics if nic["chassis"] == chassis})
         if len(instances) > 1 and chassis not in connected and connected:
-            yield Finding("host-traffic", f"host {host}: pings of its instances {first_few(instances)} fail, unlike those of other hosts", host=host)
+            yield Finding(
+                "host-traffic", f"host {host}: pings of its instances {first_few(instances)} fail, unlike those of other hosts", host=host
+            )

@@ -20,10 +20,30 @@ from .services import Services
 from .site import Site
 
 EVALUATORS = (
-    control_plane.quorum, control_plane.databases, control_plane.daemons, control_plane.progress, control_plane.versions,
-    data_plane.tunnels, data_plane.tunnel_mtu, data_plane.address_ranges, data_plane.reachability,
-    forwarding.flows, forwarding.nics, forwarding.uplinks, forwarding.demotions, hosts.access, hosts.certificates, hosts.disks, hosts.features,
-    forwarding.conntrack, identity.settings, identity.duplicates, identity.addresses, identity.ports, rules.unmanaged, capacity.uplinks,
+    control_plane.quorum,
+    control_plane.databases,
+    control_plane.daemons,
+    control_plane.progress,
+    control_plane.versions,
+    data_plane.tunnels,
+    data_plane.tunnel_mtu,
+    data_plane.address_ranges,
+    data_plane.reachability,
+    forwarding.flows,
+    forwarding.nics,
+    forwarding.uplinks,
+    forwarding.demotions,
+    hosts.access,
+    hosts.certificates,
+    hosts.disks,
+    hosts.features,
+    forwarding.conntrack,
+    identity.settings,
+    identity.duplicates,
+    identity.addresses,
+    identity.ports,
+    rules.unmanaged,
+    capacity.uplinks,
 )
 SEVERITIES = (ERROR, UNKNOWN, WARNING)
 RETRY = "Fix the cause and run the overlay.ovn.status playbook again."
@@ -35,19 +55,36 @@ def build_report(site: Site, ignore: Collection[str] = (), backup_max_age: float
     info = {**site.info, "checked_vips": site.diagnostics.get("checked_vips", ())}
     tables = status(info, site.system_ids.values(), sent) if site.is_readable else {"lines": [], "findings": []}
     found = [*tables["findings"], *(each for evaluate in EVALUATORS for each in evaluate(site)), *hosts.backups(site, backup_max_age)]
-    found += [*identity.partitions(site, found), *routers.findings(), *services.findings(), *pings.failures(site, sent), *pings.size_losses(site, sent)]
+    found += [
+        *identity.partitions(site, found),
+        *routers.findings(),
+        *services.findings(),
+        *pings.failures(site, sent),
+        *pings.size_losses(site, sent),
+    ]
     ordered = sorted(dict.fromkeys(map(_completed, found)), key=_position)
     findings, ignored = [each for each in ordered if each.id not in ignore], [each for each in ordered if each.id in ignore]
     not_checked, roots = [*_not_checked(site), *routers.not_checked(), *services.not_checked()], root_causes(findings, site)
     return {
-        "lines": [*tables["lines"], *routers.lines(), *services.lines(), *_backup_lines(site), *_feature_lines(site), *_section("Not checked", not_checked),
-                  *_section("Ignored", [f"{each.id}: {each.message}" for each in ignored])],
+        "lines": [
+            *tables["lines"],
+            *routers.lines(),
+            *services.lines(),
+            *_backup_lines(site),
+            *_feature_lines(site),
+            *_section("Not checked", not_checked),
+            *_section("Ignored", [f"{each.id}: {each.message}" for each in ignored]),
+        ],
         "faults": [f"{each.message} {each.remedy}" for each in findings if each.severity != WARNING],
         "problems": list(_problems(findings, roots)),
-        "health": {"status": findings[0].severity if findings else "ok",
-                   "findings": [_exported(each, findings[root]) for each, root in zip(findings, roots)],
-                   "ignored": [_exported(each, each) for each in ignored], "not_checked": not_checked, "tunnel_sample": site.tunnel_sample,
-                   **{key: site.info.get(key) for key in ("allocations", "address_ranges")}},
+        "health": {
+            "status": findings[0].severity if findings else "ok",
+            "findings": [_exported(each, findings[root]) for each, root in zip(findings, roots)],
+            "ignored": [_exported(each, each) for each in ignored],
+            "not_checked": not_checked,
+            "tunnel_sample": site.tunnel_sample,
+            **{key: site.info.get(key) for key in ("allocations", "address_ranges")},
+        },
     }
 
 
@@ -71,8 +108,11 @@ def _problems(findings: list[Finding], roots: list[int]) -> Iterator[str]:
 def _completed(finding: Finding) -> Finding:
     """Return the finding with the defaults of its check."""
     check = CHECKS.get(finding.id, CHECKS[FEATURE])
-    return finding._replace(message=f"{finding.message.rstrip('.')}.", severity=finding.severity or check.severity,
-                            remedy=(finding.remedy or (RETRY if finding.severity == UNKNOWN else check.remedy)).replace("{host}", finding.host))
+    return finding._replace(
+        message=f"{finding.message.rstrip('.')}.",
+        severity=finding.severity or check.severity,
+        remedy=(finding.remedy or (RETRY if finding.severity == UNKNOWN else check.remedy)).replace("{host}", finding.host),
+    )
 
 
 def _position(finding: Finding) -> tuple[int, int, bool]:
@@ -89,18 +129,25 @@ def _not_checked(site: Site) -> Iterator[str]:
     expected = {**dict.fromkeys(site.in_service.values(), "controller"), **dict.fromkeys(site.central, "northd")}
     omissions = {
         "daemons, tunnels and disks of {}: not inspected": [host for host in expected if host not in inspected],
-        "daemons of {}: ovn_manage_services is false": [host for host, daemon in expected.items() if host in inspected and daemon not in inspected[host]],
+        "daemons of {}: ovn_manage_services is false": [
+            host for host, daemon in expected.items() if host in inspected and daemon not in inspected[host]
+        ],
         "flows, interfaces and tunnels without BFD of {}: ovn_ovs_connection has no local socket": [
-            host for host, subsets in inspected.items() if "switch" in subsets and "forwarding" not in subsets],
+            host for host, subsets in inspected.items() if "switch" in subsets and "forwarding" not in subsets
+        ],
         "chassis daemons and tunnels of {}: evacuated": [host for host, name in site.system_ids.items() if name not in site.in_service],
         "certificates of {}: not issued by this collection": [
-            host for host, switch in site.subsets("switch").items() if switch["tls"] and not certificates.get(host, {}).get("ends")],
+            host for host, switch in site.subsets("switch").items() if switch["tls"] and not certificates.get(host, {}).get("ends")
+        ],
     }
     yield from (text.format(first_few(sorted(names))) for text, names in omissions.items() if names)
 
 
 def _backup_lines(site: Site) -> list[str]:
-    return _section("Newest backups", [f"{host}: {each['name']}, {each['age'] / 3600:.1f} hours old" for host, each in site.subsets("backup").items() if each])
+    return _section(
+        "Newest backups",
+        [f"{host}: {each['name']}, {each['age'] / 3600:.1f} hours old" for host, each in site.subsets("backup").items() if each],
+    )
 
 
 def _feature_lines(site: Site) -> Iterator[str]:

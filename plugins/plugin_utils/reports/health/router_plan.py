@@ -18,7 +18,9 @@ from .forwarding import outbound_size
 from .site import Result, Site
 
 
-def plan_probes(site: Site, skip: Collection[str] = (), outside: Sequence[str] = (), answering: Collection[str] = ()) -> Iterator[dict[str, Any]]:
+def plan_probes(
+    site: Site, skip: Collection[str] = (), outside: Sequence[str] = (), answering: Collection[str] = ()
+) -> Iterator[dict[str, Any]]:
     """Yield each address family of each network with an uplink. It has a `host` and a `path`, or the reason why it is `omitted`.
 
     `outside` has the addresses that instances should reach, and `answering` the uplinks whose gateway must answer.
@@ -31,8 +33,17 @@ def plan_probes(site: Site, skip: Collection[str] = (), outside: Sequence[str] =
         options = site.stored["networks"].get(name, {})
         for version in (4, 6):
             if (uplink := site.uplink_of(name)) and network[f"ipv{version}_address"]:
-                probe: Result = {"omitted": "turned off"} if name in skip else _probe(
-                    site, _family(network, version), _family(options, version), _family(uplink, version), addresses.get((name, version), []))
+                probe: Result = (
+                    {"omitted": "turned off"}
+                    if name in skip
+                    else _probe(
+                        site,
+                        _family(network, version),
+                        _family(options, version),
+                        _family(uplink, version),
+                        addresses.get((name, version), []),
+                    )
+                )
                 if probe.get("expects_reply") and uplink.get("managed") and uplink.get(f"ipv{version}_routing") is not False:
                     probe["path"]["beyond"] = _beyond(_family(uplink, version), ip_addresses(outside, version))
                 yield {"network": name, "family": f"IPv{version}", "must_answer": uplink["name"] in answering, **probe}
@@ -84,12 +95,25 @@ def _probe(site: Site, network: Result, options: Result, uplink: Result, used: S
     uses_routes = not options.get("nat") or options.get("nat_address")
     is_known_upstream = options.get("nat") or uplink.get("ovn_ingress_mode") == "routed"
     return {
-        "host": site.in_service[network["active_chassis"]], "nat": bool(options.get("nat")), "static_mac": uplink.get("gateway_hwaddr"),
+        "host": site.in_service[network["active_chassis"]],
+        "nat": bool(options.get("nat")),
+        "static_mac": uplink.get("gateway_hwaddr"),
         "host_nat": bool(uplink.get("nat")),
         "expects_reply": bool(unused and is_known_upstream and not (uses_routes and uplink.get("routes_anycast"))),
-        "path": asdict(RouterPath(uplink["name"], str(ip_interface(gateway).ip), network["uplink_address"], network["hwaddr"].lower(),
-                                  unused, tcp_source, bool(options.get("l3only")), *keys))
-        | {"size": outbound_size(network["mtu"], uplink)} | _neighbor_requests(site, network, uplink, gateway),
+        "path": asdict(
+            RouterPath(
+                uplink["name"],
+                str(ip_interface(gateway).ip),
+                network["uplink_address"],
+                network["hwaddr"].lower(),
+                unused,
+                tcp_source,
+                bool(options.get("l3only")),
+                *keys,
+            )
+        )
+        | {"size": outbound_size(network["mtu"], uplink)}
+        | _neighbor_requests(site, network, uplink, gateway),
     }
 
 

@@ -37,7 +37,13 @@ PROGRESS = {
 # The texts for Stage.SENT if the host could observe its interfaces.
 EGRESS = {True: "the packet reached the uplink, but no reply came back", False: "the packet left OVN, but not the host", None: ""}
 # The kind of rule, other than a policy, that can stop a packet after each stage. Such ACLs are those of the external switch.
-OBSTACLES = {Stage.ENTERED: "static_routes", Stage.DIVERTED: "static_routes", Stage.TRANSLATED: "static_routes", Stage.ALLOWED: "acls", Stage.RETURNED: "acls"}
+OBSTACLES = {
+    Stage.ENTERED: "static_routes",
+    Stage.DIVERTED: "static_routes",
+    Stage.TRANSLATED: "static_routes",
+    Stage.ALLOWED: "acls",
+    Stage.RETURNED: "acls",
+}
 
 
 class Verdict(NamedTuple):
@@ -55,14 +61,28 @@ class Routers:
 
     def __init__(self, site: Site) -> None:
         self._site = site
-        self._probes = [{**probe, **probe["path"], **result, "stage": Stage[result["stage"]]} for host, results in site.subsets("routers").items()
-                        for probe, result in zip((each for each in site.probes if each.get("host") == host), results)]
+        self._probes = [
+            {**probe, **probe["path"], **result, "stage": Stage[result["stage"]]}
+            for host, results in site.subsets("routers").items()
+            for probe, result in zip((each for each in site.probes if each.get("host") == host), results)
+        ]
         self._answering = {(each["uplink"], each["gateway"]) for each in self._probes if each["stage"] > Stage.SENT}
         self._broken_tunnels = broken_tunnels(site)
         self._verdicts = [(each, self._verdict(each)) for each in sorted(self._probes, key=_label)]
-        onward = [{**each, "policy": None, "left": None, "size_passes": None, "duplicates": {}, **each["onward"], "stage": Stage[each["onward"]["stage"]],
-                   "is_onward": True}
-                  for each, verdict in self._verdicts if "onward" in each and each["stage"] >= Stage.SENT and verdict.check in ("", UNCONFIRMED)]
+        onward = [
+            {
+                **each,
+                "policy": None,
+                "left": None,
+                "size_passes": None,
+                "duplicates": {},
+                **each["onward"],
+                "stage": Stage[each["onward"]["stage"]],
+                "is_onward": True,
+            }
+            for each, verdict in self._verdicts
+            if "onward" in each and each["stage"] >= Stage.SENT and verdict.check in ("", UNCONFIRMED)
+        ]
         self._verdicts += [(each, self._verdict(each)) for each in onward]
 
     def lines(self) -> list[str]:
@@ -78,7 +98,9 @@ class Routers:
             yield f"path to the uplink's gateway of {first_few(label for label, text in reasons.items() if text == reason)}: {reason}"
         if labels := [_label(each) for each in self._probes if each.get("beyond") == "" and "onward" not in each]:
             yield f"path through the host of {first_few(labels)}: its default gateway is missing or link-local. Name a target in ovn_status_outside"
-        if hosts := sorted({each["host"] for each in self._probes if each["stage"] and len(each.get("duplicates", ())) < len(each.get("answers", ())) - 1}):
+        if hosts := sorted(
+            {each["host"] for each in self._probes if each["stage"] and len(each.get("duplicates", ())) < len(each.get("answers", ())) - 1}
+        ):
             yield f"duplicates of some listen addresses on {first_few(hosts)}: each run tests a random sample of {MAX_SEARCHES} per gateway"
 
     def findings(self) -> Iterator[Finding]:
@@ -94,18 +116,28 @@ class Routers:
             blockers = [rule for each in probes if (rule := self._policy(each))]
             yield from (rules.blocking(self._site, rule) for rule in blockers)
             target = probes[0]["gateway"] if "is_onward" in probes[0] else "the uplink's gateway"
-            egress = [egress_location(self._site.system_ids[host], each["uplink"], each["family"]) for each in probes if "is_onward" in each]
-            yield Finding(verdict.check, f"host {host}: path from {first_few(map(_label, probes))} to {target}: {text}",
-                          verdict.remedy.replace("{bindings}", " ".join(map(self._binding, probes))), host=host,
-                          related=(*map(rules.location, blockers), *verdict.related, *egress))
+            egress = [
+                egress_location(self._site.system_ids[host], each["uplink"], each["family"]) for each in probes if "is_onward" in each
+            ]
+            yield Finding(
+                verdict.check,
+                f"host {host}: path from {first_few(map(_label, probes))} to {target}: {text}",
+                verdict.remedy.replace("{bindings}", " ".join(map(self._binding, probes))),
+                host=host,
+                related=(*map(rules.location, blockers), *verdict.related, *egress),
+            )
 
     def _duplicates(self) -> Iterator[Finding]:
         for each in self._probes:
             for address, macs in sorted(each.get("duplicates", {}).items()):
                 if macs:
-                    yield Finding("address-conflict", f"the device {first_few(macs)} on uplink {each['uplink']} also has the listen address {address} "
-                                                      f"of network {each['network']}, and can take its connections",
-                                  "Remove the address from that device, or choose another listen address.", related=(f"address {address}",))
+                    yield Finding(
+                        "address-conflict",
+                        f"the device {first_few(macs)} on uplink {each['uplink']} also has the listen address {address} "
+                        f"of network {each['network']}, and can take its connections",
+                        "Remove the address from that device, or choose another listen address.",
+                        related=(f"address {address}",),
+                    )
 
     def _size_losses(self) -> Iterator[Finding]:
         groups: dict[tuple[str, str, int], list[str]] = {}
@@ -113,8 +145,11 @@ class Routers:
             if each.get("size_passes") is False:
                 groups.setdefault((each["host"], each["gateway"], each["size"]), []).append(each["network"])
         for (host, target, size), networks in groups.items():
-            yield Finding("packet-size", f"{target} answers small pings from the router of {first_few(networks)} on {host}, but none of {size} bytes",
-                          related=(size_location(target), host))
+            yield Finding(
+                "packet-size",
+                f"{target} answers small pings from the router of {first_few(networks)} on {host}, but none of {size} bytes",
+                related=(size_location(target), host),
+            )
 
     def _unanswered(self) -> Iterator[Finding]:
         groups: dict[tuple[str, str], list[str]] = {}
@@ -123,16 +158,25 @@ class Routers:
             for address in each.get("unanswered", ()) if verdict.check or each["stage"] != Stage.RETURNED else ():
                 groups.setdefault((each["host"], each["uplink"]), []).append(f"{address} ({each['network']})")
         for (host, uplink), addresses in groups.items():
-            yield Finding("router-address", f"host {host}: {len(addresses)} address(es) on uplink {uplink} do not answer ARP or NDP: {first_few(addresses)}",
-                          host=host)
+            yield Finding(
+                "router-address",
+                f"host {host}: {len(addresses)} address(es) on uplink {uplink} do not answer ARP or NDP: {first_few(addresses)}",
+                host=host,
+            )
 
     def _verdict(self, probe: Result) -> Verdict:
         if probe["stage"] == Stage.ANSWERED:
             return Verdict()
         if probe["stage"] == Stage.NOT_SENT:
-            return Verdict(UNCONFIRMED, remedy="Test the connection from an instance. To turn this check off, set ovn_status_probe_routers to false.")
+            return Verdict(
+                UNCONFIRMED, remedy="Test the connection from an instance. To turn this check off, set ovn_status_probe_routers to false."
+            )
         if rule := self._policy(probe):
-            return Verdict(detail=f"The declared {rules.describe(rule)} applies") if rule["declared"] else Verdict(DEAD, f"See {rules.describe(rule)}")
+            return (
+                Verdict(detail=f"The declared {rules.describe(rule)} applies")
+                if rule["declared"]
+                else Verdict(DEAD, f"See {rules.describe(rule)}")
+            )
         if probe["nat"] and probe.get("sent_from") in (probe["ping_source"], probe["tcp_source"]):
             return Verdict(DEAD, "The router did not translate its source address")
         if "is_onward" in probe and probe["stage"] == Stage.DIVERTED:
@@ -144,7 +188,9 @@ class Routers:
         if probe["stage"] == Stage.SENT:
             return self._silence(probe)
         if rule := min(self._suspects(probe), key=lambda each: each["declared"], default=None):
-            return Verdict("" if rule["declared"] else DEAD, f"The {'declared' if rule['declared'] else 'unmanaged'} {rules.describe(rule)} may apply")
+            return Verdict(
+                "" if rule["declared"] else DEAD, f"The {'declared' if rule['declared'] else 'unmanaged'} {rules.describe(rule)} may apply"
+            )
         return self._released_gateway(probe) or Verdict(DEAD)
 
     def _released_gateway(self, probe: Result) -> Verdict | None:
@@ -152,21 +198,33 @@ class Routers:
         members = (self._site.in_service.get(each["name"]) for each in self._site.networks[probe["network"]]["chassis"])
         others = tuple(sorted(host for host in members if host and host != probe["host"]))
         if probe["stage"] == Stage.ALLOWED and others and all(frozenset((probe["host"], host)) in self._broken_tunnels for host in others):
-            return Verdict("gateway-missing", "The tunnels to all other gateways are down, so this host has probably stopped acting as the gateway",
-                           related=others)
+            return Verdict(
+                "gateway-missing",
+                "The tunnels to all other gateways are down, so this host has probably stopped acting as the gateway",
+                related=others,
+            )
         return None
 
     def _neighbor_problem(self, probe: Result) -> Verdict | None:
         gateway, macs, used = probe["gateway"], probe.get("gateway_macs"), probe.get("sent_to")
         if probe.get("conflicts"):
-            return Verdict("address-conflict", f"The device {first_few(probe['conflicts'])} also has the router's address {probe['address']}")
+            return Verdict(
+                "address-conflict", f"The device {first_few(probe['conflicts'])} also has the router's address {probe['address']}"
+            )
         if macs and used and used not in macs and (probe["static_mac"] or self._binding(probe)):
-            return Verdict("gateway-mac", f"The router sends to {used}, but {gateway} has the MAC address {first_few(macs)}",
-                           f"Correct {probe['family'].lower()}_gateway_hwaddr of the uplink and run {SITE}." if probe["static_mac"] else
-                           f"Run 'ovn-sbctl --no-leader-only --if-exists destroy MAC_Binding {{bindings}}' on {self._site.database_host}.")
+            return Verdict(
+                "gateway-mac",
+                f"The router sends to {used}, but {gateway} has the MAC address {first_few(macs)}",
+                f"Correct {probe['family'].lower()}_gateway_hwaddr of the uplink and run {SITE}."
+                if probe["static_mac"]
+                else f"Run 'ovn-sbctl --no-leader-only --if-exists destroy MAC_Binding {{bindings}}' on {self._site.database_host}.",
+            )
         if macs == [] and not probe["static_mac"]:
-            return Verdict(DEAD, f"{gateway} does not answer {'NDP' if ':' in gateway else 'ARP'} either",
-                           f"Check the upstream router, its connection to {{host}}, and the gateway address of uplink {probe['uplink']}.")
+            return Verdict(
+                DEAD,
+                f"{gateway} does not answer {'NDP' if ':' in gateway else 'ARP'} either",
+                f"Check the upstream router, its connection to {{host}}, and the gateway address of uplink {probe['uplink']}.",
+            )
         return None
 
     def _silence(self, probe: Result) -> Verdict:
@@ -174,18 +232,29 @@ class Routers:
         if not probe["expects_reply"]:
             return Verdict(detail="The gateway may have no route to the test address")
         skip = "add the network to ovn_status_skip."
-        if "is_onward" in probe and probe["host_nat"] and probe.get("left") and probe["left_from"] == probe["address"] and not probe["to_host"]:
+        if (
+            "is_onward" in probe
+            and probe["host_nat"]
+            and probe.get("left")
+            and probe["left_from"] == probe["address"]
+            and not probe["to_host"]
+        ):
             return Verdict(DEAD, "The host did not translate its source address", f"Run {SITE}, and check the other NAT rules on {{host}}.")
         if probe["must_answer"] and ("is_onward" in probe or "onward" not in probe):
-            return Verdict(DEAD, "The uplink is in ovn_status_gateway_answers", f"Check {probe['gateway']} and the network between it and {{host}}.")
+            return Verdict(
+                DEAD, "The uplink is in ovn_status_gateway_answers", f"Check {probe['gateway']} and the network between it and {{host}}."
+            )
         if "is_onward" in probe:
             return Verdict(detail=f"{probe['gateway']} may ignore pings")
         if probe.get("onward", {}).get("stage") == Stage.ANSWERED.name:
             return Verdict(detail="The host ignores pings, but forwards them")
         if (probe["uplink"], probe["gateway"]) not in self._answering:
-            return Verdict(UNCONFIRMED, "The gateway may ignore pings",
-                           "If it normally answers, this is an outage: add the uplink to ovn_status_gateway_answers to make it an error. "
-                           f"Otherwise, allow pings to the gateway, or add {UNCONFIRMED} to ovn_status_ignore.")
+            return Verdict(
+                UNCONFIRMED,
+                "The gateway may ignore pings",
+                "If it normally answers, this is an outage: add the uplink to ovn_status_gateway_answers to make it an error. "
+                f"Otherwise, allow pings to the gateway, or add {UNCONFIRMED} to ovn_status_ignore.",
+            )
         cause = "The cause is unknown." if probe["nat"] else "The network has no NAT, so the gateway needs a route to its subnet."
         return Verdict(DEAD, "The gateway answers other networks", f"{cause} If the gateway ignores this network on purpose, {skip}")
 
@@ -197,14 +266,21 @@ class Routers:
     def _suspects(self, probe: Result) -> Iterator[Result]:
         for rule in rules.of_network(self._site, probe["network"]):
             row = rule["columns"]
-            filters = rule["parent"] in (self._names(probe).external_switch, shared_switch_name(probe["uplink"])) and row.get("action") in ("drop", "reject")
+            filters = rule["parent"] in (self._names(probe).external_switch, shared_switch_name(probe["uplink"])) and row.get("action") in (
+                "drop",
+                "reject",
+            )
             routes = any(_covers(row.get("ip_prefix", ""), probe[end]) for end in ("gateway", "tcp_source"))
             if rule["column"] == OBSTACLES.get(probe["stage"]) and (filters or routes):
                 yield rule
 
     def _binding(self, probe: Result) -> str:
         """Return the UUID of the MAC binding that a packet used, or an empty string."""
-        return str(self._site.diagnostics["mac_bindings"].get(f"{self._names(probe).external_router_port} {probe['gateway']} {probe.get('sent_to')}", ""))
+        return str(
+            self._site.diagnostics["mac_bindings"].get(
+                f"{self._names(probe).external_router_port} {probe['gateway']} {probe.get('sent_to')}", ""
+            )
+        )
 
     def _names(self, probe: Result) -> Names:
         return Names(self._site.networks[probe["network"]]["base_name"])
@@ -213,7 +289,11 @@ class Routers:
 def _lost_in_host(probe: Result) -> Verdict:
     """Evaluate a packet that did not leave the host. A firewall can protect the LAN's router on purpose, and still pass other traffic."""
     if not probe["interface"]:
-        return Verdict(DEAD, "No interface transmitted it", "Check the flows (ovs-ofctl dump-flows) and the interfaces of the uplink's bridge on {host}.")
+        return Verdict(
+            DEAD,
+            "No interface transmitted it",
+            "Check the flows (ovs-ofctl dump-flows) and the interfaces of the uplink's bridge on {host}.",
+        )
     detail = f"It was last seen on {probe['interface']}"
     remedy = f"Check the firewall, bridge ports and routing rules of {{host}}, and its connection to {probe['gateway']}."
     if probe["filtered"] and not probe["must_answer"] and not probe["beyond"]:

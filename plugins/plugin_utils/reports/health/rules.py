@@ -24,9 +24,18 @@ def behind_flow(site: Site, network: str, flow: Result | None) -> Result | None:
     if not flow:
         return None
     table, priority = ("ACL", flow["priority"] - OFFSET) if "_acl" in flow["stage"] else ("Logical_Router_Policy", flow["priority"])
-    return next((each for each in of_network(site, network) for row in [each["columns"]]
-                 if each["table"] == table and row["priority"] == priority and row["action"] in ("drop", "reject", "reroute")
-                 and (row["match"] == flow["match"] or f"({row['match']})" in flow["match"])), None)
+    return next(
+        (
+            each
+            for each in of_network(site, network)
+            for row in [each["columns"]]
+            if each["table"] == table
+            and row["priority"] == priority
+            and row["action"] in ("drop", "reject", "reroute")
+            and (row["match"] == flow["match"] or f"({row['match']})" in flow["match"])
+        ),
+        None,
+    )
 
 
 def describe(rule: Result) -> str:
@@ -46,7 +55,12 @@ def location(rule: Result) -> str:
 def unmanaged(site: Site) -> Iterator[Finding]:
     for rule in site.diagnostics.get("rules", ()):
         if not rule["declared"]:
-            yield Finding("unmanaged-rule", f"the unmanaged {describe(rule)} applies to a managed network", _remedy(site, rule), related=(location(rule),))
+            yield Finding(
+                "unmanaged-rule",
+                f"the unmanaged {describe(rule)} applies to a managed network",
+                _remedy(site, rule),
+                related=(location(rule),),
+            )
 
 
 def _remedy(site: Site, rule: Result) -> str:

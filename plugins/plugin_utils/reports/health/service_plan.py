@@ -32,7 +32,9 @@ def plan_services(site: Site, skip: Collection[str] = (), outside: Sequence[str]
     ports, disabled = site.diagnostics.get("nic_ports", {}), disabled_nics(site.info)
     candidates: dict[str, dict[str, list[Result]]] = {}
     for nic in site.info.get("nics", ()):
-        is_wanted = nic["instance"] not in skip and nic["network"] not in skip and (nic["network"], nic["instance"], nic["name"]) not in disabled
+        is_wanted = (
+            nic["instance"] not in skip and nic["network"] not in skip and (nic["network"], nic["instance"], nic["name"]) not in disabled
+        )
         is_settled = nic["up"] and nic["chassis"] in site.in_service and "migration" not in nic and len(nic.get("bindings", ())) < 2
         if is_wanted and is_settled and nic["lsp"] in ports and nic["addresses"] and not site.nic_options(nic).get("nested"):
             candidates.setdefault(site.in_service[nic["chassis"]], {}).setdefault(nic["network"], []).append(nic)
@@ -42,7 +44,9 @@ def plan_services(site: Site, skip: Collection[str] = (), outside: Sequence[str]
     plan: dict[str, list[Row]] = {}
     for host, networks in candidates.items():
         for name in sorted(random.sample(list(networks), min(len(networks), MAX_NETWORKS))):
-            nic = min(networks[name], key=lambda each: (-len(each["addresses"]), [bool(site.nic_options(each).get(option)) for option in SPECIAL]))
+            nic = min(
+                networks[name], key=lambda each: (-len(each["addresses"]), [bool(site.nic_options(each).get(option)) for option in SPECIAL])
+            )
             tests = list(Client(site, nic, owners).tests(label, outside))
             plan.setdefault(host, []).append(asdict(NicTests(nic["lsp"], ports[nic["lsp"]], nic["hwaddr"], nic["addresses"], tests)))
     return plan
@@ -54,7 +58,11 @@ def with_sizes(site: Site, pings: Mapping[str, Sequence[Result]]) -> dict[str, l
 
     def size(ping: Result) -> int:
         source, target = nics[ping["expectation"]["from"][0]], nics.get(ping["expectation"]["to"][0])
-        return min(site.nic_mtu(source), site.nic_mtu(target)) if target else outbound_size(site.nic_mtu(source), site.uplink_of(source["network"]))
+        return (
+            min(site.nic_mtu(source), site.nic_mtu(target))
+            if target
+            else outbound_size(site.nic_mtu(source), site.uplink_of(source["network"]))
+        )
 
     return {host: [{**each, "size": size(each)} for each in planned] for host, planned in pings.items()}
 
@@ -63,7 +71,11 @@ def resolvers(network: Result, nic: Result) -> list[str]:
     """Return the DNS servers that a NIC can use, except for its router, which knows only the names of instances."""
     routers = {ip_interface(each).ip for version in (4, 6) if (each := network[f"ipv{version}_address"])}
     versions = {ip_address(each).version for each in nic["addresses"]}
-    return [each for each in dict.fromkeys(network["services"]["dns_nameservers"]) if ip_address(each).version in versions and ip_address(each) not in routers]
+    return [
+        each
+        for each in dict.fromkeys(network["services"]["dns_nameservers"])
+        if ip_address(each).version in versions and ip_address(each) not in routers
+    ]
 
 
 class Client:
@@ -74,7 +86,9 @@ class Client:
         self._network, self._uplink = site.networks[nic["network"]], site.uplink_of(nic["network"])
         self._options = site.stored["networks"][nic["network"]]
         routers = [ip_interface(each) for version in (4, 6) if (each := self._network[f"ipv{version}_address"])]
-        self._routers = {router.version: router for router in routers if any(ip_address(each) in router.network for each in nic["addresses"])}
+        self._routers = {
+            router.version: router for router in routers if any(ip_address(each) in router.network for each in nic["addresses"])
+        }
 
     def tests(self, label: str, outside: Sequence[str]) -> Iterator[Row]:
         services, mac = self._network["services"], self._network["hwaddr"]
@@ -89,7 +103,12 @@ class Client:
             gateway = self._uplink.get(f"ipv{version}_{'address' if self._uplink.get('type') == 'bridge' else 'gateway'}") or ""
             for target in dict.fromkeys(islice(ip_addresses([gateway.partition("/")[0], *outside], version), 1 + MAX_OUTSIDE)):
                 if self._next_hop(target) == mac:
-                    yield {"service": "size", "target": target, "mac": mac, "size": outbound_size(self._site.nic_mtu(self._nic), self._uplink)}
+                    yield {
+                        "service": "size",
+                        "target": target,
+                        "mac": mac,
+                        "size": outbound_size(self._site.nic_mtu(self._nic), self._uplink),
+                    }
 
     def _next_hop(self, target: str) -> str:
         """Return the MAC address to which the instance sends packets for a target, or an empty string if that is unknown."""
@@ -99,7 +118,9 @@ class Client:
             return ""
         if address in router.network and not self._options.get(f"ipv{address.version}_l3only"):
             return str(self._owners.get((self._nic["network"], target), {}).get("hwaddr", ""))
-        gateway = self._site.nic_options(self._nic).get(f"ipv{address.version}_gateway") or self._options.get(f"ipv{address.version}_dhcp_gateway")
+        gateway = self._site.nic_options(self._nic).get(f"ipv{address.version}_gateway") or self._options.get(
+            f"ipv{address.version}_dhcp_gateway"
+        )
         return "" if gateway and gateway != str(router.ip) else str(self._network["hwaddr"])
 
     def _is_essential(self, server: str) -> bool:
@@ -107,5 +128,6 @@ class Client:
         address = ip_address(server)
         is_configured = self._options.get("dns_nameservers") or self._uplink.get("dns_nameservers") or self._uplink.get("managed")
         has_route = self._network[f"uplink_ipv{address.version}_address"] and not (
-            self._uplink.get(f"ipv{address.version}_routes_anycast") or self._options.get(f"ipv{address.version}_dhcp_routes"))
+            self._uplink.get(f"ipv{address.version}_routes_anycast") or self._options.get(f"ipv{address.version}_dhcp_routes")
+        )
         return bool(is_configured and (has_route or address in self._routers[address.version].network))

@@ -43,28 +43,50 @@ class Services:
 
     def expectations(self) -> list[Row]:
         """Return the reachability tests that show whether a rule keeps the queries from a silent resolver."""
-        return [{"from": [nic_locations(each["nic"])[0]], "to": [nic_locations(owner)[0] if (owner := self._owner(each)) else each["target"]],
-                 "protocol": "udp", "port": 53} for each in self._silent[:MAX_TRACES]]
+        return [
+            {
+                "from": [nic_locations(each["nic"])[0]],
+                "to": [nic_locations(owner)[0] if (owner := self._owner(each)) else each["target"]],
+                "protocol": "udp",
+                "port": 53,
+            }
+            for each in self._silent[:MAX_TRACES]
+        ]
 
     def lines(self) -> list[str]:
         by_network: dict[str, list[list[Row]]] = {}
         for (network, _host), tests in sorted(self._by_place.items()):
             by_network.setdefault(network, []).append(tests)
-        rows = [(network, str(len(hosts)), *(_cell([each for tests in hosts for each in tests if each["service"] == service]) for service in SERVICES))
-                for network, hosts in by_network.items()]
+        rows = [
+            (
+                network,
+                str(len(hosts)),
+                *(_cell([each for tests in hosts for each in tests if each["service"] == service]) for service in SERVICES),
+            )
+            for network, hosts in by_network.items()
+        ]
         return table("Services, tested for one NIC per network and host", ("network", "hosts", *SERVICES.values()), rows) if rows else []
 
     def not_checked(self) -> Iterator[str]:
         site = self._site
-        places = {(nic["network"], site.in_service[nic["chassis"]]) for nic in site.info.get("nics", ()) if nic["chassis"] in site.in_service}
+        places = {
+            (nic["network"], site.in_service[nic["chassis"]]) for nic in site.info.get("nics", ()) if nic["chassis"] in site.in_service
+        }
         reasons: dict[tuple[str, str], dict[str, None]] = {}
         for network, host in sorted(places - self._by_place.keys()) if site.diagnostics else ():
             is_sampled = len(site.health.get(host, {}).get("services", ())) == MAX_NETWORKS
-            why = f"each run tests a random sample of {MAX_NETWORKS} networks per host" if is_sampled else "turned off, or no NIC can be tested"
+            why = (
+                f"each run tests a random sample of {MAX_NETWORKS} networks per host"
+                if is_sampled
+                else "turned off, or no NIC can be tested"
+            )
             reasons.setdefault(("services", why), {})[f"{network} on {host}"] = None
         for (network, host), tests in self._by_place.items():
-            omitted = [(SERVICES[each["service"]], each.get("excuse") or f"{each['target']} answers no pings from the NIC")
-                       for each in tests if each["works"] is None]
+            omitted = [
+                (SERVICES[each["service"]], each.get("excuse") or f"{each['target']} answers no pings from the NIC")
+                for each in tests
+                if each["works"] is None
+            ]
             for key in (*omitted, *(("resolver", f"the path to {each} is not known") for each in self._untested_resolvers(tests))):
                 reasons.setdefault(key, {})[f"{network} on {host}"] = None
         yield from (f"{subject} of {first_few(labels)}: {why}" for (subject, why), labels in reasons.items())
@@ -80,9 +102,11 @@ class Services:
     def _problem(self, test: Result, siblings: Sequence[Result], client: str) -> Finding | None:
         service, target = test["service"], test["target"]
         if service == "resolver" and test["works"] and test["rcode"] not in RESOLVED:
-            return Finding("resolver-unconfirmed", f"the DNS server {target} runs, but resolves no outside name for {client}: "
-                                                   f"{RCODES.get(test['rcode'], 'error reply')}",
-                           f"{self._resolver_remedy(test)} If it serves only internal names, add resolver-unconfirmed to ovn_status_ignore.")
+            return Finding(
+                "resolver-unconfirmed",
+                f"the DNS server {target} runs, but resolves no outside name for {client}: {RCODES.get(test['rcode'], 'error reply')}",
+                f"{self._resolver_remedy(test)} If it serves only internal names, add resolver-unconfirmed to ovn_status_ignore.",
+            )
         if test["works"] is not False:
             return None
         if service == "resolver":
@@ -104,12 +128,16 @@ class Services:
     def _resolver_remedy(self, test: Result) -> str:
         if self._is_bridge(test):
             gateway = self._site.aliases.get(self._site.networks[test["nic"]["network"]]["active_chassis"], "the gateway host")
-            return f"On {gateway}, check the servers in /etc/resolv.conf, and restart the service overlay-ovn-dnsmasq-* that forwards to them."
+            return (
+                f"On {gateway}, check the servers in /etc/resolv.conf, and restart the service overlay-ovn-dnsmasq-* that forwards to them."
+            )
         return "Check that server and its route back to the network, or correct dns_nameservers."
 
     def _untested_resolvers(self, tests: Sequence[Result]) -> list[str]:
         tested = {each["target"] for each in tests if each["service"] == "resolver"}
-        return [each for test in tests[:1] for each in resolvers(self._site.networks[test["nic"]["network"]], test["nic"]) if each not in tested]
+        return [
+            each for test in tests[:1] for each in resolvers(self._site.networks[test["nic"]["network"]], test["nic"]) if each not in tested
+        ]
 
     def _find_rules(self) -> None:
         """Give each lost request the unmanaged `rule` that blocks it, or an `excuse` for a declared one."""
@@ -117,7 +145,9 @@ class Services:
         for test in self._tests:
             for cookie in test.get("flows", ()):
                 if rule := rules.behind_flow(site, test["nic"]["network"], site.diagnostics["acl_flows"].get(cookie)):
-                    test.update({"works": None, "excuse": f"the declared {rules.describe(rule)} applies"} if rule["declared"] else {"rule": rule})
+                    test.update(
+                        {"works": None, "excuse": f"the declared {rules.describe(rule)} applies"} if rule["declared"] else {"rule": rule}
+                    )
         for test, trace in zip(self._silent, site.shared.get("resolver_traces", {}).get("expectations", ())):
             for connection in (each for each in trace["connections"] if each["blocked_by_policy"]):
                 rule = rules.behind_flow(site, test["nic"]["network"], connection.get("blocking_flow"))
@@ -142,7 +172,9 @@ class Services:
 
     def _is_bridge(self, test: Result) -> bool:
         uplink = self._site.uplink_of(test["nic"]["network"])
-        return bool(uplink.get("managed")) and any(str(uplink.get(f"ipv{version}_address")).startswith(f"{test['target']}/") for version in (4, 6))
+        return bool(uplink.get("managed")) and any(
+            str(uplink.get(f"ipv{version}_address")).startswith(f"{test['target']}/") for version in (4, 6)
+        )
 
 
 def _cell(tests: Sequence[Result]) -> str:

@@ -21,8 +21,14 @@ class Site:
     `central` has the address of each central host, and `system_ids` the name of each chassis host.
     """
 
-    def __init__(self, info: Result, observed: Mapping[str, Result], central: Mapping[str, str], system_ids: Mapping[str, str],
-                 shared: Mapping[str, Any] | None = None):
+    def __init__(
+        self,
+        info: Result,
+        observed: Mapping[str, Result],
+        central: Mapping[str, str],
+        system_ids: Mapping[str, str],
+        shared: Mapping[str, Any] | None = None,
+    ):
         self.info, self.observed, self.central, self.system_ids, self.shared = dict(info), observed, central, system_ids, dict(shared or {})
         self.is_readable = "networks" in info
         # The host of each chassis that is in service. The daemons of an evacuated chassis may be stopped on purpose.
@@ -59,7 +65,10 @@ class Site:
 
     @cached_property
     def _stored_nics(self) -> dict[tuple[str, str, str], Result]:
-        return {(each["network"], each["instance"], each.get("name", "eth0")): each for each in self.info.get("document", {}).get("network_nics", ())}
+        return {
+            (each["network"], each["instance"], each.get("name", "eth0")): each
+            for each in self.info.get("document", {}).get("network_nics", ())
+        }
 
     def results(self, name: str) -> dict[str, Result]:
         """Return one result of each host that has it."""
@@ -69,14 +78,23 @@ class Site:
     def aliases(self) -> dict[str, str]:
         """The inventory host that each chassis name, tunnel address and database address belongs to."""
         hosts = {name: host for host, name in self.system_ids.items()}
-        tunnels = {tunnel.split()[1]: hosts[each["name"]] for each in self.info.get("chassis", ()) if each["name"] in hosts for tunnel in each["tunnels"]}
+        tunnels = {
+            tunnel.split()[1]: hosts[each["name"]]
+            for each in self.info.get("chassis", ())
+            if each["name"] in hosts
+            for tunnel in each["tunnels"]
+        }
         return {**tunnels, **{address: host for host, address in self.central.items()}, **hosts}
 
     @cached_property
     def pings(self) -> list[dict[str, Any]]:
         """The planned pings whose namespace exists, with their results."""
-        return [{**planned, **result} for host, results in self.subsets("pings").items()
-                for planned, result in zip(self.observed[host]["tests"]["pings"], results) if result["answered"] is not None]
+        return [
+            {**planned, **result}
+            for host, results in self.subsets("pings").items()
+            for planned, result in zip(self.observed[host]["tests"]["pings"], results)
+            if result["answered"] is not None
+        ]
 
     def subsets(self, name: str) -> dict[str, Any]:
         """Return one return value of the health_info module by host."""

@@ -35,7 +35,10 @@ def _within_networks(site: Site) -> Iterator[tuple[str, str]]:
     members = {name: {each["name"] for each in network["chassis"]} for name, network in site.networks.items()}
     for nic in site.info.get("nics", ()):
         members.setdefault(nic["network"], set()).add(nic["chassis"])
-        if nic["chassis"] in site.in_service and (gateway := site.networks.get(nic["network"], {}).get("active_chassis")) in site.in_service:
+        if (
+            nic["chassis"] in site.in_service
+            and (gateway := site.networks.get(nic["network"], {}).get("active_chassis")) in site.in_service
+        ):
             yield nic["chassis"], str(gateway)
     for names in set(map(frozenset, members.values())):
         yield from _spread(sorted(names & site.in_service.keys()), 2)
@@ -45,6 +48,8 @@ def not_checked(site: Site) -> Iterator[str]:
     """Yield a description of the sample, unless it covers all pairs."""
     tested, total = sum(map(len, site.tunnel_sample.values())) // 2, len(site.tunnel_sample) * (len(site.tunnel_sample) - 1) // 2
     if tested < total:
-        yield (f"test frames and path MTU between {total - tested} of {total} pairs of chassis: each chassis was tested with its active gateways, "
-               "its neighbors by name in each network, and peers across the site. tunnel_sample in the JSON report lists the tested pairs. "
-               "To test all pairs, set ovn_status_tunnel_peers to 0")
+        yield (
+            f"test frames and path MTU between {total - tested} of {total} pairs of chassis: each chassis was tested with its active gateways, "
+            "its neighbors by name in each network, and peers across the site. tunnel_sample in the JSON report lists the tested pairs. "
+            "To test all pairs, set ovn_status_tunnel_peers to 0"
+        )

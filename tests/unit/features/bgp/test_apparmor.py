@@ -14,9 +14,14 @@ from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp import ap
 pytestmark = pytest.mark.once
 
 
-@pytest.mark.parametrize(("loaded", "expected"), [
-    ("bgpd (enforce)", [("--replace",)]), ("bgpd (complain)", [("--replace", "--Complain")]), ("ospfd (enforce)", []),
-])
+@pytest.mark.parametrize(
+    ("loaded", "expected"),
+    [
+        ("bgpd (enforce)", [("--replace",)]),
+        ("bgpd (complain)", [("--replace", "--Complain")]),
+        ("ospfd (enforce)", []),
+    ],
+)
 def test_profile_keeps_its_mode(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, loaded: str, expected: list[tuple[str, ...]]) -> None:
     options = []
     for name in ("PROFILE", "RULES_FILE", "LOADED_PROFILES"):

@@ -12,38 +12,62 @@ from ....support.tasks import as_module
 pytestmark = pytest.mark.once
 
 UPLINKS = [
-    {"name": "A", "ovn_ingress_mode": "routed", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": "198.18.1.100-198.18.1.199",
-     "ipv6_gateway": "fd42:18:1::1/64", "ipv6_ovn_ranges": "fd42:18:1::100-fd42:18:1::1ff",
-     "ipv4_routes": ["198.19.0.0/16", "10.1.0.0/24"], "ipv6_routes": ["fd42:19::/32", "fd42:1::/64"]},
+    {
+        "name": "A",
+        "ovn_ingress_mode": "routed",
+        "ipv4_gateway": "198.18.1.1/24",
+        "ipv4_ovn_ranges": "198.18.1.100-198.18.1.199",
+        "ipv6_gateway": "fd42:18:1::1/64",
+        "ipv6_ovn_ranges": "fd42:18:1::100-fd42:18:1::1ff",
+        "ipv4_routes": ["198.19.0.0/16", "10.1.0.0/24"],
+        "ipv6_routes": ["fd42:19::/32", "fd42:1::/64"],
+    },
     {"name": "B", "ipv4_gateway": "198.18.2.1/24", "ipv4_ovn_ranges": "198.18.2.100-198.18.2.199", "ipv4_routes": ["10.44.0.7/32"]},
 ]
 
 
 def network(number, uplink, nat, **options):
-    return {"name": f"net{number}", "network": uplink, "ipv4_address": f"10.{number}.0.1/24", "ipv6_address": f"fd42:{number}::1/64",
-            "ipv4_nat": nat, "ipv6_nat": nat, **options}
+    return {
+        "name": f"net{number}",
+        "network": uplink,
+        "ipv4_address": f"10.{number}.0.1/24",
+        "ipv6_address": f"fd42:{number}::1/64",
+        "ipv4_nat": nat,
+        "ipv6_nat": nat,
+        **options,
+    }
 
 
 SITE = {
     "uplinks": UPLINKS,
     "networks": [
-        network(1, "A", False), network(2, "A", True, ipv4_nat_address="198.19.0.1", ipv6_nat_address="fd42:19::1"),
-        network(3, "none", False), network(4, "B", True, ipv6_address="none"),
+        network(1, "A", False),
+        network(2, "A", True, ipv4_nat_address="198.19.0.1", ipv6_nat_address="fd42:19::1"),
+        network(3, "none", False),
+        network(4, "B", True, ipv6_address="none"),
     ],
     "network_forwards": [
-        {"network": "net1", "listen_address": "10.1.0.200"}, {"network": "net2", "listen_address": "10.2.0.200"},
-        {"network": "net2", "listen_address": "198.19.0.2"}, {"network": "net4", "listen_address": "0.0.0.0"},
+        {"network": "net1", "listen_address": "10.1.0.200"},
+        {"network": "net2", "listen_address": "10.2.0.200"},
+        {"network": "net2", "listen_address": "198.19.0.2"},
+        {"network": "net4", "listen_address": "0.0.0.0"},
     ],
     "network_load_balancers": [{"network": "net2", "listen_address": "fd42:19::3"}, {"network": "net2", "listen_address": "fd42:2::200"}],
     "network_nics": [
-        {"network": "net2", "instance": "c1", "ipv4_routes": ["10.77.0.0/24"], "ipv4_routes_external": ["198.19.1.0/28"],
-         "ipv6_routes_external": ["fd42:19:1::/64"]},
+        {
+            "network": "net2",
+            "instance": "c1",
+            "ipv4_routes": ["10.77.0.0/24"],
+            "ipv4_routes_external": ["198.19.1.0/28"],
+            "ipv6_routes_external": ["fd42:19:1::/64"],
+        },
         {"network": "net2", "instance": "stopped", "ipv4_routes_external": ["198.19.2.0/28"], "enabled": False},
     ],
 }
 ROUTES = {
     "A": {
-        **dict.fromkeys(["10.1.0.0/24", "10.1.0.200/32"], "198.18.1.100"), "fd42:1::/64": "fd42:18:1::100",
+        **dict.fromkeys(["10.1.0.0/24", "10.1.0.200/32"], "198.18.1.100"),
+        "fd42:1::/64": "fd42:18:1::100",
         **dict.fromkeys(["198.19.0.1/32", "198.19.0.2/32", "198.19.1.0/28"], "198.18.1.101"),
         **dict.fromkeys(["fd42:19::1/128", "fd42:19::3/128", "fd42:19:1::/64"], "fd42:18:1::101"),
     },

@@ -21,7 +21,11 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.status im
 pytestmark = pytest.mark.once
 FIRST, SECOND = "198.18.0.1", "198.18.0.2"
 PARAMS = {
-    **dict.fromkeys(speaker.ARGUMENTS), "state": "present", "timeout": 1, "asn": 65000, "router_id": "198.18.0.11",
+    **dict.fromkeys(speaker.ARGUMENTS),
+    "state": "present",
+    "timeout": 1,
+    "asn": 65000,
+    "router_id": "198.18.0.11",
     "peers": [{"address": address, "asn": 65001, "uplinks": ["A"]} for address in (FIRST, SECOND)],
     "routes": {"A": {"10.1.0.0/24": "198.18.1.100", "fd42:1::/64": "fd42:18:1::100"}, "B": {"10.2.0.0/24": "198.18.2.100"}},
 }
@@ -83,17 +87,23 @@ def test_a_rejected_configuration_changes_nothing(frr: Frr, check_mode: bool) ->
     assert frr.steps == ["validate"]
 
 
-@pytest.mark.parametrize(("capabilities", "missing"), [
-    ({FIRST: (BOTH, BOTH)}, []),
-    ({FIRST: (BOTH, OURS)}, ["ipv6"]),
-    ({FIRST: (OURS, BOTH)}, ["ipv4"]),
-    pytest.param({FIRST: (OURS, OURS)}, ["ipv6"], id="no multiprotocol capability"),
-    pytest.param({FIRST: (BOTH, OURS), SECOND: (OURS, BOTH)}, [], id="one session for each family"),
-    pytest.param({}, [], id="no established session"),
-])
+@pytest.mark.parametrize(
+    ("capabilities", "missing"),
+    [
+        ({FIRST: (BOTH, BOTH)}, []),
+        ({FIRST: (BOTH, OURS)}, ["ipv6"]),
+        ({FIRST: (OURS, BOTH)}, ["ipv4"]),
+        pytest.param({FIRST: (OURS, OURS)}, ["ipv6"], id="no multiprotocol capability"),
+        pytest.param({FIRST: (BOTH, OURS), SECOND: (OURS, BOTH)}, [], id="one session for each family"),
+        pytest.param({}, [], id="no established session"),
+    ],
+)
 def test_status_reports_a_family_that_no_session_carries(frr: Frr, capabilities: dict[str, Any], missing: list[str]) -> None:
     frr.neighbors = {
-        address: {"bgpState": "Established", "neighborCapabilities": {"multiprotocolExtensions": dict(zip(("ipv4Unicast", "ipv6Unicast"), each))}}
+        address: {
+            "bgpState": "Established",
+            "neighborCapabilities": {"multiprotocolExtensions": dict(zip(("ipv4Unicast", "ipv6Unicast"), each))},
+        }
         for address, each in capabilities.items()
     }
     result = speaker.run_bgp_speaker(PARAMS, False)

@@ -27,16 +27,29 @@ def test_validation(nics: list[dict[str, Any]], errors: int) -> None:
 
 def test_status_does_not_ping_containers_that_may_be_stopped() -> None:
     nics = {"a": {"network": "net1", "netns": "a"}, "b": NIC, "c": {**NIC, "type": "tap"}}
-    info = {"nics": [{"network": "net1", "instance": name, "name": "eth0", "addresses": [f"10.0.0.{number}"]} for number, name in enumerate(nics, 2)]}
+    info = {
+        "nics": [
+            {"network": "net1", "instance": name, "name": "eth0", "addresses": [f"10.0.0.{number}"]} for number, name in enumerate(nics, 2)
+        ]
+    }
     pings = status_pings(info, [{"name": name, "host": "h", "nics": [nic]} for name, nic in nics.items()])
     assert [each["to"] for each in pings["h"]] == ["c"]
 
 
 def test_only_hosts_with_container_nics_use_the_feature() -> None:
-    feature = Containers(Site(Variables({"inventory_hostname": "a", "ovn_instances": [
-        {"name": "web", "host": "a", "nics": [NIC, {**NIC, "name": "eth1", "network": "net2", "state": "absent"}]},
-        {"name": "old", "host": "b", "state": "absent", "nics": [NIC]},
-        {"name": "vm", "host": "c", "nics": [{**NIC, "type": "tap"}]},
-    ]})))
+    feature = Containers(
+        Site(
+            Variables(
+                {
+                    "inventory_hostname": "a",
+                    "ovn_instances": [
+                        {"name": "web", "host": "a", "nics": [NIC, {**NIC, "name": "eth1", "network": "net2", "state": "absent"}]},
+                        {"name": "old", "host": "b", "state": "absent", "nics": [NIC]},
+                        {"name": "vm", "host": "c", "nics": [{**NIC, "type": "tap"}]},
+                    ],
+                }
+            )
+        )
+    )
     assert feature.hosts(["a", "b", "c"]) == ["a"]
     assert feature.arguments == {"docker_networks": ["net1"], "podman_networks": [], "pools": []}

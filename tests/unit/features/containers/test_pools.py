@@ -34,12 +34,22 @@ def fixed(address: str, **options: Any) -> dict[str, Any]:
     return {"fixed_addresses": [{"name": "db", "ipv4_address": address, **options}]}
 
 
-@pytest.mark.parametrize(("options", "path", "value"), [
-    ({"name": "My apps"}, "name", "My apps"), ({"host": "a"}, "name", "apps"), ({"network": "typo"}, "network", "typo"),
-    ({"network": "auto"}, "network", "auto"), ({"size": 15}, "size", "14"), ({"size": -1}, "size", "-1"),
-    *(({"ipv4_range": text}, "ipv4_range", text) for text in ("10.1.0.5-10.1.0.9", "10.2.0.0/28", "10.1.0.0/28", "10.1.0.64/26", "fd42::/120")),
-    *((fixed(text), "fixed_addresses[0].ipv4_address", text) for text in ("10.1.0.70", "10.1.0.1", "10.2.0.9", "db")),
-])
+@pytest.mark.parametrize(
+    ("options", "path", "value"),
+    [
+        ({"name": "My apps"}, "name", "My apps"),
+        ({"host": "a"}, "name", "apps"),
+        ({"network": "typo"}, "network", "typo"),
+        ({"network": "auto"}, "network", "auto"),
+        ({"size": 15}, "size", "14"),
+        ({"size": -1}, "size", "-1"),
+        *(
+            ({"ipv4_range": text}, "ipv4_range", text)
+            for text in ("10.1.0.5-10.1.0.9", "10.2.0.0/28", "10.1.0.0/28", "10.1.0.64/26", "fd42::/120")
+        ),
+        *((fixed(text), "fixed_addresses[0].ipv4_address", text) for text in ("10.1.0.70", "10.1.0.1", "10.2.0.9", "db")),
+    ],
+)
 def test_rejected(options: dict[str, Any], path: str, value: str) -> None:
     with pytest.raises(InvalidInput) as error:
         nics(POOL, {**POOL, "host": "b", "ipv4_range": "10.1.0.240/28", **options})
@@ -56,7 +66,9 @@ def test_any_acl_forbids_published_ports_by_default() -> None:
 
 
 def test_shrinking_deletes_only_the_addresses_of_that_host() -> None:
-    stored = [{**each["options"], "requested_chassis": each["host"]} for each in nics(POOL, {**POOL, "host": "b", "ipv4_range": "10.1.0.240/28"})]
+    stored = [
+        {**each["options"], "requested_chassis": each["host"]} for each in nics(POOL, {**POOL, "host": "b", "ipv4_range": "10.1.0.240/28"})
+    ]
     assert [each["name"] for each in former_instances(read_pools([{**POOL, "size": 2}], [NETWORK]), stored, {})] == ["apps-10-1-0-67"]
 
 
@@ -65,10 +77,15 @@ def test_graph_has_one_item() -> None:
     assert graph.count("apps") == 1
 
 
-@pytest.mark.parametrize(("comment", "version", "expected"), [
-    ("ExtServers: [198.18.0.1]", "26.1.5", False), ("ExtServers: [host(127.0.0.53)]", "26.1.5", True),
-    ("Overrides: []", "28.5.2", True), ("Overrides: [nameservers search]", "28.5.2", False),
-])
+@pytest.mark.parametrize(
+    ("comment", "version", "expected"),
+    [
+        ("ExtServers: [198.18.0.1]", "26.1.5", False),
+        ("ExtServers: [host(127.0.0.53)]", "26.1.5", True),
+        ("Overrides: []", "28.5.2", True),
+        ("Overrides: [nameservers search]", "28.5.2", False),
+    ],
+)
 def test_missing_resolver(comment: str, version: str, expected: bool) -> None:
     assert bypasses_ovn(f"nameserver 127.0.0.11\n# {comment}\n", version) == expected
 

@@ -54,21 +54,42 @@ class Site:
         self.sb = northd.southbound
         if source:  # ovn-ic 26.03 crashes if it finds a peering before ovn-northd has filled the southbound database.
             subprocess.run(["ovn-nbctl", f"--db={self.nb.endpoint}", "--timeout=60", "--wait=sb", "sync"], check=True)
-        self.daemon = stack.enter_context(subprocess.Popen([
-            "ovn-ic", f"--ovnnb-db={self.nb.endpoint}", f"--ovnsb-db={self.sb.endpoint}", f"--ic-nb-db={self.ic_nb.endpoint}",
-            f"--ic-sb-db={self.ic_sb.endpoint}", f"--unixctl={self.folder}/ic.ctl", f"--log-file={self.folder}/ic.log", "-vconsole:off",
-        ]))
+        self.daemon = stack.enter_context(
+            subprocess.Popen(
+                [
+                    "ovn-ic",
+                    f"--ovnnb-db={self.nb.endpoint}",
+                    f"--ovnsb-db={self.sb.endpoint}",
+                    f"--ic-nb-db={self.ic_nb.endpoint}",
+                    f"--ic-sb-db={self.ic_sb.endpoint}",
+                    f"--unixctl={self.folder}/ic.ctl",
+                    f"--log-file={self.folder}/ic.log",
+                    "-vconsole:off",
+                ]
+            )
+        )
         stack.callback(self.daemon.kill)
 
     def resources(self) -> dict[str, Any]:
-        return {"uplinks": [UPLINK], "network_peers": [{"network": "web", "target_network": "db"}], "networks": [self.network("web", 1), self.network("db", 2)]}
+        return {
+            "uplinks": [UPLINK],
+            "network_peers": [{"network": "web", "target_network": "db"}],
+            "networks": [self.network("web", 1), self.network("db", 2)],
+        }
 
     def connections(self) -> dict[str, list[str]]:
         return {f"{name}_connection": [getattr(self, name).endpoint] for name in ("nb", "sb", "ic_nb", "ic_sb")}
 
     def network(self, name: str, subnet: int) -> dict[str, Any]:
-        return {"name": name, "network": "UPLINK", "ipv4_address": f"10.{self.number}.{subnet}.1/24", "ipv4_nat": True,
-                "ipv6_address": f"fd42:{self.number}:{subnet}::1/64", "ipv6_dhcp_stateful": True, "chassis": ["uplink-gateway"]}
+        return {
+            "name": name,
+            "network": "UPLINK",
+            "ipv4_address": f"10.{self.number}.{subnet}.1/24",
+            "ipv4_nat": True,
+            "ipv6_address": f"fd42:{self.number}:{subnet}::1/64",
+            "ipv6_dhcp_stateful": True,
+            "chassis": ["uplink-gateway"],
+        }
 
     def run(self, module: str, check: bool = False, **options: Any) -> dict[str, Any]:
         task = importlib.import_module(f"{MODULES}.{module}").TASK
@@ -82,8 +103,22 @@ class Site:
 
     def add_gateway(self, number: int, name: str = "") -> None:
         name = name or f"{self.name}{number}"
-        subprocess.run(["ovn-sbctl", f"--db={self.sb.endpoint}", "chassis-add", name, "geneve", f"198.18.{self.number}0.{number}", "--",
-                        "set", "Chassis", name, "other_config:is-interconn=true"], check=True)
+        subprocess.run(
+            [
+                "ovn-sbctl",
+                f"--db={self.sb.endpoint}",
+                "chassis-add",
+                name,
+                "geneve",
+                f"198.18.{self.number}0.{number}",
+                "--",
+                "set",
+                "Chassis",
+                name,
+                "other_config:is-interconn=true",
+            ],
+            check=True,
+        )
 
     def learned(self) -> list[str]:
         with self.nb.session() as session:

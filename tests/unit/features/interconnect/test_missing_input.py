@@ -28,14 +28,24 @@ class VarsModule(BaseVarsPlugin):
 
 
 @pytest.mark.long
-def test_only_an_empty_list_prunes_the_peerings(peered: list[Site], tmp_path_factory: pytest.TempPathFactory, schema_root: Path,
-                                                request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_only_an_empty_list_prunes_the_peerings(
+    peered: list[Site],
+    tmp_path_factory: pytest.TempPathFactory,
+    schema_root: Path,
+    request: pytest.FixtureRequest,
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     east, cloud = peered[0], Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=0, instances=0, networks=0)
     request.addfinalizer(cloud.stop)
     cloud.hosts = ["east1"]
     cloud.variables.update(
-        ovn_prune=True, ovn_interconnect_site="east", ovn_northbound_connection=[east.nb.endpoint], ovn_southbound_connection=[east.sb.endpoint],
-        ovn_interconnect_northbound_connection=[east.ic_nb.endpoint], ovn_interconnect_southbound_connection=[east.ic_sb.endpoint])
+        ovn_prune=True,
+        ovn_interconnect_site="east",
+        ovn_northbound_connection=[east.nb.endpoint],
+        ovn_southbound_connection=[east.sb.endpoint],
+        ovn_interconnect_northbound_connection=[east.ic_nb.endpoint],
+        ovn_interconnect_southbound_connection=[east.ic_sb.endpoint],
+    )
     # The role has no public variable for the local sockets of a central host.
     sockets = {"northbound": east.nb.endpoint, "southbound": east.sb.endpoint}
     (plugins := tmp_path_factory.mktemp("vars")).joinpath("sockets.py").write_text(SOCKETS_PLUGIN.format(sockets))

@@ -33,9 +33,19 @@ def rejected(local: Site, module: str, /, **options: Any) -> set[str]:
 
 def add_nic(site: Site) -> dict[str, Any]:
     """Create a NIC that accepts only TCP port 80."""
-    site.run("network_acl", name="http", ingress=[{"action": "allow", "protocol": "tcp", "destination_port": "80"}], egress=[{"action": "allow"}])
-    return site.run("network_nic", network="web", instance="c1", ipv4_address=f"10.{site.number}.1.10", ipv6_address=f"fd42:{site.number}:1::10",
-                    security_acls=["http"], security_acls_default_ingress_action="drop", wait="sb")
+    site.run(
+        "network_acl", name="http", ingress=[{"action": "allow", "protocol": "tcp", "destination_port": "80"}], egress=[{"action": "allow"}]
+    )
+    return site.run(
+        "network_nic",
+        network="web",
+        instance="c1",
+        ipv4_address=f"10.{site.number}.1.10",
+        ipv6_address=f"fd42:{site.number}:1::10",
+        security_acls=["http"],
+        security_acls_default_ingress_action="drop",
+        wait="sb",
+    )
 
 
 @pytest.mark.each_release
@@ -56,8 +66,10 @@ def test_only_the_peered_subnets_are_learned_and_deletion_leaves_nothing(peered:
 @pytest.mark.root
 def test_packets_cross_sites_unless_denied_or_spoofed(sites: list[Site], short_path: Path, schema_root: Path) -> None:
     with ExitStack() as stack:
-        hosts = [DummyChassis(site.number, short_path, schema_root, site.sb, stack, f"{stream}:{short_path}/wire")
-                 for site, stream in zip(sites, ("pstream=punix", "stream=unix"))]
+        hosts = [
+            DummyChassis(site.number, short_path, schema_root, site.sb, stack, f"{stream}:{short_path}/wire")
+            for site, stream in zip(sites, ("pstream=punix", "stream=unix"))
+        ]
         nics = [add_nic(site) for site in sites]
         for site, host, nic in zip(sites, hosts, nics):
             host.vsctl("set Open_vSwitch . external_ids:ovn-is-interconn=true")
@@ -94,7 +106,11 @@ def test_packets_cross_sites_unless_denied_or_spoofed(sites: list[Site], short_p
 
 def test_target_subnets_must_match_a_published_subnet(peered: list[Site], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(info, "_bound_chassis", lambda _site, _port: "gateway")
-    for subnet, state, routes in (("10.9.0.0/24", "down", []), ("10.2.1.0/25", "up", ["10.2.1.0/25"]), ("10.2.0.0/16", "up", ["10.2.1.0/24"])):
+    for subnet, state, routes in (
+        ("10.9.0.0/24", "down", []),
+        ("10.2.1.0/25", "up", ["10.2.1.0/25"]),
+        ("10.2.0.0/16", "up", ["10.2.1.0/24"]),
+    ):
         warnings = peered[0].peer(target_subnets=[subnet])["warnings"]
         assert any(subnet in each for each in warnings) == (state == "down")
         east, west = (site.run("interconnect_info")["peers"][0] for site in peered)
@@ -127,8 +143,10 @@ def test_an_overlap_that_is_published_concurrently_is_rejected(sites: list[Site]
 @pytest.mark.once
 @pytest.mark.parametrize("last", ["route", "peering"])
 def test_a_local_route_cannot_overlap_another_site(sites: list[Site], monkeypatch: pytest.MonkeyPatch, last: str) -> None:
-    tasks = {"route": partial(sites[0].run, "network_nic", network="db", instance="x", ipv4_routes=["10.2.1.8/29"]),
-             "peering": partial(sites[0].peer, target_subnets=["10.2.1.0/24"])}
+    tasks = {
+        "route": partial(sites[0].run, "network_nic", network="db", instance="x", ipv4_routes=["10.2.1.8/29"]),
+        "peering": partial(sites[0].peer, target_subnets=["10.2.1.0/24"]),
+    }
     commit = Session.commit
 
     def commit_late(session: Session, operations: Any, *args: Any, **options: Any) -> Any:
@@ -153,8 +171,16 @@ def test_a_stored_overlap_is_a_warning(peered: list[Site]) -> None:
 def test_invalid_peerings_change_nothing(sites: list[Site]) -> None:
     east = sites[0]
     overlapping = [({"target_subnets": [each]}, "") for each in ("10.1.1.0/25", "10.1.2.0/24", "198.18.1.0/28", "fd42::/16", "0.0.0.0/0")]
-    invalid = [({key: value}, f".{key}") for key, value in (
-        ("network", "none"), ("target_site", "east"), ("target_site", "a b"), ("target_network", ""), ("target_subnets", ["x"]))]
+    invalid = [
+        ({key: value}, f".{key}")
+        for key, value in (
+            ("network", "none"),
+            ("target_site", "east"),
+            ("target_site", "a b"),
+            ("target_network", ""),
+            ("target_subnets", ["x"]),
+        )
+    ]
     for options, path in [*overlapping, *invalid]:
         assert rejected(east, "interconnect", site="east", peers=[{**east.entry, **options}]) == {f"peers[0]{path}"}
     for other in ("west", "north"):
@@ -194,7 +220,9 @@ def test_evacuation_is_kept_and_remote_chassis_are_protected(peered: list[Site])
         assert ("east1" in column(east.nb, "HA_Chassis", "chassis_name")) == (state == "present")
     east.run("interconnect", site="east", peers=[east.entry], gateways=["east2", "west1"])
     assert set(column(east.nb, "HA_Chassis", "chassis_name")) == {"east2", "uplink-gateway"}
-    assert rejected(east, "chassis_membership", name="west1", state="evacuated") == rejected(east, "chassis_removal", name="west1") == {"name"}
+    assert (
+        rejected(east, "chassis_membership", name="west1", state="evacuated") == rejected(east, "chassis_removal", name="west1") == {"name"}
+    )
 
 
 def test_peerings_follow_their_networks(peered: list[Site]) -> None:

@@ -24,14 +24,19 @@ def count_packets(monkeypatch: pytest.MonkeyPatch, sent: int, received: int) -> 
     monkeypatch.setattr(info, "HEALTH_WAIT", 0)
 
 
-@pytest.mark.parametrize(("packets", "probing", "earlier", "expected"), [
-    ((1, 1), [PEER], [], []),
-    pytest.param((1, 0), [PEER], [PEER], [], id="new keys reset the counters"),
-    ((1, 0), [PEER], [], [("ipsec-not-receiving", "error")]),
-    ((1, 0), [], [], [("ipsec-not-tested", "warning")]),
-    ((0, 0), [PEER], [], [("ipsec-peer-down", "error")]),
-])
-def test_findings(monkeypatch: pytest.MonkeyPatch, packets: tuple[int, int], probing: list[str], earlier: list[str], expected: list[object]) -> None:
+@pytest.mark.parametrize(
+    ("packets", "probing", "earlier", "expected"),
+    [
+        ((1, 1), [PEER], [], []),
+        pytest.param((1, 0), [PEER], [PEER], [], id="new keys reset the counters"),
+        ((1, 0), [PEER], [], [("ipsec-not-receiving", "error")]),
+        ((1, 0), [], [], [("ipsec-not-tested", "warning")]),
+        ((0, 0), [PEER], [], [("ipsec-peer-down", "error")]),
+    ],
+)
+def test_findings(
+    monkeypatch: pytest.MonkeyPatch, packets: tuple[int, int], probing: list[str], earlier: list[str], expected: list[object]
+) -> None:
     count_packets(monkeypatch, *packets)
     result = info._health(info.Switch(tunnels={PEER: True}), probing, earlier)
     assert [(each["id"], each["severity"]) for each in result["findings"] if each["id"] != "ipsec-certificate"] == expected

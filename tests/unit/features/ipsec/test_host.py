@@ -30,7 +30,9 @@ def test_certificate_is_installed_and_survives_the_retirement_of_another_ca(tmp_
         return authority.run_pki_authority(params(authority.ARGUMENTS, folder=str(tmp_path), name=name, **given), False)
 
     def certify(**given: Any) -> dict[str, Any]:
-        return identity.run_pki_certificate(params(identity.ARGUMENTS, folder=str(source), common_name="h1", names=["h1"], key_type="rsa", **given), False)
+        return identity.run_pki_certificate(
+            params(identity.ARGUMENTS, folder=str(source), common_name="h1", names=["h1"], key_type="rsa", **given), False
+        )
 
     old, new = ca("old")["certificate"], ca("new")["certificate"]
     signed = ca("new", requests=[{**certify(authority=old + new)["request"], "unit": "ipsec"}])["signed"]["h1"]
@@ -52,11 +54,14 @@ def test_certificate_is_installed_and_survives_the_retirement_of_another_ca(tmp_
     assert {path.read_text() for path in target.glob("cacerts/*")} == {new, "unmanaged"}
 
 
-@pytest.mark.parametrize(("switch", "paths"), [
-    (Switch("system", other_config={"certificate": "/etc/ipsec.d/certs/overlay-ovn-1.pem"}), []),
-    (Switch("netdev"), ["datapath_type"]),
-    (Switch(other_config={"hw-offload": "true"}), ["hw-offload"]),
-    (Switch(other_config={"certificate": "/etc/keys/own.pem"}), ["other_config:certificate"]),
-])
+@pytest.mark.parametrize(
+    ("switch", "paths"),
+    [
+        (Switch("system", other_config={"certificate": "/etc/ipsec.d/certs/overlay-ovn-1.pem"}), []),
+        (Switch("netdev"), ["datapath_type"]),
+        (Switch(other_config={"hw-offload": "true"}), ["hw-offload"]),
+        (Switch(other_config={"certificate": "/etc/keys/own.pem"}), ["other_config:certificate"]),
+    ],
+)
 def test_current_open_vswitch_settings(switch: Switch, paths: list[str]) -> None:
     assert [fault.path for fault in switch_faults(switch)] == paths

@@ -28,16 +28,19 @@ def write(etc: Path, files: dict[str, str]) -> None:
         (etc / name).write_text(text)
 
 
-@pytest.mark.parametrize(("files", "rejected"), [
-    ({}, []),
-    ({"ipsec.conf": f"{strongswan.GENERATED}\nconn ovn-1\n", "ipsec.secrets": f"{strongswan.GENERATED}\n: RSA key\n"}, []),
-    ({"secrets.inc": "include ipsec.secrets\n"}, []),
-    ({"ipsec.conf": "# Not for ovs-monitor-ipsec\nconn office\n"}, ["ipsec.conf"]),
-    ({"missing/office.conf": "conn office\n"}, ["ipsec.conf"]),
-    ({"ipsec.secrets": ": PSK Zq7secret\n"}, ["ipsec.secrets"]),
-    ({"secrets.inc": ": PSK Zq7secret\n"}, ["ipsec.secrets"]),
-    ({"swanctl/conf.d/office.conf": "connections {\n  office {\n  }\n}\n"}, ["swanctl/swanctl.conf"]),
-])
+@pytest.mark.parametrize(
+    ("files", "rejected"),
+    [
+        ({}, []),
+        ({"ipsec.conf": f"{strongswan.GENERATED}\nconn ovn-1\n", "ipsec.secrets": f"{strongswan.GENERATED}\n: RSA key\n"}, []),
+        ({"secrets.inc": "include ipsec.secrets\n"}, []),
+        ({"ipsec.conf": "# Not for ovs-monitor-ipsec\nconn office\n"}, ["ipsec.conf"]),
+        ({"missing/office.conf": "conn office\n"}, ["ipsec.conf"]),
+        ({"ipsec.secrets": ": PSK Zq7secret\n"}, ["ipsec.secrets"]),
+        ({"secrets.inc": ": PSK Zq7secret\n"}, ["ipsec.secrets"]),
+        ({"swanctl/conf.d/office.conf": "connections {\n  office {\n  }\n}\n"}, ["swanctl/swanctl.conf"]),
+    ],
+)
 def test_other_vpns_are_rejected(tmp_path: Path, files: dict[str, str], rejected: list[str]) -> None:
     write(tmp_path, {**STOCK, **files})
     faults = list(strongswan.configuration_faults(tmp_path))

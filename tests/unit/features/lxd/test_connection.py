@@ -31,9 +31,12 @@ class Handler(BaseHTTPRequestHandler):
     server: Daemon
 
     def do_GET(self) -> None:
-        resources = {"/1.0": {"config": self.server.config, "environment": self.server.environment},
-                     "/1.0/projects": [{"name": "default", "config": {}}], "/1.0/networks": self.server.networks,
-                     "/1.0/cluster/members": [{"server_name": "h"}, {"server_name": "second"}]}
+        resources = {
+            "/1.0": {"config": self.server.config, "environment": self.server.environment},
+            "/1.0/projects": [{"name": "default", "config": {}}],
+            "/1.0/networks": self.server.networks,
+            "/1.0/cluster/members": [{"server_name": "h"}, {"server_name": "second"}],
+        }
         self.reply(200, resources[self.path.partition("?")[0]])
 
     def do_POST(self) -> None:
@@ -61,7 +64,13 @@ class Daemon(UnixStreamServer):
         super().__init__(str(directory / "socket"), Handler)
         self.directory = directory
         self.config = {CONNECTION: OLD}
-        self.environment = {"server": "incus", "server_version": "6.0.4", "server_name": "h", "server_clustered": False, "certificate_fingerprint": ""}
+        self.environment = {
+            "server": "incus",
+            "server_version": "6.0.4",
+            "server_name": "h",
+            "server_clustered": False,
+            "certificate_fingerprint": "",
+        }
         self.networks: list[Json] = []
         self.restarts: list[int] = []
         self.reaches_ovn = True
@@ -82,7 +91,9 @@ class Daemon(UnixStreamServer):
 
     def run(self, check: bool = False, **options: Any) -> Json:
         params = {name: spec.get("default") for name, spec in TASK.argument_spec.items()}
-        return perform(TASK, params | {"socket": self.server_address, "endpoints": [NEW], "certificate_dir": str(self.directory)} | options, check)
+        return perform(
+            TASK, params | {"socket": self.server_address, "endpoints": [NEW], "certificate_dir": str(self.directory)} | options, check
+        )
 
     def state(self) -> tuple[Json, list[Path]]:
         return dict(self.config), sorted(self.directory.iterdir())

@@ -70,8 +70,14 @@ def test_variables_produce_the_names_and_addresses_of_the_daemon(info: Json, nor
 
 def test_grouped_keys_are_mapped_and_secrets_are_not_reported(info: Json, northbound: Any) -> None:
     info["server"]["config"]["core.bgp_asn"] = "65000"
-    info["networks"][UPLINK]["config"] |= {"bgp.peers.r1.address": "198.18.1.1", "bgp.peers.r1.asn": "65001", "bgp.peers.r1.password": "secret",
-                                           "bgp.peers.r1.future": "secret", "vlan.tagged": "10,20-29", "mtu": "secret"}
+    info["networks"][UPLINK]["config"] |= {
+        "bgp.peers.r1.address": "198.18.1.1",
+        "bgp.peers.r1.asn": "65001",
+        "bgp.peers.r1.password": "secret",
+        "bgp.peers.r1.future": "secret",
+        "vlan.tagged": "10,20-29",
+        "mtu": "secret",
+    }
     info["networks"][NETWORK]["config"]["ipv4.dhcp.routes"] = "10.8.0.0/16,10.1.1.8,10.9.0.0/16,10.1.1.9"
     info["instances"][0]["nics"]["eth0"] |= {"mtu": "1400", "connected": "false", "ipv4.gateway": "none"}
     result = convert(info)
@@ -86,10 +92,17 @@ def test_grouped_keys_are_mapped_and_secrets_are_not_reported(info: Json, northb
 
 @pytest.mark.parametrize("managed", [False, True])
 def test_bridge_keys_are_mapped_only_for_a_managed_bridge(info: Json, northbound: Any, managed: bool) -> None:
-    info["networks"][UPLINK] |= {"type": "bridge", "config": {
-        "ipv4.address": "198.18.1.1/24", "ipv6.address": "fd42:18:1::1/64", "ipv4.nat": "true", "ipv4.routes": "198.18.1.208/28",
-        "ipv4.ovn.ranges": "198.18.1.100-198.18.1.199", "ipv4.dhcp.ranges": "198.18.1.10-198.18.1.99",
-    }}
+    info["networks"][UPLINK] |= {
+        "type": "bridge",
+        "config": {
+            "ipv4.address": "198.18.1.1/24",
+            "ipv6.address": "fd42:18:1::1/64",
+            "ipv4.nat": "true",
+            "ipv4.routes": "198.18.1.208/28",
+            "ipv4.ovn.ranges": "198.18.1.100-198.18.1.199",
+            "ipv4.dhcp.ranges": "198.18.1.10-198.18.1.99",
+        },
+    }
     info["chassis"]["mappings"]["UPLINK"]["ports"] = ["incusovn1b"]
     result = convert(info, managed_bridges=managed)
     apply(Site(northbound), result["vars"])
@@ -98,10 +111,17 @@ def test_bridge_keys_are_mapped_only_for_a_managed_bridge(info: Json, northbound
 
 
 def use_bridge(info: Json, config: Json) -> None:
-    info["networks"][UPLINK] |= {"type": "bridge", "config": {
-        "ipv4.address": "198.18.1.1/24", "ipv6.address": "fd42:18:1::1/64", "ipv4.routes": "198.18.1.208/28",
-        "ipv4.ovn.ranges": "198.18.1.100-198.18.1.199", "ipv4.dhcp.ranges": "198.18.1.10-198.18.1.99", **config,
-    }}
+    info["networks"][UPLINK] |= {
+        "type": "bridge",
+        "config": {
+            "ipv4.address": "198.18.1.1/24",
+            "ipv6.address": "fd42:18:1::1/64",
+            "ipv4.routes": "198.18.1.208/28",
+            "ipv4.ovn.ranges": "198.18.1.100-198.18.1.199",
+            "ipv4.dhcp.ranges": "198.18.1.10-198.18.1.99",
+            **config,
+        },
+    }
 
 
 def test_unusual_valid_values_are_imported(info: Json, northbound: Any) -> None:
@@ -113,13 +133,16 @@ def test_unusual_valid_values_are_imported(info: Json, northbound: Any) -> None:
     apply(Site(northbound), result["vars"])
 
 
-@pytest.mark.parametrize(("network", "config", "key"), [
-    (NETWORK, {"dns.domain": "not a domain"}, "ovn_networks[1].dns_domain"),
-    (NETWORK, {"ipv4.address": "10.9.1.1/24"}, "ovn_instances[3].nics[0].ipv4_address"),
-    (NETWORK, {"security.acls.default.egress.action": "allow-stateless"}, "security.acls.default.egress.action"),
-    (UPLINK, {"vlan": "0"}, "ovn_uplinks[0].vlan"),
-    (UPLINK, {"bgp.peers.r.address": "198.18.1.1", "bgp.peers.r.password": "top secret"}, "ovn_uplinks[0].bgp_peers[0].password"),
-])
+@pytest.mark.parametrize(
+    ("network", "config", "key"),
+    [
+        (NETWORK, {"dns.domain": "not a domain"}, "ovn_networks[1].dns_domain"),
+        (NETWORK, {"ipv4.address": "10.9.1.1/24"}, "ovn_instances[3].nics[0].ipv4_address"),
+        (NETWORK, {"security.acls.default.egress.action": "allow-stateless"}, "security.acls.default.egress.action"),
+        (UPLINK, {"vlan": "0"}, "ovn_uplinks[0].vlan"),
+        (UPLINK, {"bgp.peers.r.address": "198.18.1.1", "bgp.peers.r.password": "top secret"}, "ovn_uplinks[0].bgp_peers[0].password"),
+    ],
+)
 def test_a_rejected_value_is_listed_and_blocks_the_takeover(info: Json, network: int, config: Json, key: str) -> None:
     info["networks"][network]["config"] |= config
     result = convert(info)
@@ -142,7 +165,9 @@ def test_a_bridge_subnet_that_is_no_longer_announced_is_named(info: Json, manage
 
 def test_pools_and_address_sets(info: Json, northbound: Any) -> None:
     network = info["networks"][NETWORK]
-    network["load_balancer_pools"] = [{"name": "web", "config": {"target_port": "80", "healthcheck": "false"}, "instances": [{"name": "iweb"}]}]
+    network["load_balancer_pools"] = [
+        {"name": "web", "config": {"target_port": "80", "healthcheck": "false"}, "instances": [{"name": "iweb"}]}
+    ]
     network["load_balancers"][0]["ports"].append({"protocol": "tcp", "listen_port": "90", "target_pool": "web"})
     info["address_sets"] = [{"name": "office", "project": "default", "id": 7, "addresses": ["10.7.0.0/16"]}]
     site = Site(northbound)
@@ -151,7 +176,9 @@ def test_pools_and_address_sets(info: Json, northbound: Any) -> None:
     assert list(site.row("Address_Set", "incus_set7_ip4")["addresses"]) == ["10.7.0.0/16"]
 
 
-@pytest.mark.parametrize(("version", "flavor"), [("6.0.5", "lxd"), ("6.0.6", "incus"), ("6.15", "lxd"), ("6.16", "incus"), ("7.0.2", "incus")])
+@pytest.mark.parametrize(
+    ("version", "flavor"), [("6.0.5", "lxd"), ("6.0.6", "incus"), ("6.15", "lxd"), ("6.16", "incus"), ("7.0.2", "incus")]
+)
 def test_acl_flavor_follows_the_incus_release(info: Json, version: str, flavor: str) -> None:
     info["server"]["version"] = version
     assert convert(info)["vars"]["ovn_network_acls"][0]["flavor"] == flavor
@@ -166,7 +193,10 @@ def test_cluster_members(info: Json) -> None:
     second["networks"][UPLINK]["config"]["parent"] = "eth7"
     result = convert(info, second)
     assert {each["host"] for each in result["vars"]["ovn_instances"]} == {"host2"}
-    assert [result["hosts"][host]["ovn_uplink_parents"]["UPLINK"] for host in ("host1", "host2")] == ["none", {"parent": "eth7", "bridge": "incusovn1"}]
+    assert [result["hosts"][host]["ovn_uplink_parents"]["UPLINK"] for host in ("host1", "host2")] == [
+        "none",
+        {"parent": "eth7", "bridge": "incusovn1"},
+    ]
     second["server"]["fingerprint"] = "another cluster"
     for hosts in ({"host1": info}, {"host1": info, "host2": second}):
         with pytest.raises(InvalidInput) as caught:
@@ -176,7 +206,9 @@ def test_cluster_members(info: Json) -> None:
 
 def test_an_incomplete_acl_rule_prevents_the_release(info: Json) -> None:
     info["acls"][0]["ingress"][0]["protocol"] = "sctp"
-    done = subprocess.run(["/bin/sh", "-c", convert(info)["files"]["release-host1.sh"]], env={"PATH": "/none"}, capture_output=True, text=True, check=False)
+    done = subprocess.run(
+        ["/bin/sh", "-c", convert(info)["files"]["release-host1.sh"]], env={"PATH": "/none"}, capture_output=True, text=True, check=False
+    )
     assert done.returncode == 1 and "default/iweb" in done.stderr
 
 
@@ -206,21 +238,36 @@ def test_an_import_without_networks_keeps_the_earlier_import(info: Json, tmp_pat
 def test_server_and_project_settings_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     server = dict.fromkeys(("core.bgp_address", "core.syslog_socket", "network.hwaddr_pattern", "network.ovn.client_key"), "secret")
     project = dict.fromkeys(("limits.networks", "limits.networks.uplink_ips.ipv4.UPLINK", "restricted.networks.uplinks"), "secret")
-    environment = {"server": "incus", "server_version": "6.0.4", "server_name": "h", "server_clustered": False, "certificate_fingerprint": ""}
-    api = {"/1.0": {"environment": environment, "config": {**server, "core.bgp_asn": "65000", "core.https_address": ":8443"}},
-           "/1.0/projects": [{"name": "blue", "config": {**project, "limits.cpu": "2"}}],
-           "/1.0/network-integrations": [{"name": "region", "config": {"ovn.client_key": "secret"}}]}
+    environment = {
+        "server": "incus",
+        "server_version": "6.0.4",
+        "server_name": "h",
+        "server_clustered": False,
+        "certificate_fingerprint": "",
+    }
+    api = {
+        "/1.0": {"environment": environment, "config": {**server, "core.bgp_asn": "65000", "core.https_address": ":8443"}},
+        "/1.0/projects": [{"name": "blue", "config": {**project, "limits.cpu": "2"}}],
+        "/1.0/network-integrations": [{"name": "region", "config": {"ovn.client_key": "secret"}}],
+    }
     monkeypatch.setattr(Client, "request", lambda _self, _method, url: api.get(url.partition("?")[0]))
     monkeypatch.setattr(lxd_info, "_chassis", lambda _params: {"system_id": "h", "encap_ip": "198.18.0.11", "mappings": {}})
     info = lxd_info.run_lxd_info({"socket": __file__, "timeout": 1, "resources": True}, False)
     assert {(each["resource"], each["key"]) for each in convert(info)["unmapped"]} == {
-        *(("server", key) for key in server), *(("project blue", key) for key in project), ("integration region", "*")}
+        *(("server", key) for key in server),
+        *(("project blue", key) for key in project),
+        ("integration region", "*"),
+    }
     assert "secret" not in str(info)
 
 
 def test_a_prefixed_name_does_not_collide() -> None:
     keys = [("default", "web"), ("blue", "web"), ("default", "blue-web")]
-    assert list(unique_names([{"project": project, "name": name, "id": 4} for project, name in keys]).values()) == ["web", "blue-web-4", "blue-web"]
+    assert list(unique_names([{"project": project, "name": name, "id": 4} for project, name in keys]).values()) == [
+        "web",
+        "blue-web-4",
+        "blue-web",
+    ]
 
 
 @pytest.mark.parametrize("text", ["eth0", "it's; here", "two\nEND\nlines"])

@@ -29,7 +29,10 @@ DEVICES = """
     CREATE TABLE {0}_devices (id INTEGER PRIMARY KEY AUTOINCREMENT, {1}_id, name, type, UNIQUE ({1}_id, name));
     CREATE TABLE {0}_devices_config ({1}_device_id REFERENCES {0}_devices ON DELETE CASCADE, key, value, UNIQUE ({1}_device_id, key));
 """
-SCHEMA = DEVICES.format("instances", "instance") + DEVICES.format("instances_snapshots", "instance_snapshot") + """
+SCHEMA = (
+    DEVICES.format("instances", "instance")
+    + DEVICES.format("instances_snapshots", "instance_snapshot")
+    + """
     CREATE TABLE config (key, value);
     CREATE TABLE instances (id);
     CREATE TABLE instances_snapshots (id INTEGER PRIMARY KEY, instance_id);
@@ -39,6 +42,7 @@ SCHEMA = DEVICES.format("instances", "instance") + DEVICES.format("instances_sna
     INSERT INTO instances_profiles VALUES (3, 2);
     INSERT INTO networks VALUES (1, 4), (2, 3), (3, 3);
 """
+)
 INCUS = f"""#!{sys.executable}
 import os, sqlite3, sys
 database = sqlite3.connect(os.environ["DATABASE"], isolation_level=None)
@@ -68,7 +72,12 @@ class Host:
         script = convert(self.info)["files"]["release-host1.sh"]
         for path in ("/var/lib/overlay-ovn", "/etc/ovn"):
             script = script.replace(path, str(self.directory))
-        environment = {**os.environ, "PATH": f"{self.directory}:{os.environ['PATH']}", "DATABASE": str(self.directory / "db"), "OVN_NB_DB": ""}
+        environment = {
+            **os.environ,
+            "PATH": f"{self.directory}:{os.environ['PATH']}",
+            "DATABASE": str(self.directory / "db"),
+            "OVN_NB_DB": "",
+        }
         return subprocess.run(["/bin/sh", "-c", script], env=environment, stdin=subprocess.DEVNULL, check=False).returncode
 
     def networks(self) -> int:
@@ -78,8 +87,9 @@ class Host:
         snapshot = self.database.execute("INSERT INTO instances_snapshots VALUES (NULL, ?)", (instance,)).lastrowid
         for name, network in networks.items():
             device = self.database.execute("INSERT INTO instances_snapshots_devices VALUES (NULL, ?, ?, 1)", (snapshot, name)).lastrowid
-            self.database.executemany("INSERT INTO instances_snapshots_devices_config VALUES (?, ?, ?)",
-                                      [(device, "network", network), (device, "name", name)])
+            self.database.executemany(
+                "INSERT INTO instances_snapshots_devices_config VALUES (?, ?, ?)", [(device, "network", network), (device, "name", name)]
+            )
         return snapshot
 
     def devices(self, snapshot: int | None) -> Json:
@@ -109,7 +119,9 @@ def test_a_later_run_needs_no_northbound_database_and_accepts_new_instances(host
     assert (host.release(), host.networks()) == (1, 3)
     host.database.execute("DELETE FROM instances")
     assert host.release() == 0
-    host.database.executescript("INSERT INTO instances VALUES (99); UPDATE config SET value = 'unix:/nonexistent'; DELETE FROM instances_devices")
+    host.database.executescript(
+        "INSERT INTO instances VALUES (99); UPDATE config SET value = 'unix:/nonexistent'; DELETE FROM instances_devices"
+    )
     assert host.release() == 0
     assert not host.database.execute("SELECT * FROM instances_devices").fetchall()
 

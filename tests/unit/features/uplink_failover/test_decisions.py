@@ -29,13 +29,16 @@ def transitions(*periods):
     return found
 
 
-@pytest.mark.parametrize(("periods", "expected"), [
-    ([(False, 0.25), (True, 1)] * 20, []),
-    ([(False, 1), (True, 9)] * 20, [0.5]),
-    ([(False, 1), (True, 14)] * 20, [0.5, 11, 15.5]),
-    ([(False, 1), (True, 299)] * 2, [0.5, 11, 300.5, 311]),
-    ([(None, 20), (False, 1), (None, 20)], [20.5]),
-])
+@pytest.mark.parametrize(
+    ("periods", "expected"),
+    [
+        ([(False, 0.25), (True, 1)] * 20, []),
+        ([(False, 1), (True, 9)] * 20, [0.5]),
+        ([(False, 1), (True, 14)] * 20, [0.5, 11, 15.5]),
+        ([(False, 1), (True, 299)] * 2, [0.5, 11, 300.5, 311]),
+        ([(None, 20), (False, 1), (None, 20)], [20.5]),
+    ],
+)
 def test_damping(periods, expected):
     assert transitions(*periods) == expected
 

@@ -78,10 +78,15 @@ def test_the_gateway_follows_the_carrier(fabric, start):
 
 def test_which_parents_are_watched(fabric):
     chassis = fabric.chassis_of("outside")
-    chassis.vsctl("--no-wait set Open_vSwitch . external_ids:ovn-bridge-mappings=UPLINK:br-ext,BOND:b1,LINUX:b2,EMPTY:b3,PATCH:b4",
-                  *(f"add-br b{number} -- set Bridge b{number} datapath_type=dummy" for number in range(1, 5)),
-                  "add-bond b1 bond member1 member2", f"add-port b2 {uplink_pair('LINUX')[1]}", "add-port b4 spare",
-                  "add-port b4 patch", "set Interface patch type=patch")
+    chassis.vsctl(
+        "--no-wait set Open_vSwitch . external_ids:ovn-bridge-mappings=UPLINK:br-ext,BOND:b1,LINUX:b2,EMPTY:b3,PATCH:b4",
+        *(f"add-br b{number} -- set Bridge b{number} datapath_type=dummy" for number in range(1, 5)),
+        "add-bond b1 bond member1 member2",
+        f"add-port b2 {uplink_pair('LINUX')[1]}",
+        "add-port b4 spare",
+        "add-port b4 patch",
+        "set Interface patch type=patch",
+    )
     params = {name: spec.get("default") for name, spec in task.ARGUMENTS.items()}
     result = task.run_uplink_failover({**params, "gateway": True, "ovs_connection": [chassis.server.endpoint]}, True)
     assert result["uplinks"] == {"UPLINK": ["outside"], "BOND": ["member1", "member2"], "LINUX": [], "EMPTY": [], "PATCH": []}

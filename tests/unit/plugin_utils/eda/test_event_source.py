@@ -36,7 +36,11 @@ async def heard(server: Server) -> list[dict]:
     found = [await asyncio.wait_for(queue.get(), 10)]
     server.stop()
     server.start()
-    write(server, op.update("Port_Binding", [op.by_uuid(NIC)], {"up": False, "chassis": ["set", []]}), op.delete("Chassis", [op.by_uuid(HOSTS["host1"])]))
+    write(
+        server,
+        op.update("Port_Binding", [op.by_uuid(NIC)], {"up": False, "chassis": ["set", []]}),
+        op.delete("Chassis", [op.by_uuid(HOSTS["host1"])]),
+    )
     found += [await asyncio.wait_for(queue.get(), 10) for _each in range(2)]
     write(server, op.update("Port_Binding", [op.by_uuid(NIC)], {"up": True, "chassis": ["uuid", HOSTS["host2"]]}))
     found.append(await asyncio.wait_for(queue.get(), 10))
@@ -97,7 +101,10 @@ def test_only_changes_by_others_are_events(schema_root, short_path):
 
     event, is_only = asyncio.run(first({"sb_connection": south.endpoint, "nb_connection": [north.endpoint]}, happen))
     assert is_only and event == {
-        "event": "row_changed", "row": "Logical_Router_Port overlay-net1-lr-lrp-int", "whose": "network overlay-net1, owner ansible"}
+        "event": "row_changed",
+        "row": "Logical_Router_Port overlay-net1-lr-lrp-int",
+        "whose": "network overlay-net1, owner ansible",
+    }
     north.stop()
     south.stop()
 
@@ -108,7 +115,8 @@ def test_an_unmanaged_row_or_a_repeated_change_is_an_event(northbound):
     rows = ChangedRows(parse_endpoints([northbound.endpoint], "nb_connection")[0], Tls())
     port = "Logical_Router_Port overlay-net1-lr-lrp-int"
     for command, row in (
-        (f"set {port} mac='00:00:00:00:00:98'", port), (f"set {port} mac='00:00:00:00:00:99'", port),
+        (f"set {port} mac='00:00:00:00:00:98'", port),
+        (f"set {port} mac='00:00:00:00:00:99'", port),
         ("lsp-add overlay-net1-ls-int probe", "Logical_Switch_Port probe at Logical_Switch overlay-net1-ls-int"),
     ):
         subprocess.run(["ovn-nbctl", f"--db={northbound.endpoint}", *command.replace("'", '"').split()], check=True)
@@ -121,8 +129,16 @@ def test_a_certificate_that_expires_soon_is_reported_once(schema_root, tmp_path)
     authority = Authority(tmp_path, "good")
     certificate, key = authority.sign("client", "DNS:client")
     server, port = serve(tmp_path, schema_root, authority, "server", "IP:127.0.0.1", "OVN_Southbound")
-    event, is_only = asyncio.run(first({"sb_connection": [f"ssl:127.0.0.1:{port}"], "ca_cert": str(authority.cert),
-                                        "certificate": str(certificate), "private_key": str(key)}))
+    event, is_only = asyncio.run(
+        first(
+            {
+                "sb_connection": [f"ssl:127.0.0.1:{port}"],
+                "ca_cert": str(authority.cert),
+                "certificate": str(certificate),
+                "private_key": str(key),
+            }
+        )
+    )
     assert is_only and (event["event"], event["endpoint"]) == ("certificate_ends", f"ssl:127.0.0.1:{port}")
     server.kill()
     server.wait()
@@ -141,11 +157,15 @@ def test_a_renewed_certificate_is_not_reported(schema_root, tmp_path):
     server.wait()
 
 
-@pytest.mark.parametrize(("given", "error", "said"), [
-    ({}, InvalidInput, "sb_connection: no endpoint given"),
-    ({"sb_connection": "unix:/nowhere", "nb_connection": "everywhere"}, InvalidInput, "nb_connection: .*everywhere"),
-    ({"sb_connection": "unix:/nowhere", "heartbeat": 60}, ValueError, "heartbeat: 60 .* needs nb_connection"),
-], ids=["no endpoint", "no such endpoint", "heartbeat alone"])
+@pytest.mark.parametrize(
+    ("given", "error", "said"),
+    [
+        ({}, InvalidInput, "sb_connection: no endpoint given"),
+        ({"sb_connection": "unix:/nowhere", "nb_connection": "everywhere"}, InvalidInput, "nb_connection: .*everywhere"),
+        ({"sb_connection": "unix:/nowhere", "heartbeat": 60}, ValueError, "heartbeat: 60 .* needs nb_connection"),
+    ],
+    ids=["no endpoint", "no such endpoint", "heartbeat alone"],
+)
 def test_invalid_arguments_end_the_source_immediately(monkeypatch, given, error, said):
     monkeypatch.delenv("OVN_SB_DB", raising=False)
     with pytest.raises(error, match=said):

@@ -25,15 +25,18 @@ LEFT_OUT = {"ansible_facts": {"ovn_installed_packages": ["ovn-central"]}}
 FRESH_FILE = {**WORKS, "__common_database": {"stat": {"exists": False}}}
 
 
-@pytest.mark.parametrize(("seen", "host", "missing"), [
-    ((WORKS, WORKS, WORKS), "h1", False),
-    ((DEAD, WORKS, WORKS), "h2", False),
-    ((DEAD, NEW, LEFT_OUT), "h3", False),
-    ((FRESH_FILE, WORKS, DEAD), "h2", False),
-    ((NEW, DEAD, NEW), "h1", True),
-    ((DEAD, FRESH_FILE, DEAD), "h2", True),
-    ((DEAD, DEAD, DEAD), "h1", False),
-])
+@pytest.mark.parametrize(
+    ("seen", "host", "missing"),
+    [
+        ((WORKS, WORKS, WORKS), "h1", False),
+        ((DEAD, WORKS, WORKS), "h2", False),
+        ((DEAD, NEW, LEFT_OUT), "h3", False),
+        ((FRESH_FILE, WORKS, DEAD), "h2", False),
+        ((NEW, DEAD, NEW), "h1", True),
+        ((DEAD, FRESH_FILE, DEAD), "h2", True),
+        ((DEAD, DEAD, DEAD), "h1", False),
+    ],
+)
 def test_the_first_host_is_not_the_only_candidate(seen, host, missing):
     found = northbound_hosts(dict(zip(HOSTS, seen)), HOSTS)
     assert (found["hosts"][0], found["missing"]) == (host, missing) and sorted(found["hosts"]) == HOSTS

@@ -26,8 +26,15 @@ HOME = Path(next(iter(collection.__path__))).parents[2]
 def listed(tmp_path, **options) -> subprocess.CompletedProcess:
     file = tmp_path / "site.ovn.yml"
     file.write_text(json.dumps({"plugin": "overlay.ovn.chassis", **options}))
-    environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": str(HOME), "HOME": str(tmp_path), "ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED": "1"}
-    return subprocess.run([sys.executable, "-m", "ansible.cli.inventory", "-i", file, "--list"], env=environment, capture_output=True, text=True, check=False)
+    environment = {
+        **os.environ,
+        "ANSIBLE_COLLECTIONS_PATH": str(HOME),
+        "HOME": str(tmp_path),
+        "ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED": "1",
+    }
+    return subprocess.run(
+        [sys.executable, "-m", "ansible.cli.inventory", "-i", file, "--list"], env=environment, capture_output=True, text=True, check=False
+    )
 
 
 def test_chassis_are_hosts(schema_root, short_path, tmp_path):
@@ -35,13 +42,28 @@ def test_chassis_are_hosts(schema_root, short_path, tmp_path):
     session = server.session()
     for number, (name, remote) in enumerate((("host1", "false"), ("{{ evil }}", "false"), ("elsewhere", "true"))):
         chassis, encap = (f"00000000-0000-4000-{kind}000-00000000000{number}" for kind in "89")
-        session.commit([
-            op.insert("Encap", encap, {"type": "geneve", "ip": f"198.18.0.{number + 11}", "chassis_name": name}),
-            op.insert("Chassis", chassis, {"name": name, "hostname": f"{name}.example", "encaps": ["uuid", encap], "other_config": ["map", [
-                ["is-remote", remote], ["ovn-bridge-mappings", "UPLINK:br-ex,OTHER:br-other"]]]}),
-        ])
-    cached = {"sb_connection": [server.endpoint], "keyed_groups": [{"key": "ovn_bridge_mappings", "prefix": "wired_to"}],
-              "cache": True, "cache_plugin": "ansible.builtin.jsonfile", "cache_connection": str(tmp_path / "cache")}
+        session.commit(
+            [
+                op.insert("Encap", encap, {"type": "geneve", "ip": f"198.18.0.{number + 11}", "chassis_name": name}),
+                op.insert(
+                    "Chassis",
+                    chassis,
+                    {
+                        "name": name,
+                        "hostname": f"{name}.example",
+                        "encaps": ["uuid", encap],
+                        "other_config": ["map", [["is-remote", remote], ["ovn-bridge-mappings", "UPLINK:br-ex,OTHER:br-other"]]],
+                    },
+                ),
+            ]
+        )
+    cached = {
+        "sb_connection": [server.endpoint],
+        "keyed_groups": [{"key": "ovn_bridge_mappings", "prefix": "wired_to"}],
+        "cache": True,
+        "cache_plugin": "ansible.builtin.jsonfile",
+        "cache_connection": str(tmp_path / "cache"),
+    }
     said = listed(tmp_path, **cached)
     assert said.returncode == 0, said.stderr
     # Untrusted values are marked as unsafe.
@@ -49,7 +71,10 @@ def test_chassis_are_hosts(schema_root, short_path, tmp_path):
     assert found["ovn_chassis"]["hosts"] == ["host1"] and "{{ evil }}" in said.stderr and found["wired_to_UPLINK_br_ex"]["hosts"]
     found["_meta"]["hostvars"]["host1"].pop("ansible_local", None)  # Ansible's own, where it injects no facts
     assert found["_meta"]["hostvars"]["host1"] == {
-        "ansible_host": "198.18.0.11", "ovn_system_id": "host1", "ovn_hostname": "host1.example", "ovn_encap_ip": ["198.18.0.11"],
+        "ansible_host": "198.18.0.11",
+        "ovn_system_id": "host1",
+        "ovn_hostname": "host1.example",
+        "ovn_encap_ip": ["198.18.0.11"],
         "ovn_bridge_mappings": {"UPLINK": "br-ex", "OTHER": "br-other"},
     }
     server.stop()

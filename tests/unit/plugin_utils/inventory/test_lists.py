@@ -23,9 +23,14 @@ def test_extra_entries_are_added_once_however_many_playbooks_run():
     assert with_extra({"h": {"ovn_networks": [{"name": "a"}]}}, "h", extra) == extra
 
 
-@pytest.mark.parametrize(("extra", "words"), [
-    ([{"name": "a"}], "ovn_extra: "), ({"ovn_state": []}, "ovn_extra.ovn_state: "), ({"ovn_networks": {"name": "a"}}, "must be a list"),
-])
+@pytest.mark.parametrize(
+    ("extra", "words"),
+    [
+        ([{"name": "a"}], "ovn_extra: "),
+        ({"ovn_state": []}, "ovn_extra.ovn_state: "),
+        ({"ovn_networks": {"name": "a"}}, "must be a list"),
+    ],
+)
 def test_extra_sets_only_resource_lists(extra, words):
     with pytest.raises(InvalidInput, match=words):
         with_extra({"h": {}}, "h", extra)

@@ -14,10 +14,17 @@ NETWORKS = [{"name": "net1", "network": "UP"}, {"name": "net2", "network": "OTHE
 GATEWAYS = [{"network": name, "chassis": [{"name": "node1"}, {"name": "h2"}]} for name in ("net1", "net2", "net3", None)]
 
 
-@pytest.mark.parametrize(("parents", "expected"), [
-    ({}, {}), (None, {}), ({"UP": "eth9"}, {}), ({"UP": "none"}, {"node1": ["net1"]}), ({"UP": {"parent": "none"}}, {"node1": ["net1"]}),
-    ({"UP": "none", "OTHER": "none"}, {"node1": ["net1", "net2"]}),
-])
+@pytest.mark.parametrize(
+    ("parents", "expected"),
+    [
+        ({}, {}),
+        (None, {}),
+        ({"UP": "eth9"}, {}),
+        ({"UP": "none"}, {"node1": ["net1"]}),
+        ({"UP": {"parent": "none"}}, {"node1": ["net1"]}),
+        ({"UP": "none", "OTHER": "none"}, {"node1": ["net1", "net2"]}),
+    ],
+)
 def test_only_the_networks_on_that_uplink_are_left(parents, expected):
     hosts = {"h1": {"ovn_system_id": "node1", "ovn_uplink_parents": parents}, "h2": {}, "h3": {"ovn_uplink_parents": {"UP": "none"}}}
     assert detached_gateways(hosts, hosts, UPLINKS, NETWORKS, GATEWAYS) == expected

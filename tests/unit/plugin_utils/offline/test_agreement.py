@@ -36,7 +36,11 @@ from ....support.planning import CONVERGED, Inventory  # noqa: E402
 from ....support.role_defaults import role_defaults  # noqa: E402
 
 pytestmark = pytest.mark.once
-PAGES = ["quick_start", "acls", *(pytest.param(page, marks=pytest.mark.long) for page in ("networks", "forwards", "containers", "managed_bridge"))]
+PAGES = [
+    "quick_start",
+    "acls",
+    *(pytest.param(page, marks=pytest.mark.long) for page in ("networks", "forwards", "containers", "managed_bridge")),
+]
 # The warnings of modules have the paths of their own options.
 PATH = re.compile(r"^(\S+:\d+: )?(\w+\[\d+\](\.nics\[\d+\])?)?")
 
@@ -55,7 +59,10 @@ class Playbooks(Inventory):
     """Runs the steps of both playbooks. Northbound modules use real databases, and host modules run until they need Open vSwitch."""
 
     def __init__(self, cloud, variables):
-        hosts = {name: {"ansible_host": own["ovn_encap_ip"]} for name, own in cloud.inventory()["all"]["children"]["ovn_chassis"]["hosts"].items()}
+        hosts = {
+            name: {"ansible_host": own["ovn_encap_ip"]}
+            for name, own in cloud.inventory()["all"]["children"]["ovn_chassis"]["hosts"].items()
+        }
         super().__init__(hosts, **{**cloud.variables, **variables})
         self.inventory.get_host("host1").vars["ovn_manage_services"] = False
         self.common = {**self.play, "ansible_skip_tags": [], "playbook_dir": "."}
@@ -68,8 +75,20 @@ class Playbooks(Inventory):
     def check(self):
         defaults = {name: value for name, value in role_defaults("network").items() if name.startswith("ovn_prune")}
         self.play = {**defaults, **self.common, "common_playbook": "site", "__common_play": "survey"}
-        return self._verdict([validation.invocation, survey.validate, control_plane.read, networks.validate, survey.select, survey.compare, site.create,
-                              uplinks.validate, external_ports.assign, external_ports.validate])
+        return self._verdict(
+            [
+                validation.invocation,
+                survey.validate,
+                control_plane.read,
+                networks.validate,
+                survey.select,
+                survey.compare,
+                site.create,
+                uplinks.validate,
+                external_ports.assign,
+                external_ports.validate,
+            ]
+        )
 
     def _verdict(self, steps):
         try:
@@ -103,7 +122,9 @@ class Playbooks(Inventory):
 
 
 def run_module(name, arguments, check_mode=True):
-    return perform_nested(import_module(f"ansible_collections.overlay.ovn.plugins.modules.{name}").TASK, without_nulls(arguments), check_mode)
+    return perform_nested(
+        import_module(f"ansible_collections.overlay.ovn.plugins.modules.{name}").TASK, without_nulls(arguments), check_mode
+    )
 
 
 @pytest.fixture

@@ -71,30 +71,51 @@ def inventory(tmp_path, monkeypatch):
     return write
 
 
-@pytest.mark.parametrize(("files", "location"), [
-    ({"hosts": HOSTS.replace("10.1.0.1", "10.1.0.300")}, "hosts:4"),
-    ({"group_vars/all.yml": "ovn_networks:\n- name: n\n  config:\n    ipv4.address: x"}, "group_vars/all.yml:4"),
-    ({"group_vars/all.yml": "base: &base\n  bridge_mtu: 1\novn_networks:\n- {<<: *base, name: n}"}, "group_vars/all.yml:2"),
-    ({"group_vars/all.yml": "ovn_wait: hv", "host_vars/h2.yml": "\novn_wait: later"}, "host_vars/h2.yml:2"),
-    ({"group_vars/all.yml": "ovn_instances:" + INSTANCE % "a" + (INSTANCE % "b").replace("h1", "h9")}, "group_vars/all.yml:3"),
-    ({"group_vars/all.yml": "\novn_networks: \"{{ [dict(name='n', bridge_mtu=1)] }}\""}, "group_vars/all.yml:2"),
-    ({"hosts": "[ovn_central]\nh1\n[ovn_chassis]\nh1 ansible_host=198.18.0.1 ovn_wait=later\n"}, "hosts:4"),
-])
+@pytest.mark.parametrize(
+    ("files", "location"),
+    [
+        ({"hosts": HOSTS.replace("10.1.0.1", "10.1.0.300")}, "hosts:4"),
+        ({"group_vars/all.yml": "ovn_networks:\n- name: n\n  config:\n    ipv4.address: x"}, "group_vars/all.yml:4"),
+        ({"group_vars/all.yml": "base: &base\n  bridge_mtu: 1\novn_networks:\n- {<<: *base, name: n}"}, "group_vars/all.yml:2"),
+        ({"group_vars/all.yml": "ovn_wait: hv", "host_vars/h2.yml": "\novn_wait: later"}, "host_vars/h2.yml:2"),
+        ({"group_vars/all.yml": "ovn_instances:" + INSTANCE % "a" + (INSTANCE % "b").replace("h1", "h9")}, "group_vars/all.yml:3"),
+        ({"group_vars/all.yml": "\novn_networks: \"{{ [dict(name='n', bridge_mtu=1)] }}\""}, "group_vars/all.yml:2"),
+        ({"hosts": "[ovn_central]\nh1\n[ovn_chassis]\nh1 ansible_host=198.18.0.1 ovn_wait=later\n"}, "hosts:4"),
+    ],
+)
 def test_an_error_has_the_line_of_the_effective_value(inventory, files, location):
     report = run(validate.run, inventory(files))[0]["report"]
     assert re.findall(r"(?m)^Error[^:]*: (\S+):? ", "\n".join(report)) == [f"{location}:"], report
 
 
-@pytest.mark.parametrize(("files", "expected"), [
-    ({"host_vars/h1.yml": "ovn_instances:" + INSTANCE % "a", "host_vars/h2.yml": "ovn_instances:" + INSTANCE % "b"}, "host_vars/h2.yml:1: ovn_instances"),
-    ({"group_vars/all.yml": "ovn_instances: '{{ own | default([]) }}'", "host_vars/h2.yml": "own:" + INSTANCE % "b"}, "ovn_instances of h2"),
-    ({"group_vars/all/a.yml": "ovn_instances:" + INSTANCE % "a", "group_vars/all/b.yml": "ovn_instances:" + INSTANCE % "b"}, "group_vars/all/a.yml:1"),
-    ({"host_vars/h2.yml": "ovn_uplink_parents:\n  WAN: eth2"}, "host_vars/h2.yml:2: ovn_uplink_parents.WAN"),
-    ({"group_vars/all.yml": "ovn_uplinks: [{name: wan, parent: eth1}]\novn_uplink_parents: {wan: {vlan_id: 5}}"}, "ovn_uplink_parents.wan.vlan_id"),
-    ({"host_vars/h2.yml": "ovn_ipsec_enabled: true"}, "host_vars/h2.yml:1"),
-    ({"group_vars/all.yml": "ovn_network_acls:\n- {name: a, ingress: [{action: allow, protocol: tcp, destination_port: 22:22}]}"}, "group_vars/all.yml:2"),
-    ({"hosts": HOSTS + "ovn_gateway: {hosts: {h1: }}\novn_central_b: {hosts: {h2: }}"}, "ovn_gateways"),
-])
+@pytest.mark.parametrize(
+    ("files", "expected"),
+    [
+        (
+            {"host_vars/h1.yml": "ovn_instances:" + INSTANCE % "a", "host_vars/h2.yml": "ovn_instances:" + INSTANCE % "b"},
+            "host_vars/h2.yml:1: ovn_instances",
+        ),
+        (
+            {"group_vars/all.yml": "ovn_instances: '{{ own | default([]) }}'", "host_vars/h2.yml": "own:" + INSTANCE % "b"},
+            "ovn_instances of h2",
+        ),
+        (
+            {"group_vars/all/a.yml": "ovn_instances:" + INSTANCE % "a", "group_vars/all/b.yml": "ovn_instances:" + INSTANCE % "b"},
+            "group_vars/all/a.yml:1",
+        ),
+        ({"host_vars/h2.yml": "ovn_uplink_parents:\n  WAN: eth2"}, "host_vars/h2.yml:2: ovn_uplink_parents.WAN"),
+        (
+            {"group_vars/all.yml": "ovn_uplinks: [{name: wan, parent: eth1}]\novn_uplink_parents: {wan: {vlan_id: 5}}"},
+            "ovn_uplink_parents.wan.vlan_id",
+        ),
+        ({"host_vars/h2.yml": "ovn_ipsec_enabled: true"}, "host_vars/h2.yml:1"),
+        (
+            {"group_vars/all.yml": "ovn_network_acls:\n- {name: a, ingress: [{action: allow, protocol: tcp, destination_port: 22:22}]}"},
+            "group_vars/all.yml:2",
+        ),
+        ({"hosts": HOSTS + "ovn_gateway: {hosts: {h1: }}\novn_central_b: {hosts: {h2: }}"}, "ovn_gateways"),
+    ],
+)
 def test_both_playbooks_warn_about_unused_input(inventory, files, expected):
     source = inventory(files)
     result, (warning,) = run(validate.run, source)
@@ -110,25 +131,38 @@ def test_a_partly_parsed_file_is_reported(inventory):
     assert str(source) in run(validation.invocation, source, common_playbook="site")[1][0]
 
 
-@pytest.mark.parametrize(("option", "value"), [("ipv4_address", "s3cr\\et"), ("ipv4_address", "s3cr" * 100), ("ipv6_address", "FD42:0987:0::1/127"),
-                                               ("bridge_mtu", 987654), ("security_acls", "s3cr, x987")])
+@pytest.mark.parametrize(
+    ("option", "value"),
+    [
+        ("ipv4_address", "s3cr\\et"),
+        ("ipv4_address", "s3cr" * 100),
+        ("ipv6_address", "FD42:0987:0::1/127"),
+        ("bridge_mtu", 987654),
+        ("security_acls", "s3cr, x987"),
+    ],
+)
 def test_vault_values_are_hidden_in_every_spelling(inventory, option, value):
     text = f"vault_value: '{value}'\novn_networks: [{{name: n, {option}: '{{{{ vault_value }}}}'}}]"
     output = str(run(validate.run, inventory({"group_vars/all.yml": text})))
     assert "all.yml:2: ovn_networks[0]." in output and not re.search("s3cr|987", output), output
 
 
-@pytest.mark.parametrize(("variable", "item", "option"), [
-    ("ovn_networks", {"uplink": "wan"}, "network"), ("ovn_networks", {"subnet": "10.1.0.0/24"}, "ipv4_address"),
-    ("ovn_instances", {"host": "h1", "nics": [{"network": "n", "mac": "x"}]}, "hwaddr"),
-    ("ovn_network_acls", {"ingress": [{"action": "allow", "port": 80}]}, "destination_port"),
-])
+@pytest.mark.parametrize(
+    ("variable", "item", "option"),
+    [
+        ("ovn_networks", {"uplink": "wan"}, "network"),
+        ("ovn_networks", {"subnet": "10.1.0.0/24"}, "ipv4_address"),
+        ("ovn_instances", {"host": "h1", "nics": [{"network": "n", "mac": "x"}]}, "hwaddr"),
+        ("ovn_network_acls", {"ingress": [{"action": "allow", "port": 80}]}, "destination_port"),
+    ],
+)
 def test_common_guesses_get_the_right_option(variable, item, option):
     (fault,) = resource_list([{"name": "x", **item}], variable)[1]
     assert f"mean {option}" in fault.message
 
 
-@pytest.mark.parametrize("source", ["molecule/standalone/inventory/quick_start.yml", "molecule/containers/inventory/example.yml",
-                                    "playbooks/inventory.example"])
+@pytest.mark.parametrize(
+    "source", ["molecule/standalone/inventory/quick_start.yml", "molecule/containers/inventory/example.yml", "playbooks/inventory.example"]
+)
 def test_the_examples_have_no_unused_input(source):
     assert run(validation.invocation, ROOT / source, common_playbook="site") == ({}, [])

@@ -21,19 +21,34 @@ SLOW = {"ovn_chassis_settings": {"remote_probe_interval": 60000}}
 
 def site(chassis, gateways, central, **variables):
     """Each letter is a host. The first gateway is the preferred one."""
-    inventory = Inventory({name: {} for name in chassis}, ovn_uplinks=[UPLINK], ovn_networks=[{**NETWORK, "chassis_order": [gateways[0]]}], **variables)
+    inventory = Inventory(
+        {name: {} for name in chassis}, ovn_uplinks=[UPLINK], ovn_networks=[{**NETWORK, "chassis_order": [gateways[0]]}], **variables
+    )
     inventory.add_group("ovn_gateways", gateways)
     inventory.add_group("ovn_central", central)
     return inventory.site()
 
 
-@pytest.mark.parametrize(("hosts", "variables", "remedies"), [
-    ("a a a", {}, []), ("ab a a", {}, []), ("ab ab a", {}, ["ovn_max_gateways: 1"]), ("ab ab a", {"ovn_max_gateways": 1}, []),
-    ("ab ab abc", {}, ["c to ovn_chassis"]), ("ab a ab", {}, ["ovn_central"]), ("abc ab abc", {}, []), ("abc abc abc", {}, []),
-    ("abc ab abc", {"ovn_gateway_witness": False}, ["ovn_gateway_witness"]), ("abc ab a", {}, ["chassis_order"]), ("abc ba a", {}, []),
-    ("abc abc a", {}, ["chassis_order"]), ("abc ab abc", SLOW, ["remote_probe_interval"]), ("abcde de abc", SLOW, []),
-    ("ab ab a", {"ovn_state": "absent"}, []),
-])
+@pytest.mark.parametrize(
+    ("hosts", "variables", "remedies"),
+    [
+        ("a a a", {}, []),
+        ("ab a a", {}, []),
+        ("ab ab a", {}, ["ovn_max_gateways: 1"]),
+        ("ab ab a", {"ovn_max_gateways": 1}, []),
+        ("ab ab abc", {}, ["c to ovn_chassis"]),
+        ("ab a ab", {}, ["ovn_central"]),
+        ("abc ab abc", {}, []),
+        ("abc abc abc", {}, []),
+        ("abc ab abc", {"ovn_gateway_witness": False}, ["ovn_gateway_witness"]),
+        ("abc ab a", {}, ["chassis_order"]),
+        ("abc ba a", {}, []),
+        ("abc abc a", {}, ["chassis_order"]),
+        ("abc ab abc", SLOW, ["remote_probe_interval"]),
+        ("abcde de abc", SLOW, []),
+        ("ab ab a", {"ovn_state": "absent"}, []),
+    ],
+)
 def test_only_false_redundancy_causes_a_warning(monkeypatch, hosts, variables, remedies):
     warnings = []
     monkeypatch.setattr(journal, "warn", warnings.append)
@@ -47,14 +62,30 @@ def test_evacuation_is_a_remedy_only_if_the_databases_survive(gateways, possible
     assert (f"ovn_hosts={gateways[0]}" in impact.text) is possible
 
 
-@pytest.mark.parametrize(("witness", "instance", "evacuated", "down", "safe"), [
-    ("c", "a", "", "", True), (None, "a", "", "", False), (None, "c", "", "", True), ("c", "a", "c", "", False), ("c", "a", "", "c", False),
-    ("c", "a", "", "d", False),
-])
+@pytest.mark.parametrize(
+    ("witness", "instance", "evacuated", "down", "safe"),
+    [
+        ("c", "a", "", "", True),
+        (None, "a", "", "", False),
+        (None, "c", "", "", True),
+        ("c", "a", "c", "", False),
+        ("c", "a", "", "c", False),
+        ("c", "a", "", "d", False),
+    ],
+)
 def test_status_judges_the_deployed_site(witness, instance, evacuated, down, safe):
-    network = {"name": "web", "active_chassis": "a", "witness": witness, "chassis": [{"name": "a", "priority": 2}, {"name": "b", "priority": 1}]}
-    info = {"chassis": [{"name": name} for name in "abc"], "evacuated": list(evacuated), "networks": [network],
-            "nics": [{"network": "web", "chassis": instance}]}
+    network = {
+        "name": "web",
+        "active_chassis": "a",
+        "witness": witness,
+        "chassis": [{"name": "a", "priority": 2}, {"name": "b", "priority": 1}],
+    }
+    info = {
+        "chassis": [{"name": name} for name in "abc"],
+        "evacuated": list(evacuated),
+        "networks": [network],
+        "nics": [{"network": "web", "chassis": instance}],
+    }
     assert availability.deployed(site("abc", "ab", "abd"), info, list(down)).impacts()[0].unexpected is not safe
 
 
@@ -62,15 +93,23 @@ def test_status_judges_the_deployed_site(witness, instance, evacuated, down, saf
 def test_the_former_name_of_a_gateway_is_not_a_third_gateway(replaced, witnesses):
     renamed = site("abc", "ab", "abc", __chassis_registered={"replaced": replaced})
     members = [{"name": "old", "priority": 2}, {"name": "b", "priority": 1}]
-    renamed.stored.save_membership({"gateways": [{"network": NETWORK["name"], "group": "group", "chassis": members}],
-                                    "chassis": [{"name": name, "registered": True, "evacuated": False} for name in "abc"]})
+    renamed.stored.save_membership(
+        {
+            "gateways": [{"network": NETWORK["name"], "group": "group", "chassis": members}],
+            "chassis": [{"name": name, "registered": True, "evacuated": False} for name in "abc"],
+        }
+    )
     assert GatewayLayout(renamed).complete([{**NETWORK, "chassis": ["a", "b"]}])[0].get("chassis_witnesses") == witnesses
 
 
 def test_a_demoted_gateway_cannot_take_over():
     members = [{"name": "a", "priority": 2, "demoted": True}, {"name": "b", "priority": 1}]
-    info = {"chassis": [{"name": name} for name in "abc"], "evacuated": [], "nics": [],
-            "networks": [{"name": "web", "active_chassis": "b", "witness": "c", "chassis": members}]}
+    info = {
+        "chassis": [{"name": name} for name in "abc"],
+        "evacuated": [],
+        "nics": [],
+        "networks": [{"name": "web", "active_chassis": "b", "witness": "c", "chassis": members}],
+    }
     assert "uplink of a" in availability.deployed(site("abc", "ab", "abc"), info, ()).impacts()[0].text
 
 

@@ -18,12 +18,17 @@ from ....support.planning import Inventory
 
 URL = "https://git.example/site.git"
 EXISTING = {
-    "organizations": [{"id": 1}], "execution_environments": [{"name": "OVN", "organization": 1}], "teardown_questions": [],
+    "organizations": [{"id": 1}],
+    "execution_environments": [{"name": "OVN", "organization": 1}],
+    "teardown_questions": [],
     "inventories": [{"id": 2, "name": "OVN", "organization": 1}],
     "inventory_sources": [{"inventory": 2, "source_path": "west", "source_vars": "---\nTOKEN: mine"}],
     "projects": [{"name": f"OVN {each}", "organization": 1, "scm_url": URL} for each in ("playbooks", "inventory")],
-    "credentials": [{"id": 1, "name": "old", "credential_type": 1}, {"id": 2, "name": "new", "credential_type": 1},
-                    *({"id": number, "name": f"vault {number}", "credential_type": 3, "inputs": {"vault_id": str(number)}} for number in (3, 4))],
+    "credentials": [
+        {"id": 1, "name": "old", "credential_type": 1},
+        {"id": 2, "name": "new", "credential_type": 1},
+        *({"id": number, "name": f"vault {number}", "credential_type": 3, "inputs": {"vault_id": str(number)}} for number in (3, 4)),
+    ],
     "job_templates": [{"name": "OVN site", "organization": 1, "summary_fields": {"credentials": [{"id": 1}, {"id": 3}]}}],
 }
 
@@ -33,24 +38,34 @@ def site(variables, **existing):
     return AwxSite(Variables({**DATA, **given}), {**EXISTING, **existing})
 
 
-@pytest.mark.parametrize(("variables", "existing", "rejected"), [
-    ({}, {}, []),
-    ({}, {"projects": []}, ["playbooks_url"]),
-    ({}, {"projects": [{"name": "OVN playbooks", "organization": 1, "scm_url": f"{PLACEHOLDER_URL}.git"}]}, ["playbooks_url"]),
-    ({"playbooks_url": URL}, {"organizations": [{"id": 9}]}, ["name"]),
-    ({}, {"organizations": []}, ["organization"]),
-    ({"inventory_url": "https://git.example/east.git"}, {}, []),
-    ({"inventory_path": "east", "name": "OVN"}, {}, []),
-    ({"approval_timeout": "1h", "credentials": ["new", "missing"]}, {}, ["approval_timeout", "credentials"]),
-])
+@pytest.mark.parametrize(
+    ("variables", "existing", "rejected"),
+    [
+        ({}, {}, []),
+        ({}, {"projects": []}, ["playbooks_url"]),
+        ({}, {"projects": [{"name": "OVN playbooks", "organization": 1, "scm_url": f"{PLACEHOLDER_URL}.git"}]}, ["playbooks_url"]),
+        ({"playbooks_url": URL}, {"organizations": [{"id": 9}]}, ["name"]),
+        ({}, {"organizations": []}, ["organization"]),
+        ({"inventory_url": "https://git.example/east.git"}, {}, []),
+        ({"inventory_path": "east", "name": "OVN"}, {}, []),
+        ({"approval_timeout": "1h", "credentials": ["new", "missing"]}, {}, ["approval_timeout", "credentials"]),
+    ],
+)
 def test_validation(variables, existing, rejected):
     assert [fault.path.removeprefix("ovn_awx_") for fault in site(variables, **existing).faults()] == rejected
 
 
-@pytest.mark.parametrize(("variables", "attached"), [
-    ({}, None), ({"credentials": ["old"]}, None), ({"credentials": "new"}, ["2", "3"]), ({"credentials": ["vault 4"]}, ["1", "3", "4"]),
-    ({"credentials": [1], "credentials_exclusive": True}, ["1"]), ({"credentials": []}, []),
-])
+@pytest.mark.parametrize(
+    ("variables", "attached"),
+    [
+        ({}, None),
+        ({"credentials": ["old"]}, None),
+        ({"credentials": "new"}, ["2", "3"]),
+        ({"credentials": ["vault 4"]}, ["1", "3", "4"]),
+        ({"credentials": [1], "credentials_exclusive": True}, ["1"]),
+        ({"credentials": []}, []),
+    ],
+)
 def test_other_credentials_stay_attached(variables, attached):
     assert next(site(variables).templates()).get("credentials") == attached
 
@@ -69,7 +84,11 @@ def test_only_awx_warns_and_only_about_the_group_all(monkeypatch):
 
 
 def test_another_inventory_is_recognized():
-    assert [site(each).has_other_inventory for each in ({}, {"inventory_path": "east"}, {"inventory_url": "https://git.example/b"})] == [False, True, True]
+    assert [site(each).has_other_inventory for each in ({}, {"inventory_path": "east"}, {"inventory_url": "https://git.example/b"})] == [
+        False,
+        True,
+        True,
+    ]
 
 
 def test_a_prompt_for_variables_stays_off_unless_the_workflow_needs_it():
@@ -79,7 +98,9 @@ def test_a_prompt_for_variables_stays_off_unless_the_workflow_needs_it():
     assert not existing.workflow()["asks_variables"] and site({}, workflow_job_templates=[]).workflow()["asks_variables"]
 
 
-@pytest.mark.parametrize(("path", "is_discarded"), [("/runner/project/a.svg", True), ("/runner/../srv/a.svg", False), ("/runners/a.svg", False), ("", False)])
+@pytest.mark.parametrize(
+    ("path", "is_discarded"), [("/runner/project/a.svg", True), ("/runner/../srv/a.svg", False), ("/runners/a.svg", False), ("", False)]
+)
 def test_only_awx_warns_about_output_in_the_job_directory(monkeypatch, path, is_discarded):
     warnings, settings = [], Diagnostics(Inventory({"h0": {}}, ovn_graph=path).site())
     monkeypatch.setattr(Display, "warning", lambda _self, text: warnings.append(text))

@@ -15,9 +15,17 @@ def sizes(*values):
     return batch_sizes(Inventory({f"h{number}": {"ovn_serial": value} for number, value in enumerate(values)}).site())
 
 
-@pytest.mark.parametrize(("values", "expected"), [
-    ((None, ""), []), ((None, 2), ["2"]), ((2.5,), ["2"]), (([1, "50%"],), ["1", "50%"]), (("[1, 2]",), ["1", "2"]), ((0, 3, "50%", 10), ["50%"]),
-])
+@pytest.mark.parametrize(
+    ("values", "expected"),
+    [
+        ((None, ""), []),
+        ((None, 2), ["2"]),
+        ((2.5,), ["2"]),
+        (([1, "50%"],), ["1", "50%"]),
+        (("[1, 2]",), ["1", "2"]),
+        ((0, 3, "50%", 10), ["50%"]),
+    ],
+)
 def test_the_smallest_value_applies(values, expected):
     assert sizes(*values) == expected
 

@@ -45,11 +45,18 @@ def context(variables: dict[str, Any], answer: Result | None = None, **options: 
 
 def running_host() -> dict[str, Any]:
     """Return the registered state of a single central host that serves TLS with RBAC."""
-    databases = [{
-        "name": name, "model": "standalone", "running": True, "remotes": [], "servers": [],
-        **dict.fromkeys(("has_rows", "cluster_id", "server_id", "address", "status", "role", "term", "leader")),
-        "connections": [{"target": f"pssl:{port}:198.18.0.11", "role": role, "inactivity_probe": 60000, "owner": OWNER}],
-    } for name, port, role in (("OVN_Northbound", 6641, ""), ("OVN_Southbound", 6642, "ovn-controller"))]
+    databases = [
+        {
+            "name": name,
+            "model": "standalone",
+            "running": True,
+            "remotes": [],
+            "servers": [],
+            **dict.fromkeys(("has_rows", "cluster_id", "server_id", "address", "status", "role", "term", "leader")),
+            "connections": [{"target": f"pssl:{port}:198.18.0.11", "role": role, "inactivity_probe": 60000, "owner": OWNER}],
+        }
+        for name, port, role in (("OVN_Northbound", 6641, ""), ("OVN_Southbound", 6642, "ovn-controller"))
+    ]
     return {"__central_members": {"results": [{"item": "host1", "databases": databases, "behind": [], "sources": [], "northd": "active"}]}}
 
 
@@ -61,8 +68,10 @@ def inspect(variables: dict[str, Any], ca_host: str = "host1", **state: Any) -> 
 
 def test_generated_files_equal_those_of_released_sites() -> None:
     config = central_settings(ovn_central_admitted=["198.18.5.0/24", "FD42::5"]).config
-    assert {file["path"]: sha256((file.get("header", "") + file["content"]).encode()).hexdigest()[:16]
-            for file in (*config["files"], *config["firewall"])} == RELEASED
+    assert {
+        file["path"]: sha256((file.get("header", "") + file["content"]).encode()).hexdigest()[:16]
+        for file in (*config["files"], *config["firewall"])
+    } == RELEASED
 
 
 @pytest.mark.parametrize(("unreachable", "moves", "keep"), [(True, False, True), (True, True, False), (False, False, False)])
@@ -72,10 +81,16 @@ def test_firewall_rules_are_kept_while_a_member_is_unreachable(unreachable: bool
     assert settings.firewall_files[0]["keep"] is keep
 
 
-@pytest.mark.parametrize(("option", "reason"), [
-    ("--ovn-northd-log=-vconsole:emer -vsyslog:err", "whitespace"), ('--db-nb-schema="/x"', "quote"), ("-v", "does not begin with --"),
-    ("--db-nb-addr=198.18.0.12", "198.18.0.11"), ("--db-sb-port=16642", "to, 6642"),
-])
+@pytest.mark.parametrize(
+    ("option", "reason"),
+    [
+        ("--ovn-northd-log=-vconsole:emer -vsyslog:err", "whitespace"),
+        ('--db-nb-schema="/x"', "quote"),
+        ("-v", "does not begin with --"),
+        ("--db-nb-addr=198.18.0.12", "198.18.0.11"),
+        ("--db-sb-port=16642", "to, 6642"),
+    ],
+)
 def test_options_that_would_take_the_databases_down_are_rejected(option: str, reason: str) -> None:
     valid = ["--db-nb-addr=[198.18.0.11]", "--db-sb-port=6642", "--ovn-northd-log=-vconsole:off"]
     central.validate(context({"ovn_central_options": valid}))
@@ -101,7 +116,9 @@ def test_check_mode_predicts_restarts_and_whether_the_databases_can_be_read(tls:
     central.plan(context(variables))
     assert not central.predict(context(variables, files=[]))["changed"]
     assert central.predict(context(variables, files=["/etc/default/ovn-central"]))["changed"]
-    assert [each.actions for each in journal.read().changes] == [["restart ovn-ovsdb-server-nb", "restart ovn-ovsdb-server-sb", "restart ovn-northd"]]
+    assert [each.actions for each in journal.read().changes] == [
+        ["restart ovn-ovsdb-server-nb", "restart ovn-ovsdb-server-sb", "restart ovn-northd"]
+    ]
     assert central_site(1, **variables).db.missing is not tls
 
 

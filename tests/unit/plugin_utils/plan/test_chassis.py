@@ -32,6 +32,7 @@ def actions():
 @pytest.fixture
 def dry_run(host):
     """Return a function that previews the bridges br-old, which exists, and br-new, and returns the context for the next step."""
+
     def try_module(name, arguments):
         try:
             return host.run(name.removeprefix("ovs_"), check=True, **without_nulls(arguments))
@@ -43,7 +44,9 @@ def dry_run(host):
         inventory.play["ansible_check_mode"] = True
         site = inventory.site()
         site.host.missing = False
-        bridges = [{"item": item, **try_module("ovs_bridge", item)} for item in ({"name": "br-old", "stp_enable": True}, {"name": "br-new"})]
+        bridges = [
+            {"item": item, **try_module("ovs_bridge", item)} for item in ({"name": "br-old", "stp_enable": True}, {"name": "br-new"})
+        ]
         return Context(site, try_module, {"bridges": bridges})
 
     host.run("bridge", name="br-old", datapath_type="netdev")
@@ -53,18 +56,29 @@ def dry_run(host):
 
 
 def test_ports_on_a_new_bridge_are_reported_instead_of_applied(dry_run):
-    assert chassis.prepare_ports(dry_run(ovn_ovs_bonds=[BOND], ovn_ovs_patches=[PATCH])) == {"changed": True, "ovs_bond": [], "ovs_patch": []}
+    assert chassis.prepare_ports(dry_run(ovn_ovs_bonds=[BOND], ovn_ovs_patches=[PATCH])) == {
+        "changed": True,
+        "ovs_bond": [],
+        "ovs_patch": [],
+    }
     assert actions() == ["add bond bond0 to bridge br-new", "add patch ports a and b between bridges br-old and br-new"]
 
 
-@pytest.mark.parametrize(("bond", "patch"), [
-    ({"interfaces": ["eth2", "eht3"]}, {"bridge": "br-typo"}),
-    ({"bridge": "br-old"}, {"peer_bridge": "br-typo"}),
-    ({"state": "absent"}, {"state": "absent"}),
-])
+@pytest.mark.parametrize(
+    ("bond", "patch"),
+    [
+        ({"interfaces": ["eth2", "eht3"]}, {"bridge": "br-typo"}),
+        ({"bridge": "br-old"}, {"peer_bridge": "br-typo"}),
+        ({"state": "absent"}, {"state": "absent"}),
+    ],
+)
 def test_other_ports_and_mistakes_reach_the_modules(dry_run, bond, patch):
     bonds, patches = [{**BOND, **bond}], [{**PATCH, **patch}]
-    assert chassis.prepare_ports(dry_run(ovn_ovs_bonds=bonds, ovn_ovs_patches=patches)) == {"changed": False, "ovs_bond": bonds, "ovs_patch": patches}
+    assert chassis.prepare_ports(dry_run(ovn_ovs_bonds=bonds, ovn_ovs_patches=patches)) == {
+        "changed": False,
+        "ovs_bond": bonds,
+        "ovs_patch": patches,
+    }
     assert not actions()
 
 

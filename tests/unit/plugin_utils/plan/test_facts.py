@@ -26,15 +26,18 @@ def inventory(second=None, **variables):
     return Inventory({"h1": {"ansible_host": "198.18.0.1"}, "h2": {"ansible_host": "198.18.0.2", **(second or {})}}, **variables)
 
 
-@pytest.mark.parametrize(("template", "hosts", "subsets"), [
-    ("{{ inventory_hostname }}-{{ ansible_host }}", "", ""),
-    ("{{ hostvars['h1'].ansible_host }}", "", ""),
-    ("{{ ansible_hostname | default('x') }}", "h2", ""),
-    ("{{ indirect }}", "h2", ""),
-    ("{{ hostvars[inventory_hostname]['ansible_' ~ 'eth0'].macaddress }}", "h2", ""),
-    ("{{ ansible_facts['product_uuid'] }}", "h2", "hardware"),
-    ("{{ hostvars[groups.ovn_central[0]].ansible_virtualization_type }}", "h1 h2", "virtual"),
-])
+@pytest.mark.parametrize(
+    ("template", "hosts", "subsets"),
+    [
+        ("{{ inventory_hostname }}-{{ ansible_host }}", "", ""),
+        ("{{ hostvars['h1'].ansible_host }}", "", ""),
+        ("{{ ansible_hostname | default('x') }}", "h2", ""),
+        ("{{ indirect }}", "h2", ""),
+        ("{{ hostvars[inventory_hostname]['ansible_' ~ 'eth0'].macaddress }}", "h2", ""),
+        ("{{ ansible_facts['product_uuid'] }}", "h2", "hardware"),
+        ("{{ hostvars[groups.ovn_central[0]].ansible_virtualization_type }}", "h1 h2", "virtual"),
+    ],
+)
 def test_only_templates_that_use_facts_gather_them(template, hosts, subsets):
     site = inventory({"ovn_system_id": trusted(template)}, indirect=HOSTNAME, ovn_not_ours=HOSTNAME).site()
     assert facts.Facts(site).needed == {host: {"min", "network", *subsets.split()} for host in hosts.split()}
@@ -46,7 +49,9 @@ def test_a_limit_contacts_a_central_host_for_its_address_but_no_chassis_for_its_
     assert list(facts.Facts(found.site()).needed) == ["h1", "h2"]
 
 
-@pytest.mark.parametrize("name", [*validation.CHASSIS_SETTINGS, "ovn_uplink_parents", "ovn_central_address", "ovn_tls", "ovn_southbound_connection"])
+@pytest.mark.parametrize(
+    "name", [*validation.CHASSIS_SETTINGS, "ovn_uplink_parents", "ovn_central_address", "ovn_tls", "ovn_southbound_connection"]
+)
 def test_a_misspelt_reference_is_not_an_unset_variable(name):
     found = inventory(**{name: trusted("{{ typo }}")})
     found.manager.set_host_facts("h1", {"default_ipv4": {"address": "198.18.0.1"}})
@@ -60,17 +65,30 @@ def test_a_misspelt_reference_in_a_playbook_option_is_not_its_default():
 
 
 def test_a_dedicated_central_host_need_not_evaluate_chassis_settings():
-    found = inventory({"name_here": "two", "ovn_networks": [{"name": "net1"}]}, ovn_system_id=trusted("{{ name_here }}"), ovn_chassis_group="east")
+    found = inventory(
+        {"name_here": "two", "ovn_networks": [{"name": "net1"}]}, ovn_system_id=trusted("{{ name_here }}"), ovn_chassis_group="east"
+    )
     found.add_group("east", ["h2"])
     site = found.site("h1")
     assert (site.host.system_id, site.hosts.system_ids, site.resources.networks) == ("h1", {"h2": "two"}, [{"name": "net1"}])
 
 
-@pytest.mark.parametrize(("info", "expected"), [
-    ({"chassis": [{"name": "two", "hostname": "x", "tunnels": ["geneve 198.18.0.2"]}]}, {"h2": "two"}),
-    ({"membership": {"chassis": [{"name": "h2"}]}}, {"h2": "h2"}),
-    ({"chassis": [{"name": "h1", "hostname": "h2", "tunnels": []}, {"name": "other", "hostname": "x", "tunnels": ["geneve 198.18.0.22"]}]}, {}),
-])
+@pytest.mark.parametrize(
+    ("info", "expected"),
+    [
+        ({"chassis": [{"name": "two", "hostname": "x", "tunnels": ["geneve 198.18.0.2"]}]}, {"h2": "two"}),
+        ({"membership": {"chassis": [{"name": "h2"}]}}, {"h2": "h2"}),
+        (
+            {
+                "chassis": [
+                    {"name": "h1", "hostname": "h2", "tunnels": []},
+                    {"name": "other", "hostname": "x", "tunnels": ["geneve 198.18.0.22"]},
+                ]
+            },
+            {},
+        ),
+    ],
+)
 def test_an_unreachable_host_keeps_its_deployed_name(info, expected):
     site = inventory({"ovn_system_id": HOSTNAME}).site()
     run_state.append(WITHOUT_FACTS, "h2")

@@ -43,29 +43,61 @@ def test_canonical_form(given, canonical):
     assert (instance["host"], faults) == (canonical, [])
 
 
-@pytest.mark.parametrize(("options", "nic", "path"), [
-    ({}, {}, None), ({"host": []}, {}, "[].host"), ({"host": ["host1", ["host2"]]}, {}, "[].host[1]"), ({"host": ["host1", "typo"]}, {}, ""),
-    ({"migrate_to": "host3"}, {}, "[].migrate_to"), ({}, {"type": "tap"}, "[].nics[0].type"), ({}, {"type": "docker"}, "[].nics[0].type"),
-    ({}, {"hwaddr": None}, "[].nics[0].hwaddr"), ({}, {"name": "eth1", "nested": "eth0", "vlan": 5}, "[].nics[0].nested"),
-])
+@pytest.mark.parametrize(
+    ("options", "nic", "path"),
+    [
+        ({}, {}, None),
+        ({"host": []}, {}, "[].host"),
+        ({"host": ["host1", ["host2"]]}, {}, "[].host[1]"),
+        ({"host": ["host1", "typo"]}, {}, ""),
+        ({"migrate_to": "host3"}, {}, "[].migrate_to"),
+        ({}, {"type": "tap"}, "[].nics[0].type"),
+        ({}, {"type": "docker"}, "[].nics[0].type"),
+        ({}, {"hwaddr": None}, "[].nics[0].hwaddr"),
+        ({}, {"name": "eth1", "nested": "eth0", "vlan": 5}, "[].nics[0].nested"),
+    ],
+)
 def test_validation(options, nic, path):
     variables = example_variables()
     variables["ovn_instances"].insert(0, {**machine(["host1", "host2"], network=variables["ovn_networks"][0]["name"], **nic), **options})
     assert set(errors(variables)) == (set() if path is None else {"ovn_instances" + path.replace("[]", "[0]")})
 
 
-@pytest.mark.parametrize(("before", "desired", "runs_on", "reached", "after", "detached"), [
-    ("a", "ab", "a", "abc", "ab", ""), ("abc", "abc", "c", "b", "abc", ""), ("ab", "ba", "a", "abc", "ba", ""), ("ab", "abc", "b", "bc", "abc", ""),
-    ("abc", "bc", "c", "abc", "bc", "a"), ("abc", "b", "b", "abc", "b", "ac"), ("abc", "bc", "c", "bc", "bc", ""), ("zab", "ab", "", "ab", "ab", ""),
-    # The rest are refused.
-    ("abc", "a", "c", "abc", "abc", ""), ("abc", "ab", "c", "b", "abc", ""), ("a", "bc", "a", "abc", "a", ""),
-])
+@pytest.mark.parametrize(
+    ("before", "desired", "runs_on", "reached", "after", "detached"),
+    [
+        ("a", "ab", "a", "abc", "ab", ""),
+        ("abc", "abc", "c", "b", "abc", ""),
+        ("ab", "ba", "a", "abc", "ba", ""),
+        ("ab", "abc", "b", "bc", "abc", ""),
+        ("abc", "bc", "c", "abc", "bc", "a"),
+        ("abc", "b", "b", "abc", "b", "ac"),
+        ("abc", "bc", "c", "bc", "bc", ""),
+        ("zab", "ab", "", "ab", "ab", ""),
+        # The rest are refused.
+        ("abc", "a", "c", "abc", "abc", ""),
+        ("abc", "ab", "c", "b", "abc", ""),
+        ("a", "bc", "a", "abc", "a", ""),
+    ],
+)
 def test_changes_of_the_list(before, desired, runs_on, reached, after, detached):
-    every, places = nics.instance_nics([machine(desired)], NETWORKS, HOSTS, None, stored(before.upper())), nics.nic_places(stored(before.upper()), NETWORKS)
+    every, places = (
+        nics.instance_nics([machine(desired)], NETWORKS, HOSTS, None, stored(before.upper())),
+        nics.nic_places(stored(before.upper()), NETWORKS),
+    )
     assert set(nics.nics_to_attach(every, [{"lsp": PORT, "hwaddr": "", "mtu": 1442}], False)) == set(desired)
-    assert set(nics.hosts_of_nics(every, places, [{"host": host, "system_id": name} for host, name in HOSTS.items()])) == {*before, *desired} - {"z"}
-    results = {host: {"chassis": HOSTS[host], "others": [PORT] * (host in before and host not in desired),
-                      "open" if host in desired else "busy": [PORT] * (host in runs_on)} for host in reached}
+    assert set(nics.hosts_of_nics(every, places, [{"host": host, "system_id": name} for host, name in HOSTS.items()])) == {
+        *before,
+        *desired,
+    } - {"z"}
+    results = {
+        host: {
+            "chassis": HOSTS[host],
+            "others": [PORT] * (host in before and host not in desired),
+            "open" if host in desired else "busy": [PORT] * (host in runs_on),
+        }
+        for host in reached
+    }
     moves = nics.nics_that_moved(every, results, places, ["Z"])
     (port,) = moves["moving"] or nics.nic_ports(every, places, reached, reached, False)
     assert (port["requested_chassis"], port.get("migrate_to")) == (",".join(after.upper()), None)
@@ -96,21 +128,32 @@ def test_evacuation_uses_the_bindings(host, mode, is_refused):
         require_no_instances(Context(site.site(), lambda _name, _arguments: info))
 
 
-@pytest.mark.parametrize(("bindings", "requested", "prepared", "expected"), [
-    ("h1", "h0 h1", "h0 h1", []), ("h0 h1", "h0 h1", "h0 h1", ["nic-multiple-hosts"]), ("", "h0 h1", "h0 h1", ["nic-down"]),
-    ("h1", "h0 h1", "h1", ["migration-unprepared"]), ("h1", "h1 h2", "h0 h1", ["migration-unprepared"]), ("h2", "h0 h1 h2", "h0 h1 h2", ["port-binding"]),
-])
+@pytest.mark.parametrize(
+    ("bindings", "requested", "prepared", "expected"),
+    [
+        ("h1", "h0 h1", "h0 h1", []),
+        ("h0 h1", "h0 h1", "h0 h1", ["nic-multiple-hosts"]),
+        ("", "h0 h1", "h0 h1", ["nic-down"]),
+        ("h1", "h0 h1", "h1", ["migration-unprepared"]),
+        ("h1", "h1 h2", "h0 h1", ["migration-unprepared"]),
+        ("h2", "h0 h1 h2", "h0 h1 h2", ["port-binding"]),
+    ],
+)
 def test_status(bindings, requested, prepared, expected):
     class Listed(InspectedSite):
         def _networks_info(self, host, arguments):
             info = super()._networks_info(host, arguments)
-            info["nics"][0].update(up=bool(bindings), chassis=bindings[:2] or None, bindings=bindings.split(), requested_chassis=requested.split())
+            info["nics"][0].update(
+                up=bool(bindings), chassis=bindings[:2] or None, bindings=bindings.split(), requested_chassis=requested.split()
+            )
             return info
 
         def _survey(self, host, arguments):
             result = super()._survey(host, arguments)
             if host in prepared:
-                result["checks"][0]["result"]["forwarding"]["ports"] = {PORT: [{"name": "tap-vm", "exists": host in bindings, "managed": True}]}
+                result["checks"][0]["result"]["forwarding"]["ports"] = {
+                    PORT: [{"name": "tap-vm", "exists": host in bindings, "managed": True}]
+                }
             return result
 
     site = Listed(3, 0, 2)

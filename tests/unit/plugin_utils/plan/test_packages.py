@@ -18,16 +18,19 @@ NFV = ["ovn24.09-host", "ovn26.03-host", "ovn26.09-host", "openvswitch3.4", "ope
 RDO = ["rdo-ovn-host", "rdo-openvswitch"]
 
 
-@pytest.mark.parametrize(("installed", "available", "on_central", "expected"), [
-    ([], [], [], ["ovn26.03-host", "openvswitch3.5"]),
-    ([], NFV, [], ["ovn26.03-host", "openvswitch3.5"]),
-    ([], [name for name in NFV if name not in ("ovn26.03-host", "openvswitch3.5")], [], ["ovn26.09-host", "openvswitch3.10"]),
-    ([], NFV + RDO, [], RDO),
-    (["rdo-ovn-central", "ovn24.09-central"], [], [], RDO),
-    (["ovn24.09-central", "openvswitch", "openvswitch3.3"], NFV + RDO, [], ["ovn24.09-host", "openvswitch3.3"]),
-    (["openvswitch3.4"], NFV, ["rdo-ovn-central", "ovn24.09-central"], ["ovn24.09-host", "openvswitch3.4"]),
-    (["ovn-host", "openvswitch"], [], [], ["ovn-host", "openvswitch"]),
-])
+@pytest.mark.parametrize(
+    ("installed", "available", "on_central", "expected"),
+    [
+        ([], [], [], ["ovn26.03-host", "openvswitch3.5"]),
+        ([], NFV, [], ["ovn26.03-host", "openvswitch3.5"]),
+        ([], [name for name in NFV if name not in ("ovn26.03-host", "openvswitch3.5")], [], ["ovn26.09-host", "openvswitch3.10"]),
+        ([], NFV + RDO, [], RDO),
+        (["rdo-ovn-central", "ovn24.09-central"], [], [], RDO),
+        (["ovn24.09-central", "openvswitch", "openvswitch3.3"], NFV + RDO, [], ["ovn24.09-host", "openvswitch3.3"]),
+        (["openvswitch3.4"], NFV, ["rdo-ovn-central", "ovn24.09-central"], ["ovn24.09-host", "openvswitch3.4"]),
+        (["ovn-host", "openvswitch"], [], [], ["ovn-host", "openvswitch"]),
+    ],
+)
 def test_installed_releases_are_kept_and_new_hosts_follow_the_central_hosts(installed, available, on_central, expected):
     inventory = Inventory({"central": {}, "h1": {}}, ovn_distribution="RedHat")
     Releases(on_central).save("central")
@@ -35,23 +38,32 @@ def test_installed_releases_are_kept_and_new_hosts_follow_the_central_hosts(inst
     assert inventory.site("h1").host.chassis_packages == [*expected, "python3-ovsdbapp", "python3-pyroute2"]
 
 
-@pytest.mark.parametrize(("value", "libraries", "removes"), [
-    (True, ["python3-venv", "pypi:ovsdbapp", "pypi:pyroute2"], False), (None, ["python3-ovsdbapp"], False), (False, ["python3-ovsdbapp"], True),
-])
+@pytest.mark.parametrize(
+    ("value", "libraries", "removes"),
+    [
+        (True, ["python3-venv", "pypi:ovsdbapp", "pypi:pyroute2"], False),
+        (None, ["python3-ovsdbapp"], False),
+        (False, ["python3-ovsdbapp"], True),
+    ],
+)
 def test_pypi_replaces_the_library_packages_and_is_removed_only_on_request(value, libraries, removes):
     host = Inventory({"h1": {}}, ovn_central_packages=["own", "python3-ovsdbapp"], ovn_pypi_libraries=value).site().host
     assert (host.central_packages, bool(host.unwanted_packages)) == (["own", *libraries], removes)
 
 
-@pytest.mark.parametrize(("distribution", "major", "missing", "remedies"), [
-    ("Rocky", "9", ["ovn26.03-host", "python3-ovsdbapp"], ["centos-release-nfv-openvswitch", "ovn_pypi_libraries", "openstack-epoxy"]),
-    ("AlmaLinux", "10", ["python3-pyroute2"], ["ovn_pypi_libraries"]),
-    ("RedHat", "10", ["openvswitch3.5"], ["fast-datapath-for-rhel-10-aarch64-rpms"]),
-])
+@pytest.mark.parametrize(
+    ("distribution", "major", "missing", "remedies"),
+    [
+        ("Rocky", "9", ["ovn26.03-host", "python3-ovsdbapp"], ["centos-release-nfv-openvswitch", "ovn_pypi_libraries", "openstack-epoxy"]),
+        ("AlmaLinux", "10", ["python3-pyroute2"], ["ovn_pypi_libraries"]),
+        ("RedHat", "10", ["openvswitch3.5"], ["fast-datapath-for-rhel-10-aarch64-rpms"]),
+    ],
+)
 def test_the_remedy_fits_the_distribution(distribution, major, missing, remedies):
     inventory = Inventory({"h1": {}})
-    inventory.manager.set_host_facts("h1", {"os_family": "RedHat", "distribution": distribution, "distribution_major_version": major,
-                                            "architecture": "aarch64"})
+    inventory.manager.set_host_facts(
+        "h1", {"os_family": "RedHat", "distribution": distribution, "distribution_major_version": major, "architecture": "aarch64"}
+    )
     text = packages.problem(inventory.site().host, {"unavailable": missing})
     assert all(word in text for word in missing + remedies) and text.count(" To ") == len(remedies)
 

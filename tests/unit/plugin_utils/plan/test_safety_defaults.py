@@ -57,8 +57,11 @@ def failure(function, *arguments):
 
 def check_deployment(site, report, **options):
     for host in site.active:
-        deployment.inspect(Context(site.site(host), lambda _name, given, host=host: {"checks": [{"result": report(host, given["checks"][0]["args"])}]},
-                                   options))
+        deployment.inspect(
+            Context(
+                site.site(host), lambda _name, given, host=host: {"checks": [{"result": report(host, given["checks"][0]["args"])}]}, options
+            )
+        )
     deployment.verify(Context(site.site(), None))
 
 
@@ -98,7 +101,9 @@ def test_the_chassis_of_a_backup_belong_to_the_restored_site(site):
         return {"chassis": CHASSIS} if host == "h1" else {"backup": DATABASE if arguments.get("backup") == "/OVN_Southbound" else None}
 
     assert failure(check_deployment, site, report)["hosts"] == ["h1"]
-    check_deployment(site, report, sources=[{"host": "h0", "name": name, "src": f"/{name}"} for name in ("OVN_Northbound", "OVN_Southbound")])
+    check_deployment(
+        site, report, sources=[{"host": "h0", "name": name, "src": f"/{name}"} for name in ("OVN_Northbound", "OVN_Southbound")]
+    )
 
 
 @pytest.mark.parametrize("variables", [{}, {"ovn_central_force": "false"}])

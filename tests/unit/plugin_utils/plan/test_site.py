@@ -75,10 +75,15 @@ def test_a_difference_invalidates_the_later_stages_of_its_host_only(site):
     assert site.plan().work == {"pki": [], "central": [], "chassis": [], "uplink": ["h1"], "instance_nic": ["h1", "h3"]}
 
 
-@pytest.mark.parametrize(("tags", "of_import", "roles"), [
-    (["chassis"], [], {"chassis"}), (["nics"], [], {"instance_nic"}), (["nics", "mine"], [], {"instance_nic"}),
-    (["mine"], ["mine"], {"chassis", "uplink", "network", "instance_nic"}),
-])
+@pytest.mark.parametrize(
+    ("tags", "of_import", "roles"),
+    [
+        (["chassis"], [], {"chassis"}),
+        (["nics"], [], {"instance_nic"}),
+        (["nics", "mine"], [], {"instance_nic"}),
+        (["mine"], ["mine"], {"chassis", "uplink", "network", "instance_nic"}),
+    ],
+)
 def test_tags_select_stages(site, tags, of_import, roles):
     site.differing, site.play["ansible_run_tags"], site.task_tags = {"h1": "chassis", "h2": "nics"}, tags, of_import
     assert {step.partition("/")[0] for step in steps(site)} == roles
@@ -98,18 +103,30 @@ def participants(site):
 def test_a_new_host_involves_only_the_first_host_and_hosts_with_ufw():
     site = SurveyedSite(8, 8)
     site.differing, site.ufw = {"h6": "chassis"}, ["h4"]
-    assert participants(site) == {"validation": ["h0", "h4"], "chassis": ["h0", "h6"], "uplinks": ["h0", "h6"],
-                                  "networks": ["h0", "h6"], "removal": ["h0", "h6"], "summary": ["h0"]}
+    assert participants(site) == {
+        "validation": ["h0", "h4"],
+        "chassis": ["h0", "h6"],
+        "uplinks": ["h0", "h6"],
+        "networks": ["h0", "h6"],
+        "removal": ["h0", "h6"],
+        "summary": ["h0"],
+    }
     site.play["__common_play"] = "chassis"
     assert Work(site.site()).pattern == ["ovn_chassis"]
 
 
-@pytest.mark.parametrize("edit", [
-    lambda site: site.differing.update(h1="uplink"),
-    *(lambda site, table=table: site.change.update(plan=summary([("change", table, "row")])) for table in ("NAT", "Load_Balancer", "HA_Chassis")),
-    lambda site: site.change.update(plan={}),
-    lambda site: site.change.update(orphans=[{"type": "uplinks", "name": "old", "label": "uplink old", "status": "deleted"}]),
-])
+@pytest.mark.parametrize(
+    "edit",
+    [
+        lambda site: site.differing.update(h1="uplink"),
+        *(
+            lambda site, table=table: site.change.update(plan=summary([("change", table, "row")]))
+            for table in ("NAT", "Load_Balancer", "HA_Chassis")
+        ),
+        lambda site: site.change.update(plan={}),
+        lambda site: site.change.update(orphans=[{"type": "uplinks", "name": "old", "label": "uplink old", "status": "deleted"}]),
+    ],
+)
 def test_all_chassis_take_part_in_changes_that_can_concern_them(edit):
     site = SurveyedSite(8, 8)
     site.change = dict(ACL_CHANGE)
@@ -137,19 +154,22 @@ def test_the_real_run_accepts_the_id_of_its_dry_run(site):
     assert "network/apply" in steps(site)
 
 
-@pytest.mark.parametrize("edit", [
-    lambda site: site.variables.update(ovn_network_acls=[{**ACL, "ingress": []}]),
-    lambda site: site.variables.update(ovn_prune=True),
-    lambda site: site.variables["ovn_instances"][0]["nics"][0].update(netns="other"),
-    lambda site: site.inventory.get_host("h1").vars.update(ovn_chassis_settings={"monitor_all": True}),
-    lambda site: site.inventory.get_host("h1").vars.update(ansible_host="198.18.9.9"),
-    lambda site: site.differing.update(h2="nics"),
-    lambda site: site.active.remove("h3"),
-    lambda site: site.play.update(ansible_run_tags=["networks"]),
-    lambda site: site.change.update(diff=[{"before": {"match": "tcp.dst == 22"}, "after": {}}]),
-    lambda site: site.variables.update(ovn_plan_id=""),
-    lambda site: site.variables.update(ovn_plan_id=trusted("{{ ovn_plan.id }}")),
-])
+@pytest.mark.parametrize(
+    "edit",
+    [
+        lambda site: site.variables.update(ovn_network_acls=[{**ACL, "ingress": []}]),
+        lambda site: site.variables.update(ovn_prune=True),
+        lambda site: site.variables["ovn_instances"][0]["nics"][0].update(netns="other"),
+        lambda site: site.inventory.get_host("h1").vars.update(ovn_chassis_settings={"monitor_all": True}),
+        lambda site: site.inventory.get_host("h1").vars.update(ansible_host="198.18.9.9"),
+        lambda site: site.differing.update(h2="nics"),
+        lambda site: site.active.remove("h3"),
+        lambda site: site.play.update(ansible_run_tags=["networks"]),
+        lambda site: site.change.update(diff=[{"before": {"match": "tcp.dst == 22"}, "after": {}}]),
+        lambda site: site.variables.update(ovn_plan_id=""),
+        lambda site: site.variables.update(ovn_plan_id=trusted("{{ ovn_plan.id }}")),
+    ],
+)
 def test_a_plan_that_was_not_approved_is_rejected(site, edit):
     site.change, site.differing = dict(ACL_CHANGE), {"h1": "chassis"}
     site.variables["ovn_plan_id"] = plan_id(site)

@@ -35,7 +35,14 @@ class Databases:
         self.apply("inventory")
 
     def apply(self, origin, gateways=("prod1",)):
-        network = {"name": "net1", "base_name": "ovn-net1", "network": "UPLINK", "ipv4_address": "10.1.0.1/24", "ipv4_nat": True, "chassis": list(gateways)}
+        network = {
+            "name": "net1",
+            "base_name": "ovn-net1",
+            "network": "UPLINK",
+            "ipv4_address": "10.1.0.1/24",
+            "ipv4_nat": True,
+            "chassis": list(gateways),
+        }
         Site(self.servers["nb"]).apply({"uplinks": [UPLINK], "networks": [network]}, origin=origin)
 
     def ctl(self, database, command):
@@ -78,7 +85,13 @@ def databases(short_path, schema_root, request):
 
 @pytest.mark.parametrize("limited", [False, True])
 def test_a_stale_central_host_is_rejected_unless_forced(databases, limited):
-    for variables in ({}, {"ovn_deployment_force": "false"}, {"ovn_allow_downgrade": True}, {"ovn_hosts": "prod1"}, {"ovn_origin": "inventory"}):
+    for variables in (
+        {},
+        {"ovn_deployment_force": "false"},
+        {"ovn_allow_downgrade": True},
+        {"ovn_hosts": "prod1"},
+        {"ovn_origin": "inventory"},
+    ):
         assert databases.rejects("new", limited=limited, **variables) == ["prod1", "prod2"]
     assert not databases.rejects("new", limited=limited, ovn_deployment_force=True)
     assert not databases.rejects("new", "prod1", limited=limited)
@@ -182,8 +195,27 @@ def cloud(databases, short_path, schema_root, request):
 
 
 @pytest.mark.integration
-@pytest.mark.parametrize("playbook", ["teardown", *(pytest.param(each, marks=pytest.mark.long) for each in (
-    "site", "instances", "decommission", "upgrade", "rotate", "evacuate", "return_to_service", "undo", "dns", "central_remove"))])
+@pytest.mark.parametrize(
+    "playbook",
+    [
+        "teardown",
+        *(
+            pytest.param(each, marks=pytest.mark.long)
+            for each in (
+                "site",
+                "instances",
+                "decommission",
+                "upgrade",
+                "rotate",
+                "evacuate",
+                "return_to_service",
+                "undo",
+                "dns",
+                "central_remove",
+            )
+        ),
+    ],
+)
 def test_playbooks_stop_before_any_change(cloud, playbook):
     options = {"instances": "ovn_only=c0", "central_remove": "ovn_hosts=central", "dns": "ovn_dns_group=ovn_central"}
     run = cloud.play(f"{playbook}.yml", "-e", options.get(playbook, "ovn_hosts=h0"))

@@ -16,22 +16,24 @@ TOLD = {
     # Rows, as ovs-vsctl and ovsdb-client write them.
     'options : {key=flow, psk=hunter2, remote_ip="198.18.0.12"}': f'options : {{key=flow, psk={PLACEHOLDER}, remote_ip="198.18.0.12"}}',
     'options : {psk="hunter, \\"hunter\\"=2", remote_ip="198.18.0.12"}': f'options : {{psk={PLACEHOLDER}, remote_ip="198.18.0.12"}}',
-    'external_ids : {"cms:api_token"=hunter2, "my secret x"="hunter 2", vm="a"}':
-        f'external_ids : {{"cms:api_token"={PLACEHOLDER}, "my secret x"={PLACEHOLDER}, vm="a"}}',
+    'external_ids : {"cms:api_token"=hunter2, "my secret x"="hunter 2", vm="a"}': (
+        f'external_ids : {{"cms:api_token"={PLACEHOLDER}, "my secret x"={PLACEHOLDER}, vm="a"}}'
+    ),
     'other_config : {access-key="hunter2", mtu="1500"}': f'other_config : {{access-key={PLACEHOLDER}, mtu="1500"}}',
-    'external_ids : {overlay_config="{\\"password\\":\\"hunter2\\",\\"mtu\\":1400}", a=b}':
-        f'external_ids : {{overlay_config="{{\\"password\\":{PLACEHOLDER},\\"mtu\\":1400}}", a=b}}',
+    'external_ids : {overlay_config="{\\"password\\":\\"hunter2\\",\\"mtu\\":1400}", a=b}': (
+        f'external_ids : {{overlay_config="{{\\"password\\":{PLACEHOLDER},\\"mtu\\":1400}}", a=b}}'
+    ),
     'options : {bootfile="http://bob:hunter/@2@198.18.0.1/x", a=b}': f'options : {{bootfile="http://{PLACEHOLDER}@198.18.0.1/x", a=b}}',
     # JSON, and OVSDB protocol messages.
     '{"credentials": "hunter2", "pin_token": 1234,"mtu": 5}': f'{{"credentials": {PLACEHOLDER}, "pin_token": {PLACEHOLDER},"mtu": 5}}',
     '[["psk","hunter2"],["key","flow"],["remote_ip","10.0.0.1"]]': f'[["psk",{PLACEHOLDER}],["key","flow"],["remote_ip","10.0.0.1"]]',
     # Logs. If the end of a value is unknown, the rest of the line is redacted.
-    "vsctl|INFO|Called as ovs-vsctl set Interface t options:psk=hunter2":
-        f"vsctl|INFO|Called as ovs-vsctl set Interface t options:psk={PLACEHOLDER}",
+    "vsctl|INFO|Called as ovs-vsctl set Interface t options:psk=hunter2": f"vsctl|INFO|Called as ovs-vsctl set Interface t options:psk={PLACEHOLDER}",
     'Called as ovs-vsctl set Interface t "options:psk=hunter 2, hunter"': f'Called as ovs-vsctl set Interface t "options:psk={PLACEHOLDER}',
     "private_key=/etc/a.pem passphrase=hunter hunter2": f"private_key=/etc/a.pem passphrase={PLACEHOLDER}",
-    "Pass phrase: hunter 2\nAuthorization: Basic hunter2\nssh key: hunter2":
-        f"Pass phrase: {PLACEHOLDER}\nAuthorization: {PLACEHOLDER}\nssh key: {PLACEHOLDER}",
+    "Pass phrase: hunter 2\nAuthorization: Basic hunter2\nssh key: hunter2": (
+        f"Pass phrase: {PLACEHOLDER}\nAuthorization: {PLACEHOLDER}\nssh key: {PLACEHOLDER}"
+    ),
     # Complete and truncated keys.
     f"a\n{KEY.format('')}\nb\n{KEY.format('RSA ')}\nc": f"a\n{PLACEHOLDER}\nb\n{PLACEHOLDER}\nc",
     KEY.format("").partition("\n")[2] + "\na": f"{PLACEHOLDER}\na",

@@ -19,7 +19,14 @@ from ....support.example import example_variables  # noqa: E402
 from ....support.planning import Inventory, SurveyedSite, trusted  # noqa: E402
 from ....support.validation import errors, lines  # noqa: E402
 
-BRIDGE = {"name": "nat", "type": "bridge", "managed": True, "parent": "nat0", "ipv4_address": "198.18.0.1/24", "ipv4_ovn_ranges": ["198.18.0.50-198.18.0.60"]}
+BRIDGE = {
+    "name": "nat",
+    "type": "bridge",
+    "managed": True,
+    "parent": "nat0",
+    "ipv4_address": "198.18.0.1/24",
+    "ipv4_ovn_ranges": ["198.18.0.50-198.18.0.60"],
+}
 OPEN = {"name": "open", "ingress": [{"action": "allow", "source": []}]}
 IN_RANGE = UPLINK["ipv4_ovn_ranges"][0].partition("-")[0]
 
@@ -41,17 +48,25 @@ def test_the_resolver_omits_what_it_cannot_resolve():
 
 
 def test_sources_of_addresses(lookups):
-    inventory = Inventory({
-        "literal": {"ansible_host": "198.18.0.1", "ovn_central_address": "198.18.0.2", "ovn_encap_ip": ["198.18.0.3", "fd42::3"]},
-        "surveyed": {},
-        "named.test": {}, "alias": {"ovn_encap_ip": trusted("{{ ansible_facts.eth1.ipv4.address }}")}, "container": {"ansible_connection": "podman"},
-    })
+    inventory = Inventory(
+        {
+            "literal": {"ansible_host": "198.18.0.1", "ovn_central_address": "198.18.0.2", "ovn_encap_ip": ["198.18.0.3", "fd42::3"]},
+            "surveyed": {},
+            "named.test": {},
+            "alias": {"ovn_encap_ip": trusted("{{ ansible_facts.eth1.ipv4.address }}")},
+            "container": {"ansible_connection": "podman"},
+        }
+    )
     inventory.manager.set_host_facts("surveyed", {"all_ipv4_addresses": ["198.18.0.4"], "all_ipv6_addresses": ["fd42::4", "fe80::1"]})
     inventory.site().stored.save_networks({"chassis": [{"name": "alias", "tunnels": ["geneve 198.18.0.6"]}]})
     for _task in range(2):
         assert OwnAddresses(inventory.site()).argument == {
-            "literal": ["198.18.0.1", "198.18.0.2", "198.18.0.3", "fd42::3"], "surveyed": ["198.18.0.4", "fd42::4"],
-            "named.test": ["198.18.1.100", "fd42::5"], "alias": ["198.18.0.6"], "container": []}
+            "literal": ["198.18.0.1", "198.18.0.2", "198.18.0.3", "fd42::3"],
+            "surveyed": ["198.18.0.4", "fd42::4"],
+            "named.test": ["198.18.1.100", "fd42::5"],
+            "alias": ["198.18.0.6"],
+            "container": [],
+        }
     assert lookups == ["alias", "named.test"]
 
 

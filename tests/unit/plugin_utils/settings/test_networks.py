@@ -13,10 +13,17 @@ from ....support.planning import Inventory
 def test_only_container_networks_without_ipv6_get_mapped_addresses():
     options = {"pool": {}, "named": {}, "declined": {"dns_ipv4_mapped": False}, "dual": {"ipv6_address": "auto"}, "machines": {}}
     types = {"named": "podman", "declined": "docker", "dual": "docker", "machines": "tap"}
-    site = Inventory({"h0": {
-        "ovn_networks": [{"name": name, "ipv4_address": f"10.0.{number}.1/24", "ipv6_address": "none", **options[name]} for number, name in enumerate(options)],
-        "ovn_container_pools": [{"name": "apps", "host": "h0", "network": "pool", "ipv4_range": "10.0.0.128/26", "size": 2}],
-        "ovn_instances": [{"name": name, "host": "h0", "nics": [{"network": name, "type": kind}]} for name, kind in types.items()],
-    }}).site()
+    site = Inventory(
+        {
+            "h0": {
+                "ovn_networks": [
+                    {"name": name, "ipv4_address": f"10.0.{number}.1/24", "ipv6_address": "none", **options[name]}
+                    for number, name in enumerate(options)
+                ],
+                "ovn_container_pools": [{"name": "apps", "host": "h0", "network": "pool", "ipv4_range": "10.0.0.128/26", "size": 2}],
+                "ovn_instances": [{"name": name, "host": "h0", "nics": [{"network": name, "type": kind}]} for name, kind in types.items()],
+            }
+        }
+    ).site()
     found = {each["name"]: each.get("dns_ipv4_mapped") for each in Networks(site).resources["networks"]}
     assert found == {"pool": True, "named": True, "declined": False, "dual": None, "machines": None}

@@ -12,10 +12,17 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.nics import N
 from ....support.planning import SurveyedSite
 
 
-@pytest.mark.parametrize(("host", "nic", "wait", "waits"), [
-    ("h0", {}, "sb", True), ("h0", {}, "none", False), ("h1", {}, "sb", False), ("h0", {"type": "tap"}, "sb", False),
-    ("h0", {"network": "net1"}, "sb", True), ("h1", {"network": "net1"}, "sb", False),
-])
+@pytest.mark.parametrize(
+    ("host", "nic", "wait", "waits"),
+    [
+        ("h0", {}, "sb", True),
+        ("h0", {}, "none", False),
+        ("h1", {}, "sb", False),
+        ("h0", {"type": "tap"}, "sb", False),
+        ("h0", {"network": "net1"}, "sb", True),
+        ("h1", {"network": "net1"}, "sb", False),
+    ],
+)
 def test_the_attaching_task_waits_unless_a_nic_can_move(host, nic, wait, waits):
     site = SurveyedSite(count=2)
     site.plan()

@@ -27,35 +27,56 @@ def settings(**variables):
     return Uplinks(site)
 
 
-@pytest.mark.parametrize(("parents", "expected"), [
-    ({}, {"parent": "eth1", "vlan": 100, "mtu": 9000}),
-    ({"UPLINK": "eth2"}, {"parent": "eth2", "vlan": 100, "mtu": 9000}),
-    ({"UPLINK": {"parent": "br9", "type": "native_bridge", "vlan": None}}, {"parent": "br9", "type": "native_bridge", "vlan": None, "mtu": 9000}),
-])
+@pytest.mark.parametrize(
+    ("parents", "expected"),
+    [
+        ({}, {"parent": "eth1", "vlan": 100, "mtu": 9000}),
+        ({"UPLINK": "eth2"}, {"parent": "eth2", "vlan": 100, "mtu": 9000}),
+        (
+            {"UPLINK": {"parent": "br9", "type": "native_bridge", "vlan": None}},
+            {"parent": "br9", "type": "native_bridge", "vlan": None, "mtu": 9000},
+        ),
+    ],
+)
 def test_host_settings_override_the_shared_uplink_settings(parents, expected):
     wanted = settings(ovn_uplinks=UPLINKS, ovn_uplink_parents=parents).wanted
     assert wanted == [{"name": "UPLINK", **expected}, {"name": "br0", "parent": "br0"}]
 
 
-@pytest.mark.parametrize(("uplinks", "parents"), [
-    ([{**UPLINKS[0], "parent": "none"}], {}), (UPLINKS[:1], {"UPLINK": "none"}), (UPLINKS[:1], {"UPLINK": {"parent": "none"}}),
-    ([{**UPLINKS[0], "state": "absent"}], {}),
-])
+@pytest.mark.parametrize(
+    ("uplinks", "parents"),
+    [
+        ([{**UPLINKS[0], "parent": "none"}], {}),
+        (UPLINKS[:1], {"UPLINK": "none"}),
+        (UPLINKS[:1], {"UPLINK": {"parent": "none"}}),
+        ([{**UPLINKS[0], "state": "absent"}], {}),
+    ],
+)
 def test_an_absent_uplink_or_one_without_a_parent_is_not_attached(uplinks, parents):
     assert settings(ovn_uplinks=uplinks, ovn_uplink_parents=parents).wanted == []
 
 
 def test_routers_are_pinged_through_the_bridge_of_their_uplink():
-    attached = {"changed": True, "results": [
-        {"item": {"name": "UPLINK"}, "type": "native_bridge", "parent": "br9"}, {"item": {"name": "OTHER"}, "type": "physical", "parent": "eth1"},
-        {"item": {"name": "THIRD"}, "skipped": True},
-    ]}
-    made = {"changed": False, "networks": [
-        {"network": uplink, "uplink_ipv4_address": f"198.18.{number}.100/24", "uplink_ipv6_address": None}
-        for number, uplink in enumerate(("UPLINK", "OTHER", "THIRD", "FOURTH"), 1)
-    ]}
+    attached = {
+        "changed": True,
+        "results": [
+            {"item": {"name": "UPLINK"}, "type": "native_bridge", "parent": "br9"},
+            {"item": {"name": "OTHER"}, "type": "physical", "parent": "eth1"},
+            {"item": {"name": "THIRD"}, "skipped": True},
+        ],
+    }
+    made = {
+        "changed": False,
+        "networks": [
+            {"network": uplink, "uplink_ipv4_address": f"198.18.{number}.100/24", "uplink_ipv6_address": None}
+            for number, uplink in enumerate(("UPLINK", "OTHER", "THIRD", "FOURTH"), 1)
+        ],
+    }
     pings = settings(__uplink_wired=attached, __network_made=made).pings
-    assert pings == [{"address": "198.18.1.100", "through": ["-I", "br9"], "optional": False}, {"address": "198.18.2.100", "through": [], "optional": False}]
+    assert pings == [
+        {"address": "198.18.1.100", "through": ["-I", "br9"], "optional": False},
+        {"address": "198.18.2.100", "through": [], "optional": False},
+    ]
     assert settings(__uplink_wired={**attached, "changed": False}, __network_made=made).pings == []
 
 
@@ -63,5 +84,8 @@ def test_routers_are_pinged_through_the_bridge_of_their_uplink():
 def test_a_dry_run_that_cannot_use_the_database_removes_the_uplinks_that_the_validation_pruned(unusable, expected):
     uplinks = settings(ovn_uplinks=UPLINKS)
     uplinks.site.db.missing, uplinks.site.host.missing = unusable, False
-    run_state.save(VALIDATION, {"orphans": [{"type": "uplinks", "name": "OLD", "status": "deleted"}, {"type": "uplinks", "name": "USED", "status": "in_use"}]})
+    run_state.save(
+        VALIDATION,
+        {"orphans": [{"type": "uplinks", "name": "OLD", "status": "deleted"}, {"type": "uplinks", "name": "USED", "status": "in_use"}]},
+    )
     assert [each["name"] for each in uplinks.removals] == expected

@@ -10,8 +10,10 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.journal import
 
 
 def test_deletions_and_restarts_are_selected_and_grouped():
-    assert disruptions([
-        Change("a", ["write /etc/needrestart/restart.conf", "restart ovn-northd", "start ovn-controller"]),
-        Change("b", ["restart ovn-northd", "turn off the feature bgp"]),
-        Change(NETWORKS, names={"add": ["network stop"], "destroy": ["network old"]}),
-    ]) == ["Networks: destroy network old.", "a, b: restart ovn-northd.", "b: turn off the feature bgp."]
+    assert disruptions(
+        [
+            Change("a", ["write /etc/needrestart/restart.conf", "restart ovn-northd", "start ovn-controller"]),
+            Change("b", ["restart ovn-northd", "turn off the feature bgp"]),
+            Change(NETWORKS, names={"add": ["network stop"], "destroy": ["network old"]}),
+        ]
+    ) == ["Networks: destroy network old.", "a, b: restart ovn-northd.", "b: turn off the feature bgp."]

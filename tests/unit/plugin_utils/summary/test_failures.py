@@ -11,13 +11,16 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import P
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.failures import connection_error
 
 
-@pytest.mark.parametrize("result", [
-    {"msg": "Failed to install some of the specified packages", "failures": ["No package CAUSE available."]},
-    {"msg": "non-zero return code", "stderr": "CAUSE\n"},
-    {"msg": "apt-get failed: CAUSE\n", "stderr": "CAUSE\n"},
-    {"msg": "MODULE FAILURE", "module_stdout": "CAUSE", "module_stderr": "Shared connection closed."},
-    {"stderr": "CAUSE"},
-])
+@pytest.mark.parametrize(
+    "result",
+    [
+        {"msg": "Failed to install some of the specified packages", "failures": ["No package CAUSE available."]},
+        {"msg": "non-zero return code", "stderr": "CAUSE\n"},
+        {"msg": "apt-get failed: CAUSE\n", "stderr": "CAUSE\n"},
+        {"msg": "MODULE FAILURE", "module_stdout": "CAUSE", "module_stderr": "Shared connection closed."},
+        {"stderr": "CAUSE"},
+    ],
+)
 def test_the_message_of_a_wrapped_module_has_its_cause_once(result):
     with pytest.raises(PlanError) as caught:
         succeeded({**result, "failed": True})

@@ -57,7 +57,9 @@ def test_a_new_preferred_gateway_is_named(run: Module) -> None:
 
 
 def test_a_removed_gateway_is_named() -> None:
-    assert "Gateways: n removed from network net." in lines({"gateways": [{"name": "network net"}]}, "chassis_membership", name="n", state="absent")
+    assert "Gateways: n removed from network net." in lines(
+        {"gateways": [{"name": "network net"}]}, "chassis_membership", name="n", state="absent"
+    )
 
 
 def test_only_public_columns_show_their_values(run: Module) -> None:
@@ -70,21 +72,27 @@ def test_only_public_columns_show_their_values(run: Module) -> None:
 def test_a_restarted_service_counts_once() -> None:
     diff = [{"after_header": "service x", "before": {"running": not running}, "after": {"running": running}} for running in (False, True)]
     assert lines({"plan": summary([("change", "service", "service x")] * 2), "diff": diff})[1:] == [
-        "h1: 0 to add, 1 to change, 0 to destroy (change service x).", "h1: restart service x."]
+        "h1: 0 to add, 1 to change, 0 to destroy (change service x).",
+        "h1: restart service x.",
+    ]
 
 
 def test_many_hosts_fit_a_page_without_hiding_deletions_or_restarts() -> None:
     hosts = [f"h{number:02}" for number in range(100)]
     changes = [change for host in hosts for change in describe(host, "", {}, {"plan": summary([("add", "link", f"link {host}")])})]
     prefixes = together(*(summary(("destroy", "prefix", f"10.{part}.{number}.0/24") for number in range(30)) for part in (0, 1)))
-    plan = summarize(Journal([*changes, *describe("h99", "", {}, {"plan": prefixes}), *(Change(host, ["restart x"]) for host in hosts)]), hosts)
+    plan = summarize(
+        Journal([*changes, *describe("h99", "", {}, {"plan": prefixes}), *(Change(host, ["restart x"]) for host in hosts)]), hosts
+    )
     *first, deletions, omitted, restarts = plan["lines"]
     assert (len(first), plan["add"], plan["destroy"], deletions.count("/24")) == (21, 100, 60, 60)
     assert "79 more hosts" in omitted and restarts == f"{', '.join(hosts)}: restart x."
 
 
 def test_warnings_are_grouped_and_are_no_change() -> None:
-    journal = Journal(warnings=[("b", "Open it."), ("a", "Open it."), ("a", "Fix it.")], notices=["Fix it."], failures={"a": "Rescued."}, plan_id="1f")
+    journal = Journal(
+        warnings=[("b", "Open it."), ("a", "Open it."), ("a", "Fix it.")], notices=["Fix it."], failures={"a": "Rescued."}, plan_id="1f"
+    )
     plan = summarize(journal, ["a", "b"], check_mode=True)
     assert not plan["changed"] and plan["id"] == "1f" and plan["lines"][-1].endswith("-e ovn_plan_id=1f")
     assert plan["lines"][1:-1] == ["Hosts without changes: 2.", "Warning for a, b: Open it.", "Fix it."]
@@ -96,7 +104,9 @@ def test_the_filter_summarizes_a_role_in_the_play_of_a_user(northbound: Server, 
     assert "(add uplink UPLINK, network net1, " in Site(northbound, tmp_path).play([ROLE, show], "--check")
 
 
-@pytest.mark.parametrize(("central", "compared", "expected"), [("", False, "add network net1"), ("h1", False, "not checked"), ("h1", True, "ACL a29")])
+@pytest.mark.parametrize(
+    ("central", "compared", "expected"), [("", False, "add network net1"), ("h1", False, "not checked"), ("h1", True, "ACL a29")]
+)
 def test_a_dry_run_without_a_database(monkeypatch: pytest.MonkeyPatch, tmp_path: Path, central: str, compared: bool, expected: str) -> None:
     monkeypatch.setattr(run_state.C, "DEFAULT_LOCAL_TMP", str(tmp_path))
     deletions = [("destroy", "ACL", f"ACL a{number}") for number in range(30)]
