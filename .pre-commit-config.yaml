@@ -11,6 +11,11 @@ repos:
         language: system
         types: [python]
         pass_filenames: false
+      - id: ruff-format
+        name: ruff format
+        entry: tests/tools/python-check format
+        language: system
+        types: [python]
       - id: mypy
         name: mypy
         entry: tests/tools/python-check mypy

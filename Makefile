@@ -17,7 +17,7 @@ endif
 T := tests/tools
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-down test test-integration test-long lint docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel test-stock bench bench-bgp bench-containers bench-engine bench-failover bench-scale clean setup
+.PHONY: help demo demo-down test test-integration test-long lint format docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel test-stock bench bench-bgp bench-containers bench-engine bench-failover bench-scale clean setup
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-17s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -39,6 +39,9 @@ test-long: ## run the long scenarios and the extended property tests (several ho
 
 lint: ## run ansible-lint, shellcheck, ruff, mypy and the documentation and changelog linters
 	@$(T)/run-tests ansible-lint shellcheck ruff mypy docs changelog
+
+format: ## format the Python files with Ruff
+	@$(T)/python-check format
 
 docs: ## build the HTML manual and test it in a browser
 	@$(T)/run-tests docs docsite browser && echo 'The manual is at .cache/docs/build/html/index.html'

@@ -38,6 +38,8 @@ build_ignore:
   - .github
   - .gitignore
   - .pre-commit-config.yaml
+  - .git-blame-ignore-revs
+  - .ruff-unformatted.toml
   - .venv
   - .ansible-lint
   - .yamllint
