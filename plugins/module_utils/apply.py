@@ -9,9 +9,6 @@ from collections.abc import Callable, Iterable
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
 
-from .runtime import zip_imports  # noqa: F401, pylint: disable=unused-import
-
-# isort: split
 from .arguments import PREVIOUS
 from .connect import Connection
 from .errors import having_done

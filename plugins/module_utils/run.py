@@ -18,9 +18,6 @@ from ansible.module_utils import basic
 from ansible.module_utils.ansible_release import __version__ as CORE_VERSION
 from ansible.module_utils.basic import AnsibleModule
 
-from .runtime import zip_imports  # noqa: F401, pylint: disable=unused-import
-
-# isort: split
 from .errors import InvalidInput, OvnError, Unforeseen, shorten
 from .input.normalize import normalize
 from .report import limit, report

@@ -27,10 +27,14 @@ EXAMPLES = r"""
 
 RETURN = r"""#"""
 
+import atexit
 import base64
+import gc
+import io
 import runpy
 import sys
 import tempfile
+import zipfile
 import zlib
 
 # Ansible transfers only the files of ansible.module_utils that this file imports, directly or indirectly.
@@ -41,11 +45,16 @@ PLUGINS = "ansible_collections.overlay.ovn.plugins"
 
 def launch(name: str, archive: str) -> None:
     """Run the module `name` from the encoded zip archive that contains it and its imports."""
-    with tempfile.NamedTemporaryFile(prefix="ansible_overlay.ovn_", suffix=".zip") as file:
-        file.write(zlib.decompress(base64.b64decode(archive)))
-        file.flush()
-        sys.modules[PLUGINS].__path__ = [file.name]
-        sys.modules[f"{PLUGINS}.modules"].__path__ = [f"{file.name}/modules"]
+    # Imports create many objects but no garbage, and nothing needs to be collected when the process exits.
+    gc.set_threshold(100_000)
+    atexit.register(gc.freeze)
+    sys.dont_write_bytecode = True
+    with tempfile.TemporaryDirectory(prefix="ansible_overlay.ovn_") as directory:
+        # Python would compile each file twice if it imported from the archive: https://github.com/python/cpython/issues/141276
+        with zipfile.ZipFile(io.BytesIO(zlib.decompress(base64.b64decode(archive)))) as files:
+            files.extractall(directory)
+        sys.modules[PLUGINS].__path__ = [directory]
+        sys.modules[f"{PLUGINS}.modules"].__path__ = [f"{directory}/modules"]
         runpy.run_module(f"{PLUGINS}.modules.{name}", run_name="__main__", alter_sys=True)
 
 

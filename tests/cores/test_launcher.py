@@ -70,5 +70,5 @@ def test_the_launcher_imports_all_of_ansible_that_the_modules_need():
 
 
 def test_every_directory_of_module_utils_is_a_package():
-    """Python finds no namespace packages in an archive without directory entries."""
+    """The payload finds the package of each file through its __init__.py."""
     assert not {file.parent for file in (PLUGINS / "module_utils").rglob("*.py") if not file.with_name("__init__.py").exists()}

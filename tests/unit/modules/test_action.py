@@ -212,21 +212,19 @@ def test_the_module_runs_when_a_private_ansible_method_changes(monkeypatch, memb
 
 
 CONTROLLER = """
-import sys, zipimport
+import sys
 from ansible.plugins.loader import action_loader, filter_loader, init_plugin_loader
-original = dict(vars(zipimport))
 init_plugin_loader([sys.argv[1]])
 action_loader.find_plugin("overlay.ovn.northbound")  # as when a playbook is parsed
 preloaded = set(sys.modules)
 import ansible_collections.overlay.ovn.plugins.modules.network_nic
 assert filter_loader.get("overlay.ovn.names")
-assert vars(zipimport) == original
 print(*(name for name in sys.modules.keys() - preloaded if "overlay.ovn.plugins.module_utils" in name))
 """
 
 
 @pytest.mark.once
-def test_the_controller_preloads_task_and_filter_code_without_patching_zipimport():
+def test_the_controller_preloads_task_and_filter_code():
     done = subprocess.run([sys.executable, "-c", CONTROLLER, ROOT.parents[2]], capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
     assert len(done.stdout.split()) <= 5

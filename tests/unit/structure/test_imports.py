@@ -68,9 +68,8 @@ ALLOWED = {
     # Formatting of drift reports
     "drift": "",
     # Faster imports from Ansible's module archive
-    "runtime/zip_imports": "",
     # The common module entry point and error handling
-    "run": "input/normalize errors sendable report runtime/zip_imports",
+    "run": "input/normalize errors sendable report",
     # Execution of one module inside another
     "runtime/nested": "errors input/normalize run",
     # Execution of many read-only host checks in one module run
@@ -80,7 +79,7 @@ ALLOWED = {
     # Validation of planned changes against the OVN release, the RBAC permissions and the OVN template variables
     "prerequisites": "errors ovsdb model reconcile connect",
     # Code that writes the desired rows to the northbound database
-    "apply": "prerequisites errors ovsdb model reconcile northd arguments input/table_arguments connect run runtime/zip_imports",
+    "apply": "prerequisites errors ovsdb model reconcile northd arguments input/table_arguments connect run",
     # Helpers for addresses, names, external_ids keys and option parsing
     "network/base": "errors sendable model",
     # Data classes for parsed resources

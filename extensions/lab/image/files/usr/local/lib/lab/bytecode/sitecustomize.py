@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Python compiles what it imports from a zip file each time, which is most of what a module of Ansible costs. Here it does so once."""
+"""Cache the bytecode of the temporary files that Ansible modules import. Compiling them takes most of the time of a task."""
 
 from __future__ import annotations
 
@@ -12,13 +12,15 @@ import marshal
 import os
 import zipimport
 from contextlib import suppress
+from functools import partial
+from importlib.machinery import SourceFileLoader
 from importlib.util import source_hash
 
 FOLDER = "/var/cache/lab-bytecode"
-compile_source = zipimport._compile_source
+source_to_code = SourceFileLoader.source_to_code
 
 
-def compile_once(pathname, source, *more):
+def compile_once(compile_source, pathname, source, *more):
     kept = f"{FOLDER}/{source_hash(source).hex()}"
     with suppress(OSError), open(kept, "rb") as file:
         code = marshal.loads(file.read())
@@ -33,7 +35,15 @@ def compile_once(pathname, source, *more):
     return code
 
 
-zipimport._compile_source = compile_once
+def unpacked_source_to_code(loader, source, pathname, *more, **options):
+    def compile_source(*unused):
+        return source_to_code(loader, source, pathname, *more, **options)
+
+    return compile_once(compile_source, pathname, source) if "/ansible_overlay.ovn_" in str(pathname) else compile_source()
+
+
+zipimport._compile_source = partial(compile_once, zipimport._compile_source)
+SourceFileLoader.source_to_code = unpacked_source_to_code
 # Nor does it look for cycles in a process that lives for a second.
 gc.disable()
 atexit.register(gc.freeze)
