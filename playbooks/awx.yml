@@ -14,7 +14,7 @@
   hosts: localhost
   connection: local
   gather_facts: false
-  strategy: linear
+  strategy: "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tags: [always]
   vars_files: [vars/awx.yml]
   vars:

@@ -8,7 +8,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -23,7 +23,7 @@
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.clients')
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -34,7 +34,7 @@
 - name: Plan the recovery of database clusters that lost their quorum
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks:
     - name: Select the database cluster members that have the most recent data
@@ -46,7 +46,7 @@
 - name: Configure TLS certificates
   hosts: *certified
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks:
     - name: Check that no host serves another deployment
@@ -63,7 +63,7 @@
 - name: Rebuild the databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks:
     - name: Rebuild the database clusters from the members with the most recent data
@@ -82,7 +82,7 @@
 - name: Summarize the changes
   hosts: *certified
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

@@ -9,7 +9,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -19,7 +19,7 @@
 - name: Gather facts from the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   ignore_unreachable: true
   tasks:
     - name: Gather facts
@@ -31,7 +31,7 @@
 - name: Remove central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks:
     - name: Check that no host serves another deployment
@@ -58,7 +58,7 @@
 - name: Summarize the changes
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

@@ -13,7 +13,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -25,7 +25,7 @@
 - name: Select the hosts to decommission
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Validate the host names in the variable ovn_hosts
       ansible.builtin.import_role:
@@ -37,7 +37,7 @@
 - name: Gather facts from the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -50,7 +50,7 @@
     {{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen')
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts') }}
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
@@ -63,7 +63,7 @@
 - name: Verify that optional features no longer need the hosts
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Read which optional features are configured on the host
       ansible.builtin.import_role:
@@ -81,7 +81,7 @@
 - name: Move the gateways off the hosts that are being decommissioned
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks:
     - name: Remove the chassis from all HA chassis groups
@@ -93,7 +93,7 @@
 - name: Remove the OVN configuration from reachable hosts
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   vars:
     ovn_state: absent
     __uplink_decommissioned: true
@@ -140,7 +140,7 @@
 - name: Remove the decommissioned hosts from the southbound database
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks:
     - name: Delete the chassis records
@@ -152,7 +152,7 @@
 - name: Summarize the changes
   hosts: "{{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

@@ -7,7 +7,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate the host selection and tags
       ansible.builtin.import_role:
@@ -19,7 +19,7 @@
 - name: Gather facts from central hosts and DNS servers
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_dns_group | default('ovn_dns') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -45,7 +45,7 @@
 - name: Configure DNS servers
   hosts: "{{ ovn_dns_group | default('ovn_dns') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   pre_tasks:
     - name: Issue client certificates for the northbound database
       ansible.builtin.import_role:
@@ -57,7 +57,7 @@
 - name: Summarize the changes
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_dns_group | default('ovn_dns') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

@@ -7,7 +7,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -17,7 +17,7 @@
 - name: Inspect the OVN databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     # Unreachable hosts are named in the report.
     - name: Gather host addresses and MTUs
@@ -42,7 +42,7 @@
 - name: Compare the chassis hosts with the inventory
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Find the evacuated chassis
       ansible.builtin.import_role:
@@ -78,7 +78,7 @@
 - name: Report configuration drift
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: List the differences between the inventory and the deployment
       ansible.builtin.import_role:

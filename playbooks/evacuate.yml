@@ -14,7 +14,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -27,7 +27,7 @@
 - name: Validate the playbook variables
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Select the hosts listed in the variable ovn_hosts
       ansible.builtin.import_role:
@@ -48,7 +48,7 @@
 - name: Gather facts from the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -63,7 +63,7 @@
     {{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen')
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts') }}
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
@@ -76,7 +76,7 @@
 - name: Fail over gateways to other hosts
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Verify that this collection manages the ovn-controller service
       ansible.builtin.assert:
@@ -109,7 +109,7 @@
 - name: Detach NICs and stop ovn-controller if requested
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Detach instance NICs
       ansible.builtin.include_role:
@@ -126,7 +126,7 @@
 - name: Summarize the changes
   hosts: "{{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

@@ -7,7 +7,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -22,7 +22,7 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: "{{ ovn_graph_source | default('databases') == 'databases' }}"
   gather_subset: ["!all", min, network]
-  strategy: linear
+  strategy: *linear
   vars:
     common_offline: *offline
   tasks:

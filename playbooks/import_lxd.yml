@@ -8,7 +8,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   vars:
     common_offline: true
     __lxd_hosts: &hosts >-
@@ -33,7 +33,7 @@
 - name: Import the network configuration of LXD or Incus
   hosts: *hosts
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   vars:
     common_offline: true  # The import does not need the OVN databases.
   tasks:

@@ -9,7 +9,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -22,7 +22,7 @@
 - name: Find the hosts of the selected instances
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Validate the inventory and look up the instances named in the variable ovn_only
       ansible.builtin.import_role:
@@ -36,7 +36,7 @@
     {{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'settings.work:Work.pattern')
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts') }}
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
@@ -48,7 +48,7 @@
   vars: {__common_play: instances}
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.pattern') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Apply the NICs and the changes that depend on them
       block:
@@ -75,7 +75,7 @@
   vars: {__common_play: summary}
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.pattern') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

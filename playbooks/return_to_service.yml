@@ -9,7 +9,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -19,7 +19,7 @@
 - name: Validate the playbook variables
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Select the hosts listed in the variable ovn_hosts
       ansible.builtin.import_role:
@@ -29,7 +29,7 @@
 - name: Gather host facts
   hosts: "{{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -42,7 +42,7 @@
     {{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen')
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts') }}
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
@@ -54,7 +54,7 @@
 - name: Configure TLS certificates
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Issue and install host certificates
       ansible.builtin.import_role:
@@ -64,7 +64,7 @@
 - name: Start chassis services and attach uplinks
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   roles:
     - role: overlay.ovn.chassis
     - role: overlay.ovn.uplink
@@ -72,7 +72,7 @@
 - name: Add the evacuated gateways back to their HA chassis groups
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Add the host back to its HA chassis groups
       ansible.builtin.import_role:
@@ -84,7 +84,7 @@
     __common_origin: "{{ ovn_origin | default('inventory', true) }}"
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Apply the NICs and update optional features
       block:
@@ -103,7 +103,7 @@
 - name: Summarize the changes
   hosts: "{{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

@@ -7,7 +7,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -22,7 +22,7 @@
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.clients')
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -39,7 +39,7 @@
 - name: Check the health of the OVN databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks:
     - name: Require all RAFT members to be healthy
@@ -57,7 +57,7 @@
 - name: Rotate TLS certificates
   hosts: *certified
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks:
     - name: Replace the TLS keys and certificates
@@ -69,7 +69,7 @@
 - name: Load the new certificates into database clients
   hosts: *certified
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Update the optional features that connect to the databases
       ansible.builtin.import_role:
@@ -82,7 +82,7 @@
 - name: Restart central services after a CA rotation
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks:
     - name: Find services that still trust a retired CA
@@ -105,7 +105,7 @@
 - name: Summarize the changes
   hosts: *certified
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

@@ -19,7 +19,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -42,7 +42,7 @@
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   tags: *stages
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   roles:
     - role: overlay.ovn.survey
 
@@ -55,11 +55,9 @@
     hosts: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.pattern') }}"
     tags: *stages
     gather_facts: false
-    strategy: linear
+    strategy: *linear
   tasks:
-    - name:
-        Run the planned roles (underlay_firewall, external_ports, ipsec, interconnect, containers, lxd, published_ports, bgp, dns_zone,
-        uplink_failover, backup_schedule, metrics, uplink, common, central)  # noqa: key-order[task]
+    - name: Run the planned roles  # noqa: key-order[task]
       <<: &planned_roles
         ansible.builtin.include_role:
           name: overlay.ovn.{{ __common_step.include.role }}
@@ -74,14 +72,14 @@
   any_errors_fatal: true
   <<: *planned_hosts
   tasks:
-    - name: Run the planned roles (pki)  # noqa: key-order[task]
+    - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Configure the firewalls of the hosts  # noqa: key-order[play]
   vars: {__common_play: first_features}
   <<: *planned_hosts
   tasks:
-    - name: Run the planned roles (common, underlay_firewall, host_firewall)  # noqa: key-order[task]
+    - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Configure the OVN databases and ovn-northd  # noqa: key-order[play]
@@ -89,7 +87,7 @@
   any_errors_fatal: true
   <<: *planned_hosts
   tasks:
-    - name: Run the planned roles (central, common)  # noqa: key-order[task]
+    - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Configure Open vSwitch and ovn-controller  # noqa: key-order[play]
@@ -97,14 +95,14 @@
   serial: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.serial') }}"
   <<: *planned_hosts
   tasks:
-    - name: Run the planned roles (chassis)  # noqa: key-order[task]
+    - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Configure optional features that networks depend on  # noqa: key-order[play]
   vars: {__common_play: early_features}
   <<: *planned_hosts
   tasks:
-    - name: Run the planned roles (common, ipsec, lxd)  # noqa: key-order[task]
+    - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Configure uplinks on gateway hosts  # noqa: key-order[play]
@@ -112,36 +110,34 @@
   serial: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.serial') }}"
   <<: *planned_hosts
   tasks:
-    - name: Run the planned roles (uplink)  # noqa: key-order[task]
+    - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Configure networks and instance NICs  # noqa: key-order[play]
   vars: {__common_play: networks}
   <<: *planned_hosts
   tasks:
-    - name: Run the planned roles (network, instance_nic, uplink)  # noqa: key-order[task]
+    - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Configure the other optional features  # noqa: key-order[play]
   vars: {__common_play: late_features}
   <<: *planned_hosts
   tasks:
-    - name:
-        Run the planned roles (common, external_ports, interconnect, containers, published_ports, bgp, dns_zone, uplink_failover,
-        backup_schedule, metrics, package_holds, host_firewall, underlay_firewall)  # noqa: key-order[task]
+    - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Remove obsolete gateways and uplinks  # noqa: key-order[play]
   vars: {__common_play: removal}
   <<: *planned_hosts
   tasks:
-    - name: Run the planned roles (network, uplink, instance_nic)  # noqa: key-order[task]
+    - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Summarize the changes and verify reachability  # noqa: key-order[play]
   vars: {__common_play: summary}
   <<: *planned_hosts
   tasks:
-    - name: Run the planned roles (common, network)  # noqa: key-order[task]
+    - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
       run_once: true  # noqa: run-once[task]

@@ -9,7 +9,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -19,7 +19,7 @@
 - name: Inspect the OVN databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Read the state of the databases
       ansible.builtin.import_role:
@@ -31,7 +31,7 @@
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) + groups[ovn_dns_group | default('ovn_dns')] | default([]) }}
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Collect the health data of the host
       ansible.builtin.import_role:
@@ -41,7 +41,7 @@
 - name: Test the tunnels
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Exchange test frames with the other chassis
       ansible.builtin.import_role:
@@ -51,7 +51,7 @@
 - name: Report the status of the deployment
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Show the status and the detected problems
       ansible.builtin.import_role:

@@ -8,7 +8,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -18,7 +18,7 @@
 - name: Collect a support bundle
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Collect, redact and archive diagnostics
       ansible.builtin.import_role:

@@ -12,7 +12,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -24,7 +24,7 @@
 - name: Gather host facts
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Require a confirmation if ovn_teardown_confirm is set
       ansible.builtin.assert:
@@ -61,7 +61,7 @@
 - name: Verify that the networks can be deleted
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   vars:
     ovn_state: absent
   tasks:
@@ -74,7 +74,7 @@
 - name: Remove optional features
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}:{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   vars:
     ovn_state: absent
   tasks:
@@ -88,7 +88,7 @@
 - name: Delete instance NICs, networks and uplinks
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   vars:
     ovn_state: absent
   tasks:
@@ -120,7 +120,7 @@
 - name: Delete the upgrade records
   hosts: "{{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')] }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Delete the record and the temporary files of the last OVN upgrade
       overlay.ovn.upgrade_step:
@@ -132,7 +132,7 @@
 - name: Remove the chassis configuration
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   vars:
     ovn_state: absent
   roles:
@@ -141,7 +141,7 @@
 - name: Remove the OVN central services if requested
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   vars:
     ovn_state: absent
   tasks:
@@ -153,7 +153,7 @@
 - name: Summarize the changes
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

@@ -10,7 +10,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -25,7 +25,7 @@
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts')
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.rollback_hosts') }}
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
@@ -36,7 +36,7 @@
 - name: Roll back a network change
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -68,7 +68,7 @@
 - name: Summarize the changes
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

@@ -10,7 +10,7 @@
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:
@@ -24,7 +24,7 @@
     {{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')]
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.upgraded_hosts') }}
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   pre_tasks:
     - name: Gather facts
@@ -44,7 +44,7 @@
 - name: Prepare the upgrade
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.hosts') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks:
     - name: Create a backup and record the installed versions
@@ -59,7 +59,7 @@
   hosts: &hosts "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').hosts }}"
   serial: &serial "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').serial }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks: &phase
     - name: Run the upgrade phase and check the health of the site
@@ -79,7 +79,7 @@
   hosts: *hosts
   serial: *serial
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks: *phase
 
@@ -89,7 +89,7 @@
   hosts: *hosts
   serial: *serial
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks: *phase
 
@@ -99,7 +99,7 @@
   hosts: *hosts
   serial: *serial
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks: *phase
 
@@ -109,7 +109,7 @@
   hosts: *hosts
   serial: *serial
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks: *phase
 
@@ -119,7 +119,7 @@
   hosts: *hosts
   serial: *serial
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks: *phase
 
@@ -129,7 +129,7 @@
   hosts: *hosts
   serial: *serial
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks:
     - name: Move gateways away, run the user's tasks and restart Open vSwitch
@@ -142,7 +142,7 @@
 - name: Upgrade optional features
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.finishing_central') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks:
     - name: Restart the services of optional features and convert their databases
@@ -155,7 +155,7 @@
 - name: Finish the upgrade
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.finishing') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   any_errors_fatal: true
   tasks:
     - name: Verify that all planned phases ran
@@ -179,7 +179,7 @@
 - name: Summarize the changes
   hosts: *all
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: Show and publish the summary
       ansible.builtin.import_role:

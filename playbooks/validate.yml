@@ -8,7 +8,7 @@
 - name: Validate the inventory offline
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   gather_facts: false
-  strategy: linear
+  strategy: "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   any_errors_fatal: true
   tasks:
     - name: Load the variables of the wrapper role without running it

@@ -9,7 +9,7 @@
 - name: Create the lab
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   gather_facts: false
-  strategy: linear
+  strategy: "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   any_errors_fatal: true
   tasks:
     - name: Load the variables of the wrapper role without running it

@@ -4,7 +4,7 @@
 - name: Delete the lab
   hosts: localhost
   gather_facts: false
-  strategy: linear
+  strategy: "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   tasks:
     - name: Delete the containers
       overlay.ovn._lab:

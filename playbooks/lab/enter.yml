@@ -6,7 +6,7 @@
 - name: Enter the lab
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   gather_facts: false
-  strategy: linear
+  strategy: "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   any_errors_fatal: true
   tasks:
     - name: Load the variables of the wrapper role without running it

@@ -11,7 +11,7 @@
 - name: Verify the expectations
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
-  strategy: linear
+  strategy: &linear "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   any_errors_fatal: true
   tasks:
     - name: Run the reachability tests
@@ -39,7 +39,7 @@
 - name: Report the limits of this test
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
-  strategy: linear
+  strategy: *linear
   tasks:
     - name: List what the containers cannot show
       ansible.builtin.debug:

@@ -6,7 +6,7 @@
   hosts: localhost
   connection: local
   gather_facts: false
-  strategy: linear
+  strategy: "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
   vars:
     ansible_become: false
   tasks:

@@ -21,6 +21,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.subtask import
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError, Result
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.validation import require_started
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.awx_output import display_long_result
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.strategies import is_linear
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.survey import without_nulls
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables, plain, require_resolved
@@ -29,7 +30,6 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder
 
 STEPS = "ansible_collections.overlay.ovn.plugins.plugin_utils"
-LINEAR_STRATEGIES = ("linear", "debug", "mitogen", "mitogen_linear")
 
 
 class ActionModule(ActionBase):
@@ -74,11 +74,7 @@ class ActionModule(ActionBase):
         """Return the play's strategy, unless it is known to keep the hosts in step or each batch has only one host."""
         play = self._task.get_play()
         name = str(self._templar.template(play.strategy))
-        return (
-            ""
-            if name.rpartition(".")[2] in LINEAR_STRATEGIES or plain(self._templar.template(play.serial)) in (1, "1", [1], ["1"])
-            else name
-        )
+        return "" if is_linear(name) or plain(self._templar.template(play.serial)) in (1, "1", [1], ["1"]) else name
 
     def _run_module(self, task_vars: dict[str, Any], own_result: Result, name: str, arguments: Mapping[str, Any]) -> Result:
         """Run a module in check mode, and pass its warnings and the discovered Python interpreter on to `own_result`."""

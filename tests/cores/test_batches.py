@@ -32,15 +32,23 @@ def test_a_batch_size_in_the_inventory_protects_the_later_hosts(cloud):
     assert (run.status, run.on("chassis")) == (2, ["h1"]) and "Not applied: h1, h2, h3 (chassis)" in run.text, run.text
 
 
-@pytest.mark.parametrize(
-    "condition",
-    [
-        "inventory_hostname != 'h3'",
-        # As when a maintenance window closes after the survey.
-        "ansible_play_name is match('Validate|Compare')",
-    ],
-)
-def test_skipped_work_fails_the_run(cloud, condition):
+def test_a_condition_can_exclude_a_host(cloud):
+    cloud.variables["scale_converged"].remove("h2")
+    run = cloud.play([{"import_playbook": "overlay.ovn.site", "when": "inventory_hostname != 'h3'"}, LATER], "--tags=chassis,untagged")
+    assert (run.status, run.on("chassis"), run.on("ping")) == (0, ["h2"], ["central", *cloud.hosts]), run.text
+    assert "import: h3." in run.text and "Not applied" not in run.text, run.text
+
+
+@pytest.mark.long
+def test_an_excluded_host_is_not_verified(cloud):
+    plays = [{"import_playbook": "overlay.ovn.site", "when": "inventory_hostname != 'h3'"}]
+    run = cloud.play(plays, "--tags=chassis", "--check", "-e", "ovn_plan_verify=true")
+    assert run.status == 2 and "ovn_plan_verify:" in run.text, run.text
+
+
+def test_work_that_is_skipped_after_the_survey_fails_the_run(cloud):
+    # As when a maintenance window closes.
+    condition = "ansible_play_name is match('Validate|Compare')"
     run = cloud.play([{"import_playbook": "overlay.ovn.site", "when": condition}, LATER], "--tags=chassis,untagged")
     assert (run.status, run.on("chassis"), run.on("ping")) == (2, [], []) and "did not run: h3 (chassis)" in run.text, run.text
 
@@ -52,9 +60,12 @@ def test_a_skipped_plan_fails_the_run(cloud):
 
 
 @pytest.mark.long
-def test_a_skipped_instance_fails_the_run(cloud):
+def test_a_condition_can_exclude_the_host_of_an_instance(cloud):
     assert cloud.play("site.yml", "--tags=networks").status == 0
     run = cloud.play([{"import_playbook": "overlay.ovn.instances", "when": "inventory_hostname != 'h3'"}], "-e", "ovn_only=c2,c3")
+    assert (run.status, set(run.on("nics"))) == (0, {"h2"}) and "import: h3." in run.text, run.text
+    condition = "inventory_hostname != 'h3' or ansible_play_name != 'Configure instance NICs'"
+    run = cloud.play([{"import_playbook": "overlay.ovn.instances", "when": condition}], "-e", "ovn_only=c2,c3")
     assert run.status == 2 and "did not run: h3 (instance_nic)" in run.text, run.text
 
 

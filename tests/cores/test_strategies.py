@@ -57,6 +57,14 @@ def test_the_site_playbook_restarts_each_member_once(cloud):
     assert (run.status, restarts(run)) == (0, 3), run.text
 
 
+def test_the_playbooks_keep_mitogen(cloud, monkeypatch, tmp_path):
+    (tmp_path / "mitogen_linear.py").write_text("from ansible.plugins.strategy.linear import StrategyModule\nprint('Mitogen is loaded')\n")
+    monkeypatch.setenv("ANSIBLE_STRATEGY_PLUGINS", str(tmp_path))
+    monkeypatch.setenv("ANSIBLE_STRATEGY", "mitogen_linear")
+    run = cloud.play("validate.yml")
+    assert run.status == 0 and "Mitogen is loaded" in run.text, run.text
+
+
 @pytest.mark.parametrize("keywords", [{}, pytest.param({"strategy": "host_pinned"}, marks=pytest.mark.long)])
 def test_the_role_restarts_nothing_unless_the_hosts_wait_for_each_other(cloud, keywords):
     form_cluster(cloud)

@@ -19,7 +19,7 @@ from ..runtime.survey import Check, checks
 from ..settings import contributions
 from ..settings.chassis import CERTIFICATES
 from ..settings.site import RoleSettings, Site
-from ..summary import journal
+from ..summary import journal, progress
 from . import site_guards
 from .site_guards import FORCE
 
@@ -131,6 +131,8 @@ def verify(context: Context) -> None:
     )
     if site.variables.flag("common_access_optional"):
         _forget_unreachable(set(hosts.chosen) - set(hosts.central))
+    else:
+        run_state.save(progress.SKIPPED, sorted(set(hosts.active).difference(reports, hosts.lost)))
 
 
 def _forget_unreachable(hosts: set[str]) -> None:

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+
 from ..contract.step import Context, PlanError, Result, StepResult
 from ..runtime import awx_output, run_state
 from ..settings.work import Work
@@ -28,9 +30,11 @@ def publish(context: Context) -> Summary:
     work.require_finished()
     if work.plan:
         report_interfaces(site)
+    if skipped := run_state.load(progress.SKIPPED, []):
+        journal.notice(f"Skipped by the condition of the import: {first_few(skipped, progress.MAX_HOSTS)}.")
     recorded, lost = journal.read(), set(site.hosts.lost) & set(site.hosts.selected)
     remaining = progress.not_applied(work.networks_applied)
-    plan = summarize(recorded, hosts, lost, site.run.check_mode or journal.is_preview(), remaining)
+    plan = summarize(recorded, set(hosts).difference(skipped), lost, site.run.check_mode or journal.is_preview(), remaining)
     run_state.discard(journal.UNREPORTED)
     run_state.discard(progress.PLANNED)
     approval = {"ovn_plan_id": plan["id"]} if "id" in plan and site.run.publishes_plan_id else {}
@@ -40,7 +44,7 @@ def publish(context: Context) -> Summary:
         lines = _display_for_approval(plan)
     artifacts = {"ovn_plan": plan, **approval}
     if work.plan and site.run.verifies_plan:
-        converged = not (plan["changed"] or remaining or lost.difference(site.stored.evacuated))
+        converged = not (plan["changed"] or remaining or lost.union(skipped).difference(site.stored.evacuated))
         run_state.save(CONVERGED, converged)
         # The later jobs of a workflow still receive the ovn_plan that was applied.
         artifacts = {"ovn_differences": [] if converged else plan["lines"]}

@@ -9,9 +9,12 @@ import os
 from functools import cached_property
 from typing import Any
 
+from ansible import constants as C
+
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
+from ..runtime.strategies import linear_variant
 from .exports import exported
 from .variables import Variables
 
@@ -27,6 +30,11 @@ class Run:
     @cached_property
     def check_mode(self) -> bool:
         return bool(self._variables.get("ansible_check_mode"))
+
+    @property
+    def strategy(self) -> str:
+        """The strategy of the collection's plays."""
+        return linear_variant(str(C.DEFAULT_STRATEGY))
 
     @cached_property
     def removing(self) -> bool:

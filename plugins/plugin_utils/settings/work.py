@@ -21,7 +21,7 @@ from .site import RoleSettings
 REGISTERS = {"chassis": "__chassis_registered", "uplink": "__uplink_wired", "instance_nic": "__instance_nic_attached"}
 NOT_PLANNED = Fault(
     "playbook",
-    "the tasks that plan the changes were skipped, by --start-at-task or by a condition that differs between hosts. "
+    "the tasks that plan the changes were skipped, by --start-at-task or by a condition that excludes the first chassis. "
     "Run the whole playbook, which repeats no finished work, and select hosts with --limit.",
 )
 SCOPE: run_state.Key[dict[str, Any]] = run_state.Key("run/scope")
@@ -153,7 +153,7 @@ class Work(RoleSettings):
         if skipped := progress.not_applied(self.networks_applied, excused=failed):
             raise OvnError(
                 f"Planned work did not run: {'; '.join(skipped)}. Run the playbook again. If you import it with a condition, "
-                "the condition must have the same value for all hosts and tasks. To select hosts, use --limit."
+                "the condition must keep its value throughout the run. To select hosts, use --limit."
             )
 
     @property

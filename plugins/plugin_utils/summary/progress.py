@@ -15,6 +15,8 @@ from ..runtime import run_state
 
 PLANNED: run_state.Key[dict[str, Any]] = run_state.Key("run/progress.planned")
 FINISHED: run_state.Log[tuple[str, str]] = run_state.Log("run/progress.finished")
+# The hosts that the `when` of an import excluded before they were inspected. Their work need not finish.
+SKIPPED: run_state.Key[list[str]] = run_state.Key("run/progress.skipped")
 MAX_HOSTS = 20
 
 
@@ -56,11 +58,12 @@ def withdraw(play: str, hosts: Collection[str]) -> None:
 def not_applied(networks_applied: bool, excused: Collection[str] = ()) -> list[str]:
     """Return the planned work that did not run to its end, such as "host3 (chassis)", without what may have depended on `excused` hosts."""
     planned, finished = Planned.load(), set(map(tuple, run_state.items(FINISHED)))
+    exempt = {*excused, *run_state.load(SKIPPED, [])}
     roles: dict[str, dict[str, None]] = {}
     for play, work in planned.roles.items():
         for role, hosts in work.items():
             for host in hosts:
-                if (play, host) not in finished and host not in excused:
+                if (play, host) not in finished and host not in exempt:
                     roles.setdefault(host, {})[role] = None
     grouped: dict[str, list[str]] = {}
     for host in sorted(roles):

@@ -34,7 +34,7 @@ def test_the_site_playbook_has_exactly_the_registered_tags() -> None:
 
 
 def test_shared_playbooks_roles_and_plans_name_no_feature() -> None:
-    code = {file: re.sub(r"&stages\s+\[[^]]*\]|Run the planned roles \([^)]*\)|#.*", "", file.read_text()) for file in SHARED}
+    code = {file: re.sub(r"&stages\s+\[[^]]*\]|#.*", "", file.read_text()) for file in SHARED}
     code |= {
         file: re.sub(r'(?s:""".*?""")|#.*|"ovn_dns_zones"', "", file.read_text())
         for package in ("contract", "plan", "settings")
