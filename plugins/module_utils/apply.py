@@ -19,11 +19,12 @@ from .model.hint import Hint
 from .model.northbound import TABLES
 from .model.rows import Want
 from .model.table import Table
-from .northd import recompute
+from .northd import force_recompute, recompute
 from .ovsdb import operations as op
 from .ovsdb.session import Session
 from .ovsdb.watch import require_library, wait_for_northbound
 from .prerequisites.check import missing_prerequisites
+from .prerequisites.incremental import needs_recompute
 from .prerequisites.pinning import pinning_warnings, require_working_chassis
 from .reconcile.engine import Counter, Outcome, reconcile
 from .reconcile.state.change import Plan
@@ -107,7 +108,8 @@ def apply_northbound(
     def before_commit(plan: Plan) -> list[dict]:
         if plan and options.check_pinning:
             require_working_chassis(session, options.connection, options.waiting.timeout, probe=True)
-        return [*recompute(plan), *beside(plan)]
+        workarounds = [force_recompute()] if needs_recompute(plan, session) else recompute(plan)
+        return [*workarounds, *beside(plan)]
 
     with options.connection.northbound() as session:
         wait = _prepare_wait(session, options) if options.waiting.until != "none" else None
@@ -139,6 +141,16 @@ def apply_northbound(
                 wait(outcome.count or _count_now(session))
         result = outcome.result()
         return {**result, "warnings": [*result.get("warnings", ()), *warnings]} if warnings else result
+
+
+def recompute_southbound(options: TaskOptions) -> None:
+    """Make ovn-northd recompute the southbound database, and wait if requested."""
+    with options.connection.northbound() as session:
+        wait = _prepare_wait(session, options) if options.waiting.until != "none" else None
+        counting = [op.mutate(NB_CFG.table, [], [[NB_CFG.column, "+=", 1]])] if wait else []
+        session.commit([force_recompute(), *counting])
+        if wait:
+            wait(_count_now(session))
 
 
 def after_writing(changed: bool) -> AbstractContextManager:

@@ -6,13 +6,12 @@
 from __future__ import annotations
 
 import random
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from .ovsdb import operations as op
+from .prerequisites.incremental import DATAPATHS
 from .reconcile.state.change import Plan
 
-# The tables whose rows OVN calls datapaths.
-DATAPATHS = {"Logical_Router", "Logical_Switch"}
 # What northd calls itself in NB_Global where it has the fault of C(recompute): 26.03.0 and 26.03.1.
 FAULTY = ("26.03.0-21.8.0-82.13", "26.03.1-21.8.0-82.14")
 VERSION = "northd_internal_version"
@@ -32,10 +31,14 @@ def recompute(plan: Plan) -> Iterator[dict]:
     there already would be no change.
     """
     if any(change.action != "update" and change.table in DATAPATHS for change in plan.changes):
-        other = str(random.randrange(10**7, 10**7 * 3 // 2))
         for version in FAULTY:
-            where = [["options", "includes", ["map", [[VERSION, version]]]]]
-            yield op.mutate("NB_Global", where, [
-                ["options", "delete", ["set", [DERIVED]]],
-                ["options", "insert", ["map", [[DERIVED, other]]]],
-            ])
+            yield force_recompute([["options", "includes", ["map", [[VERSION, version]]]]])
+
+
+def force_recompute(where: Iterable[list] = ()) -> dict:
+    """Return the operation that makes ovn-northd recompute everything, if NB_Global meets the conditions."""
+    other = str(random.randrange(10**7, 10**7 * 3 // 2))
+    return op.mutate("NB_Global", list(where), [
+        ["options", "delete", ["set", [DERIVED]]],
+        ["options", "insert", ["map", [[DERIVED, other]]]],
+    ])

@@ -422,6 +422,12 @@ deleted_mac_bindings:
   type: list
   elements: dict
   version_added: 0.4.0
+repaired_ports:
+  description: The logical switch ports that received no broadcasts because of a bug in ovn-northd, and that the task repaired.
+  returned: if O(sb_connection) is reachable and shows such ports
+  type: list
+  elements: str
+  version_added: 0.5.0
 gateway_moves:
   description: The existing networks in which another chassis gets the highest gateway priority.
   returned: if the preferred gateway of a network changes

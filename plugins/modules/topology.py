@@ -232,6 +232,12 @@ commands:
   sample:
     - "ovn-nbctl \\"
     - "  -- set Logical_Switch_Port 4f1c2a57-96a4-5be2-b1a3-0d6a2f6f7a10 'enabled=[false]'"
+repaired_ports:
+  description: The logical switch ports that received no broadcasts because of a bug in ovn-northd, and that the task repaired.
+  returned: if O(sb_connection) is reachable and shows such ports
+  type: list
+  elements: str
+  version_added: 0.5.0
 diff:
   description: The before and after values of each changed database row. Check mode returns the same value.
   returned: unless O(report_rows=0)

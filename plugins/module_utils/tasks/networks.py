@@ -30,6 +30,7 @@ from .document.change import run_change
 from .document.stale_udp import flush_arguments
 from .gateway_moves import gateway_moves
 from .mac_bindings import delete_wrong_bindings
+from .multicast_groups import repair_multicast_groups
 from .options.checked import Checker
 from .options.entries import DOCUMENT, ENTRIES
 from .reachability import EXPECTATIONS
@@ -114,6 +115,7 @@ def _apply(params: dict, check_mode: bool) -> dict:
         result["orphans"] = [orphan.result() for orphan in compiled.orphans]
     result = {**result, **foreseen, **kept, **({"warnings": warnings} if warnings else {}),
               "networks": _networks(params, compiled), nic.KIND: _nics(params, compiled)}
+    result = repair_multicast_groups(options, result) if params["state"] == "present" else result
     return delete_wrong_bindings(options.connection, compiled, check_mode, result) if params.get("delete_wrong_mac_bindings") else result
 
 

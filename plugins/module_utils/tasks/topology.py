@@ -29,6 +29,7 @@ from ..reconcile.rollback import DANGLING
 from ..run import uncollected
 from . import backup
 from .backup import is_wanted, record_rollback, require_backup_dir, rollback_records
+from .multicast_groups import repair_multicast_groups
 
 ARGUMENTS = merge(
     {
@@ -71,7 +72,7 @@ def run_topology(params: dict, check_mode: bool) -> dict:
     hints = outline(params["topology"]) if params["state"] == "merged" else None
     result = apply_northbound(TaskOptions.of(params, check_mode), cache(lambda _: _want(params)), adopt=params["adopt"], hints=hints,
                               landed=landed if keeps else None)
-    return {**result, **kept}
+    return repair_multicast_groups(TaskOptions.of(params, check_mode), {**result, **kept})
 
 
 def _taking_back(params: dict) -> dict:

@@ -55,7 +55,7 @@ class Validation:
     simulated: bool = False
     # A digest of the current values of all rows that would change.
     digest: str = ""
-    wrong_mac_bindings: bool = False
+    repairs_southbound: bool = False
 
     @classmethod
     def load(cls) -> Validation:
@@ -115,13 +115,10 @@ def validate(context: Context) -> None:
         context.lines.append(f"{cause}, so only the inventory was validated.")
     digest = approval.digest(sorted(approval.digest(row["before"]) for row in result.get("diff", ()) if row.get("before")))
     hooks.record_prediction(site, result)
+    repairs = "deleted_mac_bindings" in result or "repaired_ports" in result
     run_state.save(
         VALIDATION,
-        asdict(
-            Validation(
-                result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest, "deleted_mac_bindings" in result
-            )
-        ),
+        asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest, repairs)),
     )
     networks.nics.distribute(result.get("network_nics", ()))
 

@@ -103,13 +103,13 @@ class Planner:
 
     @cached_property
     def runs_networks(self) -> bool:
-        """Even without changes, the module may have to wait for OVN, delete MAC bindings, simulate the expectations or draw the plan."""
+        """Even without changes, the module may have to wait for OVN, repair southbound rows, simulate the expectations or draw the plan."""
         run = self.site.run
         reports = run.check_mode and (run.simulation != "never" or self.site.variables.is_set("ovn_plan_graph"))
         return (
             self.networks_change
             or reports
-            or self.validation.wrong_mac_bindings
+            or self.validation.repairs_southbound
             or run.wait in self.site.stored.networks.get("pending", ())
         )
 

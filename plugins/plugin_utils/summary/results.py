@@ -29,6 +29,8 @@ def describe(host: str, module: str, arguments: Json, result: Json) -> list[Chan
     if "entries" in plan:
         bindings = first_few(f"{each['ip']} ({each['mac']}) on {each['logical_port']}" for each in result.get("deleted_mac_bindings", ()))
         actions = [f"delete the wrong MAC binding of {bindings}"] if bindings else []
+        if "repaired_ports" in result:
+            actions.append(f"restore broadcasts to {first_few(result['repaired_ports'])}")
         return [
             Change(NETWORKS, actions, _counts(plan["entries"]), _names(plan["entries"]), _counts(plan)),
             *(

@@ -18,6 +18,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 from ...support.fabric import Fabric
 from ...support.frames import SYN
 from ...support.long import rounds, seeds
+from ...support.recompute import recompute_differences
 from ...support.tenants import OUTSIDE_HOST, WAN, network, nic, syn, uplinked
 from .comparison import PORTS, Comparison, plain, snapshot
 from .conftest import ALLOW, Site
@@ -51,6 +52,7 @@ def test_random_sites_follow_the_model_after_single_resource_tasks(site, fabric,
             site.document(uplinks=[], **task)
             assert not site.document(check=True, **config)["changed"], task
         found = Comparison(fabric, Model(config)).disagreements([random_site.probe() for dummy in range(PROBES)])
+        found += recompute_differences(fabric.northbound, fabric.southbound)
         assert not found, "\n".join([*found, json.dumps(config)])
 
 

@@ -58,7 +58,7 @@ ALLOWED = {
     # The reconciliation engine
     "reconcile": "errors runtime/progress ovsdb model reconcile/state reconcile/reading reconcile/planning reconcile/checking",
     # Workarounds for ovn-northd bugs
-    "northd": "ovsdb reconcile",
+    "northd": "ovsdb reconcile prerequisites",
     # Shared module options
     "arguments": "model",
     # Module options generated from a table declaration
@@ -173,7 +173,7 @@ ALLOWED = {
     # The rules that allow the traffic of OVN in ufw and firewalld
     "tasks/host/host_firewall": "errors firewall host tasks/host",
     # The remaining modules that manage more than one table
-    "tasks": "runtime/nested input/normalize errors ovsdb model reconcile arguments input/table_arguments connect run runtime/progress "
+    "tasks": "prerequisites runtime/nested input/normalize errors ovsdb model reconcile arguments input/table_arguments connect run runtime/progress "
              "report apply drift network host/links reach picture tasks/options tasks/document tasks/gateway",
 }
 WITHOUT_IO = ("errors", "model", "network")

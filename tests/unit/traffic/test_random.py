@@ -10,6 +10,7 @@ import json
 import pytest
 
 from ...support.long import rounds, seeds
+from ...support.recompute import recompute_differences
 from .random_sites import UPLINK, RandomSite
 
 pytestmark = pytest.mark.each_release
@@ -53,5 +54,6 @@ def test_random_sites(world, schema_root, seed, shared):
         world.model.stopped = site.stopped()
         world.settle()
         found += world.disagreements(site.requests(world.model, REQUESTS))
+        found += recompute_differences(world.fabric.northbound, world.fabric.southbound)
         print(json.dumps(vars(world.model), default=list), *found, sep="\n")
     assert not found, "\n".join(found)

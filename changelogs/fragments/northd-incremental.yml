@@ -1,0 +1,10 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+bugfixes:
+  - >-
+    A NIC or port that is added together with an ACL no longer misses broadcasts and multicasts on OVN 25.03 to 26.03. The ``site``
+    playbook repairs existing ports, and so do the ``networks`` and ``topology`` modules with ``sb_connection`` (``repaired_ports``).
+  - >-
+    The northbound modules also avoid the bugs of ovn-northd that affect a port whose ``enabled`` or multicast options change, and a parent
+    that is created after its virtual port.

@@ -1,0 +1,157 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""After any task, the southbound database equals the result of a full recomputation."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils import apply
+from ansible_collections.overlay.ovn.plugins.module_utils.prerequisites.incremental import has_incremental_bugs
+from ansible_collections.overlay.ovn.plugins.module_utils.prerequisites.releases import is_older
+
+from ...support.frames import SYN
+from ...support.long import rounds, seeds
+from ...support.recompute import recompute_differences, settle
+from ...support.tenants import network, nic, syn
+from ..acl import random_sites as acl_sites
+from ..acl.conftest import ALLOW, Site
+from ..traffic import random_sites as traffic_sites
+from . import test_northd_lives
+from .test_northd_lives import one_round
+
+pytestmark = pytest.mark.each_release
+northd = test_northd_lives.northd
+# A DNS record would make ovn-northd recompute for every new NIC. OVN 26.03 has the bug only with logged rules.
+SITE = {
+    "networks": [network("a1", dns_mode="none")],
+    "network_acls": [{"name": "open", "ingress": [ALLOW], "egress": [ALLOW]}],
+    "network_nics": [nic("a1", 10, "open", security_acls_default_ingress_logged=True), nic("a1", 11)],
+}
+LATE = nic("a1", 13, "open", security_acls_default_ingress_logged=True)
+RULE = {"direction": "to-lport", "priority": 1, "match": "tcp", "action": "drop", "log": True}
+
+
+def port(name, **options):
+    return {"switches": [{"name": "s", "ports": [{"name": name, **options}]}]}
+
+
+def group(name, **options):
+    return {"port_groups": [{"name": name, **options}]}
+
+
+def receives_broadcasts(fabric, seconds=10):
+    fabric.attach([*SITE["network_nics"], LATE])
+    packet = syn(nic("a1", 10), LATE, 4, 5000, "255.255.255.255")._replace(destination_mac="ff:ff:ff:ff:ff:ff", protocol="udp")
+    number = fabric.connect("a1h10", packet)
+    assert fabric.wait(lambda: "a1h11" in dict(fabric.seen(number, SYN)))
+    return fabric.wait(lambda: LATE["instance"] in dict(fabric.seen(number, SYN)), seconds)
+
+
+def add_late_nic(site):
+    for task in (SITE, {"network_nics": [LATE]}):
+        site.document(**task)
+        settle(site.server)
+
+
+def test_a_later_nic_with_acls_receives_broadcasts(northbound, fabric):
+    add_late_nic(Site(northbound))
+    assert receives_broadcasts(fabric)
+
+
+def test_an_unchanged_task_restores_broadcasts(northbound, fabric, monkeypatch):
+    if is_older(northbound.session().schema, "25.03") or not has_incremental_bugs(northbound.session()):
+        pytest.skip("this release does not have the bug")
+    site, task = Site(northbound), {**SITE, "sb_connection": [fabric.southbound.endpoint], "wait": "sb"}
+    monkeypatch.setattr(apply, "needs_recompute", lambda *arguments: False)
+    add_late_nic(site)
+    for check in (True, False):
+        assert not receives_broadcasts(fabric, 0.2)
+        result = site.document(check, **task)
+        assert result["changed"] and result["repaired_ports"] == ["overlay-a1-instance-a1h13-eth0"]
+    assert not site.document(**task)["changed"]
+    assert receives_broadcasts(fabric)
+
+
+def test_repair_ignores_disabled_ports_and_an_unreachable_database(database, northd, short_path):
+    database.topology(port("p", enabled=False), wait="sb")
+    task = {"sb_connection": [northd.southbound.endpoint], "wait": "sb"}
+    assert not database.topology(port("p"), **task)["changed"]
+    database.nbctl("--wait=sb", "lsp-set-enabled", "p", "enabled")
+    assert not database.topology(port("p"), sb_connection=[f"unix:{short_path}/missing"])["changed"]
+    database.topology(port("p"), **task)
+    assert recompute_differences(database.server, northd.southbound) == []
+
+
+def test_a_plain_nic_forces_no_recomputation(database, northd):
+    site = Site(database.server)
+    site.document(**SITE)
+    settle(database.server)
+    with one_round(northd):
+        before = site.rows("NB_Global")[0]["options"]
+        site.document(network_nics=[nic("a1", 12)])
+        assert site.rows("NB_Global")[0]["options"] == before
+    assert recompute_differences(database.server, northd.southbound) == []
+
+
+def test_low_level_changes(database, northd):
+    """ovn-northd processes the tasks of each step together."""
+    virtual = {"virtual-ip": "10.0.0.9", "virtual-parents": "parent"}
+    steps = {
+        "first port": [port("a")],
+        "port with an ACL": [port("b") | group("g", ports=["b"], acls=[RULE])],
+        "port, then an ACL": [port("c"), group("h", ports=["a"], acls=[RULE])],
+        "deleted ACL, then a port": [group("h", acls=[{**RULE, "state": "absent"}]), port("d")],
+        "port and meter": [port("e"), {"meters": [{"name": "m", "unit": "pktps", "bands": [{"action": "drop", "rate": 1}]}]}],
+        "port and router": [port("f"), {"routers": [{"name": "r"}]}],
+        "disabled port": [port("off", enabled=False)],
+        "enable": [port("off", enabled=True)],
+        "flooding": [port("a", options={"mcast_flood": "true"})],
+        "deleted group": [group("h", state="absent")],
+        "recreated group": [group("h", ports=["a"])],
+        "deleted group with an ACL": [group("g", state="absent"), port("i")],
+        "virtual port": [port("v", type="virtual", addresses=["02:00:00:00:00:09 10.0.0.9"], options=virtual)],
+        "its parent": [port("parent", addresses=["02:00:00:00:00:08 10.0.0.8"])],
+    }
+    found = {}
+    for title, tasks in steps.items():
+        with one_round(northd):
+            for task in tasks:
+                database.topology(task)
+        found[title] = recompute_differences(database.server, northd.southbound)
+    assert not any(found.values()), str({title: some[:2] for title, some in found.items() if some})
+
+
+@pytest.mark.parametrize("seed", seeds(rounds(1, 2)))
+@pytest.mark.parametrize("subject", ["acls", "listeners"])
+def test_random_changes(database, northd, subject, seed):
+    site, flavor = Site(database.server), ("lxd", "incus")[seed % 2]
+    generator = acl_sites.RandomSite(seed, (flavor,)) if subject == "acls" else traffic_sites.RandomSite(str(seed), flavor)
+    random = generator.random
+
+    def run(task):
+        site.document(**{"uplinks": [], **task, "networks": [{**each, "dns_mode": "none"} for each in task.get("networks", ())]})
+
+    def change():
+        """A change to few resources is more likely to be processed incrementally."""
+        if random.random() < 0.5:
+            acls = [each["name"] for each in generator.config["network_acls"] if each["name"] != acl_sites.A2_ONLY]
+            extra = nic("a1", random.randrange(20, 26), *random.sample(acls, random.choice((0, 1, 1))))
+            extra["security_acls_default_ingress_logged"] = random.random() < 0.5
+            return {"network_nics": [extra], "state": random.choice(["present", "present", "absent"])}
+        task = generator.change()
+        if subject == "acls":
+            return task
+        kind = random.choice([kind for kind, listed in task.items() if listed])
+        return {kind: task[kind][:1]}
+
+    run(generator.config)
+    settle(database.server)
+    for dummy in range(rounds(6, 50)):
+        tasks = [change() for dummy in range(random.choice((1, 1, 2)))]
+        with one_round(northd):
+            for task in tasks:
+                run(task)
+        found = recompute_differences(database.server, northd.southbound)
+        assert not found, "\n".join([str(tasks), *found[:10]])
