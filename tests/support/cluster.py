@@ -23,8 +23,8 @@ PATIENCE = 20
 class Member:
     """One server of a cluster."""
 
-    def __init__(self, folder: Path, name: str):
-        self.folder, self.name = folder, name
+    def __init__(self, folder: Path, name: str, database: str = DATABASE, options: tuple[str, ...] = ()):
+        self.folder, self.name, self.database, self.options = folder, name, database, options
         self.address, self.endpoint = f"unix:{folder}/{name}.raft", f"unix:{folder}/{name}.sock"
         self.process: subprocess.Popen | None = None
 
@@ -32,13 +32,13 @@ class Member:
         subprocess.run(["ovsdb-tool", "-vconsole:off", "create-cluster", self.folder / self.name, schema, self.address], check=True)
 
     def join(self, other: Member) -> None:
-        command = ["ovsdb-tool", "join-cluster", self.folder / self.name, DATABASE, self.address, other.address]
+        command = ["ovsdb-tool", "join-cluster", self.folder / self.name, self.database, self.address, other.address]
         subprocess.run(command, check=True)
 
     def start(self) -> None:
         self.process = subprocess.Popen([
             "ovsdb-server", "-vconsole:off", f"--remote=p{self.endpoint}", f"--unixctl={self.folder}/{self.name}.ctl",
-            f"--log-file={self.folder}/{self.name}.log", self.folder / self.name,
+            f"--log-file={self.folder}/{self.name}.log", *self.options, self.folder / self.name,
         ])
 
     def stop(self) -> None:
@@ -49,7 +49,7 @@ class Member:
     def leads(self) -> bool | None:
         """Whether this member leads; None while it is not part of the cluster yet."""
         query = ["_Server", {"op": "select", "table": "Database", "columns": ["leader", "connected"],
-                             "where": [["name", "==", DATABASE]]}]
+                             "where": [["name", "==", self.database]]}]
         command = ["ovsdb-client", "transact", self.endpoint, json.dumps(query)]
         reply = subprocess.run(command, capture_output=True, text=True, check=False)
         rows = json.loads(reply.stdout)[0]["rows"] if reply.returncode == 0 else []
@@ -62,11 +62,12 @@ class Member:
 
 
 class Cluster:
-    """Three members, all started."""
+    """Three members, all started. C(options) are further arguments of each server."""
 
-    def __init__(self, folder: Path, root: Path):
-        self.members = [Member(folder, name) for name in "abc"]
-        self.members[0].create(root / SCHEMAS[DATABASE])
+    def __init__(self, folder: Path, root: Path, database: str = DATABASE, options=((), (), ())):
+        self.database = database
+        self.members = [Member(folder, name, database, own) for name, own in zip("abc", options)]
+        self.members[0].create(root / SCHEMAS[database])
         for member in self.members[1:]:
             member.join(self.members[0])
         for member in self.members:
@@ -108,10 +109,10 @@ class Cluster:
 
     def transfer(self) -> None:
         """The leader writes its snapshot: for that it hands its lead to another, as it does on a busy day."""
-        self.wait().control("ovsdb-server/compact", DATABASE)
+        self.wait().control("ovsdb-server/compact", self.database)
 
     def session(self, timeout: float = 10) -> Session:
-        return Session(DATABASE, parse_endpoints(self.endpoints, "endpoint"), option="endpoint", timeout=timeout)
+        return Session(self.database, parse_endpoints(self.endpoints, "endpoint"), option="endpoint", timeout=timeout)
 
     def stop(self) -> None:
         for member in self.members:

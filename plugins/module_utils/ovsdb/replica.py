@@ -10,7 +10,7 @@ import socket
 import ssl
 import time
 
-from ..errors import NotReached, OvnError
+from ..errors import NotReached, OvnError, sure
 from .endpoint import parse_endpoint
 from .session import Session
 from .transport import open_socket
@@ -22,9 +22,12 @@ try:
     from ovsdbapp.backend.ovs_idl.connection import OvsdbIdl
 except ImportError as exc:
     IMPORT_ERROR: ImportError | None = exc
-    OvsdbIdl = object
+    OvsdbIdl = SSLStream = object
 else:
     IMPORT_ERROR = None
+
+# The session and the expected host name for each server address. All replicas of a process share one stream class.
+_TLS_PEERS: dict[str, tuple[Session, str]] = {}
 
 
 class Replica(OvsdbIdl):
@@ -56,37 +59,39 @@ def replica(session: Session, columns: dict[str, list[str]]) -> Replica:
         known = [name for name in names if table in schema.tables and name in schema[table].columns]
         if known:
             helper.register_columns(table, known)
-    tls = session.tls
-    if session.endpoint and session.endpoint.scheme == "ssl":
-        if not (tls.certificate and tls.private_key):
+    # This reconnects after a leader change, so the endpoint is known only afterwards.
+    peer = _peer(session)
+    endpoint = sure(session.endpoint)
+    if endpoint.scheme == "ssl":
+        if not (session.tls.certificate and session.tls.private_key):
             raise NotReached(
                 "Cannot wait for the change to take effect: an ssl: endpoint needs certificate and private_key. The change was committed."
             )
-        Stream.register_method("ssl", _stream(session, session.endpoint.host))
-    return Replica(_peer(session), helper, leader_only=False)
+        _TLS_PEERS[peer] = session, endpoint.host
+        Stream.register_method("ssl", VerifiedStream)
+    return Replica(peer, helper, leader_only=False)
 
 
-def _stream(session: Session, host: str) -> type:
-    """Return a python-ovs stream class that verifies servers as the session does. The built-in class checks no host name."""
+class VerifiedStream(SSLStream):
+    """A python-ovs stream that verifies servers as the session does. The built-in class checks no host name."""
 
-    class Trusted(SSLStream):
-        # The abstract method that every class given to Stream.register_method() has to implement.
-        @staticmethod
-        def _open(suffix: str, _dscp: int) -> tuple[int, socket.socket | None]:
-            endpoint = parse_endpoint(f"ssl:{suffix}", session.database)
-            try:
-                opened = open_socket(endpoint, session.tls, time.monotonic() + session.timeout, host)
-            except ssl.SSLCertVerificationError as exc:
-                raise NotReached(
-                    f"{session.database}: {endpoint} presented an untrusted certificate while the task was waiting "
-                    f"({exc.verify_message}). Committed changes remain in place."
-                ) from exc
-            except OSError as exc:
-                return exc.errno or errno.EPROTO, None
-            opened.setblocking(False)
-            return 0, opened
-
-    return Trusted
+    # The abstract method that every class given to Stream.register_method() has to implement.
+    @staticmethod
+    def _open(suffix: str, _dscp: int) -> tuple[int, socket.socket | None]:
+        session, host = _TLS_PEERS[f"ssl:{suffix}"]
+        endpoint = parse_endpoint(f"ssl:{suffix}", session.database)
+        try:
+            # A dead server must leave time for the others.
+            opened = open_socket(endpoint, session.tls, time.monotonic() + session.timeout / len(session.endpoints), host)
+        except ssl.SSLCertVerificationError as exc:
+            raise NotReached(
+                f"{session.database}: {endpoint} presented an untrusted certificate while the task was waiting "
+                f"({exc.verify_message}). Committed changes remain in place."
+            ) from exc
+        except OSError as exc:
+            return exc.errno or errno.EPROTO, None
+        opened.setblocking(False)
+        return 0, opened
 
 
 def _peer(session: Session) -> str:

@@ -13,6 +13,7 @@ import os
 import time
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
 from itertools import chain, islice, tee
 
 from ..errors import BrokenRule, Conflict, OutcomeUnknown, Refused, Unreachable, sure
@@ -88,7 +89,11 @@ class Session:
     @property
     def peer(self) -> str:
         """The server in use with its address in digits, for a library that resolves no names."""
-        return self._connected(time.monotonic() + self.timeout).peer
+        try:
+            return self._connected(time.monotonic() + self.timeout).peer
+        except OSError:  # the server has reset the connection
+            self._drop()
+            return self._connected(time.monotonic() + self.timeout).peer
 
     @property
     def schema(self) -> Schema:
@@ -152,8 +157,7 @@ class Session:
                 serials.extend(islice(sent, 1))
                 yield self._parsed(schema, next(requests, []), reply)
         except TIMEOUTS as exc:
-            self._drop()
-            raise self._unreachable([Failure(self._endpoint, exc)]) from exc
+            self._require_other_server(exc)
         except (OSError, RpcError):
             self._drop()
         for operations in requests:
@@ -199,6 +203,13 @@ class Session:
         self._raise_for(reply, wrote=True)
         return reply
 
+    def commit_repeatable(self, operations: list[dict]) -> list[dict | None]:
+        """Run a transaction that does no harm if it commits twice, and repeat it after a leader change."""
+        for _attempt in self.endpoints:
+            with suppress(Conflict, OutcomeUnknown):
+                return self.commit(operations)
+        return self.commit(operations)
+
     def __enter__(self) -> Session:
         return self
 
@@ -228,7 +239,7 @@ class Session:
 
     def _read_call(self, method: str, params: list):
         """A request that may be sent again without harm, so a connection that was lost is only made anew."""
-        deadline = time.monotonic() + self.timeout
+        deadline, extended = time.monotonic() + self.timeout, False
         while True:
             transport = self._connected(deadline)
             try:
@@ -238,10 +249,21 @@ class Session:
             except (OSError, RpcError) as exc:
                 if isinstance(exc, RpcError) and str(exc) != CANCELED:
                     raise Refused(f"{self._endpoint} rejected the {method} request for {self.database}: {exc}.") from exc
+                if isinstance(exc, TIMEOUTS) and not extended:
+                    self._require_other_server(exc)
+                    deadline, extended = time.monotonic() + self.timeout, True
+                    continue
                 self._drop()
                 if time.monotonic() + RETRY_PAUSE >= deadline:
                     raise self._unreachable([Failure(self._endpoint, exc)]) from exc
                 time.sleep(RETRY_PAUSE)
+
+    def _require_other_server(self, timeout: Exception) -> None:
+        """Raise Unreachable after a timeout, unless another server has taken over. A leader that loses power closes no connection."""
+        silent = self._endpoint
+        self._drop()
+        if len(self.endpoints) == 1 or self.current_endpoint() == silent:
+            raise self._unreachable([Failure(silent, timeout)]) from timeout
 
     def _connected(self, deadline: float) -> Transport:
         # A relay that has lost its source keeps its connections and answers reads from old data.

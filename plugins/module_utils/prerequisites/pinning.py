@@ -38,7 +38,7 @@ def pinning_warnings(northbound: Session, connection: Connection, timeout: float
     with connection.southbound() as southbound:
         late = _late_chassis(southbound, pinned, rows[0]["nb_cfg"], min(timeout, CATCH_UP))
         if probe and not late:
-            northbound.commit([INCREMENT])
+            northbound.commit_repeatable([INCREMENT])
             late = _late_chassis(southbound, pinned, rows[0]["nb_cfg"] + 1, timeout)
     return (
         [

@@ -39,7 +39,7 @@ def delete_wrong_bindings(connection: Connection, compiled: Compiled, check_mode
         if wrong and not check_mode:
             with connection.southbound() as session:
                 # A router may have corrected the row since it was read.
-                session.commit([op.delete("MAC_Binding", [op.by_uuid(row["uuid"]), ["mac", "==", row["mac"]]]) for row in wrong])
+                session.commit_repeatable([op.delete("MAC_Binding", [op.by_uuid(row["uuid"]), ["mac", "==", row["mac"]]]) for row in wrong])
     except OvnError as exc:
         warning = f"Wrong MAC bindings could not be checked or deleted: {exc.reason} Fix the cause and run the task again."
         return {**result, "warnings": [*result.get("warnings", ()), warning]}

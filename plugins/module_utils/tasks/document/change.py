@@ -80,7 +80,6 @@ def _apply_in_stages(options: TaskOptions, change: DocumentChange, adopt: bool, 
 def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: bool, stops_for_staging: bool = False) -> tuple[dict, Compiled]:
     seen: dict[str, Compiled] = {}
     attempts = count(1)
-    streams: list[dict] = []
 
     def program(database: Database):
         seen["last"] = compiled(database, change, adopt, whole=whole or next(attempts) > NARROW_ATTEMPTS)
@@ -94,12 +93,14 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
         return seen["last"].want
 
     def beside(plan):
-        streams[:] = stale_streams(plan, seen["last"].document)
+        if plan:
+            seen["sent"] = replace(seen["last"], stale_udp=tuple(stale_streams(plan, seen["last"].document)))
         if plan and seen["last"].is_marked:
             yield op.mutate(nb.NB_GLOBAL.name, [], [["external_ids", "delete", MARKED[0]], ["external_ids", "insert", ["map", [list(MARKED)]]]])
 
     result = apply_northbound(options, program, adopt=adopt, beside=beside)
-    return result, replace(seen["last"], stale_udp=tuple(streams))
+    # If the reply to the transaction was lost, the last attempt has read the state after the change.
+    return result, seen["sent" if result["changed"] and not options.check_mode else "last"]
 
 
 def run_entry(kind: str, options: dict, params: dict, check_mode: bool) -> tuple[dict, Compiled]:

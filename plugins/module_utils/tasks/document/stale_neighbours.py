@@ -32,7 +32,7 @@ def forget_stale(connection: Connection, compiled: Compiled) -> list[str]:
             learnt = zip(known.values(), session.read(queries))
             stale = [row["_uuid"] for (network, true), rows in learnt for row in rows if _is_stale(row, network, true)]
             if stale:
-                session.commit([op.delete("MAC_Binding", [op.by_uuid(uuid)]) for uuid in stale])
+                session.commit_repeatable([op.delete("MAC_Binding", [op.by_uuid(uuid)]) for uuid in stale])
     except OvnError as exc:
         return [f"The change was applied, but stale MAC bindings could not be deleted: {exc.reason} "
                 "Routers may still send traffic for a moved IP address to its old MAC address. Fix the cause and run the task again."]

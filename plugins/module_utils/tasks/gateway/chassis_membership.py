@@ -62,7 +62,8 @@ def run_chassis_membership(params: dict, check_mode: bool) -> dict:
 
     result = apply_rows(params, replace(TaskOptions.of(params, check_mode), waiting=Waiting()), program)
     with after_writing(result["changed"] and not check_mode):
-        before, after = seen[-1], _read(connection, registered)
+        # If the reply to the transaction was lost, the last attempt has read the state after the change.
+        before, after = max(seen, key=lambda each: len(each.of(request.name))), _read(connection, registered)
         places = request.places(before, after)
         if params["wait"] and not check_mode:
             await_gateways(connection, params["wait_timeout"], request, places)
