@@ -15,6 +15,6 @@ notes:
   - To prevent that crash on OVN 26.03.0 and 26.03.1, every transaction that creates or deletes a switch or router forces a full recompute
     by changing C(options:max_tunid) in C(NB_Global). ovn-northd restores the value immediately. The C(diff) and C(commands) return values
     omit the workaround, so if you replay C(commands) on these releases, run the operations one at a time.
-  - From OVN 23.09 to 25.03.3, 25.09.4 and 26.03.2, ovn-northd processes some changes incorrectly. For example, a port that is enabled, or
+  - Since OVN 23.09, ovn-northd processes some changes incorrectly. For example, a port that is enabled, or
     created together with an ACL, can miss all broadcasts. All northbound modules force a recompute for such changes in the same way.
 """

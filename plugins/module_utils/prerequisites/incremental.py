@@ -34,6 +34,8 @@ def needs_recompute(plan: Plan, northbound: Database) -> bool:
     """Return whether the southbound database could be wrong after this plan, unless ovn-northd recomputes it."""
     if not plan or is_older(northbound.schema, "23.09"):
         return False
+    if any(map(_withdraws_vip, plan.changes)):  # no release has a fix
+        return any("northd_internal_version" in row["options"] for row in northbound.read([op.select("NB_Global", [], ["options"])])[0])
     checks = [_changes_flooding]
     if not is_older(northbound.schema, "25.09"):
         checks += [_recomputes_only_flows]
@@ -42,6 +44,19 @@ def needs_recompute(plan: Plan, northbound: Database) -> bool:
     if any(check(change) for change in plan.changes for check in checks):
         return has_incremental_bugs(northbound)
     return _changes_virtual_parent(plan, northbound)
+
+
+def _withdraws_vip(change: RowChange) -> bool:
+    """A router stops answering ARP and ND for an address that leaves one load balancer, even if another one still has it."""
+    if change.table != "Load_Balancer" or change.action != "update":
+        return False
+    vips = change.columns.get("vips")
+    return vips is not None and not set(map(_vip_address, vips.old)) <= set(map(_vip_address, vips.new))
+
+
+def _vip_address(vip: str) -> str:
+    has_port = "]:" in vip or vip.count(":") == 1
+    return (vip.rpartition(":")[0] if has_port else vip).strip("[]")
 
 
 def _changes_flooding(change: RowChange) -> bool:

@@ -14,7 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.prerequisites.releases
 from ...support.frames import SYN
 from ...support.long import rounds, seeds
 from ...support.recompute import recompute_differences, settle
-from ...support.tenants import network, nic, syn
+from ...support.tenants import network, nic, syn, uplinked
 from ..acl import random_sites as acl_sites
 from ..acl.conftest import ALLOW, Site
 from ..traffic import random_sites as traffic_sites
@@ -30,6 +30,7 @@ SITE = {
     "network_nics": [nic("a1", 10, "open", security_acls_default_ingress_logged=True), nic("a1", 11)],
 }
 LATE = nic("a1", 13, "open", security_acls_default_ingress_logged=True)
+NIC_OPTIONS = [{}, {}, {"enabled": False}, {"connected": False}, {"mtu": 1300}, {"port_security": True}, {"requested_chassis": "hv0,hv1"}]
 RULE = {"direction": "to-lport", "priority": 1, "match": "tcp", "action": "drop", "log": True}
 
 
@@ -95,6 +96,22 @@ def test_a_plain_nic_forces_no_recomputation(database, northd):
     assert recompute_differences(database.server, northd.southbound) == []
 
 
+@pytest.mark.parametrize("version", [4, 6])
+def test_a_router_keeps_answering_for_a_changed_forward(database, northd, version):
+    site, address = Site(database.server), traffic_sites.ADDRESSES[version][1]
+    forward = {"network": "a1", "listen_address": address, "target_instance": "a1h10"}
+    ports = [{"protocol": each, "listen_port": "80", "target_instance": "a1h10"} for each in ("tcp", "udp")]
+    site.document(
+        uplinks=[traffic_sites.UPLINK],
+        networks=[network("a1", **uplinked(nat=True))],
+        network_nics=[nic("a1", 10)],
+        network_forwards=[{**forward, "ports": ports}],
+    )
+    settle(database.server)
+    site.document(network_forwards=[{**forward, "ports": ports[1:]}])
+    assert recompute_differences(database.server, northd.southbound) == []
+
+
 def test_low_level_changes(database, northd):
     """ovn-northd processes the tasks of each step together."""
     virtual = {"virtual-ip": "10.0.0.9", "virtual-parents": "parent"}
@@ -138,7 +155,7 @@ def test_random_changes(database, northd, subject, seed):
         if random.random() < 0.5:
             acls = [each["name"] for each in generator.config["network_acls"] if each["name"] != acl_sites.A2_ONLY]
             extra = nic("a1", random.randrange(20, 26), *random.sample(acls, random.choice((0, 1, 1))))
-            extra["security_acls_default_ingress_logged"] = random.random() < 0.5
+            extra |= {"security_acls_default_ingress_logged": random.random() < 0.5, **random.choice(NIC_OPTIONS)}
             return {"network_nics": [extra], "state": random.choice(["present", "present", "absent"])}
         task = generator.change()
         if subject == "acls":
@@ -146,12 +163,18 @@ def test_random_changes(database, northd, subject, seed):
         kind = random.choice([kind for kind, listed in task.items() if listed])
         return {kind: task[kind][:1]}
 
+    def cached_rows():
+        """The documentation of the wait option says that these must not be deleted and created again without waiting."""
+        return {row["_uuid"] for table in ("Load_Balancer", "Port_Group") for row in site.rows(table)}
+
     run(generator.config)
     settle(database.server)
     for dummy in range(rounds(6, 50)):
-        tasks = [change() for dummy in range(random.choice((1, 1, 2)))]
+        tasks, before = [change()], cached_rows()
         with one_round(northd):
-            for task in tasks:
-                run(task)
+            run(tasks[0])
+            if before <= cached_rows() and random.random() < 0.5:
+                tasks.append(change())
+                run(tasks[1])
         found = recompute_differences(database.server, northd.southbound)
         assert not found, "\n".join([str(tasks), *found[:10]])
