@@ -22,7 +22,6 @@ class StepResult(TypedDict, total=False):
     """The keys of a step's result that Ansible interprets. A step declares the keys that task files read in a subclass."""
 
     changed: bool
-    skipped: bool
     msg: Any
     ansible_facts: dict[str, Any]
     ansible_stats: dict[str, Any]

@@ -113,7 +113,7 @@ def predict(context: Context) -> StepResult:
     """Record the NICs that check mode cannot compare on a new host."""
     nics = HostNics(context.site)
     if not nics.obstacle:
-        return {"skipped": True}
+        return {}
     context.lines.append(f"{nics.obstacle}, so this run skips the affected NICs.")
     absent = {each["iface_id"] for each in nics.share["absent"]}
     ports = [each["iface_id"] for each in nics.share["own"] if each["iface_id"] not in absent]
