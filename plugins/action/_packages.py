@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
+from textwrap import shorten
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -24,17 +25,19 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.settings import redhat
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.host import Host
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables, plain
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder
 
 # Other tasks read from the facts whether these are installed.
 ALWAYS_QUERIED = (*redhat.PATTERNS, "rdo-openvswitch", *pypi.PACKAGES, pypi.DAMAGED, "openssl", "nftables")
+MAX_REASON = 300
 INSTALLED: run_state.Key[list[str]] = run_state.Key("run/packages")
 
 
 class ActionModule(ActionBase):
     """Runs the modules setup, package_facts, apt or package, and _pypi_libraries, each only if it is needed."""
 
-    _VALID_ARGS = frozenset({"names", "install", "start"})
+    _VALID_ARGS = frozenset({"names", "install", "start", "warning"})
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
         super().run(tmp, task_vars)
@@ -58,6 +61,10 @@ class ActionModule(ActionBase):
         try:
             return {**self._ensure(module, lambda: Site(Variables(task_vars, self._templar)).host), "ansible_facts": facts}
         except PlanError as exc:
+            if warning := self._task.args.get("warning"):
+                reason = shorten(str(exc), MAX_REASON, placeholder=" ...")
+                journal.warn(f"{warning} The installation on {task_vars['inventory_hostname']} failed: {reason}")
+                return {"changed": False, "ansible_facts": facts}
             return exc.result
         except OvnError as exc:
             return {"failed": True, "msg": str(exc)}

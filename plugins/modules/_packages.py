@@ -26,6 +26,9 @@ options:
     description: Whether Debian packages may start their services.
     type: bool
     default: true
+  warning:
+    description: If this is not empty, a failed installation only causes this warning.
+    type: str
 author:
   - overlay.ovn contributors (@overlay-ovn)
 """

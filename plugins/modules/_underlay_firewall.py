@@ -39,6 +39,10 @@ options:
     description: Only warn if nftables is not installed.
     type: bool
     default: false
+  best_effort:
+    description: Only warn if a host that has never had the rules cannot load them.
+    type: bool
+    default: false
   state:
     description: Whether the host has the rules.
     type: str

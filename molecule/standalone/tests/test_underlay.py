@@ -55,7 +55,7 @@ def test_the_rules_survive_the_nftables_service(action):
 def test_a_new_address_needs_a_run_on_all_hosts():
     sh("ip address add 198.18.9.12/32 dev lo", "host2")
     assert "does not update the underlay firewall of host1" in play("site", TAG, "--limit=host2").text
-    assert "does not protect 198.18.9.12" in play("status", fails=True).text
+    assert "does not protect 198.18.9.12" in play("status").text
     assert "add 198.18.9.12" in play("site").text
     assert "underlay-firewall" not in play("status").text
     assert not any(play("site", "--limit=host1").changed.values())

@@ -16,6 +16,7 @@ argument_specs:
         description:
           - Whether the C(site) playbook and the P(overlay.ovn.chassis#role) role install the rules. V(false) removes them.
           - The default is V(true), except on a host that sets C(ovn_manage_services) to V(false) and has no managed bridge.
+          - A host that cannot install nftables fails only if you set V(true) yourself. Otherwise, it gets a warning.
         type: bool
       ovn_underlay_firewall_hosts:
         description:

@@ -11,11 +11,9 @@
     step: features.underlay_firewall.feature.inspect
 
 - name: Install nftables
-  ansible.builtin.import_role:
-    name: overlay.ovn.common
-    tasks_from: packages
-  vars:
-    common_packages: [nftables]
+  overlay.ovn._packages:
+    names: [nftables]
+    warning: "{{ lookup('overlay.ovn._settings', 'features.underlay_firewall.feature:UnderlayFirewall.package_warning') }}"
 
 - name: Load the rules of the underlay firewall  # noqa: args[module]
   overlay.ovn._underlay_firewall:

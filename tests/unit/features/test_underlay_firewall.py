@@ -89,13 +89,53 @@ def test_the_uplink_role_installs_it_for_a_managed_bridge_unless_another_role_ha
     assert not hosts()
 
 
-@pytest.mark.parametrize("addresses", [ALL[2:3], [*ALL[2:], "fd42:18::3"]])
+@pytest.mark.parametrize("addresses", [ALL[2:3], [*ALL[2:], "198.18.9.4"]])
 def test_all_hosts_follow_the_addresses_of_one(addresses):
     site = Protected()
     site.reports["h2"]["addresses"] = addresses
     assert site.work() == [("main", ["h1", "h2"])]
     planned = site.inspect().planned
     assert (planned["hosts"], planned["keep_hosts"]) == ([*ALL[:2], *addresses], False)
+
+
+def test_an_unused_ip_version_causes_no_work():
+    site = Protected()
+    site.reports["h2"]["addresses"] = [*ALL[2:], "fd42:18::3"]
+    assert site.work() == [] and site.inspect().planned["hosts"] == ALL
+    site.registered = {"fd42:19::1": "remote"}
+    assert site.work() and "fd42:18::3" in site.inspect().planned["hosts"]
+
+
+def test_a_host_need_not_list_the_address_of_its_own_vpn():
+    site = Protected()
+    site.reports["h1"]["addresses"] = [ALL[1], "10.8.0.2"]
+    site.reports["h2"]["hosts"] = [*ALL, "10.8.0.2"]
+    assert site.work() == [] and site.severities() == []
+    assert not list(site.inspect().drift(Context(site.site("h1"), lambda _module, arguments: site._survey("h1", arguments))))
+
+
+@pytest.mark.parametrize(("forwards", "expected"), [(True, ["error"]), (False, [])])
+def test_status_of_a_host_without_nftables(forwards, expected):
+    site = Protected()
+    site.reports["h1"] = {"addresses": ALL[1:2], "forwards": forwards, "changed": False}
+    assert site.inspect().status_check()["optional"] and site.severities() == expected
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize("explicit", [False, True])
+def test_a_failed_installation_stops_only_a_host_that_asks_for_the_firewall(tmp_path, schema_root, explicit):
+    cloud = Cloud(tmp_path, schema_root, hosts=1, instances=0, networks=1)
+    try:
+        cloud.variables.update(ovn_underlay_firewall=True, scale_failing="ansible.builtin.apt")
+        if not explicit:
+            del cloud.variables["ovn_underlay_firewall"]
+        run = cloud.play([{"hosts": "ovn_chassis", "roles": ["overlay.ovn.underlay_firewall"]}])
+    finally:
+        cloud.stop()
+    assert run.status == (2 if explicit else 0) and "Simulated" in run.text, run.text
+    assert [each["args"]["optional"] for each in run.modules if each["module"].endswith("._underlay_firewall")] == (
+        [] if explicit else [True]
+    )
 
 
 def test_a_limited_run_forgets_no_address():
@@ -155,9 +195,10 @@ def test_invalid_lists(key, value):
         ("h1", {}, []),
         ("h1", {"hosts": [*ALL, "198.18.9.9"]}, []),
         ("h1", {"changed": True}, ["error"]),
-        ("h1", {"hosts": ALL[:3]}, ["error"]),
+        ("h1", {"hosts": ALL[:3]}, ["warning"]),
+        ("h1", {"hosts": ALL[1:]}, ["error"]),
         ("h1", {"changed": True, "forwards": False}, ["warning"]),
-        ("h2", {"addresses": ["fd42:18::3"]}, ["warning"]),
+        ("h2", {"addresses": ["fd42:18::3"]}, []),
         ("h1", {"hosts": ["198.18.0.0/16"]}, []),
     ],
 )

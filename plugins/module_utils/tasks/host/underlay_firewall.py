@@ -24,6 +24,7 @@ ARGUMENTS = {
     **{name: {"type": "list", "elements": "str", "default": []} for name in ("hosts", "clients", "ports", "bridges")},
     "keep_hosts": {"type": "bool", "default": False},
     "optional": {"type": "bool", "default": False},
+    "best_effort": {"type": "bool", "default": False},
     **STATE,
 }
 TURN_OFF = "To do without the underlay firewall, set ovn_underlay_firewall: false."
@@ -46,7 +47,12 @@ def run_underlay_firewall(params: dict[str, Any], check_mode: bool) -> dict[str,
     stored = Policy.load()
     hosts = sorted({*params["hosts"], *(stored.hosts if stored and params["keep_hosts"] else ())})
     policy = Policy(hosts, *(sorted(set(params[name])) for name in ("clients", "ports", "bridges")))
-    return {**state, "hosts": hosts, **_apply(install_steps(policy, interfaces), _describe(stored, policy), check_mode)}
+    try:
+        return {**state, "hosts": hosts, **_apply(install_steps(policy, interfaces), _describe(stored, policy), check_mode)}
+    except Refused as exc:
+        if stored or not params["best_effort"]:
+            raise
+        return {**state, "changed": False, "warnings": [f"{socket.gethostname()} {exc.reason}"]}
 
 
 def _forwards() -> bool:

@@ -84,7 +84,18 @@ class UnderlayFirewall(Feature):
 
     @property
     def planned(self) -> dict[str, Any]:
-        return self.arguments(self.layout.protected(self.observed), not self.layout.is_complete(self.observed))
+        """A dry run assumes that nftables can be installed."""
+        arguments = self.arguments(self.layout.protected(self.observed), not self.layout.is_complete(self.observed))
+        return arguments if self.is_required or self.site.run.check_mode else {**arguments, "optional": True, "best_effort": True}
+
+    @property
+    def is_required(self) -> bool:
+        """Whether the inventory asks for the firewall. As a mere default, it must not stop a host that cannot have it."""
+        return self.variables.flag(self.switch)
+
+    @property
+    def package_warning(self) -> str:
+        return "" if self.is_required else f"The underlay firewall needs the package nftables. Install it, or set {self.switch}: false."
 
     @property
     def is_wanted(self) -> bool:
@@ -136,7 +147,7 @@ class UnderlayFirewall(Feature):
             UnderlayFirewall(Site(self.site.hostvars[host])).lists()
 
     def packages(self) -> list[str]:
-        return ["nftables"]
+        return ["nftables"] if self.is_required else []
 
     def checks(self) -> list[Check]:
         return checks([self.arguments()], self.name)
@@ -148,32 +159,36 @@ class UnderlayFirewall(Feature):
         for host, report in reports.items():
             wanted = {*protected, *UnderlayFirewall(Site(self.site.hostvars[host])).lists()["hosts"]}
             installed = set(report.get("hosts", wanted))
-            if wanted - installed or exact and installed - wanted:
+            if wanted - installed - self._local(report) or exact and installed - wanted:
                 return False
         return True
 
+    def _local(self, result: Result) -> set[str]:
+        """Return the addresses that a host's own rules protect without listing them."""
+        return set(result["addresses"]) - self.layout.used
+
     def status_check(self) -> dict[str, Any]:
-        return self.arguments()
+        return self.arguments() if self.is_required else {**self.arguments(), "optional": True}
 
     def record_check(self, result: Result) -> None:
         super().record_check(result)
         if "addresses" in result:
-            is_new = "hosts" in result and bool(_unprotected(result["addresses"], result["hosts"]))
+            is_new = "hosts" in result and any(map(self.layout.uses_family_of, _unprotected(result["addresses"], result["hosts"])))
             run_state.append(INSPECTED, (self.site.hosts.site_id, self.site.host.name, result["addresses"], is_new))
 
-    def inspect(self, context: Context) -> Result:
+    def inspect(self, context: Context, arguments: dict[str, Any]) -> Result:
         """Compare this host's rules with its settings, and record its addresses."""
-        result = succeeded(context.module("survey", {"checks": self.checks(), "keep_going": True})["checks"][0]["result"])
+        result = succeeded(context.module("survey", {"checks": checks([arguments], self.name), "keep_going": True})["checks"][0]["result"])
         self.record_check(result)
         return result
 
     def health(self, context: Context) -> Result:
         host = self.site.host.name
-        result = succeeded(surveyed.check_results(self.name, [host])[host].get(self.name) or self.inspect(context))
+        result = succeeded(surveyed.check_results(self.name, [host])[host].get(self.name) or self.inspect(context, self.status_check()))
         return {"findings": [each._asdict() for each in self._findings(result, self.observed)]}
 
     def drift(self, context: Context) -> Iterator[str]:
-        result = self.inspect(context)
+        result = self.inspect(context, self.status_check())
         if "hosts" in result and any(self._findings(result, {self.site.host.name: result["addresses"]})):
             yield "underlay firewall: the rules are missing or outdated"
 
@@ -186,9 +201,9 @@ class UnderlayFirewall(Feature):
         elif result["changed"]:
             problem = "is missing or differs from the inventory"
         else:
-            missing = _unprotected(self.layout.protected(observed), result["hosts"])
+            missing = _unprotected(self.layout.protected(observed) - self._local(result), result["hosts"])
             problem = f"does not protect {first_few(missing)}" if missing else ""
-            exposed = exposed and any(map(self.layout.uses_family_of, missing))
+            exposed = exposed and not self.layout.used.isdisjoint(missing)
         if problem:
             yield Finding(
                 "underlay-firewall",
@@ -244,7 +259,8 @@ def prepare(context: Context) -> None:
 
 def inspect(context: Context) -> None:
     """Record the addresses of this host."""
-    UnderlayFirewall(context.site).inspect(context)
+    feature = UnderlayFirewall(context.site)
+    feature.inspect(context, feature.arguments())
 
 
 def warn_about_others(context: Context) -> None:

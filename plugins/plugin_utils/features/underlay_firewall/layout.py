@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import cached_property
 from ipaddress import ip_address
 from typing import Any
 
@@ -15,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.cluster.firewall impor
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import ADMIN_PORT, CLUSTER_PORTS, IC_CLUSTER_PORTS, PORTS
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ports import TUNNEL_PORTS
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import reached_by, told
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, reached_by, told
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Endpoint, parse_endpoints
 
 from ...contract.feature import SYNC
@@ -43,13 +44,20 @@ class Layout:
     knows_all_hosts: bool
     clients: list[str]
     ports: list[str]
+    # Whether a database has a DNS name, which may resolve to either IP version.
+    has_named_database: bool
+
+    @cached_property
+    def used(self) -> set[str]:
+        """The addresses that the inventory or OVN uses."""
+        return {*self.addresses, *self.registered}
 
     def protected(self, observed: Observed) -> set[str]:
         """Return the addresses to protect. The registered address of an inspected host may be the one that this run replaces."""
         return {
             *self.addresses,
             *(address for address, host in self.registered.items() if host not in observed),
-            *(address for own in observed.values() for address in own),
+            *(address for own in observed.values() for address in own if self.uses_family_of(address)),
         }
 
     def is_complete(self, observed: Observed) -> bool:
@@ -58,7 +66,7 @@ class Layout:
 
     def uses_family_of(self, address: str) -> bool:
         """Return whether a tunnel or database of the site may use the IP version of an address."""
-        return ":" not in address or any(":" in each for each in (*self.addresses, *self.registered))
+        return ":" not in address or self.has_named_database or any(":" in each for each in self.used)
 
 
 def read_layout(site: Site, members: list[str]) -> Layout:
@@ -101,6 +109,7 @@ def read_layout(site: Site, members: list[str]) -> Layout:
             *(port for name, port in TUNNEL_PORTS.items() if name in encapsulations),
             *(f"{port}/tcp" for port in sorted({*plain, *CLUSTER_PORTS.values(), *IC_CLUSTER_PORTS.values(), ADMIN_PORT})),
         ],
+        has_named_database=any(each.scheme != "unix" and not ADDRESS.fullmatch(each.host) for each in endpoints),
     )
 
 
