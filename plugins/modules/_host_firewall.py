@@ -33,6 +33,11 @@ options:
     elements: str
     choices: [databases, tunnels, bridges, unlisted_bridges]
     default: []
+  keep_sources:
+    description: The source addresses whose database rules stay.
+    type: list
+    elements: str
+    default: []
 author:
   - overlay.ovn contributors (@overlay-ovn)
 """

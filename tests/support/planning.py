@@ -14,7 +14,7 @@ from ansible.vars.manager import VariableManager
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import port
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import NOTHING
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import control_plane, networks, site, survey
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import networks, site, survey
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.variables import Variables
@@ -92,7 +92,7 @@ class SurveyedSite(Inventory):
         once = self.active[:1]
         for step, where in (
             (survey.validate, once),
-            (control_plane.read, once),
+            (survey.read, self.active),
             (networks.validate, once),
             (survey.select, once),
             (survey.compare, self.active),

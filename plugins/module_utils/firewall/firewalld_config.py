@@ -50,7 +50,8 @@ def update(ports: Mapping[str, Collection[str]], bridges: Collection[str], keeps
     # An administrator who assigned a zone to the bridge has decided what to allow.
     assigned = {each.value for each in foreign if each.kind == "interface"}
     wanted = {each for each in wanted - foreign if each.value not in assigned}
-    obsolete = {each for each in own - wanted if not keeps(f"{each.kind} {each.value}")}
+    # The zone of a source follows from the current route, which may be a detour. A needed rule therefore stays in its earlier zone too.
+    obsolete = {each for each in own - wanted if each.value not in sources and not keeps(f"{each.kind} {each.value}")}
     commands = [
         command
         for program, entries in current.items()

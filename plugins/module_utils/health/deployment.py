@@ -22,6 +22,7 @@ from ..cluster.configuration import RESTORE_MARKER
 from ..cluster.files import CLUSTERED, read_file, read_log, records
 from ..cluster.places import ARGUMENTS as PLACES
 from ..errors import InvalidInput
+from ..firewall.ports import source_address
 from ..model.marks import KIND_MARK, NETWORK_MARK, ORIGIN_MARK
 from ..model.stored_format import newer_format
 from ..ovsdb import operations as op
@@ -74,6 +75,7 @@ def run_deployment(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
         "changed": False,
         "chassis": chassis,
         "database": database,
+        "sources": {each.host: source_address(each.host) for each in target},
         **(
             {"tunnel_address": service_address(connection, chassis["addresses"] if chassis else [], params["fall_back"])}
             if connection

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
+from ..firewall.ports import source_address
 from ..system.addresses import DEFAULT_TARGET
 from ..system.commands import command_output, run
 
@@ -17,7 +18,7 @@ FAMILIES = {"ipv4": "inet", "ipv6": "inet6"}
 
 
 def run_addresses(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
-    """Return the `facts` of the interfaces that have a global address."""
+    """Return the `facts` of the interfaces that have a global address, and the `sources` of connections to the `peers`."""
     facts: dict[str, Any] = {"interfaces": [], "all_ipv4_addresses": [], "all_ipv6_addresses": []}
     for link in json.loads(run("ip", "-json", "address", "show", timeout=params["timeout"])):
         found = {
@@ -43,4 +44,5 @@ def run_addresses(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
         facts[f"default_{family}"] = next(
             ({"address": each["prefsrc"], "interface": each["dev"]} for each in routes if "prefsrc" in each), {}
         )
-    return {"changed": False, "facts": {f"ansible_{name}": value for name, value in facts.items()}}
+    sources = {peer: source_address(peer) for peer in params.get("peers") or ()}
+    return {"changed": False, "sources": sources, "facts": {f"ansible_{name}": value for name, value in facts.items()}}

@@ -72,7 +72,7 @@ def _port(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
 
 
 TASKS = {
-    "addresses": Task(TIMEOUT, run_addresses),
+    "addresses": Task({**TIMEOUT, "peers": {"type": "list", "elements": "str"}}, run_addresses),
     "packages": Task({**PACKAGE_ARGUMENTS, "absent": {"type": "list", "elements": "str", "default": []}}, _packages),
     "services": Task({"units": {"type": "list", "elements": "dict", "required": True}, **TIMEOUT}, _services),
     "file": Task(

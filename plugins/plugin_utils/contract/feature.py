@@ -141,6 +141,9 @@ class Feature(Contributor, ABC):
         """Return the packages that the role installs on this host. The survey verifies that they are available."""
         return []
 
+    def read_host(self, context: Context) -> None:
+        """Save what prepare_survey() needs from this host. This is called on every host, even if the feature is off."""
+
     def prepare_survey(self) -> None:
         """Compute once what checks() needs to know about all hosts."""
 

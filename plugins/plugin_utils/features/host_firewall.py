@@ -16,10 +16,10 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import
 
 from ..contract.feature import Event, Feature
 from ..contract.record import lines_of, recorded
-from ..contract.step import Context
+from ..contract.step import Context, succeeded
 from ..inventory.inventory_sources import inventory_problem
 from ..inventory.lists import names
-from ..inventory.required_ports import database_source, required_ports
+from ..inventory.required_ports import database_sources, reported_source, required_ports, save_sources
 from ..runtime import run_state
 from ..runtime.survey import Check, checks
 from ..settings import contributions
@@ -30,7 +30,7 @@ from ..summary import journal
 from .ipsec.feature import Ipsec
 from .published_ports import DESIRED, PublishedPorts
 
-# By host: the options `ports` and `keep` of the module.
+# By host: the options `ports`, `keep` and `keep_sources` of the module.
 PLAN: run_state.Key[dict[str, Any]] = run_state.Key("run/host-firewall")
 KEEP_ALL = ("databases", "tunnels", "bridges")
 RESOLVED_WARNINGS = rf"(ufw|firewalld) (blocks (?!.*{ANY_CLIENT})|drops .*(of the managed bridge|to published ports))"
@@ -85,6 +85,18 @@ class HostFirewall(Feature):
             arguments["keep"] = list(KEEP_ALL)
         return arguments
 
+    def read_host(self, context: Context) -> None:
+        if self.hosts([host for host in self.site.hosts.central if host != self.site.host.name]):
+            self.read_sources(context)
+
+    def read_sources(self, context: Context) -> None:
+        """Ask the host from which addresses it connects to the central hosts."""
+        site, host = self.site, self.site.host.name
+        if all(reported_source(host, each) for each in site.db.central["addresses"].values()):
+            return
+        survey = context.module("survey", {"checks": checks([{"peers": list(site.db.central["addresses"].values())}], "addresses")})
+        save_sources(host, succeeded(survey["checks"][0]["result"]).get("sources", {}))
+
     def prepare_survey(self) -> None:
         site, published = self.site.on_chassis, PublishedPorts(self.site.on_chassis)
         if run_state.load(DESIRED) is None:
@@ -105,7 +117,19 @@ class HostFirewall(Feature):
                 ports.setdefault(source, []).extend(f"{port}/tcp" for port in PORTS.values())
             for source in self._translated_chassis() if host in central else ():
                 ports.setdefault(source, []).append(f"{PORTS['OVN_Southbound']}/tcp")
-            run_state.save(PLAN.of(host), {"ports": ports, "keep": keep})
+            possible = self._possible_sources(host, central[host]) if host in central and "databases" not in keep else []
+            run_state.save(PLAN.of(host), {"ports": ports, "keep": keep, **({"keep_sources": possible} if possible else {})})
+
+    def _possible_sources(self, server: str, database: str) -> list[str]:
+        """Return all known addresses of the hosts that have not reported from which one they connect to a database."""
+        site = self.site
+        addresses: set[str] = set()
+        for host in {*site.hosts.central, *site.hosts.chassis, *self._client_hosts()} - {server}:
+            if not reported_source(host, database):
+                facts = facts_of(site.hostvars[host])
+                addresses.update(facts.get("all_ipv6_addresses" if ":" in database else "all_ipv4_addresses", ()))
+                addresses.add(str(reached_by(host, site.hostvars[host])))
+        return sorted(addresses)
 
     def _translated_chassis(self) -> Iterator[str]:
         """Yield the tunnel addresses that chassis behind NAT do not have themselves. Their database connections come from these too."""
@@ -118,15 +142,19 @@ class HostFirewall(Feature):
                     if ADDRESS.fullmatch(address) and ":" not in address and address not in own
                 )
 
-    def _clients(self, database: str) -> list[str]:
-        """Return the known addresses of the hosts that use both databases."""
+    def _client_hosts(self) -> list[str]:
+        """Return the hosts that use both databases."""
         site = self.site
         clients = {*site.hosts.clients, *site.hosts.dns, *contributions.northbound_clients(site), site.db.host} - set(site.hosts.central)
+        return [host for host in sorted(clients) if host in site.hostvars]
+
+    def _clients(self, database: str) -> list[str]:
+        """Return the known addresses of the hosts that use both databases."""
+        variables = self.site.hostvars
         return [
             source
-            for host in sorted(clients)
-            if host in site.hostvars
-            for source in database_source(site.hostvars[host], database) or [str(reached_by(host, site.hostvars[host]))]
+            for host in self._client_hosts()
+            for source in database_sources(host, variables[host], database, [str(reached_by(host, variables[host]))])
             if ADDRESS.fullmatch(source)
         ]
 
@@ -148,6 +176,11 @@ class HostFirewall(Feature):
 
     def health(self, context: Context) -> None:
         """The checks of tunnels, databases and bridges already report a firewall that blocks them."""
+
+
+def read_sources(context: Context) -> None:
+    """Save the source addresses of this host, unless the survey has."""
+    HostFirewall(context.site).read_sources(context)
 
 
 def prepare(context: Context) -> None:

@@ -14,6 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHE
 from ..cluster.deployments import Deployment
 from ..contract.step import Context, PlanError, Result, succeeded
 from ..inventory.addresses import MAY_FALL_BACK, TUNNEL_ADDRESS, connection_address
+from ..inventory.required_ports import save_sources
 from ..runtime import run_state
 from ..runtime.survey import Check, checks
 from ..settings import contributions
@@ -78,6 +79,7 @@ def record(site: Site, result: Result) -> None:
     """Save the result of a host's check."""
     report = {key: succeeded(result).get(key) for key in ("database", "chassis", "target", "backup", "contents")}
     run_state.save(REPORT.of(site.hosts.site_id, site.host.name), {**report, "force": site.variables.flag(FORCE)})
+    save_sources(site.host.name, result.get("sources", {}))
     if "tunnel_address" in result:
         run_state.save(TUNNEL_ADDRESS.of(site.host.name), result["tunnel_address"])
 

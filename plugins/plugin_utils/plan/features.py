@@ -32,6 +32,13 @@ def enabled(site: Site, tags: Collection[str]) -> dict[str, list[str]]:
     return {each.name: each.hosts(site.hosts.active) for each in features(site) if each.is_selected(tags)}
 
 
+def read_host(context: Context) -> None:
+    """Let the features read the task's host. Later steps report invalid settings."""
+    for each in features(context.site):
+        with suppress(InvalidInput, UndefinedError):
+            each.read_host(context)
+
+
 def prepare_survey(site: Site, hosts: Mapping[str, Collection[str]]) -> None:
     """Prepare the checks of the features in use. The roles report invalid settings."""
     for each in features(site):

@@ -76,6 +76,12 @@ def validate(context: Context) -> None:
     validation.inventory(context)
 
 
+def read(context: Context) -> None:
+    """Read from one host what the desired state of the others depends on."""
+    control_plane.read(context)
+    features.read_host(context)
+
+
 def select(context: Context) -> None:
     """Save the scope of the run, or read the host in the option `delegate` if its feature is in that scope."""
     if not (delegate := context.options.get("delegate")):

@@ -1,6 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Read from which addresses the host connects to the databases
+  overlay.ovn._plan:
+    step: features.host_firewall.read_sources
+
 - name: Determine which ports each host must open
   overlay.ovn._plan:
     step: features.host_firewall.prepare

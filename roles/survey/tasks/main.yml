@@ -13,7 +13,7 @@
 
 - name: Read the state of the database cluster and the CAs from the central hosts
   overlay.ovn._plan:
-    step: plan.control_plane.read
+    step: plan.survey.read
   when: ansible_run_tags is not subset(['uplinks', 'networks', 'nics'])
 
 - name: Validate the network and NIC configuration

@@ -51,6 +51,50 @@ def test_tags_that_skip_uplinks_or_forwards_keep_the_rules_of_bridges(tags):
     assert "bridges" in HostFirewall(site.site()).planned["keep"]
 
 
+class SecondAddress(SurveyedSite):
+    """h1 has a second address, which resembles the database's more than its `source` does."""
+
+    def __init__(self, source):
+        super().__init__(chassis=2)
+        self.source, self.surveyed = source, []
+        self.inventory.get_host("h0").vars["ovn_host_firewall"] = True
+        self.manager.set_host_facts("h1", {"ansible_all_ipv4_addresses": ["198.18.4.0", "198.18.4.2"]})
+
+    def _survey(self, host, arguments):
+        first = arguments["checks"][0]
+        if first["type"] == "addresses":
+            return {"checks": [{"result": {"sources": dict.fromkeys(first["args"]["peers"], self.source)}}]}
+        self.surveyed += [each["args"] for each in arguments["checks"] if each["type"] == "host_firewall"]
+        return super()._survey(host, arguments)
+
+
+def test_only_the_real_source_of_a_chassis_is_admitted():
+    site = SecondAddress("198.18.4.2")
+    site.plan()
+    (arguments,) = site.surveyed
+    assert arguments["ports"] == {"198.18.4.2": ["6642/tcp", "6081/udp"]} and "keep_sources" not in arguments
+
+
+def test_an_estimated_source_deletes_no_rule(monkeypatch):
+    site = SecondAddress(None)
+    site.plan()
+    listing = "".join(f"ufw allow from 198.18.4.{number} to any port 6642 proto tcp comment 'overlay.ovn'\n" for number in (2, 20))
+    monkeypatch.setattr(ufw_config, "find_program", str)
+    monkeypatch.setattr(ufw_config, "run", lambda *_command, **_options: listing)
+    monkeypatch.setattr(firewalld_config, "update", lambda *_arguments: [])
+    assert run_host_firewall(site.surveyed[0], True)["changes"][-1] == "delete ufw rules for 198.18.4.20"
+
+
+def test_a_needed_firewalld_rule_stays_when_its_source_moves_to_another_zone(tmp_path, monkeypatch):
+    listing = f"home (active)\n  sources: 198.18.0.0/24\nwork (active)\n  rich rules: \n\t{RULE.format(12)}\n"
+    monkeypatch.setattr(firewalld, "query", lambda _option: listing)
+    monkeypatch.setattr(firewalld_config, "run", lambda *_command, **_options: listing)
+    monkeypatch.setattr(firewalld_config, "RECORD", tmp_path / "record")
+    firewalld_config.RECORD.write_text(json.dumps([["work", "rich-rule", RULE.format(12)]]))
+    changes = firewalld_config.update({"198.18.0.12": ["6081/udp"]}, [], lambda _rule: False, True)
+    assert changes == [f"firewall-cmd{scope} --zone=home '--add-rich-rule={RULE.format(12)}'" for scope in (" --permanent", "")]
+
+
 def test_a_chassis_behind_nat_reaches_the_database_from_its_public_address():
     site = SurveyedSite(chassis=2)
     site.variables["ovn_host_firewall"] = True

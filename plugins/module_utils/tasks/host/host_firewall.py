@@ -24,6 +24,7 @@ ARGUMENTS = {
     "uplinks": {"type": "list", "elements": "dict", "default": []},
     "forwards": {"type": "list", "elements": "dict", "default": []},
     "keep": {"type": "list", "elements": "str", "choices": ["databases", "tunnels", "bridges", "unlisted_bridges"], "default": []},
+    "keep_sources": {"type": "list", "elements": "str", "default": []},
 }
 
 
@@ -41,7 +42,7 @@ def run_host_firewall(params: dict[str, Any], check_mode: bool) -> dict[str, Any
             if each.get("bridge") in names and each.get("router_address")
         ),
     ]
-    keeps = partial(_keeps, params["keep"], names)
+    keeps = partial(_keeps, params["keep"], names, params.get("keep_sources", ()))
     ufw, firewalld = ufw_config.update(rules, keeps, check_mode), firewalld_config.update(ports, names, keeps, check_mode)
     return {
         "changed": bool(ufw or firewalld),
@@ -75,10 +76,12 @@ def _bridge_rules(bridge: Bridge) -> Iterator[str]:
         yield from rules["outbound"] + rules["inbound"] if version in bridge.routed_versions else ()
 
 
-def _keeps(kinds: Collection[str], listed: Collection[str], rule: str) -> bool:
-    """Return whether a rule of either firewall is of one of the kinds in the option `keep`."""
+def _keeps(kinds: Collection[str], listed: Collection[str], sources: Collection[str], rule: str) -> bool:
+    """Return whether a rule of either firewall is of one of the kinds in the option `keep`, or admits `sources` to a database."""
     if device := re.search(r"\b(?:on|interface) (\S+)", rule):
         exists = any(name == device[1] for _index, name in socket.if_nameindex())
         return exists and ("bridges" in kinds or "unlisted_bridges" in kinds and device[1] not in listed)
     tcp = re.search(r'(\d+)"? proto(?: |col=")tcp', rule)
-    return ("databases" if tcp and f"{tcp[1]}/tcp" not in TUNNEL_PORTS.values() else "tunnels") in kinds
+    if not tcp or f"{tcp[1]}/tcp" in TUNNEL_PORTS.values():
+        return "tunnels" in kinds
+    return "databases" in kinds or any(word in sources for word in re.split('[ "]', rule))
