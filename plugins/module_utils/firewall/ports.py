@@ -46,7 +46,12 @@ def firewalld_command(ports: Mapping[str, Collection[str]], zone: str = "") -> s
         rule = f"rule family={'ipv6' if ':' in source else 'ipv4'} source address={source}"
         matches = (f"port port={port.replace('/', ' protocol=')}" if "/" in port else f"protocol value={port}" for port in own)
         options += [f"--add-rich-rule='{rule} {match} accept'" for match in matches]
-    return f"firewall-cmd --permanent {' '.join(options)} && firewall-cmd --reload"
+    return firewalld_change(" ".join(options))
+
+
+def firewalld_change(options: str) -> str:
+    """Return the shell command that applies options permanently and at once. A reload would discard the runtime rules of others."""
+    return f"firewall-cmd --permanent {options} && firewall-cmd {options}"
 
 
 def opening_commands(source: str, ports: Collection[str]) -> str:

@@ -100,11 +100,17 @@ def _covers(pattern: str, value: str) -> bool:
 
 def read_iptables(version: int) -> Table:
     """Return the table filter. It is empty if iptables is not installed, or cannot show the table because it has native nftables rules."""
-    output = command_output(f"{IPTABLES[version]}-save")
-    text = output.partition("*filter\n")[2].partition("\nCOMMIT")[0]
+    table = parse_iptables(command_output(f"{IPTABLES[version]}-save"), "filter")
+    table.in_nftables = bool(table.policies) and "(nf_tables)" in command_output(IPTABLES[version], "--version")
+    return table
+
+
+def parse_iptables(output: str, name: str) -> Table:
+    """Return one table from the output of iptables-save."""
+    text = output.partition(f"*{name}\n")[2].partition("\nCOMMIT")[0]
     text = re.sub(r' --comment ("(\\.|[^"\\])*"|\S+)', "", text)
     policies = {chain: policy.lower() for chain, policy in re.findall(r"^:(\S+) (\S+)", text, re.MULTILINE)}
-    table = Table(policies=policies, in_nftables="(nf_tables)" in output)
+    table = Table(policies=policies)
     for chain, options, target in re.findall(r"^-A (\S+)(.*?) -[jg] (\S+)", text, re.MULTILINE):
         conditions = [
             (key, values.split(","), bool(negated))

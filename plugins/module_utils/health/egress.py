@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 
 from ..firewall.rules import read_iptables
 from ..host.bridge.firewalls import nft_chains
+from ..host.bridge.interfaces import links_of_kind
 from ..host.links.names import uplink_pair
 from ..system.commands import command_output
 from .packets import ECHO, ICMP4, ICMP6, PAYLOAD
@@ -73,11 +74,7 @@ class Egress:
 
     @cached_property
     def _stacked(self) -> list[str]:
-        return [
-            each["ifname"]
-            for each in _ip("-details", "link")
-            if each.get("linkinfo", {}).get("info_kind") in STACKED and "link_netnsid" not in each
-        ]
+        return [each["ifname"] for kind in STACKED for each in links_of_kind(kind) if "link_netnsid" not in each]
 
     @cached_property
     def _has_forward_rules(self) -> bool:

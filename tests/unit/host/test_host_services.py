@@ -57,7 +57,8 @@ def test_firewalld_is_opened_only_for_other_hosts(firewall_cmd, trusted, source,
         f"case $1 in --list-all-zones) echo '{ZONES}  {trusted}';; --get-default-zone) echo public;; *=ssh) echo 'ports: 22/tcp';; esac"
     )
     warnings = firewalld.firewalld_warnings({source: ["22/tcp", "6643/tcp", "16642/tcp", "6081/udp"]}, "198.18.0.11")
-    assert len(warnings) == bool(blocked) and re.findall(rf"source address={source} port port=(\d+)", " ".join(warnings)) == blocked
+    assert len(warnings) == bool(blocked) and re.findall(rf"source address={source} port port=(\d+)", " ".join(warnings)) == 2 * blocked
+    assert "--reload" not in " ".join(warnings)
 
 
 @pytest.mark.parametrize(

@@ -208,6 +208,20 @@ def test_firewall_warning_ends_with_its_remedy(server: Host, firewall: str) -> N
     assert not server.run("uplink", check=True, **routed)["warnings"]
 
 
+@pytest.mark.parametrize("table", ["filter", "mangle"])
+def test_a_remedy_keeps_a_table_readable_for_iptables(server: Host, table: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The header of iptables-save 1.8.7 does not name the backend."""
+    program = server.folder / "iptables-save"
+    program.write_text(f"#!/bin/sh\n{sh('command -v iptables-save').strip()} | sed 's/ (nf_tables)//'\n")
+    program.chmod(0o755)
+    monkeypatch.setenv("PATH", str(server.folder), prepend=":")
+    sh(f"iptables -t {table} -P FORWARD DROP")
+    (warning,) = server.run("uplink", check=True, **uplink())["warnings"]
+    sh(warning.rpartition("run: ")[2])
+    assert "--ctstate RELATED,ESTABLISHED -j ACCEPT" in sh(f"iptables -t {table} -S FORWARD")
+    assert not server.run("uplink", check=True, **uplink())["warnings"]
+
+
 def test_docker_firewall(server: Host) -> None:
     own_rules = sh("iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -P FORWARD DROP; iptables -S")
     routed = uplink(ipv4_routes=["10.7.0.0/24"])

@@ -13,6 +13,8 @@ from dataclasses import dataclass
 import pytest
 from pyroute2 import netns
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Refused
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.interfaces import own_namespace, read_interfaces
 from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge.underlay import bridge_steps
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.executor import carry_out
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import underlay_firewall
@@ -187,3 +189,38 @@ def test_a_host_whose_packages_are_not_managed_may_lack_nftables(host, monkeypat
     sh("sysctl -w net.ipv4.ip_forward=1")
     result = apply(optional=True)
     assert not result["changed"] and result["warnings"] and "hosts" not in result
+
+
+@pytest.fixture
+def break_program(host, monkeypatch):
+    """Return a function that makes a program run shell code first."""
+
+    def wrap(name, code):
+        program = host.folder / name
+        program.write_text(f'#!/bin/sh\n{code}\nexec {sh(f"command -v {name}").strip()} "$@"\n')
+        program.chmod(0o755)
+        monkeypatch.setenv("PATH", str(host.folder), prepend=":")
+        return program
+
+    return wrap
+
+
+def test_only_a_first_installation_by_default_may_fail(host, break_program):
+    program = break_program("nft", "exit 1")
+    result = apply(best_effort=True)
+    assert not result["changed"] and result["warnings"] and not list(host.folder.rglob("*underlay*"))
+    with pytest.raises(Refused):
+        apply()
+    program.unlink()
+    apply(best_effort=True)
+    break_program("nft", "exit 1")
+    with pytest.raises(Refused):
+        apply(best_effort=True)
+
+
+def test_ip_may_crash_at_the_details_of_other_interfaces(lab, break_program):
+    lab.connect("docker0")
+    break_program("ip", 'case "$*" in *type*) ;; *-details*) exit 139 ;; esac')
+    assert apply()["addresses"] == ["198.18.0.11", "fd42:18::11"]
+    links = {each.get("ifname"): each for each in read_interfaces(own_namespace()).values()}
+    assert "lo" in links and links["eth0"]["linkinfo"]["info_kind"] == "veth"

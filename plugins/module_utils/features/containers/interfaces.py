@@ -21,6 +21,8 @@ from .records import ContainerNic, DriverError, NicInUse
 
 # The kernel deletes the interfaces of an exited container asynchronously.
 RELEASE_SECONDS = 2
+# The kinds of interface that container runtimes create.
+RUNTIME_KINDS = ("veth", "macvlan", "ipvlan")
 
 
 def ip(netns: str, *arguments: str, stdin: str = "") -> str:
@@ -39,7 +41,12 @@ def own_namespace() -> str:
 
 def read_interfaces(netns: str) -> dict[str, dict[str, Any]]:
     """Return what `ip address` reports for the interfaces of a namespace that are up, by MAC address. Raise CommandError."""
-    return {each.get("address"): each for each in json.loads(ip(netns, "-json", "-details", "address", "show", "up"))}
+    show = ("-json", "address", "show", "up")
+    try:
+        listings = [ip(netns, "-details", *show)]
+    except CommandError:  # Ubuntu 24.04's ip can crash at the details of a VXLAN device.
+        listings = [ip(netns, *show), *(ip(netns, "-details", *show, "type", kind) for kind in RUNTIME_KINDS)]
+    return {each.get("address"): each for listing in listings for each in json.loads(listing)}
 
 
 def read_parents(nics: Sequence[ContainerNic]) -> list[tuple[ContainerNic, dict[str, Any]]]:

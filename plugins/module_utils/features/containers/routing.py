@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ...system.commands import CommandError
-from .interfaces import ip, read_interfaces
+from .interfaces import RUNTIME_KINDS, ip, read_interfaces
 from .records import ContainerNic, read_nics
 
 # Rule priorities. The kernel looks up the main table at 32766.
@@ -61,7 +61,7 @@ def skip_unless_connected(server: str, netns: str) -> None:
 
 def runtime_interfaces(interfaces: Mapping[str, Any]) -> set[str]:
     """Return the names of the interfaces that a runtime can have added, unlike the tunnel of a VPN."""
-    return {each["ifname"] for each in interfaces.values() if each.get("linkinfo", {}).get("info_kind") in ("veth", "macvlan", "ipvlan")}
+    return {each["ifname"] for each in interfaces.values() if each.get("linkinfo", {}).get("info_kind") in RUNTIME_KINDS}
 
 
 def default_interface(netns: str, version: int) -> str:

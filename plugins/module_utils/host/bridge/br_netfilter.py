@@ -15,7 +15,7 @@ from typing import NamedTuple
 from ...firewall.rules import IPTABLES, Table, read_iptables
 from ..links.files import read_text
 from ..links.links import SYSCTLS
-from .firewalls import NFT_FAMILIES, nft_chains
+from .firewalls import NFT_FAMILIES, chain_remedy, nft_chains
 
 
 class Blockage(NamedTuple):
@@ -63,11 +63,5 @@ def _forward_chains(bridge: str, version: int, docker_firewall: bool) -> Iterato
         yield IPTABLES[version], table, "FORWARD", f"To allow them, {manual}"
     for chain, rules in nft_chains({version: table}, ("forward",)):
         if chain["family"] in ("inet", NFT_FAMILIES[version]):
-            name = f"{chain['family']} {chain['table']}"
-            command = shlex.quote(f'insert rule {name} {chain["name"]} iifname "{bridge}" oifname "{bridge}" accept')
-            yield (
-                f"the nftables table {name}",
-                rules,
-                chain["name"],
-                f"Add this rule to the host's nftables configuration, and run: nft {command}",
-            )
+            remedy = chain_remedy(chain, [f'iifname "{bridge}" oifname "{bridge}"'], [f"-i {device} -o {device}"])
+            yield f"the nftables table {chain['family']} {chain['table']}", rules, chain["name"], remedy

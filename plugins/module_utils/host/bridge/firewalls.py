@@ -10,12 +10,14 @@ looks for chains that drop by default, and for rules that accept the bridge's in
 from __future__ import annotations
 
 import json
+import shlex
 import socket
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from ...firewall import firewalld
-from ...firewall.rules import IPTABLES, Packet, Rule, Table, read_iptables
+from ...firewall.ports import firewalld_change
+from ...firewall.rules import IPTABLES, Packet, Rule, Table, parse_iptables, read_iptables
 from ...system.commands import CommandError, command_output
 from .forwarding import default_interfaces
 from .interfaces import read_interfaces
@@ -87,24 +89,22 @@ def published_port_warnings(publications: Collection[Publication], only_certain:
         }
         if only_certain:  # Rules for other input interfaces are irrelevant to the clients of this address.
             packet.update(("iifname", link.name) for link in read_interfaces() if str(each.address) in link.addresses and link.name != "lo")
+        match = f"-o {each.bridge} -m conntrack --ctstate DNAT"
         # iptables treats DNAT as another state.
-        if all(drops(table, "FORWARD", {**packet, "state": state}) for state in ("new", "dnat")):
+        packets = [packet, {**packet, "state": "dnat"}]
+        if all(drops(table, "FORWARD", one) for one in packets):
             hook = "DOCKER-USER" if "DOCKER-USER" in table.policies else "FORWARD"
-            command = f"{IPTABLES[version]} -I {hook} -o {each.bridge} -m conntrack --ctstate DNAT -j ACCEPT"
+            command = f"{IPTABLES[version]} -I {hook} {match} -j ACCEPT"
             found.append(
                 ("ufw", f"To allow them, run: ufw route allow out on {each.bridge} to {each.router}")
                 if table.is_ufw
                 else (IPTABLES[version], f"To allow them, now and after every reboot, run: {command}")
             )
         for chain, rules in chains:
-            if chain["family"] in ("inet", NFT_FAMILIES[version]) and drops(rules, chain["name"], packet):
-                name, rule = f"{chain['family']} {chain['table']}", f'oifname "{each.bridge}" ct status dnat accept'
-                found.append(
-                    (
-                        f"the nftables table {name}",
-                        f"Add this rule to the host's nftables configuration, and run: nft 'insert rule {name} {chain['name']} {rule}'",
-                    )
-                )
+            variants = packets if chain.get("of_iptables") else [packet]
+            if chain["family"] in ("inet", NFT_FAMILIES[version]) and all(drops(rules, chain["name"], one) for one in variants):
+                remedy = chain_remedy(chain, [f'oifname "{each.bridge}" ct status dnat'], [match])
+                found.append((f"the nftables table {chain['family']} {chain['table']}", remedy))
     return [f"On {socket.gethostname()}, {name} drops connections to published ports. {remedy}" for name, remedy in dict.fromkeys(found)]
 
 
@@ -142,18 +142,8 @@ def _firewalld(bridge: Bridge) -> Iterator[Drop]:
     # An administrator who assigned a zone to the bridge has decided what to allow.
     zones = firewalld.read_zones()
     if zones and not any(bridge.name in zone.values("interfaces") for zone in zones):
-        note = (
-            "A reload can delete the rules of ovn_docker_firewall, so run the overlay.ovn.site playbook afterwards. "
-            if bridge.docker_firewall
-            else ""
-        )
-        yield Drop(
-            "firewalld",
-            "",
-            (
-                f"{note}To allow the traffic, run: firewall-cmd --permanent --zone=trusted --change-interface={bridge.name} && firewall-cmd --reload"
-            ),
-        )
+        command = firewalld_change(f"--zone=trusted --change-interface={bridge.name}")
+        yield Drop("firewalld", "", f"To allow the traffic, run: {command}")
 
 
 def _iptables(bridge: Bridge, tables: Mapping[int, Table]) -> Iterator[Drop]:
@@ -176,20 +166,36 @@ def ufw_rules(bridge: Bridge, version: int) -> dict[str, list[str]]:
 
 def _iptables_remedy(bridge: Bridge, version: int, table: Table, traffic: str) -> tuple[str, str]:
     """Return the name of the firewall that wrote the table, and the remedy."""
-    device, prefixes, program, hook = bridge.name, bridge.uplink.sides[version].routes, IPTABLES[version], TRAFFIC[traffic][0]
+    program, hook = IPTABLES[version], TRAFFIC[traffic][0]
     if table.is_ufw:
         return "ufw", "To allow the traffic, run: " + " && ".join(f"ufw {rule}" for rule in ufw_rules(bridge, version)[traffic])
-    rules = {
-        "outbound": [f"-i {device}", f"-o {device} -m conntrack --ctstate RELATED,ESTABLISHED"],
-        "inbound": [f"-o {device} -d {prefix}" for prefix in prefixes],
-        "services": [f"-i {device} -p udp -m multiport --dports 53,67,547", f"-i {device} -p tcp --dport 53"],
-    }[traffic]
+    rules = _iptables_rules(bridge, version, traffic)
     docker = hook == "forward" and "DOCKER-USER" in table.policies
     commands = " && ".join(f"{program} -I {'DOCKER-USER' if docker else hook.upper()} {rule} -j ACCEPT" for rule in rules)
     opening = (
         "Set ovn_docker_firewall: true. To allow the traffic yourself" if docker and not bridge.docker_firewall else "To allow the traffic"
     )
     return "Docker's firewall" if docker else program, f"{opening}, now and after every reboot, run: {commands}"
+
+
+def _iptables_rules(bridge: Bridge, version: int, traffic: str) -> list[str]:
+    """Return the options of the rules that accept a type of traffic."""
+    device = bridge.name
+    return {
+        "outbound": [f"-i {device}", f"-o {device} -m conntrack --ctstate RELATED,ESTABLISHED"],
+        "inbound": [f"-o {device} -d {prefix}" for prefix in bridge.uplink.sides[version].routes],
+        "services": [f"-i {device} -p udp -m multiport --dports 53,67,547", f"-i {device} -p tcp --dport 53"],
+    }[traffic]
+
+
+def chain_remedy(chain: Mapping[str, Any], nft_rules: list[str], iptables_rules: list[str]) -> str:
+    """Return how to accept traffic in an nftables chain. A native rule would make a table of iptables unreadable for that program."""
+    family, table, name = chain["family"], chain["table"], chain["name"]
+    if chain.get("of_iptables"):
+        commands = " && ".join(f"{family}tables-nft -t {table} -I {name} {rule} -j ACCEPT" for rule in iptables_rules)
+        return f"To allow the traffic, now and after every reboot, run: {commands}"
+    commands = " && ".join(shlex.join(["nft", f"insert rule {family} {table} {name} {rule} accept"]) for rule in nft_rules)
+    return f"Add these rules to the host's nftables configuration, and run: {commands}"
 
 
 def nft_chains(iptables: Mapping[int, Table], hooks: Collection[str]) -> Iterator[tuple[dict[str, Any], Table]]:
@@ -202,6 +208,11 @@ def nft_chains(iptables: Mapping[int, Table], hooks: Collection[str]) -> Iterato
         family, name = chain["family"], chain["table"]
         if chain.get("hook") not in hooks or name.startswith(("overlay_ovn_", "firewalld")) or (family, name, chain["name"]) in checked:
             continue
+        if family in NFT_FAMILIES.values() and chain["name"] == chain["hook"].upper():
+            table = parse_iptables(command_output(f"{family}tables-nft-save"), name)
+            if chain["name"] in table.policies:
+                yield {**chain, "of_iptables": True}, table
+                continue
         table = Table(policies={chain["name"]: chain.get("policy", "")})
         for rule in _nft_list("rule", "table", family, name):
             table.rules.setdefault(rule["chain"], []).extend(_parse_nft_rule(rule["expr"]))
@@ -216,13 +227,10 @@ def _nftables(bridge: Bridge, iptables: Mapping[int, Table]) -> Iterator[Drop]:
             if dropped := [
                 version for version in versions if any(table.drops(chain["name"], each) for each in _packets(bridge, version, traffic))
             ]:
-                commands = " && ".join(
-                    f"nft 'insert rule {family} {name} {chain['name']} {rule} accept'" for rule in _nft_rules(bridge, dropped, traffic)
-                )
                 yield Drop(
                     f"the nftables table {family} {name}",
                     traffic,
-                    f"Add these rules to the host's nftables configuration, and run: {commands}",
+                    chain_remedy(chain, _nft_rules(bridge, dropped, traffic), _iptables_rules(bridge, dropped[0], traffic)),
                     tuple(version for version in dropped if _is_outage(bridge, version, traffic, table, chain["name"])),
                 )
 

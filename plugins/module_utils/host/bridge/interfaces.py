@@ -9,6 +9,7 @@ import json
 import re
 from collections.abc import Collection
 from dataclasses import dataclass
+from typing import Any
 
 from ...system.commands import run
 from ..links.config_files import etc, read_record
@@ -35,14 +36,20 @@ class Interface:
         return self.is_bridge and bool(CONTAINER_BRIDGE.fullmatch(self.name) or self.addresses and MACHINE_BRIDGE.fullmatch(self.name))
 
 
+def links_of_kind(kind: str) -> list[dict[str, Any]]:
+    """Return the interfaces of one kind. The option -details would also show the kind, but crashes Ubuntu 24.04's ip at a VXLAN device."""
+    return [link for link in json.loads(run("ip", "-json", "link", "show", "type", kind)) if link]
+
+
 def read_interfaces() -> list[Interface]:
+    bridges = {link["ifname"] for link in links_of_kind("bridge")}
     return [
         Interface(
             link["ifname"],
-            link.get("linkinfo", {}).get("info_kind") == "bridge",
+            link["ifname"] in bridges,
             tuple(each["local"] for each in link.get("addr_info", ()) if each.get("scope") == "global" and not each.get("temporary")),
         )
-        for link in json.loads(run("ip", "-json", "-details", "address", "show"))
+        for link in json.loads(run("ip", "-json", "address", "show"))
     ]
 
 
