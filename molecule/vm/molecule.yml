@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The hosts of molecule/inventory, and on one of them a virtual machine.
+# A virtual machine that migrates between the hosts of molecule/inventory, and one more host with container and VM managers.
 ansible:
   executor:
     args:

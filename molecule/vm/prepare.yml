@@ -1,19 +1,19 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Start the instances
-  ansible.builtin.import_playbook: ../lab/prepare.yml
-
-- name: What the virtual machine boots
+- name: Build the images
   hosts: localhost
   connection: local
   gather_facts: false
   tasks:
-    - name: Make its kernel and its first programs
+    - name: Build the host with the instance managers, and the guest kernel
       ansible.builtin.command:
-        argv: ["{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/../../tests/tools/vm-files", guest]
+        cmd: "{{ playbook_dir }}/../../tests/tools/{{ item }}"
+      loop: [lab-image runtimes, vm-files guest]
       changed_when: true
-      register: files
-      until: files is succeeded
-      retries: 3
-      delay: 10
+
+- name: Start one more host
+  ansible.builtin.import_playbook: ../lab/create.yml
+
+- name: Start the instances that ping
+  ansible.builtin.import_playbook: ../lab/prepare.yml

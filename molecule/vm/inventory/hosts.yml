@@ -1,7 +1,8 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The hosts are those of ../../inventory; group_vars here say what is built on them.
 all:
   children:
-    lab:
+    ovn_chassis:
+      hosts:
+        host4: {ansible_host: 198.18.0.14, lab_image: runtimes}

@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# A virtual machine on one host and a container on another, in one network.
 ovn_uplinks: []
 ovn_networks:
   - {name: machines, network: none, ipv4_address: 10.14.0.1/24, ipv6_address: "fd42:14::1/64"}
+  - {name: net1, network: none, ipv4_address: 10.10.1.1/24, ipv6_address: none}
 
 ovn_instances:
   - name: vm1
@@ -20,6 +20,18 @@ ovn_instances:
     host: host3
     nics:
       - {network: machines, netns: client, configure_netns: true}
+  # One instance for each manager in the guide to instances, and one that pings them.
+  - {name: p, host: host1, nics: [{network: net1, netns: p}]}
+  - {name: web, host: host4, nics: [{network: net1, ipv4_address: 10.10.1.11, netns: web, configure_netns: true}]}
+  - name: domain
+    host: host4
+    nics: [{network: net1, ipv4_address: 10.10.1.12, type: tap, host_name: tap-vm1, hwaddr: "52:54:00:00:00:01"}]
+  - name: c1
+    host: host4
+    nics: [{network: net1, ipv4_address: 10.10.1.13, type: link, host_name: c1-host, hwaddr: "00:16:3e:00:00:01"}]
+  - name: n1
+    host: host4
+    nics: [{network: net1, ipv4_address: 10.10.1.14, type: link, host_name: n1-host, hwaddr: "00:16:3e:00:00:02"}]
 
-# A virtual machine is started by the tests.
-lab_instances: "{{ ['p1'] if inventory_hostname == 'host2' else [] }}"
+# The tests start the other instances.
+lab_instances: "{{ {'host1': ['p'], 'host2': ['p1']}.get(inventory_hostname, []) }}"

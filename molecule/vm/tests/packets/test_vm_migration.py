@@ -17,7 +17,7 @@ from migration import Guest
 from test_vm import FILES, TAP
 
 INVENTORY = Path(__file__).parents[2] / "inventory"
-MACHINE, *OTHERS = variables(INVENTORY)["ovn_instances"]
+MACHINE, *OTHERS = (each for each in variables(INVENTORY)["ovn_instances"] if each["host"] != "host4")
 HOSTS = ("host1", "host2")
 GUEST = Guest(lambda name, command: host(name).check_output(command), "host3")
 

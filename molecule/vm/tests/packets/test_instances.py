@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import shutil
 import uuid
@@ -12,9 +13,10 @@ from pathlib import Path
 
 import pytest
 from guides import GUIDES, blocks
-from lab import PROJECT, Instance, ask, comes_true, first_process, host, rows
+from lab import PROJECT, Instance, ask, comes_true, first_process, host, playbook, rows, variables
 
 GUIDE = (GUIDES / "guide_instances.rst").read_text()
+INVENTORY = Path(__file__).parents[2] / "inventory"
 PINGER = Instance("p", "host1", "net1", "p")
 FILES = Path(os.environ.get("OVN_CACHE", PROJECT / ".cache")) / "vm" / os.environ.get("LAB_SUITE", "trixie")
 _SERVICE, NSPAWN, NSPAWN_UNIT = blocks(GUIDE, "ini")
@@ -79,10 +81,9 @@ def test_libvirt_opens_our_tap() -> None:
 
 
 def test_libvirt_makes_the_tap_for_our_port() -> None:
-    name, mac, (dhcp,) = str(uuid.uuid4()), "52:54:00:00:00:02", rows("ovn-nbctl", "dhcp_options", "_uuid")
+    name, mac, (dhcp,) = str(uuid.uuid4()), "52:54:00:00:00:02", rows("ovn-nbctl", "dhcp_options", "_uuid", where="cidr=10.10.1.0/24")
     port = {"name": name, "switch": "overlay-net1-ls-int", "wait": "hv"}
-    inventory = Path(__file__).parents[2] / "inventory"
-    ask(inventory, "overlay.ovn.logical_switch_port", **port, addresses=[f"{mac} 10.10.1.15"], dhcpv4_options=dhcp["_uuid"])
+    ask(INVENTORY, "overlay.ovn.logical_switch_port", **port, addresses=[f"{mac} 10.10.1.15"], dhcpv4_options=dhcp["_uuid"])
     put(
         "/srv/vm2.xml",
         DOMAIN.format(
@@ -94,4 +95,19 @@ def test_libvirt_makes_the_tap_for_our_port() -> None:
         ),
     )
     lives("10.10.1.15", "virsh create /srv/vm2.xml", "virsh destroy vm2", 300)
-    ask(inventory, "overlay.ovn.logical_switch_port", **port, state="absent")
+    ask(INVENTORY, "overlay.ovn.logical_switch_port", **port, state="absent")
+
+
+def test_deleted_instances_leave_nothing_behind() -> None:
+    gone = [{**each, "state": "absent"} for each in variables(INVENTORY)["ovn_instances"] if each["host"] == "host4"]
+    told = {"ovn_instances": gone, "ovn_only": [each["name"] for each in gone]}
+    run = playbook("instances.yml", "--inventory", str(INVENTORY), "-e", json.dumps(told))
+    assert run.rc == 0, run.text[-4000:]
+    assert {row["name"] for row in rows("ovn-nbctl", "logical_switch_port", "name", where="type='\"\"'") if "-net1-" in row["name"]} == {
+        "overlay-net1-instance-p-eth0"
+    }
+    left = (
+        "ovs-vsctl list Interface | grep iface-id; ls /etc/systemd/system | grep overlay-ovn | grep -v underlay-firewall; "
+        "ip -oneline link | grep -E 'tap|vnet|-host|netns web'"
+    )
+    assert not host("host4").run(left).stdout
