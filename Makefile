@@ -6,6 +6,7 @@
 #   LAB_BASE   where their image starts: an image reference, debootstrap, or auto
 #   LAB_NAME   name of the lab; two labs can run side by side
 #   LAB_CENTRALS  how many hosts of the demo have the databases: 3 or 1
+#   PARTS      the parts of test-release, test-long or test-kernel to run, for example update,restore
 #   OVN_TEST_SUITES  suites whose Open vSwitch, OVN and ovsdbapp the unit tests use (default: bookworm trixie sid)
 LAB_SUITE ?= trixie
 LAB_BASE ?= auto
@@ -17,7 +18,7 @@ endif
 T := tests/tools
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-down test test-integration test-long lint format docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel test-stock bench bench-bgp bench-containers bench-engine bench-failover bench-scale clean setup
+.PHONY: help demo demo-down test test-integration test-release test-long lint format docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel test-stock bench bench-bgp bench-containers bench-engine bench-failover bench-scale clean setup
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-17s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -34,8 +35,11 @@ test: ## run Ruff, mypy and most unit tests, without root or containers
 test-integration: ## run the other linters and unit tests, and the short molecule scenarios, as root
 	@$(T)/run-tests integration
 
+test-release: ## check a release: changed effects, a live update, a restore, an OVN upgrade, a crash and hardened hosts
+	@$(T)/run-tests "release-$(PARTS)"
+
 test-long: ## run the long scenarios and the extended property tests (several hours)
-	@$(T)/run-tests long
+	@$(T)/run-tests "long-$(PARTS)"
 
 lint: ## run ansible-lint, shellcheck, ruff, mypy and the documentation and changelog linters
 	@$(T)/run-tests ansible-lint shellcheck ruff mypy docs changelog
@@ -77,7 +81,7 @@ molecule: ## run the short molecule scenarios in containers
 	@$(T)/run-tests molecule
 
 test-kernel: ## test the kernel datapath, bonds and VLANs on two User Mode Linux hosts
-	@$(T)/run-tests kernel
+	@$(T)/run-tests "kernel-$(PARTS)"
 
 test-stock: ## run the quick start on an emulated machine with Debian's kernel, before a release
 	@$(T)/setup lab vm && $(T)/test-kernel stock

@@ -4,4 +4,5 @@
 - name: Test upgrades and rollbacks
   ansible.builtin.import_playbook: ../lab/pytest.yml
   vars:
-    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/procedures"
+    lab_selection: "{{ lookup('ansible.builtin.env', 'UPGRADE_TESTS', default='procedures') }}"
+    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/{{ lab_selection }}"

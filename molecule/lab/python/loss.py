@@ -19,10 +19,6 @@ PACE = 0.05
 ANSWER = re.compile(r"icmp_seq=(\d+) ttl=")
 
 
-class PacketLossError(AssertionError):
-    """An interruption exceeded its limit. A busy machine can cause this, so it is the only failure that is retried."""
-
-
 @dataclass
 class Loss:
     """Of each target: how many packets were sent, how many got no answer, and for how many seconds in a row at most."""
@@ -46,8 +42,7 @@ class Loss:
         return max(self.gap.values())
 
     def require_below(self, seconds: float) -> None:
-        if self.worst >= seconds:
-            raise PacketLossError(f"the limit is {seconds} s. {self}")
+        assert self.worst < seconds, f"the limit is {seconds} s. {self}"
 
     def __str__(self) -> str:
         each = [f"{target}: {self.lost[target]} of {self.sent[target]} lost, {self.gap[target]:.2f} s in a row" for target in self.sent]
@@ -65,11 +60,6 @@ def tell(terminalreporter, scenario: str) -> None:
     now = {loss.what: {target: (loss.lost[target], sent, loss.gap[target]) for target, sent in loss.sent.items()} for loss in LOSSES}
     for line in write_up(scenario, now):
         terminalreporter.write_line(line)
-    failures = [*terminalreporter.stats.get("failed", ()), *terminalreporter.stats.get("error", ())]
-    causes = {getattr(getattr(report.longrepr, "reprcrash", None), "message", "").partition(":")[0] for report in failures}
-    if causes == {"loss.PacketLossError"}:
-        # tests/tools/run-tests retries the scenario when it finds this line.
-        terminalreporter.write_line("Only packet-loss limits failed.")
 
 
 @contextmanager

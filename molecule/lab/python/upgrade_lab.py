@@ -11,6 +11,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from uuid import uuid4
 
+from connections import background, staying_open
 from lab import CHASSIS, PROJECT, Instance, Run, comes_true, host, playbook, rows
 from loss import ANSWER, Loss, pinging
 
@@ -101,35 +102,12 @@ def chassis_records() -> set[str]:
 
 
 @contextmanager
-def background(name: str, unit: str, script: str) -> Iterator[None]:
-    """Run a shell script on a host, with its output in /run/UNIT."""
-    host(name).check_output(f"systemd-run --quiet --collect --unit={unit} --property=StandardOutput=truncate:/run/{unit} sh -c %s", script)
-    try:
-        yield
-    finally:
-        host(name).run(f"systemctl stop {unit}")
-
-
-@contextmanager
 def nothing_lost() -> Iterator[None]:
     """Check that one TCP connection, the chassis records and all rows that are committed meanwhile survive."""
-
-    def received() -> int:
-        # The file appears only when the receiver has started.
-        return int(host("host3").run("stat -c %s /run/receiver").stdout or 0)
-
     records = chassis_records()
     writer = f"for i in `seq 3000`; do {NBCTL} create Address_Set name=w{uuid4().hex}_$i 2> /dev/null; sleep 1; done"
-    sender = f"sleep 2; while echo data; do sleep 0.5; done | ip netns exec c1 nc {C3.address('inet')} 7000"
-    with (
-        background("host3", "receiver", "ip netns exec c3 nc -d -l 7000"),
-        background("host1", "sender", sender),
-        background("host1", "writer", writer),
-    ):
-        assert comes_true(received)
+    with staying_open(("host1", "c1"), ("host3", "c3"), C3.address("inet"), 7000), background("host1", "writer", writer):
         yield
-        before = received()
-        assert comes_true(lambda: received() > before, 60)
     committed = set(host("host1").check_output("cat /run/writer").split())
     assert committed
     assert committed <= {row["_uuid"] for row in rows("ovn-nbctl", "Address_Set", "_uuid")}

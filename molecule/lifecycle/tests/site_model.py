@@ -169,7 +169,9 @@ class Model:
                 {
                     "name": "www",
                     "egress": [{"action": "allow"}],
-                    "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": "80,8080" if self.port_8080_open else "80"}],
+                    "ingress": [
+                        {"action": "allow", "protocol": "tcp", "destination_port": "80,7000,8080" if self.port_8080_open else "80,7000"}
+                    ],
                 }
             ],
             "ovn_networks": [

@@ -32,7 +32,7 @@ Findings = list[dict[str, Any]]
 
 
 class Lifecycle:
-    """The running site. The methods edit, interrupt, reboot, fault and outages are the kinds of steps."""
+    """The running site. The methods edit, interrupt, reboot, restore, fault and outages are the kinds of steps."""
 
     def __init__(self) -> None:
         self.model = controller.load() or Model()
@@ -43,12 +43,28 @@ class Lifecycle:
         traffic.require_working(self.model)
 
     def update(self) -> None:
-        """Take over a site that an earlier release deployed."""
+        """Take over a site that an earlier release deployed, with a managed bridge in addition to the usual resources."""
+        self._add_bridge(BASELINE)
         with traffic.undisturbed(self.model, self.model):
             planned, done = _plan_and_apply()
         print(*done["lines"], sep="\n")
         _require_converged()
         assert _changes(planned) == _changes(done), f"The dry run planned\n{planned}\nbut the run did\n{done}"
+        self.require_healthy()
+        controller.run("drift")
+        self._delete_bridge()
+
+    def restore(self) -> None:
+        """Back up the databases, change which port is open, and restore the backup."""
+        original = self.model
+        controller.run("backup")
+        self._apply(replace(original, port_8080_open=not original.port_8080_open, third_network=not original.third_network))
+        with traffic.undisturbed(self.model, original):
+            self.model = original
+            controller.save(original)
+            controller.run("central_restore", "-e", "ovn_restore_backup=last ovn_central_confirm=true")
+        self.require_healthy()
+        _require_converged()
 
     def edit(self, assignment: str) -> None:
         self._apply(edited(self.model, assignment))
@@ -75,21 +91,27 @@ class Lifecycle:
     def outages(self, *groups: str) -> None:
         """Add a managed bridge, run some or all groups of outages and the healthy cases, and delete the bridge again."""
         self._apply(replace(self.model, host3="chassis", standby_gateway=True))
-        _execute(self.model.gateways, USE_ROUTER)
-        self._set_bridge(True)
-        _execute(("host3",), SERVE)
+        self._add_bridge()
         for name in groups or OUTAGES:
             _diagnose_together(OUTAGES[name], SIDE_EFFECTS.get(name, []))
         self.require_healthy()
         _require_no_false_errors()
-        _execute(("host3",), "systemctl stop app")
-        self._set_bridge(False)
+        self._delete_bridge()
         self.require_healthy()
 
-    def _set_bridge(self, exists: bool) -> None:
+    def _add_bridge(self, checkout: str = "") -> None:
+        _execute(self.model.gateways, USE_ROUTER)
+        self._set_bridge(True, checkout)
+        _execute(("host3",), SERVE)
+
+    def _delete_bridge(self) -> None:
+        _execute(("host3",), "systemctl stop app")
+        self._set_bridge(False)
+
+    def _set_bridge(self, exists: bool, checkout: str = "") -> None:
         self.model = replace(self.model, managed_bridge=exists)
         controller.save(self.model)
-        controller.run("site")
+        controller.run("site", checkout=checkout)
 
     @cached_property
     def baseline_noise(self) -> Findings:

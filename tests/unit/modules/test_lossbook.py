@@ -32,8 +32,3 @@ def test_each_loss_stands_beside_the_last_runs(tmp_path):
     assert [_cells(line)[3:] for line in third[1:]] == [["2.00 s", "0.15 s"], ["0.05 s", "-"]], "one that was not done meanwhile is kept"
     assert (tmp_path / "day2.txt").read_text().splitlines() == third
     assert _cells(write_up("failover", {"A host restarts": {"b": (0, 9, 0.0)}}, tmp_path)[1])[-1] == "-", "each scenario has its own"
-
-
-def test_long_tests_do_all_operations_of_day_two():
-    runner = (PLACE / "tests/tools/run-tests").read_text()
-    assert "export OVN_TEST_LONG=1" in runner and {"random", "day2"} <= set(re.search(r"^long=\((.+)\)$", runner, re.MULTILINE)[1].split())

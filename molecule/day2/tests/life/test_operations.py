@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 from conftest import LEAST, PINGED, Step, changed, cut_off, edited, happen, keep, play, site, steps
 from lab import Instance, comes_true
-from loss import Loss, PacketLossError, pinging
+from loss import Loss, pinging
 
 PINGER = Instance("p", "host1", "net1", netns="p")
 
@@ -49,5 +49,4 @@ def _says(step: Step, run) -> bool:
 
 def _lost_no_more(step: Step, loss: Loss) -> None:
     much = {name: gap for name, gap in loss.gap.items() if gap > step.loss.get(name, LEAST)}
-    if much:
-        raise PacketLossError(str(loss))
+    assert not much, str(loss)

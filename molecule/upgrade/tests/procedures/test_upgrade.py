@@ -13,9 +13,10 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 import pytest
+from connections import background
 from lab import CHASSIS, LAB, PROJECT, break_off, comes_true, host, rows
 from loss import PACE
-from upgrade_lab import C1, C3, OUTSIDE, PACKAGES, SCENARIO, Site, background, failover_works, gateway_members, new_port_works, nothing_lost
+from upgrade_lab import C1, C3, OUTSIDE, PACKAGES, SCENARIO, Site, failover_works, gateway_members, new_port_works, nothing_lost
 
 
 def fingerprint() -> list[str]:

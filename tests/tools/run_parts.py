@@ -1,0 +1,138 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Run the parts of a long test target one after another, and record each result with its commit.
+
+A failed part does not stop the others. Parts that have passed on the current commit are skipped, so an interrupted run resumes.
+"""
+
+from __future__ import annotations
+
+import argparse
+import hashlib
+import json
+import os
+import signal
+import subprocess
+import sys
+import time
+from contextlib import suppress
+from dataclasses import asdict, dataclass
+from pathlib import Path
+
+SKIPPED = 77
+
+
+@dataclass(frozen=True)
+class Record:
+    """One run of a part."""
+
+    part: str
+    commit: str
+    result: str
+    started: float
+    seconds: float = 0
+
+
+def current_commit() -> str:
+    """Return the commit of the working directory, with a digest of any uncommitted changes."""
+
+    def git(*arguments: str) -> bytes:
+        return subprocess.check_output(["git", *arguments])
+
+    changes = git("diff", "--binary", "HEAD")
+    for name in git("ls-files", "-z", "--others", "--exclude-standard").split(b"\0"):
+        if os.path.isfile(name):
+            changes += name + Path(os.fsdecode(name)).read_bytes()
+    commit = git("rev-parse", "HEAD").decode()[:8]
+    return f"{commit}+{hashlib.sha256(changes).hexdigest()[:6]}" if changes else commit
+
+
+def read(path: Path) -> list[Record]:
+    """Return the records, oldest first. A line that a power failure cut short is ignored."""
+    records = []
+    for line in path.read_text(encoding="utf-8").splitlines() if path.exists() else ():
+        with suppress(ValueError):
+            records.append(Record(**json.loads(line)))
+    return records
+
+
+def append(path: Path, record: Record) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    with path.open("a", encoding="utf-8") as file:
+        file.write("\n" + json.dumps(asdict(record)))
+
+
+def pending(parts: list[str], records: list[Record], commit: str) -> list[str]:
+    """Return the parts that have not passed on this commit, beginning with those that passed longest ago or never.
+
+    Parts that failed on this commit come last, so that they do not delay a resumed run.
+    """
+    results = {record.part: record.result for record in records if record.commit == commit}
+    last_passed = {record.part: record.started for record in records if record.result == "passed"}
+    remaining = [part for part in parts if results.get(part) != "passed"]
+    return sorted(remaining, key=lambda part: (results.get(part) == "failed", last_passed.get(part, 0)))
+
+
+def terminate_session(leader: int) -> None:
+    """Stop the processes of a part. Its background commands ignore SIGINT, and some have their own process groups."""
+    for pid in map(int, filter(str.isdecimal, os.listdir("/proc"))):
+        with suppress(ProcessLookupError):
+            if os.getsid(pid) == leader:
+                os.kill(pid, signal.SIGTERM)
+
+
+def run_part(program: str, part: str, path: Path) -> bool:
+    """Run a part, record its result, and return whether it did not fail."""
+    commit, started = current_commit(), time.time()
+    append(path, Record(part, commit, "unfinished", started))
+    with subprocess.Popen([program, f"part-{path.stem}:{part}"], stdin=subprocess.DEVNULL, start_new_session=True) as process:
+        try:
+            status = process.wait()
+        except KeyboardInterrupt:
+            terminate_session(process.pid)
+            raise
+    result = {0: "passed", SKIPPED: "skipped"}.get(status, "failed")
+    append(path, Record(part, commit if commit == current_commit() else "several", result, started, time.time() - started))
+    return result != "failed"
+
+
+def table(parts: list[str], records: list[Record]) -> str:
+    """Return the latest result of each part. Earlier failures on the same commit stay visible."""
+    lines = [f"{'Part':<20} {'Commit':<16} {'Minutes':>7}  Result"]
+    for part in parts:
+        *earlier, last = [record for record in records if record.part == part] or [Record(part, "-", "not run", 0)]
+        failures = sum((record.commit, record.result) == (last.commit, "failed") for record in earlier)
+        note = f" (earlier failures: {failures})" if failures else ""
+        lines.append(f"{part:<20} {last.commit:<16} {last.seconds / 60:>7.0f}  {last.result}{note}")
+    return "\n".join(lines)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("records", type=Path, help="the file TARGET.jsonl")
+    parser.add_argument("program", help="the program that runs a part, given the argument part-TARGET:PART")
+    parser.add_argument("parts", nargs="+")
+    parser.add_argument("--only", default="", help="run these parts, even if they have passed; PART@SUITE selects a Debian suite")
+    options = parser.parse_args()
+    selected = options.only.replace(",", " ").split()
+    if unknown := [part for part in selected if part.partition("@")[0] not in options.parts]:
+        parser.error(f"there is no part {unknown[0]}. The parts are: {', '.join(options.parts)}")
+    for number in (signal.SIGTERM, signal.SIGHUP):
+        if signal.getsignal(number) != signal.SIG_IGN:
+            signal.signal(number, signal.default_int_handler)
+    status = 0
+    try:
+        for part in selected or pending(options.parts, read(options.records), current_commit()):
+            print(f"\nPart {part}", flush=True)
+            if not run_part(options.program, part, options.records):
+                status = 1
+    except KeyboardInterrupt:
+        print("\nInterrupted. Run the same command to continue.")
+        status = 130
+    print(f"\n{table(list(dict.fromkeys(options.parts + selected)), read(options.records))}")
+    return status
+
+
+if __name__ == "__main__":
+    sys.exit(main())
