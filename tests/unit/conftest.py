@@ -25,6 +25,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.sendable import refuse
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import topology
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import ha_chassis_group
 
+from ..support.commands import guard_check_mode
 from ..support.servers import Server
 from ..support.steps import four_steps
 
@@ -114,6 +115,13 @@ class Database:
     def nbctl(self, *arguments: str) -> str:
         command = ["ovn-nbctl", f"--db={self.server.endpoint}", "--timeout=10", *arguments]
         return subprocess.run(command, check=True, capture_output=True, text=True).stdout.strip()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _check_mode_changes_nothing():
+    with pytest.MonkeyPatch.context() as monkeypatch:
+        guard_check_mode(monkeypatch)
+        yield
 
 
 @pytest.fixture

@@ -73,6 +73,17 @@ def test_a_manual_change_is_not_reverted(site):
     assert "NAT" in site.apply({}, refresh=True)["warnings"][0] and site.rows() == before
 
 
+def test_a_manual_change_in_a_row_that_needs_adapting_is_not_reverted(site):
+    key = "198.18.1.77:1"
+    run_release(site, "25.03")
+    site.apply(PROBED)
+    probed = [["ip_port_mappings", "!=", ["map", []]]]
+    site.write([{"op": "mutate", "table": "Load_Balancer", "where": probed, "mutations": [["vips", "insert", ["map", [[key, ""]]]]]}])
+    run_release(site, "26.03")
+    site.apply({}, refresh=True)
+    assert any(key in row["vips"] for row in site.rows("Load_Balancer")["Load_Balancer"].values())
+
+
 def test_resources_are_rejected(site):
     with pytest.raises(InvalidInput) as error:
         site.apply(WHOLE, refresh=True)
