@@ -18,9 +18,11 @@ description:
     M(overlay.ovn.network) and M(overlay.ovn.networks) do not add the chassis as a gateway.
   - If a network loses its last gateway and has a cold standby, that chassis is the gateway until the evacuated one returns. If the chassis
     is a witness, the next candidate replaces it. See the options C(chassis_standby) and C(chassis_witnesses) of M(overlay.ovn.network).
+  - The task fails without changing any membership if a working gateway would have no working successor. To find dead chassis, it increments
+    C(NB_Global:nb_cfg) and waits for them to confirm it. Check mode finds only chassis that have missed an earlier increment.
 notes:
-  - With O(state=absent), names in O(networks) that do not exist are ignored. An evacuated chassis remains evacuated and does not rejoin the
-    listed networks later.
+  - With O(state=absent), networks in O(networks) and O(witnesses) that do not exist are ignored. An evacuated chassis remains evacuated
+    and does not rejoin the listed networks later.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -72,8 +74,8 @@ options:
     elements: str
   force:
     description:
-      - Whether to remove the chassis from an HA chassis group even if no other registered chassis can take over as the gateway. The
-        affected networks lose their uplink connectivity.
+      - Whether to change an HA chassis group even if no working chassis would be left as its gateway. The affected networks lose
+        their uplink connectivity.
     type: bool
     default: false
   keep_witness:
@@ -82,6 +84,12 @@ options:
     type: bool
     default: false
     version_added: 0.4.0
+  witnesses:
+    description:
+      - With O(state=absent), new lists of witness candidates, by network name. They replace the C(chassis_witnesses) of these networks in the
+        same transaction. Candidates that do not respond move to the end of their list.
+    type: dict
+    version_added: 0.5.0
   wait:
     description:
       - Whether to wait for gateway failover to complete. With O(state=present), the module waits until the chassis is the active gateway of
@@ -93,6 +101,7 @@ options:
     description:
       - The maximum time to wait for gateway failover, in seconds. On timeout, the task fails and lists the pending gateways. The database
         changes are not rolled back.
+      - Before the change, the chassis that take over have the same time to respond, even with O(wait=false).
     type: int
     default: 60
 seealso:

@@ -71,6 +71,12 @@ tunnel_addresses:
   type: dict
   version_added: 0.4.0
   sample: {198.18.0.11: host1}
+attached_uplinks:
+  description: The uplinks and other physical networks in the C(ovn-bridge-mappings) of each registered chassis.
+  returned: success
+  type: dict
+  version_added: 0.5.0
+  sample: {host1: [UPLINK]}
 gateways:
   description: All ports that have gateway chassis assigned.
   returned: success
@@ -84,6 +90,10 @@ gateways:
     network:
       description: The name of the gateway's network, if M(overlay.ovn.networks) manages it.
       type: str
+    uplink:
+      description: The uplink of that network.
+      type: str
+      version_added: 0.5.0
     managed:
       description: Whether this collection created the HA chassis group or the gateway assignments of the port.
       type: bool

@@ -166,6 +166,7 @@ options:
         the network.
       - V(true) also lets you change C(ipv4_dhcp_ranges) or a router's address even if NICs lose their automatically assigned addresses as a
         result. This risks duplicate addresses until the old DHCP leases expire.
+      - With O(sb_connection), removing a gateway requires V(true) if the network works and none of its remaining gateways does.
     type: bool
     default: false
   backup:

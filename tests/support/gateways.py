@@ -24,12 +24,16 @@ class GatewaySite:
     def run(self, module, **options):
         return run(module, **self.connections, **options)
 
-    def apply(self, limit=None, **options):
-        """Write the networks as site does, with the gateways that are in service and within the limit."""
+    def layout(self):
         inventory = Inventory(self.chassis, **self.variables)
         inventory.add_group("ovn_gateways", self.gateways)
         site = inventory.site()
         site.stored.save_membership(self.run("chassis_membership_info"))
+        return GatewayLayout(site)
+
+    def apply(self, limit=None, **options):
+        """Write the networks as site does, with the gateways that are in service and within the limit."""
+        site = self.layout().site
         attached = [name for name in self.gateways if name not in site.stored.evacuated and name in (limit or self.gateways)]
         networks = GatewayLayout(site).complete(network_entries(site.resources.networks, {"UPLINK": attached}, {}))
         return self.run("networks", uplinks=self.variables["ovn_uplinks"], networks=networks, wait="none", **options)

@@ -5,13 +5,17 @@
 
 from __future__ import annotations
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
+from ansible.errors import AnsibleError
+from jinja2 import UndefinedError
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instances_on
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import is_host_list, stored_place
 
-from ..contract.step import Context, PlanError
+from ..contract.step import Context, PlanError, StepResult
 from ..runtime import run_state
 from ..settings.exports import exported
+from ..settings.gateway_layout import GatewayLayout
 from ..settings.hosts import CHOSEN
 from ..settings.site import RoleSettings
 from ..summary import journal
@@ -77,8 +81,15 @@ def require_no_instances(context: Context) -> None:
         )
 
 
-def start_decommissioning(context: Context) -> None:
-    """Record whether this is a preview. Fail if a host is not a chassis, or is registered under another name than its ovn_system_id."""
+class Decommissioning(StepResult):
+    witnesses: dict[str, list[str]]
+
+
+def start_decommissioning(context: Context) -> Decommissioning:
+    """Record whether this is a preview, and return the new `witnesses` of each affected network.
+
+    Fail if a host is not a chassis, or is registered under another name than its ovn_system_id.
+    """
     site = context.site
     # pylint takes an exported property for a method.
     if Maintenance(site).dry_run:  # pylint: disable=using-constant-test
@@ -96,6 +107,11 @@ def start_decommissioning(context: Context) -> None:
                 f"ovn_system_id of {host} is {name}, but the chassis is registered as {host}. Unset ovn_system_id, or set it "
                 f"to the registered name, until the host is decommissioned. {UNTOUCHED}"
             )
+    try:
+        return {"witnesses": GatewayLayout(site.on_chassis).witnesses_without(Maintenance(site).chassis)}
+    except (AnsibleError, OvnError, UndefinedError) as exc:  # the variables may need facts of hosts that this playbook does not contact
+        journal.warn(f"Cannot select new witnesses, so run overlay.ovn.site afterwards: {exc}")
+        return {"witnesses": {}}
 
 
 def require_no_memberships(context: Context) -> None:

@@ -49,6 +49,8 @@ def plan(context: Context) -> StepResult:
     )
     if planned["errors"]:
         raise PlanError([*planned["errors"], "No upgrade step was started."])
+    if site.run.check_mode:
+        _simulate_evacuations(context, planned["handovers"])
     context.lines += planned["summary"]
     run_state.save(PLAN, {} if site.run.check_mode else planned)
     if not site.run.check_mode:
@@ -58,3 +60,21 @@ def plan(context: Context) -> StepResult:
         phases = [phase["step"] for phase in planned["phases"] if host in phase["hosts"]]
         journal.predict(host, f"run the upgrade phases {', '.join(phases)}" if phases else "record the progress of the upgrade")
     return {"changed": bool(predicted)}
+
+
+def require_successors(context: Context) -> None:
+    """Fail if a gateway could not hand its networks over. The preceding health check has incremented nb_cfg, so dead chassis lag."""
+    _simulate_evacuations(context, Upgrade(context.site).plan["handovers"])
+
+
+def _simulate_evacuations(context: Context, chassis: list[str]) -> None:
+    variables = context.site.variables
+    arguments = {
+        "state": "evacuated",
+        "ha_chassis_groups": names(variables.value("ovn_evacuate_ha_chassis_groups")),
+        "router_ports": names(variables.value("ovn_evacuate_router_ports")),
+        "wait_timeout": variables["ovn_upgrade_timeout"],
+        **context.site.db.connections,
+    }
+    for name in chassis:
+        context.module("chassis_membership", {"name": name, **arguments})

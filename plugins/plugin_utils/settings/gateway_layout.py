@@ -43,6 +43,18 @@ class GatewayLayout(RoleSettings):
         """Apply ovn_max_gateways and ovn_gateway_witness to a result of network_entries() for the inventory's networks."""
         return [self._with_reserves(entry, given) for given, entry in zip(self.site.resources.networks, self.scale.limited(entries))]
 
+    def witnesses_without(self, leaving: Collection[str]) -> dict[str, list[str]]:
+        """Return the new witness candidates of the deployed networks that lose a gateway or a candidate. The layout forgets those chassis."""
+        self.hosts = {name: host for name, host in self.hosts.items() if name not in leaving}
+        self.usable = self._registered.intersection(self.hosts).difference(self.groups.evacuated)
+        found = {}
+        for entry in self.site.resources.networks if self.uses_witness else ():
+            group, members = self.groups.of(entry), {*self.groups.members(entry), *self.groups.away(entry)}
+            if group and members.union(group.get("witness_candidates", ())).intersection(leaving):
+                gateways = members.difference(leaving, group.get("standby", ()))
+                found[group["network"]] = self._witnesses(entry, gateways) if len(gateways) == 2 else []
+        return found
+
     def gateways(self, entry: Resource, given: Resource) -> set[str]:
         """Return a network's gateways after the run and after all evacuations have ended. `given` is the network in the inventory."""
         if entry.get("state") == "absent" or entry.get("network", "none") == "none":
@@ -81,6 +93,7 @@ class GatewayLayout(RoleSettings):
         stored = [name for name in self.groups.of(entry).get("witness_candidates", ()) if name in self.hosts]
         working = [name for name in stored if name in self.usable or name in self.groups.evacuated]
         others = ranked(priorities(self.groups.name(entry), list(self.usable), {}))
+        others.sort(key=lambda name: self.hosts[name] in self._failed)
         evacuated = [name for name in self.groups.evacuated if name in self.hosts]
         return [
             name
@@ -92,10 +105,17 @@ class GatewayLayout(RoleSettings):
     def usable(self) -> set[str]:
         """The chassis in service that are registered, or that this run registers."""
         site = self.site
-        registered = {each["name"] for each in site.stored.membership.get("chassis", ()) if each["registered"]}
         new = set(site.hosts.active) if {"all", "chassis"} & set(site.run.tags) else set()
         excluded = {*self.groups.evacuated, *run_state.load(REJECTED_GATEWAYS, [])}
-        return {name for name, host in self.hosts.items() if name in registered or host in new} - excluded
+        return {name for name, host in self.hosts.items() if name in self._registered or host in new} - excluded
+
+    @cached_property
+    def _registered(self) -> set[str]:
+        return {each["name"] for each in self.site.stored.membership.get("chassis", ()) if each["registered"]}
+
+    @cached_property
+    def _failed(self) -> set[str]:
+        return Work(self.site).selected.difference(self.site.hosts.active)
 
     @cached_property
     def _zones(self) -> dict[str, set[str]]:

@@ -368,6 +368,12 @@ class Planner:
             return None
         return [name for host, name in self.chassis.items() if host not in self.frozen]
 
+    def _handovers(self, batches: list[list[str]]) -> list[str]:
+        """Return the chassis whose evacuation can be tested in advance. Otherwise, the run itself may have to repair their successors."""
+        if self.options.rollback or self.frozen or any(state["progress"]["evacuated"] for state in self.states.values()):
+            return []
+        return [self.chassis[host] for batch in batches for host in batch if host in self.gateways[0]]
+
     def _phase(self, step: str, batches: list[list[str]]) -> dict[str, Any]:
         """Describe a phase for the playbook. The health check of a batch is listed under its first host."""
         return {
@@ -475,6 +481,7 @@ class Planner:
             "phases": [self._phase(step, [] if step in postponed else batches) for step, batches in phases.items()],
             "overrides": {host: self.overrides(host) for host in self.states},
             "evacuate": sorted(self.gateways[0]),
+            "handovers": [] if "hosts" in postponed else self._handovers(phases["hosts"]),
             "serving": self.serving,
             "chassis": [each for each in self.chassis.values() if each],
             "pinned": [name for host, name in self.chassis.items() if name and PIN in self.overrides(host)],

@@ -14,6 +14,7 @@
   overlay.ovn.chassis_membership:
     name: "{{ item }}"
     state: absent
+    witnesses: "{{ __network_verified.witnesses }}"
     ha_chassis_groups: "{{ ovn_evacuate_ha_chassis_groups | default(omit) }}"
     router_ports: "{{ ovn_evacuate_router_ports | default(omit) }}"
     force: "{{ __network_maintenance.force }}"

@@ -6,6 +6,13 @@
   vars:
     __upgrade_verified: "{{ __upgrade_plan.verify_first }}"
 
+- name: Check that each gateway has a working successor
+  overlay.ovn._plan:
+    step: plan.upgrade.require_successors
+  run_once: true
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
+
 - name: Back up the databases
   ansible.builtin.include_role:
     name: overlay.ovn.central

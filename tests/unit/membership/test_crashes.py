@@ -14,6 +14,8 @@ from itertools import count, permutations
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+
 from ...support.cloud import UPLINK
 from ...support.fabric import OUTSIDE, DummyChassis, wait_for_chassis
 from ...support.frames import Segment
@@ -147,10 +149,26 @@ def test_a_cold_standby_does_no_harm_and_replaces_a_crashed_gateway(hosts):
     hosts.deploy(ovn_max_gateways=1)
     until(lambda: hosts.leaves(0, through=0))
     with hosts.crashed(1):
-        time.sleep(4)  # longer than BFD would need
+        with pytest.raises(InvalidInput):
+            hosts.set("hv0", "evacuated", wait=True, wait_timeout=4)  # longer than BFD would need
         assert hosts.leaves(0, through=0)
     with hosts.crashed(0):
         hosts.set("hv0", "evacuated", wait=True)
         until(lambda: hosts.leaves(1, through=1))
     hosts.set("hv0", "present", wait=True)
     until(lambda: hosts.leaves(1, through=0))
+
+
+@pytest.mark.long
+def test_the_last_living_peer_of_a_gateway_cannot_leave(hosts):
+    hosts.gateways = ["hv0", "hv1", "hv2"]
+    hosts.deploy()
+    until(lambda: hosts.bfd_is_up(0, 1) and hosts.bfd_is_up(0, 2))
+    with hosts.crashed(1):
+        with pytest.raises(InvalidInput):
+            hosts.set("hv2", "evacuated", wait_timeout=5)
+        assert hosts.leaves(0, through=0)
+        hosts.set("hv2", "evacuated", force=True)
+        until(lambda: not hosts.group()["active_chassis"] and not hosts.leaves(0, through=0))
+        hosts.set("hv1", "evacuated", wait=True)
+        until(lambda: hosts.leaves(0, through=0))

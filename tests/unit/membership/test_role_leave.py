@@ -92,3 +92,10 @@ def test_a_host_is_not_taken_for_a_chassis_that_it_is_not_yet(site):
     said = " ".join(site.leave({"host3": {"ovn_system_id": "node3"}}, ovn_decommission_confirm=True).split())
     assert "ovn_system_id of host3 is node3" in said and "failed=1" in said, said
     assert site.where("host3") == before
+
+
+def test_the_remaining_two_gateways_get_a_witness(site):
+    site.cluster.register("host4")
+    networks = [{"name": "net1", "network": "UPLINK"}, {"name": "undeployed", "network": "UPLINK"}]
+    output = site.leave({f"host{number}": {"ovn_networks": networks} for number in range(1, 5)}, ovn_decommission_confirm=True)
+    assert "failed=0" in output and site.where("host4") == {"overlay-net1:witness"}, output

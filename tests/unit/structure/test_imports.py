@@ -164,7 +164,7 @@ ALLOWED = {
     # Argument specifications of the resource types
     "tasks/options": "errors model arguments network",
     # Code that loads the network configuration, translates it into rows and writes the rows
-    "tasks/document": "errors ovsdb model connect run apply network runtime/progress reconcile/state prerequisites tasks/options",
+    "tasks/document": "errors ovsdb model connect run apply network runtime/progress reconcile/state prerequisites tasks/options tasks/gateway",
     # Modules that manage which chassis act as gateways for each network
     "tasks/gateway": "errors ovsdb model reconcile arguments connect runtime/progress apply network tasks/options",
     # Modules that configure a host

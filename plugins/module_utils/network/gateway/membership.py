@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
@@ -45,6 +45,9 @@ class GatewayGroup:
     # Only for a network's group: its external_ids, and the members of its witness group.
     external_ids: dict[str, str] = field(default_factory=dict)
     witnessed_by: tuple[str, ...] = ()
+    uplink: str | None = None
+    # The cold standbys that are known not to work.
+    defective: frozenset[str] = frozenset()
 
     @cached_property
     def reserves(self) -> Reserves:
@@ -137,6 +140,8 @@ class Leaving:
     force: bool = False
     networks: tuple[str, ...] | None = None
     keep_witness: bool = False
+    # New witness candidates, by network.
+    witnesses: Mapping[str, Sequence[str]] = field(default_factory=dict)
 
     def is_meant(self, place: GatewayGroup) -> bool:
         ours = place.is_ours if self.networks is None else place.network in self.networks
@@ -149,7 +154,7 @@ class Leaving:
         faults = [] if self.force else [fault for place in left if place.ref not in substitutes and (fault := self._last(place, gateways))]
         rows = [place.left_by(self.name) for place in left]
         rows += [place.member(name, priorities(place.name, [name], {}, place.order)[name]) for place in left if (name := substitutes.get(place.ref))]
-        backed = [place for place in gateways.places if place.reserve_chassis and self.is_meant(place)]
+        backed = [place for place in gateways.places if (place.reserve_chassis or place.network in self.witnesses) and self.is_meant(place)]
         evacuated = {*gateways.evacuated, self.name} if self.noted else gateways.evacuated
         for place in backed:
             rows += place.reserve_rows(self._reserves(place, gateways, substitutes.get(place.ref)), evacuated)
@@ -161,10 +166,13 @@ class Leaving:
             rows.append(_note(self.name, self._rest(before, gateways)))
         return Want(rows, guards=gateways.unchanged(self.name, [*left, *backed])), faults
 
-    def _substitute(self, place: GatewayGroup, gateways: Gateways) -> str | None:
-        """Return the cold standby that takes over, if no registered member would be left."""
+    def standbys(self, place: GatewayGroup, gateways: Gateways) -> list[str]:
+        """Return the cold standbys that can take over, if no registered member would be left."""
         available = gateways.registered - {self.name, *gateways.evacuated}
-        return next((name for name in place.reserves.standby if name in available), None) if available.isdisjoint(place.members) else None
+        return [name for name in place.reserves.standby if name in available] if available.isdisjoint(place.members) else []
+
+    def _substitute(self, place: GatewayGroup, gateways: Gateways) -> str | None:
+        return min(self.standbys(place, gateways), key=lambda name: name in place.defective, default=None)
 
     def _reserves(self, place: GatewayGroup, gateways: Gateways, substitute: str | None) -> Reserves:
         """Return a group's lists afterwards. If its regular gateway leaves permanently, the substitute becomes the regular gateway."""
@@ -175,7 +183,7 @@ class Leaving:
         promoted = {*place.members, substitute} if was_member and self.name not in stored.standby else set()
         stays = self.keep_witness or self.networks is not None
         return Reserves(tuple(name for name in stored.standby if name != self.name and name not in promoted),
-                        tuple(name for name in stored.witnesses if name != self.name or stays))
+                        tuple(name for name in self.witnesses.get(place.network or "", stored.witnesses) if name != self.name or stays))
 
     def _rest(self, before: Left, gateways: Gateways) -> str | None:
         """The note of a chassis that stays evacuated, and will not come back to these networks."""

@@ -20,6 +20,7 @@ from ...network.gateway.member_changes import kept
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...run import uncollected
+from ..gateway.liveness import require_successors
 from .alone import judge_alone
 from .assumed_resources import assumed_result, only_lacks_references
 from .other_routes import check_other_routes, report_site_peerings
@@ -93,6 +94,8 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
         return seen["last"].want
 
     def beside(plan):
+        if plan and options.check_pinning and not change.force:
+            require_successors(options.connection, options.waiting.timeout, seen["last"].document, seen["last"].want.rows)
         if plan:
             seen["sent"] = replace(seen["last"], stale_udp=tuple(stale_streams(plan, seen["last"].document)))
         if plan and seen["last"].is_marked:

@@ -13,11 +13,13 @@ from ...connect import Connection, read_only
 from ...errors import Fault, InvalidInput
 from ...model.rows import Want
 from ...network.gateway.membership import Gateways, Joining, Leaving, place_faults, unknown
+from ...network.gateway.succession import Succession
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...ovsdb.session import Session
 from ...ovsdb.watch import require_library
-from .gateways import await_gateways, read_gateways, read_local_chassis, read_southbound
+from .gateways import await_gateways, mapped_uplinks, read_gateways, read_local_chassis, read_southbound
+from .liveness import Liveness
 
 SOUTHBOUND = {"sb_connection": endpoints("OVN_SB_DB", "unix:/var/run/ovn/ovnsb_db.sock")}
 TEXTS = {"type": "list", "elements": "str"}
@@ -30,6 +32,7 @@ ARGUMENTS = merge(
         "router_ports": TEXTS,
         "force": {"type": "bool", "default": False},
         "keep_witness": {"type": "bool", "default": False},
+        "witnesses": {"type": "dict"},
         "wait": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 60},
     },
@@ -40,6 +43,8 @@ ARGUMENTS = merge(
 # Options that say nothing with a state.
 MEANINGLESS = {"present": ("ha_chassis_groups", "router_ports"), "evacuated": ("networks",), "absent": ()}
 INFO_ARGUMENTS = merge(SOUTHBOUND, CONNECTION)
+REPAIR = ("Repair the faulty host, or evacuate it first. To accept the outage, set force: true "
+          "(-e ovn_evacuate_force=true for evacuate, decommission and site).")
 
 
 def run_chassis_membership(params: dict, check_mode: bool) -> dict:
@@ -50,14 +55,20 @@ def run_chassis_membership(params: dict, check_mode: bool) -> dict:
     connection = Connection.of(params)
     registered = read_local_chassis(connection, params["name"])
     seen: list[Gateways] = []
+    liveness = Liveness(connection, params["wait_timeout"], check_mode)
 
     def program(database: Database) -> Want:
         gateways = read_gateways(database, registered)
         seen.append(gateways)
-        want, faults = request.want(gateways)
+        want, faults = _leave(request, gateways, liveness) if isinstance(request, Leaving) else request.want(gateways)
         faults = [*_faults(params, gateways), *faults]
         if faults:
             raise InvalidInput(faults)
+        if isinstance(request, Leaving) and not request.force:
+            stays = request.noted or request.keep_witness or request.networks is not None
+            liveness.require(Succession(gateways.places, want.rows, () if stays else [request.name]), "name", REPAIR, params["wait"])
+        elif not (params["force"] or check_mode):  # in check mode, earlier tasks have not started the returning chassis
+            liveness.require(Succession(gateways.places, want.rows), "name", f"Repair {request.name} before it returns to service.")
         return want
 
     result = apply_rows(params, replace(TaskOptions.of(params, check_mode), waiting=Waiting()), program)
@@ -69,16 +80,42 @@ def run_chassis_membership(params: dict, check_mode: bool) -> dict:
             await_gateways(connection, params["wait_timeout"], request, places)
         active = read_southbound(connection)[1]
     gateways = [{"name": str(place), "port": port, "chassis": active.get(port)} for place in places for port in place.ports]
-    return {**result, "gateways": gateways, "warnings": [*result.get("warnings", []), *_warnings(params, request, before)]}
+    return {**result, "gateways": gateways, "warnings": [*result.get("warnings", []), *liveness.warnings, *_warnings(params, request, before)]}
+
+
+def _leave(request: Leaving, gateways: Gateways, liveness: Liveness) -> tuple[Want, list[Fault]]:
+    """Return the rows and the errors. Where there is a choice of cold standbys or new witnesses, those that work come first."""
+    choices = [request.standbys(place, gateways) for place in gateways.of(request.name) if request.is_meant(place)]
+    if candidates := {name for names in (*choices, *request.witnesses.values()) if len(names) > 1 for name in names} & gateways.registered:
+        health = liveness.compare(candidates)
+        gateways = replace(gateways, places=tuple(
+            replace(place, defective=frozenset(name for name in place.reserves.standby if health.defect(name, place))) for place in gateways.places
+        ))
+        request = replace(request, witnesses={
+            network: sorted(names, key=lambda name: name not in health.responding) for network, names in request.witnesses.items()
+        })
+    return request.want(gateways)
+
+
+def _witnesses(params: dict) -> dict[str, list[str]]:
+    """Return the validated option C(witnesses)."""
+    given = params.get("witnesses") or {}
+    if given and params["state"] != "absent":
+        raise InvalidInput([Fault("witnesses", f"this option cannot be used with state: {params['state']}. Remove it, or set state: absent.")])
+    for network, names in given.items():
+        if not isinstance(names, list) or not all(isinstance(name, (str, int)) and name != "" for name in names):
+            raise InvalidInput([Fault(f"witnesses.{network}", f"{names!r} is not a list of system IDs. Use a value such as [host3, host4].")])
+    return {str(network): list(dict.fromkeys(map(str, names))) for network, names in given.items()}
 
 
 def _request(params: dict) -> Joining | Leaving:
+    witnesses = _witnesses(params)
     if params["state"] == "present":
         return Joining(params["name"], tuple(params["networks"] or ()))
     groups, ports = (tuple(params[option] or ()) for option in ("ha_chassis_groups", "router_ports"))
     # No networks are none of them, and not all.
     networks = None if params["state"] == "evacuated" or params["networks"] is None else tuple(params["networks"])
-    return Leaving(params["name"], groups, ports, params["state"] == "evacuated", params["force"], networks, params["keep_witness"])
+    return Leaving(params["name"], groups, ports, params["state"] == "evacuated", params["force"], networks, params["keep_witness"], witnesses)
 
 
 def _faults(params: dict, gateways: Gateways) -> list[Fault]:
@@ -132,13 +169,14 @@ def read_membership(connection: Connection) -> dict:
         gateways = read_gateways(session, registered)
         ipsec = read_ipsec(session)
     with connection.southbound() as session:
-        encaps = session.read([op.select("Encap", [], ["chassis_name", "ip"])])[0]
+        encaps, chassis = session.read([op.select("Encap", [], ["chassis_name", "ip"]), op.select("Chassis", [], ["name", "other_config"])])
     return {
         **ipsec,
         "chassis": [{**_chassis(name, gateways, active), "remote": name in remote} for name in gateways.known()],
         "gateways": [_gateway(place, port, active) for place in gateways.places for port in place.ports],
         "evacuated": sorted(gateways.evacuated),
         "tunnel_addresses": {row["ip"]: row["chassis_name"] for row in encaps},
+        "attached_uplinks": {row["name"]: mapped_uplinks(row["other_config"]) for row in chassis},
     }
 
 
@@ -166,6 +204,7 @@ def _gateway(place, port: str, active: dict) -> dict:
     return {
         "port": port,
         "network": place.network,
+        "uplink": place.uplink,
         "managed": place.is_ours,
         "group": place.name if place.is_group else None,
         "chassis": [{"name": name, "priority": number} for name, number in sorted(place.members.items())],

@@ -61,8 +61,8 @@ def read_gateways(database: Database, registered: frozenset[str]) -> Gateways:
     )
 
 
-def _networks(switches: list[dict], uplinks: list[dict]) -> dict[str, tuple[str, tuple[str, ...], bool]]:
-    """Return each network's name, its chassis_order and whether its uplink is a managed bridge, by HA chassis group."""
+def _networks(switches: list[dict], uplinks: list[dict]) -> dict[str, tuple[str, tuple[str, ...], str | None, bool]]:
+    """Return each network's name, its chassis_order, its uplink and whether that is a managed bridge, by HA chassis group."""
     managed = {uplink["name"] for each in uplinks if (uplink := recalled(each["external_ids"], UPLINK_OPTIONS)) and uplink.get("managed")}
     found = {}
     for each in switches:
@@ -70,7 +70,8 @@ def _networks(switches: list[dict], uplinks: list[dict]) -> dict[str, tuple[str,
         if options:
             with suppress(ValueError):
                 base = base_name(options["name"], options.get("base_name"))
-                found[Names(base).chassis_group] = options["name"], tuple(options.get("chassis_order") or ()), options.get("network") in managed
+                uplink = options.get("network")
+                found[Names(base).chassis_group] = options["name"], tuple(options.get("chassis_order") or ()), uplink, uplink in managed
     return found
 
 
@@ -88,14 +89,14 @@ def _members(uuids, standing: dict) -> dict[str, int]:
 
 
 def _group(each: dict, standing: dict, users: dict, networks: dict, witnesses: dict[str, tuple[str, ...]]) -> GatewayGroup:
-    name, order, on_managed_bridge = networks.get(each["name"], (None, (), False))
+    name, order, uplink, on_managed_bridge = networks.get(each["name"], (None, (), None, False))
     members = _members(each["ha_chassis"], standing)
     return GatewayGroup(
         Ref(nb.HA_CHASSIS_GROUP, (each["name"],)), members, tuple(sorted(users.get(each["_uuid"], ()))),
         name, order, _is_ours(each["external_ids"]), each["_uuid"], tuple(sorted(each["ha_chassis"])),
         _network_marks(each["external_ids"]), on_managed_bridge,
         demoted=demoted(members, current_overrides(standing[uuid] for uuid in each["ha_chassis"] if uuid in standing)),
-        external_ids=each["external_ids"] if name else {}, witnessed_by=witnesses.get(each["name"] + WITNESS_GROUP, ()),
+        external_ids=each["external_ids"] if name else {}, witnessed_by=witnesses.get(each["name"] + WITNESS_GROUP, ()), uplink=uplink,
     )
 
 
@@ -121,6 +122,11 @@ def read_southbound(connection: Connection) -> tuple[frozenset[str], dict[str, s
               if row["type"] in ("chassisredirect", "external") and not row["logical_port"].endswith(WITNESS_PORT)}
     remote = frozenset(row["name"] for row in chassis if row["other_config"].get("is-remote") == "true")
     return frozenset(names.values()), active, remote
+
+
+def mapped_uplinks(other_config: dict[str, str]) -> list[str]:
+    """Return the physical networks that a Chassis row maps to bridges."""
+    return sorted(pair.partition(":")[0].strip() for pair in other_config.get("ovn-bridge-mappings", "").split(",") if pair)
 
 
 def read_local_chassis(connection: Connection, name: str) -> frozenset[str]:
@@ -155,7 +161,9 @@ def await_gateways(connection: Connection, timeout: float, request: Joining | Le
         if watch_until(session, columns, ready, timeout, only):
             return
     listed = "; ".join(f"{place} ({port}; members: {', '.join(sorted(place.members)) or 'none'})" for port, place in waiting.items())
+    evacuates = isinstance(request, Leaving) and request.noted
+    undo = " If these networks are offline, end the evacuation with overlay.ovn.return_to_service (state: present)." if evacuates else ""
     raise NotReached(
         f"Timed out: after {timeout} s these gateways are {request.goal}: {listed}. The northbound database was updated. "
-        "Check that ovn-northd is running and that ovn-controller is running on the listed chassis. Then run the task again."
+        f"Check that ovn-northd is running and that ovn-controller is running on the listed chassis. Then run the task again.{undo}"
     )
