@@ -7,10 +7,11 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, first_few
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import detached_gateways
 
-from ..contract.step import Context, StepResult
+from ..contract.step import Context, PlanError, StepResult
 from ..runtime import run_state
 from ..settings.networks import REJECTED_GATEWAYS, Networks
 from ..settings.scale import Scale
@@ -77,6 +78,19 @@ def leaving(networks: Networks) -> list[dict[str, Any]]:
         site.stored.membership.get("gateways", ()),
     )
     return [*({"name": name} for name in (*former, *renamed)), *({"name": name, "networks": left} for name, left in detached.items())]
+
+
+def require_unchanged_names(site: Site, tags: set[str], renamed: set[str]) -> None:
+    """Fail if a run that adds no gateways would rename all gateways of a working network."""
+    if not renamed or {"uplinks", "networks"} <= tags:
+        return
+    for group in site.stored.membership.get("gateways", ()):
+        members = [each["name"] for each in group["chassis"]]
+        if group["network"] and group["active_chassis"] in members and renamed.issuperset(members):
+            raise PlanError(
+                f"ovn_system_id: renaming {first_few(members)} would leave network {group['network']} without a gateway, because "
+                f"these tags add none. Run overlay.ovn.site without --tags. {UNTOUCHED}"
+            )
 
 
 def deleted_uplinks(networks: Networks) -> list[dict[str, Any]]:

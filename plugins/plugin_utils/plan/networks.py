@@ -10,14 +10,14 @@ from contextlib import suppress
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, OvnError
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, OvnError, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import pooled_labels
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import format_of
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import manages
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import host_values
 
 from ..contract import hooks
-from ..contract.step import Context, Result, StepResult, succeeded
+from ..contract.step import Context, PlanError, Result, StepResult, succeeded
 from ..inventory.prune import IDENTITY
 from ..runtime import run_state
 from ..runtime.survey import without_nulls
@@ -26,7 +26,9 @@ from ..settings.gateway_layout import GatewayLayout
 from ..settings.inventory_paths import with_inventory_paths
 from ..settings.networks import APPLIED, DELETIONS, VALIDATION, Networks
 from ..settings.nics import PRUNED
+from ..settings.resources import Resource
 from ..settings.scale import Scale
+from ..settings.serving_gateways import ServingGateways
 from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
@@ -139,8 +141,27 @@ def _offline_warnings(networks: Networks) -> list[str]:
 def _arguments(networks: Networks) -> dict[str, Any]:
     """Return the module arguments for all resources, with the gateways of each network. If the memberships are unknown, the witnesses stay."""
     layout = GatewayLayout(networks.site)
-    select = layout.complete if networks.site.stored.membership else layout.scale.limited
-    return {**networks.site_arguments, "networks": select(networks.site_arguments["networks"])}
+    # The inventory of a user's play may list only the host that runs it.
+    knows_chassis = networks.work.play_name or len(networks.site.hosts.chassis) > 1 or layout.scale.max_gateways
+    select = layout.complete if networks.site.stored.membership and knows_chassis else layout.scale.limited
+    return {**networks.site_arguments, "networks": select(ServingGateways(networks.site).complete(networks.site_arguments["networks"]))}
+
+
+def _review_gateways(networks: Networks, entries: list[Resource]) -> None:
+    """Warn about networks that get no gateway. Fail if the site playbook would move a working network to an uplink that no gateway has."""
+    site, serving = networks.site, ServingGateways(networks.site)
+    unserved = [entry for given, entry in zip(site.resources.networks, entries) if serving.is_unserved(entry, given)]
+    remedy = (
+        "Run overlay.ovn.site on the gateway hosts, without tags or with --tags uplinks,networks."
+        if networks.work.plan
+        else "Run the overlay.ovn.uplink role on the gateway hosts before this role."
+    )
+    for uplink in sorted({each["network"] for each in unserved}):
+        affected = [each for each in unserved if each["network"] == uplink]
+        problem = f"No gateway in service is attached to the uplink {uplink}, so these networks"
+        if networks.work.plan and (moved := [each["name"] for each in affected if serving.loses_uplink(each)]):
+            raise PlanError(f"{problem} would lose their external connectivity: {first_few(moved)}. {remedy} {UNTOUCHED}")
+        journal.warn(f"{problem} have no external connectivity: {first_few(each['name'] for each in affected)}. {remedy}")
 
 
 def save_deletions(found: Iterable[dict[str, Any]]) -> None:
@@ -174,10 +195,13 @@ def prepare(context: Context) -> NetworkWork:
     if site.db.missing:
         context.lines.append(f"The northbound database on {site.db.central_host} is not set up yet, so this run skips the networks.")
         return {"arguments": {}, "changed": not site.run.removing and _predict(networks)}
-    has_gateways = networks.work.plan and networks.work.plan.stored_is_current or stored.networks_and_gateways(context)
+    uplinks = {each.get("network") or "none" for each in site.resources.networks if "chassis" not in each}
+    needed = len(site.hosts.chassis) > 1 or not uplinks <= {"none", *networks.attached_gateways}
+    has_gateways = networks.work.plan and networks.work.plan.stored_is_current or stored.networks_and_gateways(context, needed)
     if not has_gateways and Scale(site).max_gateways:
         stored.membership(context)
     arguments = {**_arguments(networks), **networks.write_arguments}
+    _review_gateways(networks, arguments["networks"])
     if site.run.check_mode and site.run.simulation != "never" or must_simulate(site):
         arguments.update(networks.simulation_arguments)
     if site.run.check_mode and (file := site.variables.value("ovn_plan_graph")):

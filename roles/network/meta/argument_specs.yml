@@ -9,6 +9,7 @@ argument_specs:
         database. All changes are applied from one host in a single transaction.
       - Hosts that the P(overlay.ovn.uplink#role) role attached to an uplink earlier in the playbook become gateways of the networks on that
         uplink. This entry point never removes a gateway; the C(site) playbook removes former gateways in a later play.
+      - If the playbook has attached no host to an uplink, a new network gets the gateways that already serve that uplink.
     author:
       - overlay.ovn contributors
     options: &main
@@ -116,7 +117,7 @@ argument_specs:
         description:
           - Whether to allow network changes that affect resources still in use. With V(true), deleting a network also deletes its NICs,
             forwards and peerings, even those that are not in the inventory. You can then also shrink a network's DHCP ranges
-            (C(ipv4_dhcp_ranges)) even if NICs use the removed addresses.
+            (C(ipv4_dhcp_ranges)) even if NICs use the removed addresses, and replace a working gateway with a faulty one.
           - Pass this variable with C(-e) for a single run.
         type: bool
         default: false
@@ -1036,7 +1037,7 @@ argument_specs:
         type: str
       ovn_evacuate_force: &evacuate_force
         description:
-          - Whether to remove a gateway chassis even if it is the last gateway of a network, which then loses external connectivity.
+          - Whether to remove a gateway chassis even if it is the last working gateway of a network, which then loses external connectivity.
         type: bool
         default: false
       ovn_evacuate_ha_chassis_groups: &evacuate_ha_chassis_groups

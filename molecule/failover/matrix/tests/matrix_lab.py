@@ -51,12 +51,12 @@ class Site:
                 "outside", "", [f"{prefix}{each}" for each in LISTEN_ADDRESSES[number]], 7000 + number
             )
 
-    def play(self, name, *options):
+    def play(self, name, *options, fails=False):
         sources = ["inventory", *(f"layouts/{each}.yml" for each in LAYOUTS[self.layout])]
-        run = run_playbook_command(
-            ["ansible-playbook", *(f"--inventory={MATRIX / each}" for each in sources), *options, f"{PROJECT}/playbooks/{name}.yml"]
-        )
-        assert run.rc == 0, run.text[-6000:]
+        file = name if isinstance(name, Path) else PROJECT / "playbooks" / f"{name}.yml"
+        run = run_playbook_command(["ansible-playbook", *(f"--inventory={MATRIX / each}" for each in sources), *options, str(file)])
+        assert (run.rc != 0) == fails, run.text[-6000:]
+        return run
 
     def losses(self, since):
         return {key: flow.loss(since) for key, flow in self.flows.items()}
