@@ -23,7 +23,7 @@ def networks(context: Context) -> None:
 def networks_and_gateways(context: Context, with_gateways: bool) -> bool:
     """Read the network configuration, and return whether the memberships were read too. They need the southbound database."""
     site = context.site
-    needed = with_gateways and not site.run.removing
+    needed = with_gateways and bool(site.db.southbound) and not site.run.removing
     result = context.module(
         "networks_info", {"instances": site.run.only or None, "document_only": True, "membership": needed, **site.db.connections}
     )

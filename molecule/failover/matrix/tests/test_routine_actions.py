@@ -42,9 +42,7 @@ NEW = {
             "ports": [{**WEB, "target_backend": ["c5"]}],
         }
     ],
-    "ovn_network_peers": [
-        {"name": "other", "network": one, "target_network": other} for one, other in (("net5", "net6"), ("net6", "net5"))
-    ],
+    "ovn_network_peers": [{"network": "net5", "target_network": "net6"}],
 }
 
 
@@ -117,7 +115,9 @@ def test_a_dead_standby_takes_no_networks(site):
 def test_an_upgrade_starts_only_with_working_uplinks(site):
     options = "-e", "ovn_manage_packages=false ovn_upgrade_timeout=30"
     # A replaced program makes the playbook restart Open vSwitch.
-    host("host1").check_output('file=$(realpath /usr/sbin/ovs-vswitchd) && cp -p "$file" "$file.new" && mv "$file.new" "$file"')
+    host("host1").check_output(
+        'file=$(realpath /usr/sbin/ovs-vswitchd) && cp -p "$file" "$file.new" && echo >> "$file.new" && mv "$file.new" "$file"'
+    )
     host("host2").check_output("ovs-vsctl set Open_vSwitch . external_ids:ovn-cms-options=overlay_failed_uplinks=UPLINK")
     try:
         run = site.play("upgrade", *options, fails=True)
@@ -139,5 +139,5 @@ def test_the_network_role_needs_no_uplink_role(site, tmp_path):
 def test_the_tag_chassis_does_not_rename_an_only_gateway(site, tmp_path):
     inventory = tmp_path / "renamed.json"
     inventory.write_text(json.dumps({"all": {"hosts": {"host2": {"ovn_system_id": "node2"}}}}))
-    run = site.play("site", f"--inventory={inventory}", "--tags", "chassis", fails=True)
+    run = site.play("site", f"--inventory={inventory}", "--tags", "chassis", "-e", "ovn_chassis_force=true", fails=True)
     assert "ovn_system_id: renaming host2" in run.text and not any(run.changed.values()), run.text[-3000:]
