@@ -16,7 +16,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.metrics.collect import write_metrics
 from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.metrics import SETTINGS
-from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.program import build_program
+from ansible_collections.overlay.ovn.plugins.module_utils.services.program import build_program
 
 from .fabric import DummyChassis
 from .northd import Northd

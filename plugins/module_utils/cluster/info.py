@@ -16,6 +16,7 @@ from pathlib import Path
 
 from ..errors import Refused
 from ..finding import UNKNOWN, Finding
+from ..firewall.cluster import TABLE, rules_are_loaded
 from ..firewall.firewalld import firewalld_warnings
 from ..model.marks import OWNER_MARK
 from ..ovsdb import operations as op
@@ -24,7 +25,6 @@ from .configuration import DEBIAN_OPTIONS, read_configuration
 from .control import ask
 from .exchange import BECOME
 from .files import CLUSTERED, DAMAGED, STANDALONE, File, has_rows, is_spoilt, log_end, read_file
-from .firewall import rules_are_loaded
 from .places import ADMIN_PORT, CLUSTER_PORTS, DATABASES, PORTS, Places, places
 from .places import ARGUMENTS as PLACES
 from .rbac import rbac_findings
@@ -46,9 +46,8 @@ ARGUMENTS = {
     "certificate_folder": {"type": "path", "default": "/etc/ovn/pki/central"},
 }
 NORTHD = "ovn-northd"
-FIREWALL = Path("/etc/overlay-ovn/central-firewall.nft")
 UNGUARDED = (
-    f"the firewall rules in {FIREWALL} are not loaded or were modified, so any chassis may be able to modify the whole southbound database: "
+    f"the firewall rules in {TABLE.file} are not loaded or were modified, so any chassis may be able to modify the whole southbound database: "
     "run the overlay.ovn.site playbook to load them"
 )
 SPOILT = (
@@ -84,12 +83,12 @@ def _state(params: dict) -> dict:
         blocked = _blocked_by_rbac(params)
         southbound["findings"] += [each.message for each in blocked if each.severity != UNKNOWN]
         southbound["checks"] += [_check(each, southbound["name"]) for each in blocked]
-    northd, guarded = _northd(params), rules_are_loaded(FIREWALL)
+    northd, guarded = _northd(params), rules_are_loaded(TABLE.file)
     ready = bool(northd) and all(each["schema_version"] and (each["model"] == STANDALONE or is_working(each)) for each in found)
     return {
         "databases": found, "northd": northd, "ready": ready, "guarded": guarded, "behind": list(_behind(params)),
         "has_certificate": Path(params["certificate_folder"], "current").exists(), "sources": sorted(set(_sources(params["peers"]))),
-        "admitted": re.findall(r"saddr (\S+) accept", FIREWALL.read_text(encoding="utf-8")) if guarded else [],
+        "admitted": re.findall(r"saddr (\S+) accept", TABLE.file.read_text(encoding="utf-8")) if guarded else [],
         "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")] + ([UNGUARDED] if guarded is False else []),
         "checks": [check for each in found for check in each.pop("checks")] + (
             [_check(Finding("firewall-missing", UNGUARDED.rpartition(": ")[0]))] if guarded is False else []),

@@ -15,7 +15,7 @@ from ..errors import Refused
 from ..run import Task
 from ..runtime.nested import perform_nested
 from ..services.host_changes import read
-from ..system.units import Systemd
+from ..system.units import Systemd, restart_marker
 
 # A list with the options of the network_zone module for each zone.
 MANIFEST = Path("/etc/nsd/overlay-ovn/zones.json")
@@ -35,17 +35,24 @@ def run_dns_zones(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
 
     task, systemd, zones = Task(network_zone.ARGUMENTS, network_zone.run_network_zone), Systemd(params["timeout"]), _zones()
     (service,) = systemd.states(SERVICE)
+    marker = restart_marker(SERVICE)
     outdated: list[str] = []
     diff: list[dict[str, str]] = []
     try:
         for zone in zones:
-            if (result := perform_nested(task, {**zone, "timeout": params["timeout"]}, check_mode))["changed"]:
+            if (
+                (result := perform_nested(task, {**zone, "timeout": params["timeout"]}, check_mode))["changed"]
+                or service.active
+                and marker.exists()
+            ):
                 outdated.append(zone["name"])
                 diff += result.get("diff", ())
     finally:
         # After an error in a later zone, the next run would find these files unchanged.
         if outdated and service.active and not check_mode:
+            marker.touch()
             systemd.reload(SERVICE)
+            marker.unlink(missing_ok=True)
     return {
         "changed": bool(outdated),
         "diff": diff,

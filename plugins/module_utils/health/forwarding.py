@@ -12,7 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ..host.bridge.br_netfilter import blockages
+from ..firewall.bridge.br_netfilter import blockages
 from ..host.links.names import uplink_pair
 from ..model.marks import NIC_MARK
 from ..ovsdb import operations as op

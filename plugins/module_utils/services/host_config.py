@@ -5,44 +5,20 @@
 
 from __future__ import annotations
 
-import shutil
 import socket
-import stat
 import time
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ..cluster.firewall import TABLE, rules_are_loaded
 from ..errors import REST, NotReached, Refused
-from ..system.commands import find_program, run
+from ..firewall.cluster import update_firewall
 from ..system.units import UNITS, UnitState
-from .host_changes import Host, read
+from .host_changes import File, Host, update_file
 from .host_integration import clean_up, exempt_from_needrestart
 
 ARGUMENTS = {"config": {"type": "dict", "required": True}, "timeout": {"type": "int", "default": 300}}
 PORT_TIMEOUT = 60
-MODE = 0o644
-
-
-@dataclass(frozen=True)
-class File:
-    """A file to write. Without content, the file or directory is deleted."""
-
-    path: str
-    content: str | None = None
-    # Comment lines before the content. A different header alone is no reason to rewrite the file, which could restart a service.
-    header: str = ""
-    # Whether an existing file stays as it is.
-    keep: bool = False
-
-    def is_current(self) -> bool:
-        """Return whether the existing content can stay."""
-        existing = read(Path(self.path))
-        if not self.header:
-            return existing == self.content
-        header, found, rest = existing.rpartition(self.content or "")
-        return bool(found) and not rest and all(line.startswith("#") and line.endswith("\n") for line in header.splitlines(keepends=True))
 
 
 @dataclass(frozen=True)
@@ -86,7 +62,7 @@ def _apply(host: Host, config: dict[str, Any]) -> list[str]:
     units = [Unit(**each) for each in config.get("units", ())]
     _control(host, [unit for unit in units if unit.state == "stopped"])
     if firewall := [File(**each) for each in config.get("firewall", ())]:
-        (_remove_firewall if firewall[0].content is None else _load_firewall)(host, firewall[0], firewall[1:])
+        update_firewall(host, firewall[0], firewall[1:])
     if "component" in config:
         exempt_from_needrestart(host, config["component"])
     changed = _update_files(host, [File(**each) for each in config.get("files", ())])
@@ -99,28 +75,10 @@ def _apply(host: Host, config: dict[str, Any]) -> list[str]:
 
 
 def _update_files(host: Host, files: list[File]) -> list[str]:
-    changed = [file.path for file in files if _update_file(host, file)]
+    changed = [file.path for file in files if update_file(host, file)]
     if not host.check_mode and any(UNITS in Path(path).parents for path in changed):
         host.systemd.daemon_reload()
     return changed
-
-
-def _update_file(host: Host, file: File) -> bool:
-    """Return whether the content changes."""
-    path = Path(file.path)
-    if file.content is None:
-        exists = path.exists() or path.is_symlink()
-        if exists and host.announce(f"Delete {path}."):
-            if path.is_dir() and not path.is_symlink():
-                shutil.rmtree(path)
-            else:
-                path.unlink()
-        return exists
-    if not (path.exists() and (file.keep or file.is_current())):
-        return host.write(path, file.header + file.content)
-    if stat.S_IMODE(path.stat().st_mode) != MODE and host.announce(f"Set the mode of {path} to {MODE:04o}."):
-        path.chmod(MODE)
-    return False
 
 
 def _control(host: Host, units: list[Unit]) -> None:
@@ -146,35 +104,6 @@ def _action(unit: Unit, state: UnitState) -> str:
     if unit.state == "restarted":
         return "restart"
     return {"started": "", "reloaded": "reload"}[unit.state] if state.active else "start"
-
-
-def _load_firewall(host: Host, rules: File, drop_ins: list[File]) -> None:
-    """The kernel is updated last, so the next run completes an interrupted one."""
-    if not rules.is_current() and (not host.check_mode or find_program("nft")):
-        run(
-            "nft",
-            "--check",
-            "--file",
-            "-",
-            stdin=f"{rules.header}{rules.content}",
-            timeout=host.timeout,
-            left="The firewall rules were not changed. Check ovn_central_admitted.",
-        )
-    changed = [file for file in (rules, *drop_ins) if _update_file(host, file)]
-    if (changed or not rules_are_loaded(Path(rules.path))) and host.announce("Load the firewall rules for the cluster ports."):
-        host.systemd.daemon_reload()
-        host.run("nft", "--file", rules.path)
-
-
-def _remove_firewall(host: Host, rules: File, drop_ins: list[File]) -> None:
-    """The rules file is deleted last, so the next run completes an interrupted one."""
-    if Path(rules.path).exists():
-        for file in drop_ins:
-            _update_file(host, file)
-        if host.announce("Unload the firewall rules for the cluster ports."):
-            host.systemd.daemon_reload()
-            host.run("nft", f"add {TABLE}; delete {TABLE}")
-        _update_file(host, rules)
 
 
 def _wait_for_port(address: str, port: int, unit: str) -> None:

@@ -12,6 +12,7 @@ from .commands import PROBE_TIMEOUT, CommandError, run
 
 SYSTEMCTL = "systemctl"
 UNITS = Path("/etc/systemd/system")
+RUN = Path("/run")
 PROPERTIES = {"ActiveState": "active_state", "UnitFileState": "file_state", "Result": "result"}
 
 
@@ -96,6 +97,8 @@ class Systemd:
         self.daemon_reload()
         self._run("reset-failed", *units, check=False)
         self._run("restart", *units)
+        for unit in units:
+            restart_marker(unit).unlink(missing_ok=True)
 
     def reload(self, unit: str) -> None:
         """Run the reload command of a unit's current unit file."""
@@ -112,8 +115,14 @@ class Systemd:
             if file.suffix == ".timer":
                 self._run("clean", "--what=state", file.name, check=False)
             file.unlink()
+            restart_marker(file.name).unlink(missing_ok=True)
         if existing:
             self.daemon_reload()
+
+
+def restart_marker(unit: str) -> Path:
+    """Return the file that exists from before a change of a unit's files until its restart, so that a failed run does not lose it."""
+    return RUN / f"overlay-ovn-restart-{unit}"
 
 
 def unit_state(unit: str) -> UnitState:

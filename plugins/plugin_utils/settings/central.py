@@ -17,6 +17,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.cluster.member import 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import DATABASES
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.plan import ALONE, FOUND, JOIN
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.firewall.cluster import TABLE
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import PORTS, central_arguments, central_listeners
 
 from ..runtime import run_state
@@ -26,10 +27,10 @@ from .exports import exported
 from .site import RoleSettings
 
 UNIT_DIR = "/etc/systemd/system"
-FIREWALL_FILE = "/etc/overlay-ovn/central-firewall.nft"
+FIREWALL_FILE = str(TABLE.file)
 FIREWALL_DROP_INS = {
     f"{UNIT_DIR}/ovn-ovsdb-server-sb.service.d/overlay-ovn-guarded.conf": files.SOUTHBOUND_DROP_IN.format(rules=FIREWALL_FILE),
-    f"{UNIT_DIR}/nftables.service.d/overlay-ovn-central.conf": files.NFTABLES_DROP_IN.format(rules=FIREWALL_FILE),
+    f"{UNIT_DIR}/nftables.service.d/{TABLE.label}.conf": files.NFTABLES_COMMENT + TABLE.drop_in("/usr/sbin/nft"),
 }
 NO_FIREWALL = [{"path": path} for path in (FIREWALL_FILE, *FIREWALL_DROP_INS)]
 UNITS = {"OVN_Northbound": "ovn-ovsdb-server-nb", "OVN_Southbound": "ovn-ovsdb-server-sb", "ovn-northd": "ovn-northd"}

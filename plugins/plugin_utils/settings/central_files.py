@@ -31,13 +31,7 @@ SOUTHBOUND_DROP_IN = """\
 [Service]
 ExecStartPre=/usr/sbin/nft -f {rules}
 """
-NFTABLES_DROP_IN = """\
-# This service flushes all rules, also those that guard OVN's southbound database.
-[Service]
-ExecStartPost=-/usr/sbin/nft -f {rules}
-ExecReload=-/usr/sbin/nft -f {rules}
-ExecStopPost=-/usr/sbin/nft -f {rules}
-"""
+NFTABLES_COMMENT = "# This service flushes all rules, also those that guard OVN's southbound database.\n"
 CENTRAL_UNIT = """\
 # Written by the role overlay.ovn.central.
 [Unit]

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.cluster import firewall
+from ansible_collections.overlay.ovn.plugins.module_utils.firewall import cluster, nftables
 
 from ...support.central import central_settings
 
@@ -43,5 +43,5 @@ def test_only_the_rules_of_the_file_count_as_loaded(change: str, tmp_path: Path,
     rules.write_text(central_settings(ovn_central_admitted=admitted).firewall_rules)
     changes.write_text(change.format("inet overlay_ovn_central") + "\n")
     isolated = ["unshare", "--net", "sh", "-ec", f'nft -f {rules}; nft -f {changes}; "$@" || true', "sh"]
-    monkeypatch.setattr(firewall, "command_output", lambda *command: subprocess.check_output([*isolated, *command], text=True))
-    assert firewall.rules_are_loaded(rules) is (not change)
+    monkeypatch.setattr(nftables, "command_output", lambda *command: subprocess.check_output([*isolated, *command], text=True))
+    assert cluster.rules_are_loaded(rules) is (not change)

@@ -72,9 +72,15 @@ def test_malformed_zones_fail_the_validation(zones):
 def test_the_stored_zones_follow_the_database(northbound, tmp_path, monkeypatch):
     systemd, file = Mock(states=lambda _name: [Mock(active=True)]), tmp_path / "zone"
     monkeypatch.setattr(dns_zones, "Systemd", lambda _timeout: systemd)
+    monkeypatch.setattr(dns_zones, "restart_marker", tmp_path.joinpath)
     monkeypatch.setattr(dns_zones, "MANIFEST", tmp_path / "zones.json")
     assert not dns_zones.run_dns_zones({"timeout": 30}, False)["changed"]
     dns_zones.MANIFEST.write_text(json.dumps([{**ZONE, "path": str(file), "nb_connection": [northbound.endpoint]}]))
     Site(northbound).apply({"uplinks": [UPLINK], "networks": [network(dns_zone_forward=["lab.example"])], "network_nics": [nic("c1", 11)]})
     assert [dns_zones.run_dns_zones({"timeout": 30}, check)["changed"] for check in (True, False, False)] == [True, True, False]
     assert "10.10.1.11" in file.read_text() and systemd.reload.call_count == 1
+    file.unlink()
+    systemd.reload.side_effect = [TimeoutError, None]
+    with pytest.raises(TimeoutError):
+        dns_zones.run_dns_zones({"timeout": 30}, False)
+    assert [dns_zones.run_dns_zones({"timeout": 30}, False)["changed"] for _run in range(2)] == [True, False]

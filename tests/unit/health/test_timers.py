@@ -18,9 +18,10 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.configuration import RESTORE_MARKER
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.features.metrics.exposition import render, sample
-from ansible_collections.overlay.ovn.plugins.module_utils.features.timers import backup, metrics, timer
+from ansible_collections.overlay.ovn.plugins.module_utils.features.timers import backup, metrics
 from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.backup_job import create_backup
 from ansible_collections.overlay.ovn.plugins.module_utils.health.storage import next_elapse
+from ansible_collections.overlay.ovn.plugins.module_utils.services import installer
 
 from ...support.deployment import Deployment, appctl, metrics_command, program_command
 from ..cluster.conftest import params
@@ -32,7 +33,7 @@ needs_systemd = pytest.mark.skipif(not shutil.which("systemd-analyze"), reason="
 @pytest.fixture(autouse=True)
 def _private_units(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for name in ("UNITS", "PROGRAMS"):
-        monkeypatch.setattr(timer, name, tmp_path / name)
+        monkeypatch.setattr(installer, name, tmp_path / name)
 
 
 def collect(folder: Path, root: Path, **settings: Any) -> dict[str, float]:
@@ -137,7 +138,7 @@ def test_a_missed_backup_is_overdue(tmp_path: Path, schedule: str, overdue: bool
         (tmp_path / "20200101T000000Z" / file).touch()
     result = backup.run_backup_timer(params(backup.ARGUMENTS, {"folder": tmp_path, "schedule": schedule}), True)
     assert ("backup-age" in [each["id"] for each in result["findings"]]) == overdue
-    assert result["changed"] and not timer.UNITS.exists()
+    assert result["changed"] and not installer.UNITS.exists()
 
 
 @needs_systemd

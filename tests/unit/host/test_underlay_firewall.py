@@ -15,11 +15,12 @@ from pyroute2 import netns
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Refused
 from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.interfaces import own_namespace, read_interfaces
-from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge.underlay import bridge_steps
+from ansible_collections.overlay.ovn.plugins.module_utils.firewall.bridge.underlay import bridge_steps
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.executor import carry_out
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import underlay_firewall
 
-from ...support.host_system import sh
+from ...support.host_system import sh, start
+from .test_managed_bridge import _server, uplink  # noqa: F401  # pylint: disable=unused-import
 
 pytestmark = pytest.mark.once
 HOSTS = ["198.18.0.11", "198.18.0.12", "198.18.0.13", "fd42:18::11", "fd42:18::12", "fd42:18::13"]
@@ -165,6 +166,15 @@ def test_hosts_on_a_bridge_without_an_address_reach_each_other(lab, bridge):
     sh(f"ip netns exec {lab.guest} ping -c 1 -w 20 198.18.0.12")
     apply()
     assert seen_as(lab.guest, lab.peer, "198.18.0.12", 6081)
+
+
+def test_the_unit_of_a_bridge_loads_the_firewall_with_its_nat(server):
+    server.run("uplink", **uplink())
+    apply()
+    loaded = sorted(sh("nft list tables").splitlines())
+    sh(f"nft flush ruleset; find {server.folder}/units -name '*.service' ! -name '*-bridge-*' -delete")
+    start(server)
+    assert sorted(sh("nft list tables").splitlines()) == loaded and len(loaded) == 2
 
 
 def test_rules_are_installed_repaired_and_removed(host):

@@ -33,6 +33,11 @@ ALLOWED = {
     "runtime/progress": "",
     # Detection of blocked ports, and the commands that open them
     "firewall": "errors",
+    # The table that protects the cluster ports
+    "firewall/cluster": "firewall/nftables services/host_changes",
+    # NAT, published ports, the underlay firewall, and the firewalls of other software that affect bridges
+    "firewall/bridge": "errors firewall network/base host/links host/bridge/forwarding host/bridge/interfaces host/bridge/sockets "
+                       "host/bridge/spec host/bridge/systemd",
     # Detection of strings that OVSDB cannot store
     "sendable": "errors",
     # Equivalent spellings of MAC addresses, choices and option names
@@ -102,7 +107,7 @@ ALLOWED = {
     "host/ovs": "errors ovsdb model reconcile connect host/links",
     # Uplinks on a host
     "host/uplink": "errors ovsdb model host/links host/ovs",
-    # Managed uplink bridges with their forwarding settings, nftables rules and dnsmasq service
+    # Managed uplink bridges with their forwarding settings and dnsmasq service
     "host/bridge": "errors firewall model network/base network/state host/links",
     # NICs on a host
     "host/nic": "network/base/pool_names reconcile/summary features/containers/records features/containers/interfaces errors ovsdb model "
@@ -121,13 +126,13 @@ ALLOWED = {
     "pki/batch": "runtime/nested run pki",
     # The interconnection databases, ovn-ic, and peerings between sites
     "features/interconnect": "errors firewall ovsdb model reconcile arguments input/table_arguments connect cluster pki network/base "
-                             "network/state network/gateway services/host_changes services/host_integration",
+                             "network/state network/gateway services",
     # The client for the API of LXD and Incus, and the modules that use it
     "features/lxd": "errors ovsdb arguments connect host/ovs",
     # The BGP daemon of a gateway host
     "features/bgp": "errors reconcile host/links",
     # Tunnel encryption on a chassis
-    "features/ipsec": "errors firewall ovsdb model arguments connect pki host/ovs services/host_changes",
+    "features/ipsec": "errors firewall ovsdb model arguments connect pki host/ovs services",
     # Measurements for the health checks, which plugins/plugin_utils/reports/health evaluates
     "health": "errors firewall ovsdb model arguments connect cluster host/ovs host/links host/bridge",
     # Test packets through the tunnels of a chassis
@@ -137,6 +142,8 @@ ALLOWED = {
                         "network/state/reserves",
     # File changes and commands on a host, with check mode and diff
     "services/host_changes": "errors",
+    # The packaging of Python programs, and the installation of systemd services
+    "services": "services/host_changes",
     # The needrestart exemptions, and the cleanup after a component is removed
     "services/host_integration": "services/host_changes features/units",
     # Updates of the zones of NSD
@@ -144,17 +151,16 @@ ALLOWED = {
     # The services that the features declare
     "features/units": "features/bgp/unit features/ipsec/unit",
     # The files, units and firewall of a service in one module run
-    "services/host_config": "errors cluster/firewall services/host_changes services/host_integration",
+    "services/host_config": "errors firewall/cluster services/host_changes services/host_integration",
     # Detection of chassis that ignore changes during an upgrade
     "prerequisites/pinning": "errors ovsdb connect",
-    # The systemd timers for metrics and backups, and the packaging of their programs
-    "features/timers": "errors finding services/host_changes cluster pki health features/metrics",
+    # The systemd timers for metrics and backups
+    "features/timers": "errors finding services cluster pki health features/metrics",
     # The services that demote gateways whose uplink has no carrier, and their installation
     "features/uplink_failover": "errors finding ovsdb model arguments connect network/base/memory network/gateway/demotion host/links/names "
-                                "services/host_changes features/timers/program features/timers/timer",
+                                "services",
     # The network drivers for Docker and Podman, and their installation
-    "features/containers": "network/base/pool_names errors finding host/links/names services/host_changes features/timers/program "
-                           "features/timers/timer",
+    "features/containers": "network/base/pool_names errors finding host/links/names services",
     # Reachability checks with ovn-trace, and simulation on database copies
     "reach": "errors runtime/progress ovsdb model/bindings model/marks connect network/base",
     # Topology diagrams

@@ -13,6 +13,7 @@ from typing import Any
 from ...errors import REST, HalfDone, Refused, having_done
 from ...host.links.files import read_text
 from ...reconcile.summary import Item, summary
+from ...system.units import restart_marker
 from .apparmor import RULES_FILE
 from .config import Config, build, changes, commands, missing_families, parse, redact
 from .daemon import CONFIG_FILE, DIRECTORY, SERVICE, SETTINGS_FILE, UNIT_FILE, Daemon, find_bgpd, write_file
@@ -110,7 +111,8 @@ def _apply(daemon: Daemon, speaker: Speaker, desired: Config, routes_only: bool,
     # A running daemon cannot change its ASN.
     new_asn = running and any(view.asn != speaker.asn for view in (*current.views.values(), *current.empty_views.values()))
     edits = list(commands(current, Config(current.route_maps) if new_asn else desired))
-    restart = new_asn or not routes_only and (not running or UNIT_FILE in outdated or RULES_FILE in outdated)
+    marker = restart_marker(SERVICE)
+    restart = new_asn or not routes_only and (not running or UNIT_FILE in outdated or RULES_FILE in outdated or marker.exists())
     enable = not routes_only and not state.enabled
     actions = [f"{'restart' if running else 'start'} {SERVICE}"] if restart else []
     changed = bool(edits or outdated or restart or enable)
@@ -120,8 +122,8 @@ def _apply(daemon: Daemon, speaker: Speaker, desired: Config, routes_only: bool,
         with having_done("The BGP configuration may be partly applied."):
             if running and edits:
                 daemon.load(edits)
-            for path in outdated:
-                write_file(path, files[path])
+            for path in [marker, *outdated] if restart else outdated:
+                write_file(path, files.get(path, ""))
             if enable:
                 daemon.systemd.enable(SERVICE)
             if restart:

@@ -11,15 +11,13 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from ...services.host_changes import Host, read
+from ...services.installer import HEADER, PROGRAMS
 from ...system.commands import find_program
 from ...system.files import remove_empty_directories
 from ...system.units import UNITS
-from ..timers.timer import HEADER, PROGRAMS
 
 SYSTEMD = Path("/run/systemd/system")
-UNIT = (
-    HEADER
-    + """\
+UNIT = """\
 [Unit]
 Description=Create the missing OVN networks of {title}
 {order}={service}
@@ -31,10 +29,7 @@ ExecStart=/bin/sh {script}
 [Install]
 WantedBy={service}
 """
-)
-SCRIPT = (
-    HEADER
-    + """\
+SCRIPT = """\
 existing=$({program} network ls --format '{{{{.Name}}}}') || exit
 status=0
 restore() {{
@@ -45,7 +40,6 @@ restore() {{
 {networks}
 exit $status
 """
-)
 
 
 @dataclass(frozen=True)
@@ -74,9 +68,9 @@ class Restorer:
         }
         lines.update({name: shlex.join(["restore", name, *options]) for name, options in networks.items()})
         program = shlex.quote(find_program(self.runtime) or self.runtime)
-        self.host.write(self.script, SCRIPT.format(program=program, networks="\n".join(sorted(lines.values()))))
+        self.host.write(self.script, HEADER + SCRIPT.format(program=program, networks="\n".join(sorted(lines.values()))))
         changed = self.host.write(
-            self.unit, UNIT.format(title=self.runtime.title(), order=self.order, service=self.service, script=self.script)
+            self.unit, HEADER + UNIT.format(title=self.runtime.title(), order=self.order, service=self.service, script=self.script)
         )
         if (changed or not self.host.systemd.state(self.unit.name).enabled) and self.host.announce(f"Enable {self.unit.name}."):
             self.host.systemd.enable(self.unit.name)

@@ -13,12 +13,13 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from ...services import installer
 from ...services.host_changes import Host
+from ...services.installer import HEADER, PROGRAMS, SYSTEM_CALLS, is_running
+from ...services.program import build_program, interpreter
 from ...system.commands import run
-from ...system.files import create_directory, remove_empty_directories, write_file
+from ...system.files import remove_empty_directories
 from ...system.units import UNITS
-from ..timers.program import build_program
-from ..timers.timer import HEADER, PROGRAMS, interpreter
 from . import docker_driver, podman_plugin
 from .records import DOCKER, DRIVER, PODMAN
 from .restorer import Restorer
@@ -27,9 +28,7 @@ from .restorer import Restorer
 Pool = dict[str, Any]
 LAYOUT_LABEL = "overlay.ovn.addresses"
 MAIN = "from {module} import {function}\n\n{function}()\n"
-SOCKET = (
-    HEADER
-    + f"""\
+SOCKET = f"""\
 [Unit]
 Description=Socket of the OVN network driver for Docker
 Before=docker.service
@@ -43,11 +42,9 @@ RemoveOnStop=yes
 [Install]
 WantedBy=sockets.target
 """
-)
 # Under SELinux, only a service that starts through the interpreter may run ip.
-SERVICE = (
-    HEADER
-    + """\
+# The driver configures the network namespaces and files of containers, so it keeps its capabilities and the mounts of the host.
+SERVICE = """\
 [Unit]
 Description=OVN network driver for Docker
 Requires={socket}
@@ -55,9 +52,9 @@ Before=docker.service
 
 [Service]
 ExecStart="{python}" -I -S {program} {root}
-NoNewPrivileges=yes
+{system_calls}
+RestrictNamespaces=net
 """
-)
 
 
 class Runtime(ABC):
@@ -125,16 +122,6 @@ class Runtime(ABC):
     def _network_options(self, name: str, pool: Pool | None) -> list[str]:
         return []
 
-    def _write_program(self, main: Callable[[], None]) -> bool:
-        """Install the driver's executable, and return whether it changes."""
-        content = f"#!{interpreter()} -IS\n".encode() + build_program(main, MAIN)
-        if self.program.exists() and self.program.read_bytes() == content:
-            return False
-        if self.host.announce(f"Install the {self.name.title()} network driver {self.program}."):
-            create_directory(self.program.parent)
-            write_file(self.program, content, 0o755)
-        return True
-
     @abstractmethod
     def unmet_requirement(self) -> str:
         """Return why this runtime cannot use the driver, or an empty string."""
@@ -197,20 +184,14 @@ class Docker(Runtime):
         return _too_old("Docker", self.info["ServerVersion"], (20, 10))
 
     def driver_is_ready(self) -> bool:
-        state = self.host.systemd.state(self.socket.name)
-        return super().driver_is_ready() and state.active and state.enabled
+        return super().driver_is_ready() and is_running(self.host, self.socket)
 
     def install_driver(self) -> None:
         root = json.dumps(self.info["DockerRootDir"], ensure_ascii=False).replace("%", "%%").replace("$", "$$")
-        changed = [
-            self._write_program(docker_driver.main),
-            self.host.write(self.socket, SOCKET),
-            self.host.write(self.service, SERVICE.format(socket=self.socket.name, python=interpreter(), program=self.program, root=root)),
-        ]
-        if (any(changed) or not self.driver_is_ready()) and self.host.announce(f"Enable and start {self.socket.name}."):
-            self.host.systemd.enable(self.socket.name)
-            self.host.systemd.stop(self.service.name)
-            self.host.systemd.restart(self.socket.name)
+        service = SERVICE.format(socket=self.socket.name, python=interpreter(), program=self.program, root=root, system_calls=SYSTEM_CALLS)
+        units = {self.socket: HEADER + SOCKET, self.service: HEADER + service}
+        # The service requires the socket, so systemd restarts it too.
+        installer.install(self.host, [self.socket.name], {self.program: _executable(docker_driver.main), **units})
         for identifier, _addresses, name in self._own_networks:
             self.host.write(docker_driver.NETWORKS / identifier, name)
 
@@ -236,7 +217,11 @@ class Podman(Runtime):
         return _too_old("netavark", self.info["host"].get("networkBackendInfo", {}).get("version", ""), (1, 6))
 
     def install_driver(self) -> None:
-        self._write_program(podman_plugin.main)
+        self.host.write(self.program, _executable(podman_plugin.main))
+
+
+def _executable(main: Callable[[], None]) -> bytes:
+    return f"#!{interpreter()} -IS\n".encode() + build_program(main, MAIN)
 
 
 def _layout(pool: Pool | None) -> str:

@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from ...errors import Fault, InvalidInput
+from ...services import installer
 from ...services.host_changes import Host, read
 from ...system.processes import uses_replaced_library
 from ...system.units import UNITS
@@ -69,18 +70,13 @@ class Service:
 
     def start(self, host: Host, command: list[str], condition: Path, restart_after: Path) -> None:
         """Enable and start the service. Restart it if its unit, its code or the file C(restart_after) changed after it started."""
-        rewritten = host.write(self.unit, UNIT.format(**vars(self), command=" ".join(command), condition=condition))
-        state = host.systemd.state(self.unit.name)
-        restart = rewritten or not state.active or self._is_outdated(restart_after)
-        if (rewritten or not state.enabled) and host.announce(f"Enable {self.unit.name}."):
-            host.systemd.enable(self.unit.name, reset=True)
-        if restart and host.announce(f"Start or restart {self.unit.name}."):
-            host.systemd.restart(self.unit.name)
+        text = UNIT.format(**vars(self), command=" ".join(command), condition=condition)
+        installer.install(host, [self.unit.name], {self.unit: text}, self._is_outdated(restart_after), "Start or restart")
 
     def remove(self, host: Host) -> None:
         """Stop the service and delete its unit, if this collection wrote it."""
-        if read(self.unit).startswith(HEADER) and host.announce(f"Stop and delete {self.unit.name}."):
-            host.systemd.remove(self.unit)
+        if read(self.unit).startswith(HEADER):
+            installer.remove(host, [self.unit])
 
     def _is_outdated(self, file: Path) -> bool:
         try:

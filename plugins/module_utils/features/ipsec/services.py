@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from ...services import installer
 from ...services.host_changes import Host
 from ...system.commands import command_output
 from ...system.files import remove_empty_directories
@@ -98,19 +99,11 @@ def is_active(unit: str) -> bool:
     return unit_state(unit).active
 
 
-def _start(host: Host, units: list[str], restart: bool) -> None:
-    pending = [unit for unit, state in zip(units, map(unit_state, units)) if restart or not (state.active and state.enabled)]
-    if pending and host.announce(f"Enable and start {', '.join(pending)}."):
-        host.systemd.enable(*pending)
-        (host.systemd.restart if restart else host.systemd.start)(*pending)
-
-
 def start_daemons(host: Host) -> None:
     """Configure, enable and start strongSwan and ovs-monitor-ipsec."""
     if not any(path.exists() for path in FILES):
         strongswan.save_configuration(host)
-    written = [path for path, text in FILES.items() if host.write(path, HEADER + text)]
-    _start(host, [IKE, MONITOR], bool(written))
+    installer.install(host, [IKE, MONITOR], {path: HEADER + text for path, text in FILES.items()})
 
 
 def wait_for_monitor() -> None:
@@ -131,7 +124,7 @@ def remove_daemons(host: Host) -> None:
 
 def block_clear_text(host: Host) -> None:
     """Drop unencrypted Geneve packets, now and after a reboot."""
-    _start(host, [BLOCK], host.write(UNITS / BLOCK, BLOCK_UNIT) or xfrm.block_policies() != len(xfrm.BLOCK_SELECTORS))
+    installer.install(host, [BLOCK], {UNITS / BLOCK: BLOCK_UNIT}, xfrm.block_policies() != len(xfrm.BLOCK_SELECTORS))
 
 
 def allow_clear_text(host: Host) -> None:

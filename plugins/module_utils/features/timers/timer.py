@@ -6,23 +6,18 @@
 from __future__ import annotations
 
 import json
-import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
 from ...errors import Fault, Refused
 from ...finding import ERROR, Finding
+from ...services import installer
 from ...services.host_changes import Host, read
-from ...system.files import remove_empty_directories, write_file
-from ...system.units import UNITS, UnitState
-from .program import build_program
+from ...services.installer import HEADER, is_running
+from ...services.program import build_program
 
-PROGRAMS = Path("/usr/local/lib/overlay-ovn")
-HEADER = "# Written by the Ansible collection overlay.ovn.\n"
-SERVICE = (
-    HEADER
-    + """\
+SERVICE = """\
 [Unit]
 Description={description}
 After=ovn-ovsdb-server-nb.service ovn-ovsdb-server-sb.service
@@ -33,14 +28,10 @@ Type=oneshot
 ExecStart="{python}" -I -S {program} {settings}
 SyslogIdentifier={name}
 SyslogLevel=warning
-NoNewPrivileges=yes
 UMask=0022
 {options}
 """
-)
-TIMER = (
-    HEADER
-    + """\
+TIMER = """\
 [Unit]
 Description={description}
 
@@ -51,17 +42,15 @@ AccuracySec=1
 [Install]
 WantedBy=timers.target
 """
-)
 PATH_MAX, NAME_MAX = 4096, 255
 
 
-class Timer:
+class Timer(installer.PythonService):
     """The units overlay-ovn-JOB.timer and overlay-ovn-JOB.service on a host."""
 
     def __init__(self, job: str, description: str, host: Host):
-        self.name, self.description, self.host = f"overlay-ovn-{job}", description, host
-        self.timer, self.service = UNITS / f"{self.name}.timer", UNITS / f"{self.name}.service"
-        self.program, self.settings = PROGRAMS / f"{job}.pyz", PROGRAMS / f"{job}.json"
+        super().__init__(job, description, host)
+        self.timer = self.service.with_suffix(".timer")
         self.remedy = f"Read the output of journalctl -u {self.name} on the host, then run the overlay.ovn.site playbook."
 
     def installed_settings(self) -> dict[str, Any]:
@@ -73,24 +62,16 @@ class Timer:
 
     def findings(self) -> Iterator[Finding]:
         """Yield a finding if the timer is stopped or its last run failed."""
-        if not self._is_active():
+        if not is_running(self.host, self.timer):
             yield Finding("timer-failed", f"{self.timer.name} is not enabled and running", "Run the overlay.ovn.site playbook.", ERROR)
-        elif self._state(self.service).result != "success":
+        elif not self.service.exists() or self.host.systemd.state(self.service.name).result != "success":
             yield Finding("timer-failed", f"the last run of {self.service.name} failed", self.remedy, ERROR)
 
     def install(self, function: Callable[[dict[str, Any]], object], settings: dict[str, Any], timer: list[str], service: list[str]) -> None:
         """Make the timer call the function with the settings. C(timer) and C(service) are additional lines for the units."""
-        self.host.write(self.settings, json.dumps(settings, indent=2, sort_keys=True) + "\n")
-        program = build_program(function)
-        if not (self.program.exists() and self.program.read_bytes() == program) and self.host.announce(f"Write {self.program}."):
-            write_file(self.program, program, 0o644)
-        outdated = [
-            self.host.write(unit, template.format(**vars(self), python=interpreter(), options="\n".join(options)))
-            for unit, template, options in ((self.service, SERVICE, service), (self.timer, TIMER, timer))
-        ]
-        if (any(outdated) or not self._is_active()) and self.host.announce(f"Enable and start {self.timer.name}."):
-            self.host.systemd.enable(self.timer.name)
-            self.host.systemd.restart(self.timer.name)
+        files = self.files(build_program(function), settings, SERVICE, *service)
+        files[self.timer] = HEADER + TIMER.format(**vars(self), options="\n".join(timer))
+        installer.install(self.host, [self.timer.name], files)
 
     def run_now(self) -> None:
         """Run the service and wait for it. Raise Refused with its log messages if it fails."""
@@ -105,26 +86,7 @@ class Timer:
 
     def remove(self) -> None:
         """Stop the units and delete their files."""
-        files = [file for file in (self.timer, self.service, self.program, self.settings) if file.exists()]
-        if not files or not self.host.announce(f"Stop {self.timer.name} and delete {', '.join(map(str, files))}."):
-            return
-        self.host.systemd.remove(self.timer, self.service)
-        for file in (self.program, self.settings):
-            file.unlink(missing_ok=True)
-        remove_empty_directories(PROGRAMS)
-
-    def _is_active(self) -> bool:
-        state = self._state(self.timer)
-        return state.active and state.enabled
-
-    def _state(self, unit: Path) -> UnitState:
-        return self.host.systemd.state(unit.name) if unit.exists() else UnitState()
-
-
-def interpreter() -> str:
-    """Return the running Python, if possible by its unversioned name, which survives an upgrade of the operating system."""
-    unversioned = Path(sys.executable).with_name("python3")
-    return str(unversioned) if unversioned.exists() and unversioned.samefile(sys.executable) else sys.executable
+        installer.remove(self.host, [self.timer, self.service], self.program, self.settings)
 
 
 def folder_faults(params: dict[str, Any]) -> list[Fault]:

@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import closing, suppress
+from pathlib import Path
 from typing import Any
 
 from ...arguments import CONNECTION, OPEN_VSWITCH_CONNECTION, SOUTHBOUND, TLS
@@ -16,12 +16,11 @@ from ...errors import Fault, InvalidInput, OvnError
 from ...finding import ERROR, Finding
 from ...ovsdb.endpoint import parse_endpoints
 from ...ovsdb.watch import require_library
+from ...services import installer
 from ...services.host_changes import Host
-from ...system.files import remove_empty_directories, write_file
+from ...services.program import build_program
 from ...system.interpreter import PRIVATE_LIBRARIES
-from ...system.units import UNITS, UnitState, systemctl_command
-from ..timers.program import build_program
-from ..timers.timer import HEADER, PROGRAMS, interpreter
+from ...system.units import systemctl_command
 from . import central, monitor
 from .daemon import Watch
 from .damping import HOLD_TIMES
@@ -56,9 +55,7 @@ try:
 except OvnError as error:
     sys.exit(str(error))
 """
-UNIT = (
-    HEADER
-    + """\
+UNIT = """\
 [Unit]
 Description={description}
 After=ovsdb-server.service
@@ -74,65 +71,15 @@ WatchdogSec=60
 WatchdogSignal=SIGKILL
 TimeoutStopSec=45
 SyslogIdentifier={name}
-NoNewPrivileges=yes
+{options}
 
 [Install]
 WantedBy=multi-user.target
 """
-)
-
-
-class Service:
-    """The unit overlay-ovn-JOB.service with its program and settings. `options` are the module options that the program reads."""
-
-    def __init__(self, job: str, description: str, serve: Callable[[dict[str, Any]], None], options: tuple[str, ...]) -> None:
-        self.name, self.description, self.serve, self.options = f"overlay-ovn-{job}", description, serve, options
-        self.unit, self.program, self.settings = UNITS / f"{self.name}.service", PROGRAMS / f"{job}.pyz", PROGRAMS / f"{job}.json"
-
-    def findings(self, host: Host) -> Iterator[Finding]:
-        """Yield a finding if the service is stopped or cannot use its database."""
-        if not self._is_running(host):
-            yield Finding("failover-service", f"{self.unit.name} is not enabled and running", "Run the overlay.ovn.site playbook.", ERROR)
-        elif error := host.run(*systemctl_command("show", "--value", "--property=StatusText", self.unit.name)).strip():
-            yield Finding(
-                "failover-service",
-                f"{self.unit.name} does not work: {error}",
-                "Check the database, then run the overlay.ovn.site playbook.",
-                ERROR,
-            )
-
-    def install(self, host: Host, params: dict[str, Any]) -> None:
-        """Write the files, and restart the service if one of them has changed."""
-        earlier = len(host.diff)
-        settings = {"timeout": REQUEST_TIMEOUT, **{name: params[name] for name in self.options}}
-        host.write(self.settings, json.dumps(settings, indent=2, sort_keys=True) + "\n")
-        program = build_program(self.serve, MAIN)
-        if not (self.program.exists() and self.program.read_bytes() == program) and host.announce(f"Write {self.program}."):
-            write_file(self.program, program, 0o644)
-        host.write(self.unit, UNIT.format(**vars(self), python=interpreter()))
-        if (host.diff[earlier:] or not self._is_running(host)) and host.announce(f"Enable and start {self.unit.name}."):
-            host.systemd.enable(self.unit.name)
-            host.systemd.restart(self.unit.name)
-
-    def remove(self, host: Host) -> None:
-        """Stop the service, which withdraws its changes, and delete its files."""
-        files = [file for file in (self.unit, self.program, self.settings) if file.exists()]
-        if files and host.announce(f"Stop {self.unit.name} and delete {', '.join(map(str, files))}."):
-            host.systemd.remove(self.unit)
-            for file in files:
-                file.unlink(missing_ok=True)
-            remove_empty_directories(PROGRAMS)
-
-    def _is_running(self, host: Host) -> bool:
-        state = host.systemd.state(self.unit.name) if self.unit.exists() else UnitState()
-        return state.active and state.enabled
-
-
+# By module option: the job, its description, its function, and the module options that it reads.
 SERVICES = {
-    "gateway": Service("uplink-monitor", "Report OVN uplinks without carrier", monitor.serve, ("ovs_connection", "hold_time")),
-    "central": Service(
-        "uplink-failover", "Demote OVN gateways whose uplink has failed", central.serve, ("nb_connection", "sb_connection", *TLS)
-    ),
+    "gateway": ("uplink-monitor", "Report OVN uplinks without carrier", monitor.serve, ["ovs_connection", "hold_time"]),
+    "central": ("uplink-failover", "Demote OVN gateways whose uplink has failed", central.serve, ["nb_connection", "sb_connection", *TLS]),
 }
 
 
@@ -143,12 +90,14 @@ def run_uplink_failover(params: dict[str, Any], check_mode: bool) -> dict[str, A
         require_library()
     host = Host(check_mode, SYSTEMD_TIMEOUT)
     findings: list[Finding] = []
-    for option, service in SERVICES.items():
+    for option, (name, description, serve, keys) in SERVICES.items():
+        job = installer.PythonService(name, description, host)
         if params[option]:
-            findings += service.findings(host)
-            service.install(host, params)
+            findings += _findings(host, job.service)
+            settings = {"timeout": REQUEST_TIMEOUT, **{key: params[key] for key in keys}}
+            installer.install(host, [job.service.name], job.files(build_program(serve, MAIN), settings, UNIT))
         elif params[option] is not None:
-            service.remove(host)
+            installer.remove(host, [job.service], job.program, job.settings)
     uplinks = _watched(Connection.of(params)) if params["gateway"] else {}
     warnings = [
         f"The uplink {name} does not fail over when it loses its carrier, because its parent hides the physical interface. "
@@ -157,6 +106,15 @@ def run_uplink_failover(params: dict[str, Any], check_mode: bool) -> dict[str, A
         if host.diff and not interfaces
     ]
     return {**host.result(), "uplinks": uplinks, "findings": [each._asdict() for each in findings], "warnings": warnings}
+
+
+def _findings(host: Host, unit: Path) -> Iterator[Finding]:
+    """Yield a finding if the service is stopped or cannot use its database."""
+    if not installer.is_running(host, unit):
+        yield Finding("failover-service", f"{unit.name} is not enabled and running", "Run the overlay.ovn.site playbook.", ERROR)
+    elif error := host.run(*systemctl_command("show", "--value", "--property=StatusText", unit.name)).strip():
+        remedy = "Check the database, then run the overlay.ovn.site playbook."
+        yield Finding("failover-service", f"{unit.name} does not work: {error}", remedy, ERROR)
 
 
 def _validate(params: dict[str, Any]) -> None:

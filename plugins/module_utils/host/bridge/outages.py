@@ -9,13 +9,12 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
-from ...system.commands import command_output
+from ...firewall.bridge.drops import certain_drops
 from ...system.units import unit_state
 from ..links import boot
 from ..links.config_files import read_record
 from ..links.files import read_text
 from ..links.links import Links, read_sysctl
-from .firewalls import certain_drops
 from .forwarding import enabled_versions
 from .spec import Bridge
 
@@ -62,11 +61,11 @@ def _forwarding(bridge: Bridge) -> Iterator[Outage]:
 
 
 def _nat(bridge: Bridge) -> Iterator[Outage]:
-    stored, loaded = read_text(str(bridge.names.file("nft"))), command_output("nft", "list", "table", "inet", bridge.names.table)
+    stored, loaded = read_text(str(bridge.names.file("nft"))), bridge.names.table.listing()
     lost = tuple(
         f"IPv{version}"
         for version, match in ((4, "ip saddr"), (6, "ip6 saddr"))
         if version in bridge.routed_versions and bridge.settings.families[version].nat and match in stored and match not in loaded
     )
     if lost:
-        yield Outage(f"the NAT rules of the nftables table {bridge.names.table} are missing", lost)
+        yield Outage(f"the NAT rules of the nftables table {bridge.names.table.name} are missing", lost)

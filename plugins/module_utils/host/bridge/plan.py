@@ -13,6 +13,9 @@ import shlex
 from dataclasses import dataclass, field, replace
 
 from ...errors import Fault, InvalidInput
+from ...firewall.bridge.docker import docker_steps
+from ...firewall.bridge.tables import nftables_steps, ruleset
+from ...firewall.bridge.underlay import bridge_steps
 from ...model import open_vswitch as model
 from ...model.edits import Merge
 from ...model.marks import UPLINK_MARK
@@ -28,12 +31,9 @@ from ..links.programs import Run, disable_checksum_offload
 from ..links.steps import delete_step, set_steps, sysctl_steps
 from .conflicts import name_in_use
 from .dnsmasq import configuration, dnsmasq_steps
-from .docker import docker_steps
 from .forwarding import DOCKER_WILL_DROP, forwarding_steps
-from .nftables import load_rules, nftables_steps, ruleset
 from .spec import Bridge, Names
 from .systemd import unit_removal_steps
-from .underlay import bridge_steps
 
 
 @dataclass
@@ -94,7 +94,7 @@ def plan_bridge(links: Links, bridge: Bridge, userspace: bool) -> BridgePlan:
         *(_repair_steps(bridge, link) if link else [_creation_step(bridge, setup)]),
         *addresses,
         *(recording if record else ()),
-        *nftables_steps(names, ruleset(bridge)),
+        *nftables_steps(names.table, ruleset(bridge)),
         *docker_steps(names, bridge),
         *unit_steps(_boot_unit(bridge, setup, at_boot)),
         *dnsmasq_steps(names, configuration(bridge), restart=bool(addresses)),
@@ -145,7 +145,7 @@ def _boot_unit(bridge: Bridge, setup: tuple[object, ...], forwarding: list[Run])
     names, is_ovs = bridge.names, bridge.settings.is_ovs
     # A nested tuple may fail, as this action does if the bridge exists.
     create = [] if is_ovs else [(AddBridge(bridge.name, bridge.settings.hwaddr),)]
-    rules = [load_rules(names)] if ruleset(bridge) else []
+    rules = [Run(names.table.load)] if ruleset(bridge) else []
     return Unit(
         names.boot_unit,
         f"Managed bridge of the OVN uplink {names.uplink}",
@@ -180,7 +180,7 @@ def plan_removal(links: Links, uplink: str, new_parent: str | None) -> BridgePla
         *dnsmasq_steps(names, ""),
         *unit,
         *forwarding,
-        *nftables_steps(names, ""),
+        *nftables_steps(names.table, ""),
         *_deletion_steps(links, names, record["name"]),
         *docker_steps(names, None),
         *bridge_steps(record["name"], present=False),

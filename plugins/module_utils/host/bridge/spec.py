@@ -8,9 +8,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
+from ...firewall.nftables import OwnTable
 from ...network.state.managed_bridge import ManagedBridge
 from ...network.state.uplink import Uplink
-from ..links import boot
 from ..links.config_files import etc
 from ..links.ip_config import IpConfig, Route
 from ..links.names import uplink_bridge
@@ -27,8 +27,8 @@ class Names:
         return uplink_bridge(self.uplink).removeprefix("ovn")
 
     @property
-    def table(self) -> str:
-        return f"overlay_ovn_bridge_{self.key}"
+    def table(self) -> OwnTable:
+        return OwnTable(f"overlay_ovn_bridge_{self.key}", self.file("nft"), self.boot_unit)
 
     @property
     def boot_unit(self) -> str:
@@ -37,10 +37,6 @@ class Names:
     @property
     def dnsmasq_unit(self) -> str:
         return f"overlay-ovn-dnsmasq-{self.key}"
-
-    @property
-    def nftables_drop_in(self) -> Path:
-        return Path(boot.UNITS, "nftables.service.d", f"{self.boot_unit}.conf")
 
     def file(self, extension: str) -> Path:
         return etc("overlay-ovn", "bridges", f"{self.key}.{extension}")

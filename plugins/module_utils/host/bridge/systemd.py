@@ -6,10 +6,12 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from pathlib import Path
 
 from ...system.units import systemctl_command, unit_state
 from ..links.actions import Step
 from ..links.boot import Unit, unit_steps
+from ..links.config_files import file_steps
 from ..links.programs import Run
 
 
@@ -27,3 +29,8 @@ def stop(unit: str) -> tuple[Run, ...]:
 def unit_removal_steps(name: str) -> list[Step]:
     """Return the steps that stop and delete a boot unit, if it exists."""
     return [replace(step, actions=(*stop(name), *step.actions, systemctl("daemon-reload"))) for step in unit_steps(Unit(name, ""))]
+
+
+def drop_in_steps(path: Path, text: str) -> list[Step]:
+    """Return the step that writes a drop-in, or deletes it if `text` is empty."""
+    return [replace(step, actions=(*step.actions, systemctl("daemon-reload"))) for step in file_steps(path, text)]

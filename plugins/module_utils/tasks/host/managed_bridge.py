@@ -10,10 +10,10 @@ from dataclasses import replace
 from typing import Any
 
 from ...errors import Fault, InvalidInput, Refused, sure
+from ...firewall.bridge.drops import firewall_warnings
+from ...firewall.bridge.tables import ruleset
 from ...host.bridge.conflicts import host_conflicts, mutual_conflicts, name_in_use
-from ...host.bridge.firewalls import firewall_warnings
 from ...host.bridge.forwarding import advertisement_warnings
-from ...host.bridge.nftables import ruleset
 from ...host.bridge.outages import outages
 from ...host.bridge.plan import BridgePlan, expected_link, ovs_rows, plan_bridge
 from ...host.bridge.spec import Bridge

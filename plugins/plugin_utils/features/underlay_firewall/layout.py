@@ -12,9 +12,9 @@ from functools import cached_property
 from ipaddress import ip_address
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.cluster.firewall import source_networks
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import ADMIN_PORT, CLUSTER_PORTS, IC_CLUSTER_PORTS, PORTS
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.firewall.cluster import source_networks
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ports import TUNNEL_PORTS
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, reached_by, told
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Endpoint, parse_endpoints

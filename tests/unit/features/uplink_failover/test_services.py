@@ -12,9 +12,9 @@ import time
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.program import build_program
 from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover import central, monitor, task
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import uplink_pair
+from ansible_collections.overlay.ovn.plugins.module_utils.services.program import build_program
 
 from ...membership.conftest import Cluster
 

@@ -12,9 +12,9 @@ import sys
 import zipfile
 from collections.abc import Callable
 from importlib.util import resolve_name
-from pathlib import PurePosixPath
+from pathlib import Path, PurePosixPath
 
-MODULE_UTILS, PACKAGE = __name__.rsplit(".", 3)[0], "overlay_ovn"
+MODULE_UTILS, PACKAGE = __name__.rsplit(".", 2)[0], "overlay_ovn"
 MAIN = """\
 import json
 import sys
@@ -47,6 +47,12 @@ def build_program(function: Callable[..., object], main: str = MAIN) -> bytes:
         for path, source in sorted(files.items()):
             archive.writestr(zipfile.ZipInfo(path), source)
     return data.getvalue()
+
+
+def interpreter() -> str:
+    """Return the running Python, if possible by its unversioned name, which survives an upgrade of the operating system."""
+    unversioned = Path(sys.executable).with_name("python3")
+    return str(unversioned) if unversioned.exists() and unversioned.samefile(sys.executable) else sys.executable
 
 
 def _sources(first: str) -> dict[str, str]:

@@ -15,14 +15,14 @@ import socket
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ...firewall import firewalld
-from ...firewall.ports import firewalld_change
-from ...firewall.rules import IPTABLES, Packet, Rule, Table, parse_iptables, read_iptables
+from ...host.bridge.forwarding import default_interfaces
+from ...host.bridge.interfaces import read_interfaces
+from ...host.bridge.spec import Bridge
 from ...system.commands import CommandError, command_output
-from .forwarding import default_interfaces
-from .interfaces import read_interfaces
+from .. import firewalld
+from ..ports import firewalld_change
+from ..rules import IPTABLES, Packet, Rule, Table, parse_iptables, read_iptables
 from .published import Publication
-from .spec import Bridge
 
 NFT_FAMILIES = {4: "ip", 6: "ip6"}
 NFT_KEYS = {"iif": "iifname", "oif": "oifname"}

@@ -1,21 +1,24 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The nftables table of a managed bridge. Tables of other software are never modified."""
+"""The NAT table of a managed bridge, and the steps that install it and the other tables of bridges."""
 
 from __future__ import annotations
 
 import hashlib
 import re
 from collections.abc import Mapping
+from pathlib import Path
 
-from ...system.commands import command_output
-from ..links.actions import Step
-from ..links.config_files import HEADER, file_steps
-from ..links.programs import Run
-from .spec import Bridge, Names
-from .systemd import systemctl
+from ...host.bridge.spec import Bridge
+from ...host.bridge.systemd import drop_in_steps
+from ...host.links import boot
+from ...host.links.actions import Step
+from ...host.links.config_files import HEADER, etc, file_steps
+from ...host.links.programs import Run
+from ..nftables import OwnTable
 
+UNDERLAY_DIRECTORY = "overlay-ovn/underlay-firewall"
 HOOKS = {
     "postrouting": "type nat hook postrouting priority 100",
     "forward": "type filter hook forward priority 0",
@@ -38,12 +41,14 @@ def ruleset(bridge: Bridge) -> str:
                 f'meta nfproto ipv{version} {one} "{bridge.name}" {other} != "{bridge.name}" reject'
                 for one, other in (("iifname", "oifname"), ("oifname", "iifname"))
             )
-    return table_script(bridge.names, chains)
+    # NAT and the underlay firewall are loaded in one transaction. Unlike a file name, a pattern may match nothing (nft(8)).
+    guard = f'\ninclude "{etc(UNDERLAY_DIRECTORY)}/*.nft"' if "postrouting" in chains else ""
+    return table_script(bridge.names.table, chains) + guard
 
 
-def table_script(names: Names, chains: dict[str, list[str]], hooks: Mapping[str, str] | None = None) -> str:
+def table_script(own: OwnTable, chains: dict[str, list[str]], hooks: Mapping[str, str] | None = None) -> str:
     """Return an nft script that replaces a table with these rules, by chain. It is empty if there are no chains."""
-    table = f"table inet {names.table}"
+    table = f"table inet {own.name}"
     lines = [HEADER, table, f"delete {table}", f"{table} {{"]
     for chain, rules in chains.items():
         # nft rewrites rules when it lists them, so the loaded rules are recognized by a checksum in their comment.
@@ -53,35 +58,21 @@ def table_script(names: Names, chains: dict[str, list[str]], hooks: Mapping[str,
     return "\n".join([*lines, "}"]) if chains else ""
 
 
-def load_rules(names: Names) -> Run:
-    """Return the action that loads the rules from their file."""
-    return Run(("nft", "-f", str(names.file("nft"))))
-
-
-def nftables_steps(names: Names, script: str) -> list[Step]:
+def nftables_steps(table: OwnTable, script: str) -> list[Step]:
     """Return the steps that store and load an nft script, or that delete the table if the script is empty."""
-    files = file_steps(names.file("nft"), script)
-    drop_in = [
-        Step(step.label, step.before, step.after, (*step.actions, systemctl("daemon-reload")), step.undo)
-        for step in file_steps(names.nftables_drop_in, script and _drop_in(names))
-    ]
-    listing = command_output("nft", "list", "table", "inet", names.table)
+    listing, path = table.listing(), Path(boot.UNITS, "nftables.service.d", f"{table.label}.conf")
+    drop_in = f"{HEADER}\n# nftables.service flushes all tables, so the bridge's table must be loaded again.\n{table.drop_in()}"
+    files = file_steps(table.file, script) + drop_in_steps(path, script and drop_in)
     if _fingerprint(listing) == _fingerprint(script):
-        return files + drop_in
-    table = f"table inet {names.table}"
+        return files
     before, after = ({"rules": _rules(text)} if text else {} for text in (listing, script))
-    action = load_rules(names) if script else Run(("nft", f"delete {table}"))
-    return [*files, *drop_in, Step(f"nftables {table}", before, after, (action,), (Run(("nft", f"{table}\ndelete {table}\n{listing}")),))]
+    action = Run(table.load if script else table.replace(""))
+    return [*files, Step(f"nftables table inet {table.name}", before, after, (action,), (Run(table.replace(listing)),))]
 
 
 def _rules(text: str) -> list[str]:
-    return [line.strip() for line in text.splitlines() if not re.match(r"\s*(#|table |delete |chain |type .* accept;|}|$)", line)]
+    return [line.strip() for line in text.splitlines() if not re.match(r"\s*(#|include |table |delete |chain |type .* accept;|}|$)", line)]
 
 
 def _fingerprint(text: str) -> list[str] | None:
     return sorted(rule.rpartition(" comment ")[2] for rule in _rules(text)) if text else None
-
-
-def _drop_in(names: Names) -> str:
-    commands = (f"{key}=-{load_rules(names).command()}" for key in ("ExecStartPost", "ExecReload", "ExecStopPost"))
-    return "\n".join([HEADER, "# nftables.service flushes all tables, so the bridge's table must be loaded again.", "[Service]", *commands])

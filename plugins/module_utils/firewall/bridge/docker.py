@@ -10,20 +10,19 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from pathlib import Path
 
-from ...firewall.rules import IPTABLES
+from ...host.bridge.forwarding import DOCKER_UNITS
+from ...host.bridge.spec import Bridge, Names
+from ...host.bridge.systemd import drop_in_steps
+from ...host.links import boot
+from ...host.links.actions import Step
+from ...host.links.config_files import HEADER
+from ...host.links.links import read_sysctl
+from ...host.links.programs import TIMEOUT, Run
 from ...system.commands import find_program, run
 from ...system.units import unit_state
-from ..links import boot
-from ..links.actions import Step
-from ..links.config_files import HEADER, file_steps
-from ..links.links import read_sysctl
-from ..links.programs import TIMEOUT, Run
-from .forwarding import DOCKER_UNITS
-from .spec import Bridge, Names
-from .systemd import systemctl
+from ..rules import IPTABLES
 
 Rule = tuple[str, ...]
 
@@ -52,11 +51,7 @@ def _steps(uplink: str, label: str, wanted: Mapping[int, list[Rule]]) -> list[St
         path: _drop_in(wanted) if wanted and (unit == DOCKER_UNITS[0] or unit_state(unit).file_state) else ""
         for unit, path in paths.items()
     }
-    files = [
-        replace(step, actions=(*step.actions, systemctl("daemon-reload")))
-        for path, text in texts.items()
-        for step in file_steps(path, text)
-    ]
+    files = [step for path, text in texts.items() for step in drop_in_steps(path, text)]
     steps = [step for version in (4, 6) for step in _rule_steps(uplink, label, version, wanted.get(version, []))]
     # The files exist for as long as any rule does, so that the next run completes an interrupted removal.
     return files + steps if wanted else steps + files

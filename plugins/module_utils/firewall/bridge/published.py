@@ -13,16 +13,17 @@ from ipaddress import ip_address
 from itertools import groupby
 
 from ...errors import Fault
+from ...host.bridge.sockets import listening_sockets
+from ...host.bridge.spec import Names
+from ...host.bridge.systemd import unit_removal_steps
+from ...host.links.actions import Step
+from ...host.links.boot import Unit, unit_steps
+from ...host.links.config_files import read_record, record_steps
+from ...host.links.programs import Run
 from ...network.base.addresses import Address
 from ...system.commands import run
-from ..links.actions import Step
-from ..links.boot import Unit, unit_steps
-from ..links.config_files import read_record, record_steps
 from .conntrack import DeleteStaleUdp
-from .nftables import load_rules, nftables_steps, table_script
-from .sockets import listening_sockets
-from .spec import Names
-from .systemd import unit_removal_steps
+from .tables import nftables_steps, table_script
 
 
 class PublishedNames(Names):
@@ -107,12 +108,12 @@ def _used_ports(publication: Publication) -> Iterator[int]:
 
 def publication_steps(publications: Sequence[Publication]) -> list[Step]:
     """Return the steps that publish exactly these ports. The record is deleted last, so that the next run completes an interrupted removal."""
-    recording, rules = record_steps(NAMES.file("json"), _record(publications)), nftables_steps(NAMES, _ruleset(publications))
+    recording, rules = record_steps(NAMES.file("json"), _record(publications)), nftables_steps(NAMES.table, _ruleset(publications))
     if rules:
         rules[-1] = replace(rules[-1], actions=(*rules[-1].actions, *_udp_cleanup(publications)))
     if not publications:
         return [*unit_removal_steps(NAMES.boot_unit), *rules, *recording]
-    unit = Unit(NAMES.boot_unit, "Published ports of OVN instances", (load_rules(NAMES),), after="network.target nftables.service")
+    unit = Unit(NAMES.boot_unit, "Published ports of OVN instances", (Run(NAMES.table.load),), after="network.target nftables.service")
     return [*recording, *rules, *unit_steps(unit)]
 
 
@@ -136,4 +137,4 @@ def _ruleset(publications: Sequence[Publication]) -> str:
         dnat.append(f"{ip} daddr {each.address} {ports} dnat {ip} to {each.router}")
         # The reply to a client on the bridge would otherwise bypass the host.
         hairpin.append(f'iifname "{each.bridge}" {ip} daddr {each.router} {ports} ct status dnat masquerade')
-    return table_script(NAMES, {"prerouting": dnat, "output": dnat, "postrouting": hairpin} if dnat else {})
+    return table_script(NAMES.table, {"prerouting": dnat, "output": dnat, "postrouting": hairpin} if dnat else {})

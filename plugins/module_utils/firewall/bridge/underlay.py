@@ -13,43 +13,25 @@ import re
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import asdict, dataclass, fields
 from ipaddress import collapse_addresses, ip_network
-from pathlib import Path
 from typing import Any
 
-from ...firewall.ports import TUNNEL_PORTS
-from ..links.actions import Step
-from ..links.boot import Unit, unit_steps
-from ..links.config_files import etc, read_record, record_steps
-from .interfaces import PREFIXES, Interface, managed_bridges, read_interfaces
-from .nftables import load_rules, nftables_steps, table_script
-from .spec import Names
-from .systemd import unit_removal_steps
+from ...host.bridge.interfaces import PREFIXES, Interface, managed_bridges, read_interfaces
+from ...host.bridge.systemd import unit_removal_steps
+from ...host.links.actions import Step
+from ...host.links.boot import Unit, unit_steps
+from ...host.links.config_files import etc, read_record, record_steps
+from ...host.links.programs import Run
+from ..nftables import OwnTable
+from ..ports import TUNNEL_PORTS
+from .tables import UNDERLAY_DIRECTORY, nftables_steps, table_script
 
 # Both chains follow the NAT of their hook.
 HOOKS = {"prerouting": "type filter hook prerouting priority -90", "postrouting": "type filter hook postrouting priority 110"}
+UNIT, RECORD = "overlay-ovn-underlay-firewall", f"{UNDERLAY_DIRECTORY}/rules.json"
 
 
-class UnderlayNames(Names):
-    """The names of the table, its files and its unit."""
-
-    @property
-    def table(self) -> str:
-        return "overlay_ovn_underlay"
-
-    @property
-    def boot_unit(self) -> str:
-        return "overlay-ovn-underlay-firewall"
-
-    @property
-    def nftables_drop_in(self) -> Path:
-        """This drop-in sorts before those that restore the masquerading of managed bridges."""
-        return super().nftables_drop_in.with_name("overlay-ovn-00-underlay-firewall.conf")
-
-    def file(self, extension: str) -> Path:
-        return etc("overlay-ovn", "underlay-firewall", f"rules.{extension}")
-
-
-NAMES = UnderlayNames("")
+def _table() -> OwnTable:
+    return OwnTable("overlay_ovn_underlay", etc(UNDERLAY_DIRECTORY, "rules.nft"), "overlay-ovn-00-underlay-firewall")
 
 
 @dataclass(frozen=True)
@@ -63,22 +45,22 @@ class Policy:
 
     @classmethod
     def load(cls) -> Policy | None:
-        record = read_record(NAMES.file("json"))
+        record = read_record(etc(RECORD))
         return cls(*(record.get(each.name, []) for each in fields(cls))) if record else None
 
 
 def install_steps(policy: Policy, interfaces: Collection[Interface]) -> list[Step]:
     """Return the steps that store and load the rules. Managed bridges, Docker and libvirt all start after network.target."""
-    unit = Unit(NAMES.boot_unit, "Underlay firewall of OVN", (load_rules(NAMES),), before="network.target", after="nftables.service")
+    unit = Unit(UNIT, "Underlay firewall of OVN", (Run(_table().load),), before="network.target", after="nftables.service")
     return [
-        *record_steps(NAMES.file("json"), asdict(policy)),
-        *nftables_steps(NAMES, _ruleset(policy, interfaces, managed_bridges())),
+        *record_steps(etc(RECORD), asdict(policy)),
+        *nftables_steps(_table(), _ruleset(policy, interfaces, managed_bridges())),
         *unit_steps(unit),
     ]
 
 
 def removal_steps() -> list[Step]:
-    return [*unit_removal_steps(NAMES.boot_unit), *nftables_steps(NAMES, ""), *record_steps(NAMES.file("json"), {})]
+    return [*unit_removal_steps(UNIT), *nftables_steps(_table(), ""), *record_steps(etc(RECORD), {})]
 
 
 def bridge_steps(name: str, present: bool) -> list[Step]:
@@ -86,13 +68,13 @@ def bridge_steps(name: str, present: bool) -> list[Step]:
     if not (policy := Policy.load()):
         return []
     bridges = managed_bridges() | {name} if present else managed_bridges() - {name}
-    return nftables_steps(NAMES, _ruleset(policy, [each for each in read_interfaces() if each.name != name], bridges))
+    return nftables_steps(_table(), _ruleset(policy, [each for each in read_interfaces() if each.name != name], bridges))
 
 
 def _ruleset(policy: Policy, interfaces: Collection[Interface], managed: Collection[str]) -> str:
     hosts, clients = _sets(policy.hosts), _sets(policy.clients)
     return table_script(
-        NAMES,
+        _table(),
         {
             # With one of these ports as its source, a connection would receive the packets that other hosts send to that port.
             "postrouting": [
