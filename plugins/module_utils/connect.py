@@ -38,6 +38,10 @@ class Connection:
     def southbound(self) -> Session:
         return self._session("OVN_Southbound", self.sb, "sb_connection", "OVN_SB_DB")
 
+    def optional_southbound(self) -> Session:
+        """Return a session with a short timeout, for a task that also works without the southbound database."""
+        return replace(self, timeout=min(self.timeout, 5)).southbound()
+
     def open_vswitch(self) -> Session:
         return self._session("Open_vSwitch", self.ovs, "ovs_connection", "OVS_DB")
 

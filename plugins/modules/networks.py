@@ -289,6 +289,7 @@ options:
     description:
       - The action to take if the change would make one of the connectivity checks in O(expectations) fail. V(fail) fails the task without
         changing anything. V(warn) applies the change with a warning.
+      - A check that M(overlay.ovn.reachability) marks as C(advisory) fails the task only if it is met without the change.
       - The checks run before anything is written, on temporary copies of the northbound and southbound databases. They take a few seconds
         and need C(ovn-northd) and the other programs that are installed on an OVN central host.
     type: str

@@ -35,6 +35,12 @@ options:
         counts as up even if no interface is attached to it.
     type: bool
     default: false
+  fail_on_advisory:
+    description:
+      - Whether the task also fails for an unmet expectation that is marked RV(expectations[].advisory). With V(false), it only warns.
+    type: bool
+    default: true
+    version_added: 0.5.0
   details:
     description:
       - Whether to return the resources, ports and logical flows on the path of each connection.
@@ -82,6 +88,13 @@ expectations:
     met:
       description: Whether the actual connectivity matches the expected connectivity.
       type: bool
+    advisory:
+      description:
+        - Whether the expectation fails only because UDP from source port 53 passes (CVE-2025-0650), or because a forbidden connection
+          depends on something that OVN does not know, such as a router behind an external interface.
+      returned: if true
+      type: bool
+      version_added: 0.5.0
     checked:
       description: The number of connections that were checked for the expectation.
       type: int

@@ -44,7 +44,8 @@ def _version(text: str) -> Version:
     return tuple(map(int, text.split(".")))
 
 
-def _includes(version: Version, since: str) -> bool:
+def includes(version: Version, since: str) -> bool:
+    """Return whether a version has a change. See introduced.py for the format of `since`."""
     *backports, first = map(_version, since.split())
     return version >= first or any(each[:2] == version[:2] and version >= each for each in backports)
 
@@ -69,11 +70,11 @@ class Release:
 
     def may_lack(self, since: str) -> bool:
         """Return whether any release with this schema lacks a setting. This sends no query."""
-        return not _includes(self._branches[0], since)
+        return not includes(self._branches[0], since)
 
     def lacks(self, since: str) -> bool:
         """Return whether the site lacks a setting. Without ovn-northd, the newest release with this schema is assumed."""
-        return self.may_lack(since) and not _includes(_version(self._northd) if self._northd else (*self._branches[-1], LAST_PATCH), since)
+        return self.may_lack(since) and not includes(_version(self._northd) if self._northd else (*self._branches[-1], LAST_PATCH), since)
 
     def explain(self, since: str, effect: str) -> str:
         server = f"OVN {self._northd}" if self._northd else f"schema {self._northbound.schema.version}"

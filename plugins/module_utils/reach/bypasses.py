@@ -23,6 +23,8 @@ BROADCAST_MAC = "ff:ff:ff:ff:ff:ff"
 # The limited broadcast address, the all-hosts groups, and a group with a wider scope for each family.
 GROUPS = [ipaddress.ip_address(each) for each in ("255.255.255.255", "224.0.0.1", "239.255.255.250", "ff02::1", "ff05::c")]
 MAX_SPOOFED = 16
+# With CVE-2025-0650, UDP from this port skips the to-lport ACLs of a switch that has DNS records.
+DNS_PORT = 53
 PORT_RANGE = re.compile(r"(\d+)(?:-(\d+))?")
 
 
@@ -33,12 +35,14 @@ def bypasses(source: Spot, target: Spot, service: Service, indirect: list[Path],
     yield from unusual
     acls = {acl for end in (source, target) if end.port for acl in end.port.acls}
     ports = {port for acl in acls for port in _source_ports(topology.intents[f"ACL {acl}"], service.protocol)}
-    for port, path in product(sorted(ports), (*usual, *unusual)):
+    sampled = ports | {DNS_PORT} if service.protocol == "udp" else ports
+    for port, path in product(sorted(sampled), (*usual, *unusual)):
         yield replace(
             path,
             label=" and ".join(filter(None, [path.label, f"source port {port}"])),
             service=replace(path.service, client_port=port),
             source=path.source or source.address,
+            is_advisory=port not in ports,
         )
 
 

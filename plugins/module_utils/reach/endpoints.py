@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import difflib
 import ipaddress
+import json
 from dataclasses import dataclass
 from functools import cached_property
 
@@ -91,6 +92,19 @@ class EndpointResolver:
         if ports and not found:
             raise ValueError(f"{word!r} has no IP address, so its reachability cannot be checked.")
         return found
+
+    def unaddressed(self, text: str) -> list[Port]:
+        """Return the enabled NICs that find() omits for a name, because OVN knows none of their addresses."""
+        try:
+            ports = self._ports(text.strip()) if self._unaddressed else []
+        except ValueError:
+            return []
+        return [port for port in ports if port.name in self._unaddressed]
+
+    @cached_property
+    def _unaddressed(self) -> set[str]:
+        nics = [port for port in self.ports if port.instance and not port.addresses]
+        return {port.name for port in nics if json.loads(port.intent).get("enabled", True)}
 
     def may_speak(self, source: Spot, target: Spot) -> bool:
         """Return whether two endpoints are distinct and in the same address family."""

@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from ..model.marks import ACL_MARK, NETWORK_MARK, NIC_MARK
+from .detours import guest_routes, neighbors
 from .paths import mentioned_addresses, prefix_samples
 from .placement import Placement
 from .reasons import OFFSET, REFUSED
@@ -75,6 +76,10 @@ class Equivalence:
             }
         )
         signatures.distinguish(port.name for port in ports if port.shared)
+        routes = {(port.switch, *route) for port in ports for route in guest_routes(port, self.topology)}
+        gateways = {each.instance or each.name for switch, _prefix, hop in routes for each in neighbors(switch, hop, self.topology)}
+        signatures.distinguish(port.name for port in ports if (port.instance or port.name) in gateways)
+        signatures.add_record("guest routes", _words(*(prefix for _switch, prefix, _hop in routes)))
         self._add_flows(signatures, scope)
         for group, names in self._groups(bindings, scope):
             signatures.add_set(group, json.dumps(list(names)))
@@ -156,7 +161,8 @@ class Equivalence:
     def _attributes(self, port: Port) -> Hashable:
         """Return what a verdict can depend on besides names and addresses. For the chassis itself, see TraceLog."""
         host = self.placement.host(port)
-        return port.switch, port.acls, len(port.addresses), bool(port.instance), port.is_up, host.zones if host else None
+        routes = guest_routes(port, self.topology)
+        return port.switch, port.acls, routes, len(port.addresses), bool(port.instance), port.is_up, host.zones if host else None
 
 
 def _words(*values: object) -> str:

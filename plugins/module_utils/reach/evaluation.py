@@ -11,9 +11,10 @@ from functools import cached_property
 
 from .bypasses import bypasses, spoofed
 from .connections import Block, first_connections, last_connections
+from .detours import detour_paths
 from .endpoints import Spot
 from .expectations import Expectation, in_words
-from .paths import indirect_paths, published_services
+from .paths import Path, indirect_paths, published_services
 from .topology import Topology
 from .verdicts import Pair, Verdict
 
@@ -29,7 +30,7 @@ class Outcomes:
 
     sources: dict[Hashable, Hashable]
     targets: dict[Hashable, Hashable]
-    by_groups: dict[tuple[Hashable, Hashable], tuple[bool, bool, bool]]
+    by_groups: dict[tuple[Hashable, Hashable], tuple[bool, ...]]
 
     def groups(self, source: Spot, target: Spot) -> tuple[Hashable, Hashable]:
         """Return the key of a connection in `by_groups`."""
@@ -53,10 +54,12 @@ class Finding:
     changed_count: int
     outcomes: Outcomes
     warning: str
+    # The expectation is not met, but every verdict that contradicts it is advisory.
+    is_advisory: bool = False
 
     @property
     def is_met(self) -> bool:
-        return not (self.broken or self.expectation.lack)
+        return not (self.broken or self.expectation.lack or self.expectation.gap)
 
 
 @dataclass(frozen=True)
@@ -96,6 +99,8 @@ class Evaluation:
         checked_count, broken_count, changed_count = (
             sum(map(len, some)) for some in (self._blocks, self._select(False), self._changed(self._blocks))
         )
+        unmet = [self._block_verdicts[block] for block in self._select(False)]
+        is_refuted = self.expectation.lack or not all(each.is_forbidden and each.is_advisory for each in unmet)
         return Finding(
             self.expectation,
             broken,
@@ -106,6 +111,7 @@ class Evaluation:
             changed_count,
             self._outcomes(),
             "" if broken else " ".join(self._warnings()),
+            bool(unmet or self.expectation.gap) and not is_refuted,
         )
 
     @cached_property
@@ -121,7 +127,10 @@ class Evaluation:
         return block.connections.is_forbidden and not self.expectation.options.get("direct")
 
     def _other_paths(self, chosen: Mapping[Pair, Block]) -> tuple[Pair, ...]:
-        return _indirect([pair for pair, block in chosen.items() if self._forbids_all_paths(block)], self.topology, with_bypasses=True)
+        forbidden = [pair for pair, block in chosen.items() if block.connections.is_forbidden]
+        if self.expectation.options.get("direct"):
+            return tuple(each for pair in forbidden for each in _detours(pair, [], self.topology, direct=True))
+        return _indirect(forbidden, self.topology, with_bypasses=True)
 
     @cached_property
     def _published(self) -> tuple[Pair, ...]:
@@ -189,7 +198,7 @@ class Evaluation:
                 (
                     in_words(replace(self.verdicts[pair], via=(pair.via.label,), is_forbidden=True), with_service=True)
                     for pair in pairs
-                    if pair.via and not self.verdicts[pair].is_as(False)
+                    if pair.via and not (self.verdicts[pair].is_as(False) or self.verdicts[pair].is_advisory)
                 ),
                 "",
             )
@@ -214,7 +223,13 @@ def _indirect(pairs: list[Pair], topology: Topology, *, with_bypasses: bool = Fa
         usual = paths[pair.target, pair.service]
         unusual = bypasses(pair.source, pair.target, pair.service, usual, topology) if with_bypasses else ()
         found += [replace(pair, via=path) for path in (*usual, *unusual)]
+        found += _detours(pair, usual, topology, direct=False) if with_bypasses else ()
     return tuple(found)
+
+
+def _detours(pair: Pair, indirect: list[Path], topology: Topology, *, direct: bool) -> list[Pair]:
+    usual = [Path("", pair.target.address, pair.service), *indirect]
+    return [replace(pair, via=path) for path in detour_paths(pair.source, pair.target, usual, topology, direct=direct)]
 
 
 def _spoofed(pairs: list[Pair], topology: Topology) -> tuple[Pair, ...]:
@@ -241,7 +256,9 @@ def _exposed(indirect: Iterable[Pair], verdicts: Mapping[Pair, Verdict]) -> dict
             opened.setdefault(replace(pair, via=None), []).append(verdicts[pair])
     found = {}
     for direct, some in opened.items():
-        named = [each for each in (verdicts[direct], *some) if not (each.is_as(False) or each.pair.is_bypass)] or some
+        named = [each for each in (verdicts[direct], *some) if not each.is_as(False)]
+        named = [each for each in named if not each.is_advisory] or named
+        named = [each for each in named if not each.pair.is_bypass] or named
         named = [each for each in named if each.is_reached] or named
         if any(each.pair.via for each in named):
             found[direct] = replace(
@@ -250,8 +267,8 @@ def _exposed(indirect: Iterable[Pair], verdicts: Mapping[Pair, Verdict]) -> dict
     return found
 
 
-def _outcome(verdict: Verdict) -> tuple[bool, bool, bool]:
-    return verdict.is_reached, verdict.is_partial, verdict.is_as(not verdict.is_forbidden)
+def _outcome(verdict: Verdict) -> tuple[bool, ...]:
+    return verdict.is_reached, verdict.is_partial, verdict.is_as(not verdict.is_forbidden), verdict.is_advisory
 
 
 def _identity(end: Spot) -> Hashable:

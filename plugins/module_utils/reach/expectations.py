@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from ..errors import Fault, InvalidInput
+from ..errors import Fault, InvalidInput, first_few
 from .connections import Connections
 from .endpoints import EndpointResolver, Spot
 from .packet import HIGHEST_PORT, ICMP, Service
@@ -16,6 +16,8 @@ from .reasons import UNDECIDED
 from .verdicts import Verdict
 
 MAX_NAMED_PATHS = 5
+DNS_FLOW = ("udp.src == 53", 34000)
+DNS_BYPASS = " (CVE-2025-0650: upgrade OVN, or set dns_mode: none on the networks with ACLs)"
 
 
 @dataclass(frozen=True)
@@ -23,7 +25,7 @@ class Expectation:
     """An expectation resolved to connections.
 
     C(wanted) are the connections that it names, and C(others) those that C(only) forbids. C(lack) explains why a positive expectation
-    has no connections.
+    has no connections, and C(gap) which forbidden connections cannot be traced.
     """
 
     text: str
@@ -31,6 +33,7 @@ class Expectation:
     wanted: Connections
     others: Connections
     lack: str = ""
+    gap: str = ""
 
 
 def read_expectations(entries: Iterable[dict], resolver: EndpointResolver, *, partly: bool = False) -> list[Expectation]:
@@ -60,7 +63,20 @@ def _read(entry: dict, path: str, resolver: EndpointResolver, faults: list[Fault
     )
     empty = ", ".join(entry["to" if sources else "from"])
     lack = f"there is no NIC in {empty}" if not is_negative and not (sources and targets) else ""
-    return Expectation(_text(entry, service), entry, wanted, others, lack)
+    return Expectation(_text(entry, service), entry, wanted, others, lack, _gap(entry, targets, resolver))
+
+
+def _gap(entry: dict, targets: list[Spot], resolver: EndpointResolver) -> str:
+    named = {port for word in (*entry["from"], *entry["to"]) for port in resolver.unaddressed(word)}
+    omitted = named if entry.get("reachable") is False else set()
+    if entry.get("only"):
+        networks = {end.port.network for end in targets if end.port}
+        omitted |= {port for name in networks for port in resolver.unaddressed(f"network {name}")} - named
+    if not omitted:
+        return ""
+    return (
+        f"{first_few(sorted(map(str, omitted)))} cannot be checked without an IP address, so set one or forbid the other instances by name"
+    )
 
 
 def _service(entry: dict, path: str, faults: list[Fault]) -> Service:
@@ -111,5 +127,6 @@ def in_words(verdict: Verdict, *, with_service: bool = False) -> str:
             f" and {len(verdict.via) - MAX_NAMED_PATHS} more paths" if verdict.via[MAX_NAMED_PATHS:] else "",
             " for only some backends or ECMP next hops" if verdict.is_partial else caveat,
             f": {verdict.reason}" if verdict.reason else "",
+            DNS_BYPASS if any((flow.match, flow.priority) == DNS_FLOW for flow in verdict.flows) else "",
         )
     )

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import ipaddress
+import json
 from dataclasses import dataclass
 
 from ..network.base.addresses import Address
@@ -68,7 +69,8 @@ class Packet:
     def __str__(self) -> str:
         version = self.target.version
         return (
-            f'inport == "{self.inport}" && eth.src == {self.source_mac} && eth.dst == {self.target_mac} && ip{version}.src == {self.source} && '
+            f"inport == {json.dumps(self.inport, ensure_ascii=False)} && "
+            f"eth.src == {self.source_mac} && eth.dst == {self.target_mac} && ip{version}.src == {self.source} && "
             f"ip{version}.dst == {self.target} && ip.ttl == 64 && {self.service.words(version, is_answer=self.is_answer)}"
             f"{' && flags.loopback == 1' if self.is_hairpin else ''}"
         )

@@ -37,6 +37,10 @@ class Path:
     is_translated: bool = False
     hop: Door | str | None = None
     source: Address | None = None
+    # The packet is sent to or from a router outside OVN (see detours.py).
+    is_detour: bool = False
+    # Only a vulnerability of OVN should open the path.
+    is_advisory: bool = False
 
 
 def indirect_paths(target: Spot, service: Service, topology: Topology) -> list[Path]:

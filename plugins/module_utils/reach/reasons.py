@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
@@ -61,6 +62,8 @@ class Obstacle(NamedTuple):
     caveat: str = ""
     # The logical flow of the ACL or router policy.
     flow: Flow | None = None
+    # The result depends on a machine outside OVN.
+    is_advisory: bool = False
 
 
 OTHER_SITE = Obstacle(
@@ -112,7 +115,7 @@ class Reasons:
         """Return whether the ACL of a flow lists a port by name, in this row or in another row of the same rule."""
         label = RULE_LABEL.search(flow.match)
         siblings = [row["match"] for row in self._acls.get(flow.priority, ()) if row["match"].endswith(label[0])] if label else []
-        return any(f'"{port}"' in match for match in (flow.match, *siblings))
+        return any(json.dumps(port, ensure_ascii=False) in match for match in (flow.match, *siblings))
 
     def _astray(self, outputs: Iterable[tuple[str, str]], target: Spot) -> Obstacle:
         left = [port for port, kind in outputs if kind == LOCALNET]

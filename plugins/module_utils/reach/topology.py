@@ -70,6 +70,8 @@ class Port:
     requested_chassis: str = ""
     # The entries of the port_security column.
     security: tuple[str, ...] = ()
+    # The port receives the frames for MAC addresses that no port lists.
+    accepts_unknown: bool = False
 
     @cached_property
     def link_local(self) -> Address | None:
@@ -80,6 +82,18 @@ class Port:
     def shared(self) -> tuple[Address, ...]:
         """The virtual IP addresses that the NIC can take over."""
         return tuple(_read(ipaddress.ip_address, json.loads(self.intent or "{}").get("shared_addresses") or ()))
+
+    @property
+    def is_external(self) -> bool:
+        """Whether the port extends its network to machines outside OVN, as an external interface or a tunnel does."""
+        return self.kind in ("l2gateway", "vtep") or (
+            self.kind == NORMAL and self.accepts_unknown and not (self.instance or self.addresses)
+        )
+
+    @property
+    def is_opaque(self) -> bool:
+        """Whether addresses that OVN does not know can be in use behind the port."""
+        return self.is_external or (self.kind == NORMAL and (self.accepts_unknown or not self.addresses))
 
     def permits(self, address: Address) -> bool:
         """Return whether port security lets the port use a unicast address (ovn-nb(5), Logical_Switch_Port:port_security)."""
@@ -210,6 +224,20 @@ class Topology:
         found: dict[str, list[Port]] = {switch: [] for switch in self.switches}
         for _name, port in sorted(self.ports.items()):
             found[port.switch].append(port)
+        return found
+
+    @cached_property
+    def opaque(self) -> dict[str, list[Port]]:
+        """The opaque ports of the switches that have any."""
+        return {switch: some for switch, ports in self.members.items() if (some := [port for port in ports if port.is_opaque])}
+
+    @cached_property
+    def instances(self) -> dict[str | None, list[Port]]:
+        """The NICs of each instance."""
+        found: dict[str | None, list[Port]] = {}
+        for _name, port in sorted(self.ports.items()):
+            if port.instance:
+                found.setdefault(port.instance, []).append(port)
         return found
 
     @cached_property
@@ -563,6 +591,7 @@ def _port(row: dict, switch: str, network: str, acls: frozenset[str]) -> Port:
         row["external_ids"][CONFIG_MARK] if nic else "",
         row["options"].get("requested-chassis", ""),
         tuple(sorted(row["port_security"])),
+        "unknown" in row["addresses"],
     )
 
 

@@ -6,10 +6,13 @@
 from __future__ import annotations
 
 import ipaddress
+import json
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from ..runtime.progress import PROGRESS
+from .detours import Detour, unknown_sender
 from .endpoints import ANYWHERE, Spot
 from .packet import ICMP, Packet, Service, Unsendable, packet, resolved_packets
 from .paths import Path
@@ -85,6 +88,11 @@ class Verdict:
         return self.is_reached == expected and not self.is_partial and not self.caveat
 
     @property
+    def is_advisory(self) -> bool:
+        """Whether only a vulnerability of OVN or a machine outside it keeps the connection from counting as blocked."""
+        return bool((self.pair.via and self.pair.via.is_advisory) or (self.obstacle and self.obstacle.is_advisory))
+
+    @property
     def caveat(self) -> str:
         return self.obstacle.caveat if self.obstacle else ""
 
@@ -114,10 +122,33 @@ class VerdictEvaluator:
     def _arrives(self, pair: Pair, tracer: Tracers) -> Verdict:
         """Return the verdict for the first packet."""
         sent = pair.as_sent
+        if pair.via and pair.via.is_detour:
+            detour = self._detour(pair, tracer)
+            obstacle = detour.after(self._leg(tracer, sent, False), is_detour=True) if sent.source.port else detour.from_outside()
+            return Verdict(pair, obstacle or NOT_DELIVERED)
         published = self.topology.published.get((sent.target.address, sent.service.protocol, sent.service.port))
         if published and (pair.via or not pair.target.port) and (doors := self.topology.doors_to(published.backends[0][0])):
             return replace(self._through_host(pair, published, doors[0], tracer), pair=pair, to_be_answered=False)
         return self._traced(pair, tracer)
+
+    def _detour(self, pair: Pair, tracer: Tracers) -> Detour:
+        sent = pair.as_sent
+
+        def arrives_from(entry: Spot) -> bool:
+            if entry.port and entry.port == sent.target.port:
+                return True
+            with suppress(Unsendable):
+                traces = self._follow(tracer, Pair(entry, sent.target, sent.service))
+                return any(self._is_there(trace, sent.target) and not _other_port(pair, trace) for trace in traces)
+            return False
+
+        return Detour(sent.source, sent.target, self.topology, arrives_from)
+
+    def _unmodelled(self, pair: Pair, traces: list[Trace], tracer: Tracers) -> Obstacle | None:
+        """Detect that the traces do not show the whole way of a packet that did not arrive."""
+        if pair.is_bypass:
+            return None
+        return unknown_sender(pair.source, self.topology) or self._detour(pair, tracer).after(traces, is_detour=False)
 
     def _through_host(self, pair: Pair, published: Listener, door: Door, tracer: Tracers) -> Verdict:
         """Trace a connection up to the host that publishes its port, and again from there with the addresses after the host's NAT."""
@@ -160,11 +191,16 @@ class VerdictEvaluator:
             traces = list(self._first_packets(pair.as_sent, tracer))
             verdicts = [self._with_untracked_reply(self._verdict(pair, trace), trace, tracer) for trace in traces]
         except Unsendable as exc:
-            return Verdict(pair, Obstacle(str(exc), NO_WAY), stops=tuple(end.port for end in (pair.source, pair.target) if end.port))
+            unsent = self._unmodelled(pair, [], tracer) or Obstacle(str(exc), NO_WAY)
+            return Verdict(pair, unsent, stops=tuple(end.port for end in (pair.source, pair.target) if end.port))
         arrived, stopped = [each for each in verdicts if each.is_reached], [each for each in verdicts if each.obstacle]
         if not arrived:
             verdict = min(stopped, key=lambda each: each.is_as(False))
-            return replace(verdict, obstacle=self._offline_backend(pair, traces) or verdict.obstacle) if verdict.is_as(False) else verdict
+            if not verdict.is_as(False):
+                return verdict
+            return replace(
+                verdict, obstacle=self._offline_backend(pair, traces) or self._unmodelled(pair, traces, tracer) or verdict.obstacle
+            )
         if not pair.via and (obstacle := self._ambiguous_hairpin(pair)):
             return replace(arrived[0], obstacle=obstacle, to_be_answered=False)
         verdict = replace(stopped[0], is_partial=True) if stopped and not pair.via else arrived[0]
@@ -299,7 +335,9 @@ class VerdictEvaluator:
     def _past_the_gateway(self, pair: Pair, trace: Trace, stops: tuple[Port | Door, ...]) -> Obstacle | None:
         """Detect DNAT that applies only on the gateway chassis. ovn-trace treats every chassis as the gateway; internal traffic bypasses it."""
         for match in (flow.match for flow in trace.flows if flow.stage == "lr_in_dnat"):
-            door = next((door for door in self.topology.doors if f'is_chassis_resident("{door.name}")' in match), None)
+            door = next(
+                (door for door in self.topology.doors if f"is_chassis_resident({json.dumps(door.name, ensure_ascii=False)})" in match), None
+            )
             if door is None or door in stops or not door.has_inside(pair.target.address):
                 continue
             self.log.located.update(stop.name for stop in stops)

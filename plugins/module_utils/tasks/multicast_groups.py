@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import Any
 
 from ..apply import TaskOptions, recompute_southbound
@@ -13,9 +12,6 @@ from ..connect import Connection
 from ..errors import OvnError, first_few
 from ..ovsdb import operations as op
 from ..prerequisites.incremental import has_incremental_bugs
-
-# Tasks work without the southbound database, so they wait only this many seconds for it.
-SOUTHBOUND_TIMEOUT = 5
 
 
 def repair_multicast_groups(options: TaskOptions, result: dict[str, Any]) -> dict[str, Any]:
@@ -40,7 +36,7 @@ def _omitted_ports(connection: Connection) -> list[str]:
     with connection.northbound() as northbound:
         if not has_incremental_bugs(northbound):
             return []
-        with replace(connection, timeout=min(connection.timeout, SOUTHBOUND_TIMEOUT)).southbound() as southbound:
+        with connection.optional_southbound() as southbound:
             bindings, groups = southbound.read(
                 [
                     op.select("Port_Binding", [["type", "==", ""]], ["_uuid", "logical_port"]),

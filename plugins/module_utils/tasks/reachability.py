@@ -33,6 +33,7 @@ ARGUMENTS = merge(
     {
         "expectations": {**EXPECTATIONS, "required": True},
         "ignore_down": {"type": "bool", "default": False},
+        "fail_on_advisory": {"type": "bool", "default": True},
         "details": {"type": "bool", "default": False},
         "sb_connection": endpoints("OVN_SB_DB", "unix:/var/run/ovn/ovnsb_db.sock"),
     },
@@ -48,9 +49,22 @@ def run_reachability(params: dict, connection: Connection) -> dict:
     findings = survey.evaluate(params["expectations"], ignore_down=params["ignore_down"])
     results = [told(each, survey, details=params["details"]) for each in findings]
     warnings = [each.warning for each in findings if each.warning]
-    unmet = [f"- {each['expectation']}: {'; '.join(each['broken'])}." for each in results if not each["met"]]
+    unmet = []
+    for finding, result in zip(findings, results):
+        if finding.is_advisory and not params["fail_on_advisory"]:
+            warnings.append(advisory_warning(finding))
+        elif not finding.is_met:
+            unmet.append(f"- {result['expectation']}: {'; '.join(result['broken'])}.")
     failed = {"failed": True, "msg": f"{len(unmet)} of {len(results)} expectations are not met:\n" + "\n".join(unmet)} if unmet else {}
     return {"changed": False, "expectations": results, **failed, **({"warnings": warnings} if warnings else {})}
+
+
+def advisory_warning(found: Finding) -> str:
+    """Describe an unmet expectation that does not fail the task."""
+    obstacle = found.broken[0].obstacle if found.broken else None
+    examples = "; ".join(sentences(found.broken[:1], found.broken_count)) or found.expectation.gap
+    remedy = f" {obstacle.remedy}" if obstacle and obstacle.is_advisory else ""
+    return f"The expectation '{found.expectation.text}' is not met: {examples}.{remedy}"
 
 
 def told(found: Finding, survey: Survey, *, details: bool = False) -> dict:
@@ -59,8 +73,9 @@ def told(found: Finding, survey: Survey, *, details: bool = False) -> dict:
     return {
         "expectation": found.expectation.text,
         "met": found.is_met,
+        **({"advisory": True} if found.is_advisory else {}),
         "checked": found.checked_count,
-        "broken": [*filter(None, [found.expectation.lack]), *sentences(found.broken, found.broken_count)],
+        "broken": [*filter(None, [found.expectation.lack, found.expectation.gap]), *sentences(found.broken, found.broken_count)],
         "connections": [{**_connection(each, survey), **(_details(each, survey) if details else {})} for each in shown],
     }
 

@@ -19,7 +19,7 @@ from ..reach.database_copies import DatabaseCopies
 from ..reach.evaluation import Finding
 from ..reach.survey import Survey
 from ..runtime.progress import PROGRESS
-from .reachability import sentences, told
+from .reachability import advisory_warning, sentences, told
 
 FAIL, WARN = "fail", "warn"
 # The southbound database socket on a central host.
@@ -50,10 +50,11 @@ def simulate(options: TaskOptions, make: Callable[[TaskOptions], dict], planned:
         before, after = [], now.evaluate(expectations, ignore_down=True)
     before = before or after
     results = [{**told(each, then), "changes": sentences(each.changed, each.changed_count, with_service=True)} for each in after]
+    tolerated = [index for index, each in enumerate(after) if each.is_advisory and not _ends_isolation(before[index], each)]
     faults = [
         Fault(f"expectations[{index}]", f"{each['expectation']}: {'; '.join(each['broken'])}. {_without(before[index])}")
         for index, each in enumerate(results)
-        if not each["met"]
+        if not each["met"] and index not in tolerated
     ]
     if faults and unmet == FAIL:
         raise InvalidInput(faults)
@@ -62,10 +63,16 @@ def simulate(options: TaskOptions, make: Callable[[TaskOptions], dict], planned:
     )
     warnings = [
         *(each.warning for each in after if each.warning),
+        *(advisory_warning(after[index]) for index in tolerated),
         *(f"Expectation not met after this change: {each.message}" for each in faults),
     ]
     found = {"expectations": results, "graph": picture, "warnings": warnings}
     return {name: value for name, value in found.items() if value}
+
+
+def _ends_isolation(before: Finding, after: Finding) -> bool:
+    """Return whether the change exposes an existing NIC. Two plain addresses are also isolated while their networks do not exist."""
+    return before.is_met and any(each.pair.source.port or each.pair.target.port for each in after.changed)
 
 
 def _is_northd_behind(connection: Connection) -> bool:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, shorten
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.database_copies import DatabaseCopies
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.programs import PATIENCE, program, schemas
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task
@@ -80,11 +80,12 @@ class NewSite:
                     journal.warn(warning)
 
             self._remaining.settle(lambda: located(faults_of(trace), {"expectations": self._remaining.paths()["ovn_expectations"]}))
-        report.add(
-            Fault(path, f"not met: {'; '.join(each['broken'])}.", each["expectation"])
-            for path, each in zip(self._remaining.paths()["ovn_expectations"], results)
-            if not each["met"]
-        )
+        for path, each in zip(self._remaining.paths()["ovn_expectations"], results):
+            fault = Fault(path, f"not met: {'; '.join(each['broken'])}.", each["expectation"])
+            if each.get("advisory"):
+                report.advisories[shorten(str(fault))] = []
+            elif not each["met"]:
+                report.add([fault])
         return len(results)
 
     def _run(self, task: Task, endpoints: dict[str, list[str]]) -> list[Fault]:

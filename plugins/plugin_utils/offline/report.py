@@ -30,6 +30,8 @@ class Report:
 
     errors: dict[str, list[str]] = field(default_factory=dict)
     unchecked: dict[str, list[str]] = field(default_factory=dict)
+    # The unmet expectations about which the site playbook only warns.
+    advisories: dict[str, list[str]] = field(default_factory=dict)
     # What the crash of one host would cost.
     availability: list[str] = field(default_factory=list)
 
@@ -43,7 +45,7 @@ class Report:
     def lines(self) -> list[str]:
         return [
             f"{title}{_on(hosts)}: {text}"
-            for title, texts in (("Error", self.errors), ("Not checked", self.unchecked))
+            for title, texts in (("Error", self.errors), ("Advisory", self.advisories), ("Not checked", self.unchecked))
             for text, hosts in texts.items()
         ]
 

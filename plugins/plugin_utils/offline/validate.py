@@ -107,7 +107,7 @@ class Validator:
         resources = self._new.site.resources
         return (
             f"Hosts: {len(self._snapshot.hosts)}, networks: {len(resources.networks)}, instances: {len(resources.instances)}, "
-            f"expectations met: {evaluated}."
+            f"expectations met: {evaluated - len(self._report.advisories)}."
         )
 
     def _require_expectations(self, evaluated: int) -> None:

@@ -5,6 +5,7 @@
 - name: Run the reachability tests defined in the variable ovn_expectations
   overlay.ovn.reachability:
     expectations: "{{ ovn_expectations }}"
+    fail_on_advisory: false
     nb_connection: "{{ __common_db.northbound }}"
     sb_connection: "{{ __common_db.southbound }}"
   when:

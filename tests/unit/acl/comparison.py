@@ -11,6 +11,7 @@ from ipaddress import ip_address, ip_network
 
 from ansible_collections.overlay.ovn.plugins.module_utils.connect import Connection
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.endpoints import Spot
+from ansible_collections.overlay.ovn.plugins.module_utils.reach.expectations import DNS_BYPASS, in_words
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.packet import Service
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.paths import Path
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.survey import Survey
@@ -221,5 +222,6 @@ class Comparison:
                 for destination, way in destinations(each.sender, each.receiver, version, each.protocol)
             )
             leak = next((variant for variant in variants if self.model.verdict(variant) == "allow"), None)
-            if finding.is_met == bool(leak):
+            is_known_bug = finding.is_advisory and all(DNS_BYPASS in in_words(verdict) for verdict in finding.broken)
+            if (finding.is_met or is_known_bug) == bool(leak):
                 yield f"{finding.expectation.text}: open paths {[verdict.via for verdict in finding.broken]}, model {leak}"

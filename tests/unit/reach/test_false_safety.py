@@ -14,7 +14,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.reasons import ONE_WAY, OUTAGE, UNDECIDED
 
-from .conftest import Site
+from .conftest import SITE, Site
 from .test_paths import forbid, nbctl, open_paths
 
 pytestmark = pytest.mark.each_release
@@ -31,6 +31,7 @@ def failures(site: Site, *expectations: dict[str, object], ignore_down: bool = T
 
 def test_each_bypass_is_found(site: Site) -> None:
     site.networks(network_nics=[{"network": "front", "instance": "c1", "ipv4_address": "10.10.1.10", "ipv4_routes": ["10.77.0.0/24"]}])
+    site.networks(networks=[{**SITE["networks"][0], "dns_mode": "none"}])  # on OVN 23.03, DNS records open all UDP ports
     gaps = {
         "ip6.dst == fe80::/64": "link-local address fe80::",
         "ip6.src == fe80::/64": "source address fe80::",

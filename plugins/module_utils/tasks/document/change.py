@@ -26,6 +26,7 @@ from .assumed_resources import assumed_result, only_lacks_references
 from .other_routes import check_other_routes, report_site_peerings
 from .prune_protection import protected_networks
 from .recollection import compiled
+from .release_warnings import release_warnings
 from .replaced_switches import check_replaced_switches
 from .staging import STAGED, StagingNeeded, can_stage, stage, staging_rows
 from .stale_neighbours import forget_stale
@@ -50,7 +51,7 @@ def run_change(
     except Unreachable:
         judge_alone(change)
         raise
-    if doubts := _doubts(last):
+    if doubts := [*_doubts(last), *release_warnings(options.connection, last)]:
         result["warnings"] = [*result.get("warnings", ()), *doubts]
     if options.check_mode:
         return result, last

@@ -136,6 +136,14 @@ def test_expectations_follow_a_firewall_change(schema_root, monkeypatch, tmp_pat
     assert lines(given)[-1].endswith("expectations met: 4.")
 
 
+def test_an_advisory_expectation_is_reported_without_failing(schema_root, monkeypatch):
+    monkeypatch.setenv("OVN_PKGDATADIR", str(schema_root))
+    expectations = [{"from": "10.10.1.77", "to": "outside", "reachable": False}]
+    strict = {"ovn_validate_strict": True, "ovn_validate_accepted_warnings": ["any_unparsed_is_failed"]}
+    found = lines({**example_variables(), **strict, "ovn_expectations": expectations})
+    assert any(line.startswith("Advisory: ovn_expectations[0]") for line in found) and "expectations met: 0." in " ".join(found)
+
+
 def test_expectations_without_ovn_are_not_reported_as_met(monkeypatch, tmp_path):
     monkeypatch.setenv("OVN_PKGDATADIR", str(tmp_path))
     given = {**example_variables(), "ovn_expectations": [{"from": "c1", "to": "c2"}]}
