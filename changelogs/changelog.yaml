@@ -491,10 +491,10 @@ releases:
   0.4.0:
     changes:
       breaking_changes:
-      - Load balancers no longer check the health of a NIC with several chassis in
-        ``requested_chassis``, and warn about that. The check took a working backend
-        offline on every chassis but the first. Such a backend now always receives
-        traffic. To keep its health check, request only one chassis.
+      - Load balancers turn off a health check if all of its backends have several
+        chassis in ``requested_chassis``, and warn about that. The check takes such
+        a backend offline on every chassis but the first, and still does so in a pool
+        that also has other backends. For a working check, request only one chassis.
       - Run ``site`` on all hosts of every site to install the underlay firewall.
         Until then, ``status`` fails for hosts that forward packets, and ``drift``
         can fail for any host. The firewall installs nftables and turns on connection
@@ -516,16 +516,21 @@ releases:
       - containers role - running containers keep their routing rules. After the first
         ``site`` run, restart those that set their own default route, such as VPN
         clients. ``status`` warns about a tunnel that is still bypassed.
+      - drift playbook - it no longer compares resources from your own tasks with
+        the inventory, and its success message has changed. Use the ``drift_info``
+        module for those resources, and the exit code in scripts.
       - metrics role - to get the new alerts, run ``site`` and copy ``ovn.rules.yml``
         to Prometheus again.
       - network - new router policies at priorities 1 and 2 drop packets for the uplink's
         routes that the router would send back to the uplink. If your own policies
         handle such packets, give them priority 3 or higher.
       - network - on a managed bridge, NAT also covers the internal routes of NICs.
-        If you route such a prefix on the host yourself and need its source addresses,
-        set ``ipv4_nat_routes`` or ``ipv6_nat_routes`` to false on the network.
+        This closes their open outbound connections, changes their source address
+        and, on OVN 23.03, breaks inbound TCP. If you route such a prefix yourself,
+        first set ``ipv4_nat_routes`` or ``ipv6_nat_routes`` to false on the network.
       - network - the next run updates the rows of existing networks without closing
-        connections. Update the collection on all controllers, because an earlier
+        connections, except those of newly translated routes.
+        Update the collection on all controllers, because an earlier
         release does not know the new rows.
       - network - with multicast snooping, OVN now sends IGMP and MLD queries. To
         rely on another querier, set ``other_config:mcast_querier=false`` on the network's
@@ -534,7 +539,8 @@ releases:
         ``ovn_max_gateways`` to 1. Otherwise, a crash of either host still stops external
         traffic, and ``site`` warns about it.
       - network role - in an IPv4-only network with Docker or Podman NICs or pools,
-        names also have an IPv4-mapped address. Connections still use IPv4. In scripts,
+        names also have an IPv4-mapped address. Connections still use IPv4, but pings
+        by name and servers that bind to their own name can fail. In scripts,
         use ``getent ahostsv4`` and ``ping -4``, or set ``dns_ipv4_mapped`` to false
         on the network.
       - network role - the next run adds a witness to existing networks with exactly
