@@ -51,8 +51,12 @@ options:
       - V(T1), V(T2), V(arp_cache_timeout) and V(tcp_keepalive_interval) are in seconds.
       - V(default_ttl), V(tcp_ttl) and V(netbios_node_type) take V(0) to V(255).
       - V(ip_forward_enable), V(router_discovery) and V(ethernet_encap) take V(0) or V(1).
-      - The DHCPv4 keys V(domain_name), V(hostname), V(wpad), V(bootfile_name), V(bootfile_name_alt) (for iPXE), V(path_prefix) and
-        V(tftp_server) take a string.
+      - The DHCPv4 keys V(domain_name), V(hostname), V(wpad), V(bootfile_name), V(bootfile_name_alt), V(path_prefix) and V(tftp_server)
+        take a string of at most 255 bytes. An address in V(tftp_server) is sent as text, unless the row already has it without quotes.
+      - Backslashes in a string are sent as they are, unless all of them form JSON escapes, so a doubled backslash is sent as one. In a boot
+        file name or path prefix, the escapes for control characters apply only inside double quotes.
+      - If V(bootfile_name_alt) is set, iPXE gets V(bootfile_name) and all other clients get V(bootfile_name_alt). Give iPXE a full URL,
+        because OVN then omits V(next_server) for it.
       - V(domain_search_list) takes a YAML list or comma-separated domains. OVN requires double quotes around strings, and the module adds
         them if they are missing.
       - DHCPv6 supports the keys V(dns_server), V(domain_search), V(dhcpv6_stateless) and V(fqdn) (OVN 23.09 or later). If

@@ -10,6 +10,7 @@ import ipaddress
 from .. import values
 from ..mentions import by_name
 from ..settings import flags, is_on, keys
+from ..strings import unescape
 from ..table import Option, Parent, Table
 from .common import DATABASE, EXTERNAL_IDS
 from .edited import rule_with_same
@@ -59,6 +60,14 @@ def network_function_applies(acl: dict) -> tuple[str, str] | None:
             f"an ACL with the action {acl['action']} cannot redirect packets to a network function. "
             "Use the action allow or allow-related, or remove network_function_group."
         )
+    return None
+
+
+def log_is_readable(acl: dict) -> tuple[str, str] | None:
+    """ovn-northd copies both names into the log action without escaping them."""
+    for column in ("name", "meter") if acl["log"] else ():
+        if unescape(acl[column] or "") is None:
+            return column, f"OVN cannot parse {acl[column]!r} in a logged ACL, and would ignore the ACL. Remove the backslashes and double quotes."
     return None
 
 
@@ -133,6 +142,7 @@ ACL = Table(
         log_related_applies,
         persist_applies,
         network_function_applies,
+        log_is_readable,
         is_readable("match"),
     ),
     doubts=(is_known("match"), outport_is_known),

@@ -11,11 +11,12 @@ from dataclasses import dataclass, field
 from .. import values
 from ..marks import NAME_MARK
 from ..settings import Form, Keys, flags, keys, numbers, texts, words
+from ..strings import quote, unescape
 from ..table import Option, Table
 from .common import DATABASE, EXTERNAL_IDS, OPTIONS
 
 COUNT = 2**32 - 1
-QUOTED = re.compile(r'"(?:[^"\\]|\\.)*"', re.DOTALL)
+LONGEST = 255
 DOMAINS = ("domain_search_list", "domain_search")
 # Without these northd answers nobody.
 NEEDED = {4: ("server_id", "server_mac", "lease_time"), 6: ("server_id",)}
@@ -61,12 +62,20 @@ def several(key: str, items: list[str]) -> str:
 
 
 def quoted(value: str) -> str:
-    """A text in double quotes, which belong to the value; they may be left out."""
-    value = value if '"' in value or not value else f'"{value}"'
-    if not QUOTED.fullmatch(value) or len(value) > 257:
-        raise ValueError(f"{value!r} must be a string of at most 255 characters, with double quotes as part of the value. "
-                         f"""Use '"{value.strip('"')[:40]}"'.""")
-    return value
+    """Return a string option in OVN's syntax. The quotes are optional, and backslashes are literal unless all form valid escapes."""
+    content = value[1:-1] if len(value) > 1 and value[0] == value[-1] == '"' else value
+    text = unescape(content)
+    if not value or '"' in content and (text is None or content == value):
+        raise ValueError(f"{value!r} is not a valid string. Enclose it in double quotes, and escape those inside. Use '{quote(content)}'.")
+    if len((content if text is None else text).encode()) > LONGEST:
+        raise ValueError(f"{value!r} is too long for a DHCP option. Use at most {LONGEST} bytes.")
+    return quote(content) if text is None else f'"{content}"'
+
+
+def file_name(value: str) -> str:
+    r"""Return a path in OVN's syntax. Without quotes, the \b of efi\boot is no control character."""
+    has_control_escape = any(letter in "bfnrt" for letter in re.findall(r"\\(.)", value))
+    return quoted(quote(value) if has_control_escape and '"' not in value else value)
 
 
 def quoted_names(value: str) -> str:
@@ -78,8 +87,8 @@ def quoted_names(value: str) -> str:
 
 
 def host(value: str) -> str:
-    """A server: its IPv4 address, or its name in double quotes."""
-    return quoted(value) if re.search(r'["A-Za-z]', value) else values.ipv4(value)
+    """A server: its name or IPv4 address. Both are text (RFC 2132, section 9.4), but OVN sends an unquoted address as four bytes."""
+    return quoted(value if re.search(r'["A-Za-z]', value) else values.ipv4(value))
 
 
 def _items(text: str) -> list[str]:
@@ -117,7 +126,8 @@ IPV4 = keys(
         "router_solicitation", "nis_server", "ntp_server", "netbios_name_server", "tftp_server_address",
     ),
     texts(routes, "classless_static_route", "ms_classless_static_route"),
-    texts(quoted, "hostname", "domain_name", "wpad", "bootfile_name", "bootfile_name_alt", "path_prefix"),
+    texts(quoted, "hostname", "domain_name", "wpad"),
+    texts(file_name, "bootfile_name", "bootfile_name_alt", "path_prefix"),
     texts(quoted_names, DOMAINS[0]),
     texts(host, "tftp_server"),
     # The sizes that ovn-controller sends (lib/ovn-l7.h); for some the manual has narrower ones that nothing enforces.
@@ -131,7 +141,7 @@ IPV4 = keys(
 IPV6 = keys(
     texts(values.unicast_mac, "server_id"),
     texts(address_list(values.ipv6), "dns_server"),
-    texts(quoted, "bootfile_name", "bootfile_name_alt"),
+    texts(file_name, "bootfile_name", "bootfile_name_alt"),
     texts(quoted_names, DOMAINS[1], "fqdn"),
     flags("dhcpv6_stateless"),
 )

@@ -17,6 +17,7 @@ from ipaddress import ip_network
 from typing import Any
 
 from ...errors import Fault, InvalidInput, sure
+from ...model.strings import quote
 from ..base.addresses import Prefix
 from ..state.acl import Acl, Rule, Subject, member_group
 from ..state.document import Document, Network
@@ -200,7 +201,7 @@ class Selectors:
         """Return the field and the values that identify these ports."""
         if self._lacks_port(end):
             return "eth.dst", tuple(sorted(nic.mac for nic in nics))
-        return PORT[self.field(end)], tuple(sorted(f'"{port}"' for port in (*(nic.port for nic in nics), *other_ports)))
+        return PORT[self.field(end)], tuple(sorted(quote(port) for port in (*(nic.port for nic in nics), *other_ports)))
 
     def _is_output(self, end: str) -> bool:
         """Return whether the end is the output port, after the switch has looked it up."""

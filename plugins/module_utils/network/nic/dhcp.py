@@ -35,7 +35,7 @@ def _value(key: str, value: object, version: int) -> str:
         raise ValueError(f"{key} is derived from the network's address, DHCP, DNS and MTU options. Set those instead.")
     if not (form := forms.get(key)):
         raise ValueError(f"OVN has no DHCPv{version} option {key!r}. Use one of {', '.join(sorted(forms.keys() - dhcp.DERIVED[version]))}.")
-    if isinstance(value, dict) or isinstance(value, list) and form in (dhcp.quoted, dhcp.host):
+    if isinstance(value, dict) or isinstance(value, list) and form in (dhcp.quoted, dhcp.file_name, dhcp.host):
         raise ValueError(f"{value!r} is not a single value. Use a string or a number.")
     if isinstance(value, list):
         return form(dhcp.several(key, list(map(str, value))))
