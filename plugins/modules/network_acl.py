@@ -38,6 +38,10 @@ notes:
     multicast membership reports, DNS to the network's name servers, ping to the router, ICMP errors with a TTL of 255, and TCP resets.
     Explicit rules take precedence over these exceptions, so a V(drop) rule without conditions can block some of them. If a rule blocks the
     reset or ICMP error of a V(reject), the sender sees a timeout instead.
+  - B(DNS servers) in C(dns_nameservers) can be instances, forwards or load balancers of the same network. All of its instances can then
+    reach port 53 of that address, or the targets of that port. Clients in other networks need a rule. So does a server that has an ACL or a listen
+    address in another network, or an automatically chosen listen address. Replies pass through connection tracking, which every network
+    with ACLs and a DNS server uses.
   - B(Addresses.) A NIC's rules and default actions apply to its port, whatever addresses it uses. ACL names and V(@internal) also identify
     the other end by port if a packet goes directly from NIC to NIC. Behind the router, a NIC is identified by its assigned addresses, shared
     addresses and routed prefixes. V(@external) matches only routed packets whose other end is outside the network's subnets and routed prefixes.

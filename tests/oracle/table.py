@@ -77,6 +77,7 @@ BESIDE = [
     ("Logical_Router_Policy", "For a network that uses ACLs, routers drop packets from the uplink that have one of the network's source "
      "addresses or arrive through a peer, and packets to link-local addresses."),
     ("Logical_Router_Policy", "Policies at priorities 1 and 2 drop packets for the uplink's routes that the router would send back to the uplink."),
+    ("ACL", "A network that uses ACLs has rules at priority 201 that enable connection tracking and allow queries to DNS servers inside the network."),
     ("NAT", "On a managed bridge, or with `ipv4_nat_routes` and `ipv6_nat_routes`, the internal routes of NICs have SNAT rules."),
     ("Logical_Router_Port", "A router without an IPv6 uplink advertises a low preference if its network has external interfaces or tunnels."),
     ("Logical_Switch_Port", "`port_security` and `shared_addresses` have no equivalent on the OVN networks of LXD and Incus."),

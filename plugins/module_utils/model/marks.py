@@ -61,12 +61,14 @@ CONFIG_MARK = "overlay_config"
 # Key prefix, followed by each resource that this one references.
 USES_MARK = "overlay_uses_"
 # On resources of these types whose rows have the current format (tasks/format_updates.py).
-FORMAT = ("overlay_format", "5")
+FORMAT = ("overlay_format", "6")
 FORMAT_KINDS = ("networks", "network_forwards", "network_load_balancers")
 # Which source defines the resource, such as an inventory. Missing on resources that an earlier release created.
 ORIGIN_MARK = "overlay_origin"
 # On a network whose tunnels have logical ports. Earlier releases only stored the tunnel options.
 TUNNELS_MARK = "overlay_tunnel_ports"
+# On a network whose NAT does not cover the routes of NICs by default (network/nic/route_nat.py).
+UNTRANSLATED_MARK = "overlay_untranslated_routes"
 # On rows that are computed from several resources. Like those with ACL_NETWORK_MARK, any owner's task replaces them when they are obsolete.
 DERIVED_MARK = "overlay_derived"
 # On an ACL whose rows have the current layout, and on the networks and peerings that have its router policies.

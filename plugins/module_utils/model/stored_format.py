@@ -18,6 +18,12 @@ REMEDY = (
 )
 
 
+def format_of(marks: Mapping[str, str]) -> int:
+    """Return the format of a stored resource, or 0 if its release recorded none."""
+    stored = marks.get(FORMAT[0], "")
+    return int(stored) if stored.isdecimal() else 0
+
+
 def newer_format(rows: Iterable[Mapping[str, str]]) -> str:
     """Describe the first unsupported version in the external_ids of some rows, or return an empty string."""
     for marks in rows:

@@ -29,9 +29,12 @@ from ..model.marks import (
     ORIGIN_MARK,
     PEER_MARK,
     TUNNELS_MARK,
+    UNTRANSLATED_MARK,
     UPLINK_MARK,
     USES_MARK,
 )
+from ..model.stored_format import format_of
+from ..model.strings import quote
 from ..network.acl.splitting import is_split, needs_splitting
 from ..network.acl.spoofing import ACL_POLICY_PRIORITIES
 from ..network.base.memory import Remembered
@@ -40,6 +43,7 @@ from ..network.listener.vips import ALL_PORTS_PROTOCOL
 from ..network.network.baseline import HUSHED_PRIORITY
 from ..network.network.loops import LOOP_PRIORITY, OWN_REPLY_PRIORITY
 from ..network.nic.dns import MAPPED_PREFIX, OWNED_KEY
+from ..network.nic.resolvers import RESOLVER_PRIORITY
 from ..network.state.switch_port import DYNAMIC
 from ..reconcile.state.change import ColumnChange, Plan, RowChange
 from ..reconcile.state.have import Have
@@ -68,8 +72,7 @@ def split_plan(plan: Plan, have: Have, stored: list[Remembered]) -> tuple[Plan, 
 
 
 def _predates(resource: Remembered, version: int) -> bool:
-    stored = resource.marks.get(FORMAT[0], "")
-    return not stored.isdecimal() or int(stored) < version
+    return format_of(resource.marks) < version
 
 
 def _lists_dependencies(keys: Iterable[str]) -> bool:
@@ -92,6 +95,12 @@ def _updated_dns(name: str, column: ColumnChange) -> Any:
     return column.new if old == new else column.old
 
 
+def _escaped_dhcp_strings(column: ColumnChange) -> dict[str, str]:
+    """Return the current DHCP options with the quotes and escapes that format 6 added."""
+    escaped = {key: quote(value.strip('"')) for key, value in column.old.items()}
+    return {key: escaped[key] if escaped[key] == column.new.get(key) else value for key, value in column.old.items()}
+
+
 class _Formats:
     """Knows which resources have an earlier format, and how their rows differ from the current one."""
 
@@ -111,6 +120,7 @@ class _Formats:
             if each.kind in FORMAT_KINDS and key in each.marks and _predates(each, 4)
         }
         self.before_format_5 = {each.marks.get(NETWORK_MARK, "") for each in stored if each.kind == "networks" and _predates(each, 5)}
+        self.before_format_6 = {each.marks.get(NETWORK_MARK, "") for each in stored if each.kind == "networks" and _predates(each, 6)}
         networks = {each.marks.get(NETWORK_MARK, ""): each for each in old if each.kind == "networks"}
         self.networks = set(networks)
         # The first release did not list a resource's dependencies in its external_ids.
@@ -177,16 +187,14 @@ class _Formats:
         return replace(change, columns=columns) if columns else None
 
     def _is_row_of_format_5(self, change: RowChange) -> bool:
-        """Return whether a change replaces the ARP filter or its exceptions, or adds a policy against loops or NAT for a NIC's route."""
+        """Return whether a change replaces the ARP filter or its exceptions, or adds a policy against loops."""
         ids = self._ids(change.uuid)
         if change.action == "update" or ids.get(NETWORK_MARK) not in self.before_format_5:
             return False
         priority = self.rows[change.uuid].get("priority")
         if change.table == "ACL":
             return priority in (HUSHED_PRIORITY, HUSHED_PRIORITY + 1)
-        return (
-            change.action == "create" and DERIVED_MARK in ids and (change.table == "NAT" or priority in (LOOP_PRIORITY, OWN_REPLY_PRIORITY))
-        )
+        return change.action == "create" and DERIVED_MARK in ids and priority in (LOOP_PRIORITY, OWN_REPLY_PRIORITY)
 
     def _split_rules(self, plan: Plan) -> set[str]:
         """Return the ACL rows with long lists, and the rows that replace them."""
@@ -226,6 +234,8 @@ class _Formats:
             # Member groups, the rules that are in them or use them, and the default rule (priority 0).
             names = (row.get("name"), row.get("match"), change.wanted.link and change.wanted.link.parent)
             return any(MEMBER_GROUP in str(name) for name in names) or change.table == "ACL" and not row.get("priority")
+        if change.table == "ACL" and row.get("priority") == RESOLVER_PRIORITY:
+            return ids.get(NETWORK_MARK) in self.before_format_6
         if change.table == "ACL" and row.get("priority") == SHARED_PRIORITY:
             return self._is_outdated(change.uuid)
         if change.table == "Logical_Router_Policy":
@@ -251,7 +261,7 @@ class _Formats:
     def _updated(self, change: RowChange, name: str, column: ColumnChange) -> Any:
         """Return the column's current value with only the format updates applied."""
         if name == "external_ids":
-            keys = {FORMAT[0], ACL_LAYOUT[0], TUNNELS_MARK}
+            keys = {FORMAT[0], ACL_LAYOUT[0], TUNNELS_MARK, UNTRANSLATED_MARK}
             if _records_dynamic_addresses(change):
                 keys.add(ADDRESSES_MARK)
             if not _lists_dependencies(column.old):
@@ -267,6 +277,10 @@ class _Formats:
             return column.old | {uuid for uuid in column.new - column.old if uuid in self.attached or self._is_of_peer(uuid, change)}
         if name in FORMAT_5_KEYS and self._ids(change.uuid).get(NETWORK_MARK) in self.before_format_5:
             return {**{key: column.new[key] for key in FORMAT_5_KEYS[name] & column.new.keys()}, **column.old}
+        if (change.table, name) == ("DHCP_Options", "options"):
+            ids = self._ids(change.uuid)
+            if (ids.get(NETWORK_MARK) or ids.get(NIC_NETWORK_MARK)) in self.before_format_6:
+                return _escaped_dhcp_strings(column)
         if change.table == "DNS":
             return _updated_dns(name, column)
         return self._in_format_4(change, name, column) if self._is_outdated(change.uuid) else column.old

@@ -9,11 +9,13 @@ from typing import Any
 
 from ..apply import TaskOptions, apply_northbound
 from ..errors import Fault, InvalidInput, first_few
+from ..model.marks import FORMAT
 from ..model.northbound import TABLES
 from ..model.rows import Want
 from ..network.document.compiler import DocumentChange
 from ..network.listener.shared_rows import PROBE_MATCH
 from ..network.nic.dns import MAPPED_PREFIX
+from ..network.nic.resolvers import RESOLVER_PRIORITY
 from ..ovsdb.database import Database
 from ..reconcile.engine import reconcile
 from ..reconcile.state.change import ColumnChange, Plan, RowChange
@@ -57,12 +59,23 @@ def _require_only_release_changes(plan: Plan) -> list[dict[str, Any]]:
 
 
 def _causes(change: RowChange) -> set[bool]:
-    """Return for each part of a change whether the release of OVN explains it."""
+    """Return for each part of a change whether the release of OVN explains it. The update from format 5 may accompany it."""
     if change.action == "update":
-        return {_depends_on_release(change.table, name, column) for name, column in change.columns.items()}
+        columns = {name: column for name, column in change.columns.items() if not _only_leaves_format_5(name, column)}
+        return {_depends_on_release(change.table, name, column) for name, column in columns.items()}
+    if (
+        (change.table, change.action) == ("ACL", "create")
+        and (priority := change.columns.get("priority"))
+        and priority.new == RESOLVER_PRIORITY
+    ):
+        return set()
     match = change.columns.get("match")
     is_probe_rule = change.table == "ACL" and match is not None and str(match.new or match.old).startswith(PROBE_MATCH)
     return {is_probe_rule or change.table == "Load_Balancer_Health_Check"}
+
+
+def _only_leaves_format_5(name: str, column: ColumnChange) -> bool:
+    return name == "external_ids" and column.old == {**column.new, FORMAT[0]: "5"}
 
 
 def _depends_on_release(table: str, name: str, column: ColumnChange) -> bool:

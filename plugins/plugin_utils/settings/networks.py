@@ -119,7 +119,7 @@ class Networks(RoleSettings):
         return {
             "uplinks": self.free_uplinks if site.run.removing else self.used_uplinks,
             "networks": network_entries(
-                with_dns_defaults(site.resources.networks, site.resources.instances),
+                with_dns_defaults(site.resources.networks, site.resources.instances, site.stored.document),
                 gateways,
                 self.underlay,
                 run_state.load(REJECTED_GATEWAYS, []),

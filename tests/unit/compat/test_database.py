@@ -17,7 +17,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.databases impo
 
 from ...support.northd import Northd
 from ..document.conftest import Site
-from .conftest import FIRST, LATER
+from .conftest import FIRST, LATER, WITH_RESERVES
 
 
 @pytest.fixture
@@ -204,3 +204,11 @@ def test_a_recorded_backup_can_be_restored(release, northbound, southbound, run)
         release.load(server, file)
     assert_as_recorded(release, run)
     assert {nic["up"] for nic in run("networks_info")["nics"]} == {False}, "each NIC has its southbound port binding"
+
+
+@pytest.mark.parametrize("release", WITH_RESERVES, indirect=True)
+def test_pending_format_updates_do_not_prevent_adapting_to_a_new_ovn(release, site, database):
+    result = site.apply({}, refresh=True)
+    assert not any("not adapted" in each for each in result.get("warnings", ()))
+    records = database.rows("DNS")
+    assert "options" not in records[0] or any(row["options"] for row in records)

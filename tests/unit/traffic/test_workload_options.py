@@ -125,8 +125,9 @@ def test_a_nic_task_adds_and_deletes_the_nat_rule_of_its_route(database):
     database.nbctl("set", "Logical_Switch", SWITCH, "external_ids:overlay_format=4")
     assert not tasks.info()["drift"]
     database.nbctl("lr-nat-add", "overlay-a1-lr", "snat", "198.18.1.100", "10.8.0.0/24")  # a site may have added it by hand
-    tasks.apply(site(uplink=BRIDGE))
-    assert len(database.rows("NAT")) == 2
+    for options in ({}, {"ipv4_nat_routes": True}):
+        tasks.apply(site(uplink=BRIDGE, **options))
+        assert len(database.rows("NAT")) == 2
     tasks.apply({"network_nics": [nic("a1", 10)]})
     assert len(database.rows("NAT")) == 1
 

@@ -132,7 +132,7 @@ class World:
         servers = [
             server for each in (*self.model.uplinks.values(), *self.model.networks.values()) for server in each.get("dns_nameservers", ())
         ]
-        addresses, routes = [*REMOTE.values(), *servers], []
+        addresses, routes = [*REMOTE.values(), *(each for each in servers if not each.startswith(("10.0.", "fd42:10:")))], []
         for uplink, version in ((each, version) for each in self.model.uplinks.values() for version in (4, 6)):
             ip = f"ipv{version}"
             if gateway := uplink.get(f"{ip}_gateway") or uplink.get(f"{ip}_address"):

@@ -34,6 +34,7 @@ from ..network.allocate import allocate, outer_addresses, present_addresses
 from ..network.options import ISOLATED, PASSING, read_network
 from ..nic.allocate import allocate_nics, released_addresses, report_abandoned
 from ..nic.mac_collisions import resolve_mac_collisions
+from ..nic.route_nat import rollback_options, stored_defaults
 from ..state.document import Document, Network, Observed
 from ..state.known import Known, Missing
 from ..state.looks import WHOLE, Entries, Looks
@@ -227,6 +228,9 @@ class _Compiler:
                 lost = [str(each.ip) for each in present_addresses(settings, self.observed).values() if each not in has]
                 if lost:
                     back.setdefault(UPLINK_ADDRESSES, {})[identity[0]] = lost
+        for options in back.get("networks", ()):
+            if ("networks", (options["name"],)) in self.removed:
+                options.update(rollback_options(former.networks[options["name"]].settings, document))
         if released := released_addresses(document, (*touched, *self.removed)):
             back[NIC_ADDRESSES] = released
         return back
@@ -473,7 +477,8 @@ class _Compiler:
         networks = Entries("networks", self.looks, by_name=True)
         document = Document(entries, observed=self.observed, networks=networks, looks=self.looks, references_of=references_of,
                             inside=INSIDE, force=self.change.force, outdated_acls=outdated_acls(self.homes), hosts=self.change.hosts,
-                            reserved_ranges=self.change.reserved_ranges)
+                            reserved_ranges=self.change.reserved_ranges, route_nat_defaults=stored_defaults(self._all_homes()),
+                            is_rollback=self.change.in_place)
         for (name,), settings in dict.items(entries["networks"]):
             document.networks[name] = Network(settings, present_addresses(settings, self.observed), self._members(settings))
         return document

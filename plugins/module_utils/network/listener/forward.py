@@ -25,7 +25,7 @@ from .rows import marks, memory, responder, route_rows
 from .shared_rows import rows_needed_by
 from .targets import Target, check_named, read_target
 from .uplink_use import listeners
-from .vips import ALL_PORTS_PROTOCOL, Balancers, Vip, balancer, balancers_absent, flushing
+from .vips import ALL_PORTS_PROTOCOL, PROTOCOLS, Balancers, Vip, balancer, balancers_absent, flushing
 
 KIND = "network_forwards"
 TABLES = (nb.LOAD_BALANCER, nb.NAT, nb.STATIC_ROUTE)
@@ -135,6 +135,13 @@ def forward_rows(forward: Forward, document: Document) -> list[Row]:
         balancers = Balancers(network.names, address, tuple(vips), *who, responder(address, network), required=required)
         rows = [*balancers.rows(), *route_rows(forward, address, network), *(_default_rows(forward, default, address, document) if default else ())]
     return [*rows, *peer_switch_rows(rows, address, network, document), *rows_needed_by(forward, network, document)]
+
+
+def forward_targets(forward: Forward, listen_port: int, document: Document) -> list[tuple[str, Address, int]]:
+    """Return the protocol, address and port of each target of a listen port."""
+    targets = dict.fromkeys(PROTOCOLS, (forward.default, listen_port))
+    targets |= {each.protocol: (each.target, port) for each in forward.mappings for listen, port in each.ports if listen == listen_port}
+    return [(protocol, address, port) for protocol, (target, port) in targets.items() if target and (address := target.resolve(forward, document))]
 
 
 def _by_translation(address: Address, network: Network) -> bool:

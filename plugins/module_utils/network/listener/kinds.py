@@ -16,19 +16,20 @@ from .load_balancer import check_load_balancer, load_balancer_absent, load_balan
 from .port_addresses import port_address_inputs
 from .published import publishing_hosts
 from .rows import guards as listener_guards
-from .shared_rows import shared_rows
+from .shared_rows import resolver_listeners, shared_rows
 
 LISTENERS = ("network_forwards", "network_load_balancers")
 
 
 def _of_listener(identity: tuple, document: Document, former: Document) -> list[Address]:
-    """Return the network if its reserved or port addresses, the hosts that publish its ports, or its shared rows change."""
+    """Return the network if its reserved or port addresses, the hosts that publish its ports, its DNS servers or its shared rows change."""
     name = identity[0]
     kept, was = (
         (
             reserved(name, side),
             publishing_hosts(name, side),
             shared_rows(side.networks[name], side),
+            resolver_listeners(side.networks[name].settings, side),
             port_address_inputs(side.networks[name], side),
         )
         if name in side.networks

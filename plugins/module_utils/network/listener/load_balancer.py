@@ -267,6 +267,12 @@ def load_balancer_rows(balancer: LoadBalancer, document: Document) -> list[Row]:
     return [*rows, *route_rows(balancer, address, network), *peer_switch_rows(rows, address, network, document), *rows_needed_by(balancer, network, document)]
 
 
+def load_balancer_targets(balancer: LoadBalancer, listen_port: int, document: Document) -> list[tuple[str, Address, int]]:
+    """Return the protocol, address and port of each backend of a listen port."""
+    vips = [vip for port in balancer.ports for vip in _vips(port, balancer, document) if vip.port == listen_port]
+    return [(vip.protocol, address, port or listen_port) for vip in vips for address, port in vip.targets]
+
+
 def _with_usable_probes(vips: tuple[Vip, ...], balancer: LoadBalancer, mappings: dict[str, str], document: Document) -> tuple[Vip, ...]:
     """Omit each health check that all of its backends would fail. Warn about that, and about every backend that OVN cannot check."""
     reasons = unprobeable(document.networks[balancer.network], balancer.address.version, document)

@@ -14,6 +14,7 @@ from ..base.addresses import Address
 from ..base.refs import derived_marks, refs_of
 from ..state.document import Document, Network
 from ..state.listener import Listener
+from ..state.settings import Settings
 from .addresses import is_internal
 from .health import probe_source
 from .rows import responder
@@ -46,6 +47,16 @@ def rows_needed_by(listener: Listener, network: Network, document: Document) -> 
         if listener.is_probed or _is_private(listener, network) or _is_solicited_off_subnet(listener, network)
         else []
     )
+
+
+def resolver_listeners(settings: Settings, document: Document) -> list[Listener]:
+    """Return the forwards and load balancers that a network announces as its DNS servers. Its rules list their targets."""
+    key = "listeners that are DNS servers", settings.name, *settings.resolvers()  # each NIC asks
+    if key not in document.cache:
+        document.cache[key] = [
+            each for each in listeners(settings.name, document) if not each.host and each.address in settings.resolvers()
+        ]
+    return document.cache[key]
 
 
 def _probe_rows(versions: set[int], network: Network, document: Document) -> list[Row]:

@@ -26,7 +26,8 @@ from ..listener.published import publishing_hosts
 from ..listener.shared_rows import shared_rows
 from ..nic.dhcp import dhcp_rows
 from ..nic.port_security import port_security_rows, port_security_scopes
-from ..nic.route_nat import route_nat_rows
+from ..nic.resolvers import resolver_rows
+from ..nic.route_nat import default_mark, route_nat_rows
 from ..nic.shared_addresses import shared_addresses
 from ..state.document import Document, Network, Observed
 from ..state.nic_addressing import addressing
@@ -54,7 +55,8 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *address_set_rows(settings, refs, _behind(settings, document)),
         row(nb.PORT_GROUP, refs.port_group.key, {"external_ids": network_marks(settings.names)}),
         *network_acl_rows(network, document),
-        Row(refs.internal_switch, {"external_ids": Merge(layout_mark([network], document))}),
+        *resolver_rows(settings, document),
+        Row(refs.internal_switch, {"external_ids": Merge({**layout_mark([network], document), **default_mark(settings, document)})}),
         *port_security_rows(settings, document),
         *meter_rows(settings, network_marks(settings.names)),
         *binding_absent_rows(former, settings),
@@ -65,7 +67,11 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
 
 def network_told_rows(settings: Settings, document: Document) -> list[Row]:
     """The rows that are others than before by what the uplink tells."""
-    now, before = (_telling(each, document) for each in (settings, sure(document.former_network(settings.identity))))
+    former = sure(document.former_network(settings.identity))
+    now, before = (_telling(each, document) for each in (settings, former))
+    if settings.resolvers() != former.resolvers():
+        now |= {each.ref: each for each in resolver_rows(settings, document)}
+        before |= {each.ref: each for each in resolver_rows(former, document)}
     gone = [replace(each, columns={}, state="absent") for ref, each in before.items() if ref not in now]
     return [*(each for ref, each in now.items() if each != before.get(ref)), *gone]
 

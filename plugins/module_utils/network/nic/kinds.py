@@ -14,14 +14,17 @@ from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.addresses import listen_address
 from ..listener.kinds import LISTENERS
+from ..listener.shared_rows import resolver_listeners
 from ..listener.uplink_use import listeners
 from ..state.document import Document
 from ..state.kind import Kind, acls_of, its_network, network_of
 from ..state.nic import Nic
+from ..state.settings import Settings
 from .check import check_nic
 from .dhcp import nic_dhcp_rows
 from .port_security import uses_port_security
 from .read import network_around, read_nic
+from .resolvers import diverted_servers
 from .route_nat import translated_routes
 from .rows import nic_absent, nic_rows, nic_scopes
 
@@ -53,7 +56,9 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
         found.append(("networks", (network,)))
     if len({nic.shared if nic else () for nic in nics}) > 1 or uses_port_security(network, document) != uses_port_security(network, former):
         found.append(("networks", (network,)))
-    if network in document.networks and len({translated_routes(nic, document.networks[network].settings) for nic in nics}) > 1:
+    if network in document.networks and len({translated_routes(nic, document.networks[network].settings, document) for nic in nics}) > 1:
+        found.append(("networks", (network,)))
+    if network in document.networks and _affects_resolvers(nics, document.networks[network].settings, document):
         found.append(("networks", (network,)))
     uplinks = {nic.uplink for nic in nics if nic and nic.uplink and nic.published}
     if any(document.has_publishers(network) != (network in document.publishing.get(uplink, ())) for uplink in uplinks):
@@ -61,6 +66,13 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     if changed or any(nic and nic.has_prefixes for nic in nics):
         found += [("network_peers", each.identity) for each, _other in document.peers_of(network)]
     return found + [(each.kind, each.identity) for each in listeners(network, document) if each.follows_nics]
+
+
+def _affects_resolvers(nics: list[Nic | None], settings: Settings, document: Document) -> bool:
+    """Return whether the change between two forms of a NIC can change the rules for the network's DNS servers."""
+    if len({diverted_servers(nic, settings) for nic in nics}) > 1:
+        return True
+    return any(nic.instance in each.instances() for each in resolver_listeners(settings, document) for nic in nics if nic)
 
 
 def _published_by_nic(nic: Nic) -> list[tuple]:

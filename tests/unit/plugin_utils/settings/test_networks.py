@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import Networks
 
 from ....support.planning import Inventory
@@ -27,3 +29,19 @@ def test_only_container_networks_without_ipv6_get_mapped_addresses():
     ).site()
     found = {each["name"]: each.get("dns_ipv4_mapped") for each in Networks(site).resources["networks"]}
     assert found == {"pool": True, "named": True, "declined": False, "dual": None, "machines": None}
+
+
+@pytest.mark.parametrize("stored", [{}, {"dns_ipv4_mapped": True}, {"dns_ipv4_mapped": False}])
+@pytest.mark.parametrize("nic_type", ["docker", "tap"])
+def test_a_deployed_network_keeps_its_answers_until_the_option_is_set(stored, nic_type):
+    def mapped(name="net1", **options):
+        site = Inventory(
+            {"h0": {}},
+            ovn_networks=[{"name": name, "ipv6_address": "none", **options}],
+            ovn_instances=[{"name": "c1", "host": "h0", "nics": [{"network": name, "type": nic_type}]}],
+        ).site()
+        site.stored.save_networks({"document": {"networks": [{"name": "net1", **stored}]}})
+        return Networks(site).resources["networks"][0].get("dns_ipv4_mapped")
+
+    assert mapped() == mapped("renamed", renamed_from="net1") == mapped(dns_ipv4_mapped=None) == stored.get("dns_ipv4_mapped")
+    assert (mapped(dns_ipv4_mapped=True), mapped(dns_ipv4_mapped=False)) == (True, False)
