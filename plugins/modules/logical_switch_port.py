@@ -36,6 +36,7 @@ options:
   name:
     description:
       - The name of the logical switch port. For a VM or container, the name must match the C(iface-id) of its Open vSwitch interface.
+      - Avoid backslashes and double quotes, which ovn-northd does not escape in some flows, such as those of distributed NAT.
     type: str
     required: true
   switch:

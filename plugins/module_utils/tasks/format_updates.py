@@ -277,10 +277,15 @@ class _Formats:
             return column.old | {uuid for uuid in column.new - column.old if uuid in self.attached or self._is_of_peer(uuid, change)}
         if name in FORMAT_5_KEYS and self._ids(change.uuid).get(NETWORK_MARK) in self.before_format_5:
             return {**{key: column.new[key] for key in FORMAT_5_KEYS[name] & column.new.keys()}, **column.old}
-        if (change.table, name) == ("DHCP_Options", "options"):
-            ids = self._ids(change.uuid)
-            if (ids.get(NETWORK_MARK) or ids.get(NIC_NETWORK_MARK)) in self.before_format_6:
-                return _escaped_dhcp_strings(column)
+        return self._updated_service(change, name, column)
+
+    def _updated_service(self, change: RowChange, name: str, column: ColumnChange) -> Any:
+        """Return the current value of any other column with the updates of DHCP, DNS and load balancing."""
+        ids = self._ids(change.uuid)
+        if (change.table, name) == ("DHCP_Options", "options") and (
+            ids.get(NETWORK_MARK) or ids.get(NIC_NETWORK_MARK)
+        ) in self.before_format_6:
+            return _escaped_dhcp_strings(column)
         if change.table == "DNS":
             return _updated_dns(name, column)
         return self._in_format_4(change, name, column) if self._is_outdated(change.uuid) else column.old

@@ -157,7 +157,7 @@ def rows(word):
     }
     six = {"server_id": mac, "domain_search": word("search6")}
     port = {
-        "name": word("port"),
+        "name": word("port").replace("\\", "").replace('"', ""),  # a documented limit of ovn-northd
         "addresses": ["02:00:00:00:00:02 10.0.0.2 fd42::2"],
         "dhcpv4_options": "four",
         "dhcpv6_options": "six",

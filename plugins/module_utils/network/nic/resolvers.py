@@ -9,6 +9,7 @@ from typing import cast
 
 from ...model import northbound as nb
 from ...model.rows import Row, row
+from ..acl.rows import acls_in_force
 from ..base.addresses import Address
 from ..base.refs import derived_marks, refs_of
 from ..listener.forward import Forward, forward_targets
@@ -18,7 +19,6 @@ from ..state.document import Document
 from ..state.listener import Listener
 from ..state.nic import Nic
 from ..state.settings import Settings
-from ..acl.rows import acls_in_force
 
 # Above the default actions, and below every explicit rule.
 RESOLVER_PRIORITY = 201
