@@ -30,7 +30,7 @@ def update_firewall(host: Host, rules: File, drop_ins: list[File]) -> None:
     outdated = changed or not wanted or not rules_are_loaded(table.file)
     if outdated and host.announce(f"{'Load' if wanted else 'Unload'} the firewall rules for the cluster ports."):
         host.systemd.daemon_reload()
-        host.run(*(table.load if wanted else table.replace("")))
+        host.run(*(table.load if wanted else table.restore("")))
     if not wanted:
         update_file(host, rules)
 

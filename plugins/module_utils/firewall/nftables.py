@@ -23,7 +23,7 @@ class OwnTable(NamedTuple):
     def load(self) -> tuple[str, ...]:
         return ("nft", "-f", str(self.file))
 
-    def replace(self, listing: str) -> tuple[str, ...]:
+    def restore(self, listing: str) -> tuple[str, ...]:
         """Return the command that restores a listing, or deletes the table if that is empty."""
         return ("nft", f"table inet {self.name}; delete table inet {self.name}; {listing}")
 

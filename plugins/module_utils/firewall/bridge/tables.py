@@ -66,8 +66,8 @@ def nftables_steps(table: OwnTable, script: str) -> list[Step]:
     if _fingerprint(listing) == _fingerprint(script):
         return files
     before, after = ({"rules": _rules(text)} if text else {} for text in (listing, script))
-    action = Run(table.load if script else table.replace(""))
-    return [*files, Step(f"nftables table inet {table.name}", before, after, (action,), (Run(table.replace(listing)),))]
+    action = Run(table.load if script else table.restore(""))
+    return [*files, Step(f"nftables table inet {table.name}", before, after, (action,), (Run(table.restore(listing)),))]
 
 
 def _rules(text: str) -> list[str]:
