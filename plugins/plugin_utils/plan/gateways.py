@@ -18,6 +18,7 @@ from ..settings.scale import Scale
 from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
+from .deployment import REPORT
 from .gateway_admission import tunnel_test_plan, tunnel_test_verdict
 
 
@@ -80,10 +81,15 @@ def leaving(networks: Networks) -> list[dict[str, Any]]:
     return [*({"name": name} for name in (*former, *renamed)), *({"name": name, "networks": left} for name, left in detached.items())]
 
 
-def require_unchanged_names(site: Site, tags: set[str], renamed: set[str]) -> None:
+def require_unchanged_names(site: Site, tags: set[str]) -> None:
     """Fail if a run that adds no gateways would rename all gateways of a working network."""
-    if not renamed or {"uplinks", "networks"} <= tags:
+    if "chassis" not in tags or {"uplinks", "networks"} <= tags:
         return
+    renamed = set()
+    for host, name in site.hosts.system_ids.items():
+        current = run_state.load(REPORT.of(site.hosts.site_id, host), {}).get("chassis")
+        if current and current["name"] != name:
+            renamed.add(current["name"])
     for group in site.stored.membership.get("gateways", ()):
         members = [each["name"] for each in group["chassis"]]
         if group["network"] and group["active_chassis"] in members and renamed.issuperset(members):

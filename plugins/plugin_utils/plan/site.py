@@ -324,7 +324,7 @@ def create(context: Context) -> StepResult:
     planner = Planner(site)
     if planner.removals and (problem := inventory_problem(site.hostvars)):
         raise PlanError(f"This run would remove gateways or uplinks, but {problem}. Correct or remove that source. {UNTOUCHED}")
-    gateways.require_unchanged_names(site, planner.tags, {name for state in planner.states.values() for name in state.former_names})
+    gateways.require_unchanged_names(site, planner.tags)
     if "nics" in planner.tags and "chassis" not in planner.tags:
         require_registered(planner.networks.nics, planner.hosts["instance_nic"])
     # If the database could not be read, the deletions are planned later, unless they need approval.

@@ -62,8 +62,6 @@ class HostState:
     optional_roles: list[str] = field(default_factory=list)
     has_managed_bridges: bool = False
     has_firewall: bool = False
-    # The system IDs that the chassis role would replace.
-    former_names: list[str] = field(default_factory=list)
     # A digest of the host's variables and of the difference, for the plan ID.
     digest: str = ""
 
@@ -131,7 +129,6 @@ def compare(context: Context) -> None:
     for of_feature in (host_state(survey, [name]) for name in optional):
         state.update(converged=state["converged"] + of_feature["converged"], reason=state["reason"] or of_feature["reason"])
     results = state.pop("results")
-    state["former_names"] = [name for each in survey["checks"] if each["type"] == "chassis" for name in each["result"].get("replaced", ())]
     state["has_firewall"] = survey.get("firewall", False)
     run_state.save(
         SURVEY_RESULTS.of(host),
