@@ -16,6 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failov
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall import firewalld, firewalld_config
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import holds
 
+from ...support.commands import mock_run
 from .conftest import WITH_RESERVES
 
 pytestmark = [pytest.mark.once, pytest.mark.parametrize("release", WITH_RESERVES, indirect=True)]
@@ -69,7 +70,7 @@ def test_firewalld_rules_are_kept_and_can_be_deleted(records, monkeypatch):
     rule = 'rule family="ipv4" source address="198.18.0.12" port port="6081" protocol="udp" accept'
     listing = f"trusted (active)\n  interfaces: br0 br1\nwork (active)\n  sources: 198.18.0.0/24\n  rich rules: \n\t{rule}\n"
     monkeypatch.setattr(firewalld, "query", lambda _option: listing)
-    monkeypatch.setattr(firewalld_config, "run", lambda *_command, **_options: listing)
+    mock_run(monkeypatch, firewalld_config, listing)
     monkeypatch.setattr(firewalld_config, "RECORD", records / firewalld_config.RECORD.name)
     assert firewalld_config.update({"198.18.0.12": ["6081/udp"]}, ["br1"], lambda _rule: False, True) == []
     assert firewalld_config.update({}, [], lambda _rule: False, True)[-2:] == [

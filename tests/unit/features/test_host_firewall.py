@@ -13,6 +13,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.features.host_firewall
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.disruptions import disruptions
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.results import describe
 
+from ...support.commands import mock_run
 from ...support.planning import SurveyedSite
 
 pytestmark = pytest.mark.once
@@ -80,7 +81,7 @@ def test_an_estimated_source_deletes_no_rule(monkeypatch):
     site.plan()
     listing = "".join(f"ufw allow from 198.18.4.{number} to any port 6642 proto tcp comment 'overlay.ovn'\n" for number in (2, 20))
     monkeypatch.setattr(ufw_config, "find_program", str)
-    monkeypatch.setattr(ufw_config, "run", lambda *_command, **_options: listing)
+    mock_run(monkeypatch, ufw_config, listing)
     monkeypatch.setattr(firewalld_config, "update", lambda *_arguments: [])
     assert run_host_firewall(site.surveyed[0], True)["changes"][-1] == "delete ufw rules for 198.18.4.20"
 
@@ -88,11 +89,28 @@ def test_an_estimated_source_deletes_no_rule(monkeypatch):
 def test_a_needed_firewalld_rule_stays_when_its_source_moves_to_another_zone(tmp_path, monkeypatch):
     listing = f"home (active)\n  sources: 198.18.0.0/24\nwork (active)\n  rich rules: \n\t{RULE.format(12)}\n"
     monkeypatch.setattr(firewalld, "query", lambda _option: listing)
-    monkeypatch.setattr(firewalld_config, "run", lambda *_command, **_options: listing)
+    mock_run(monkeypatch, firewalld_config, listing)
     monkeypatch.setattr(firewalld_config, "RECORD", tmp_path / "record")
     firewalld_config.RECORD.write_text(json.dumps([["work", "rich-rule", RULE.format(12)]]))
     changes = firewalld_config.update({"198.18.0.12": ["6081/udp"]}, [], lambda _rule: False, True)
     assert changes == [f"firewall-cmd{scope} --zone=home '--add-rich-rule={RULE.format(12)}'" for scope in (" --permanent", "")]
+
+
+@pytest.mark.parametrize(("play", "deletes"), [("first_features", False), ("late_features", True)])
+def test_rules_are_deleted_only_after_the_other_roles(play, deletes):
+    site = SurveyedSite(chassis=2)
+    site.variables["ovn_host_firewall"] = True
+    site.plan()
+    site.play["__common_play"] = play
+    assert HostFirewall(site.site()).planned["keep"] == (["unlisted_bridges"] if deletes else ["databases", "tunnels", "bridges"])
+
+
+@pytest.mark.parametrize("check_mode", [True, False])
+def test_ufw_commands_run_only_outside_check_mode(monkeypatch, check_mode):
+    monkeypatch.setattr(ufw_config, "find_program", str)
+    calls = mock_run(monkeypatch, ufw_config, UFW)
+    planned = ufw_config.update(["allow in on ovnbr0"], lambda _rule: False, check_mode)
+    assert len(planned) == 3 and [" ".join(each) for each in calls[1:]] == ([] if check_mode else planned)
 
 
 def test_a_chassis_behind_nat_reaches_the_database_from_its_public_address():
@@ -112,7 +130,7 @@ def test_a_chassis_behind_nat_reaches_the_database_from_its_public_address():
 )
 def test_ufw_rules_of_the_user_stay(monkeypatch, keep, deleted):
     monkeypatch.setattr(ufw_config, "find_program", str)
-    monkeypatch.setattr(ufw_config, "run", lambda *_command, **_options: UFW)
+    mock_run(monkeypatch, ufw_config, UFW)
     monkeypatch.setattr(firewalld_config, "update", lambda *_arguments: [])
     result = run_host_firewall({"ports": {"198.18.0.12": ["6081/udp", "esp"]}, "uplinks": [], "forwards": [], "keep": keep}, True)
     assert [each["prepared"].strip() for each in result["diff"]] == ["ufw allow from 198.18.0.12 proto esp comment overlay.ovn", deleted]
@@ -122,7 +140,7 @@ def test_ufw_rules_of_the_user_stay(monkeypatch, keep, deleted):
 def test_firewalld_rules_of_the_user_stay(tmp_path, monkeypatch):
     listing = f"work (active)\n  interfaces: ovnbr0\n  sources: 198.18.0.0/24\n  rich rules: \n\t{RULE.format(12)}\n\t{RULE.format(13)}\n"
     monkeypatch.setattr(firewalld, "query", lambda _option: listing)
-    monkeypatch.setattr(firewalld_config, "run", lambda *_command, **_options: listing)
+    mock_run(monkeypatch, firewalld_config, listing)
     monkeypatch.setattr(firewalld_config, "RECORD", tmp_path / "record")
     firewalld_config.RECORD.write_text(json.dumps([["work", "rich-rule", RULE.format(13)]]))
     changes = firewalld_config.update(dict.fromkeys(["198.18.0.12", "198.18.0.14"], ["6081/udp"]), ["ovnbr0"], lambda _rule: False, False)

@@ -12,6 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.services.host_changes 
 from ansible_collections.overlay.ovn.plugins.module_utils.system import units
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import CommandError
 
+from ...support.commands import mock_run
 from ..cluster.conftest import params
 
 pytestmark = pytest.mark.once
@@ -42,7 +43,7 @@ def test_changed_settings_restart_the_service_even_after_a_failed_run(install, t
             verbs.append(verb)
             return "ActiveState=active\nUnitFileState=enabled"
 
-        monkeypatch.setattr(units, "run", systemctl)
+        mock_run(monkeypatch, units, systemctl)
         monkeypatch.setattr(units, "SYSTEMCTL", "true")
         return install(value, check_mode), "restart" in verbs
 

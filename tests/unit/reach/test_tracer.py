@@ -9,6 +9,8 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.reach import survey, tracer
 
+from ...support.commands import mock_run
+
 pytestmark = pytest.mark.each_release
 SERVED = {"from": "c1", "to": "db1", "port": 5432}
 
@@ -16,7 +18,7 @@ SERVED = {"from": "c1", "to": "db1", "port": 5432}
 def test_one_connection_loads_the_flows_once(site, monkeypatch):
     started, run = [], tracer.run
     monkeypatch.setattr(survey, "PORTS_PER_CONNECTION", 1)
-    monkeypatch.setattr(tracer, "run", lambda *command, **options: started.append(run(*command, **options)))
+    mock_run(monkeypatch, tracer, lambda *command, **options: started.append(run(*command, **options)))
     assert site.expect(SERVED)["expectations"][0]["met"] and len(started) == 1
 
 

@@ -21,6 +21,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import databas
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.daemons import Daemon
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.system import Progress
 
+from ...support.commands import mock_run
 from ...support.servers import SCHEMAS
 from ..cluster.conftest import NAME, Host, params
 
@@ -112,7 +113,7 @@ def test_holds_survive_an_unfinished_installation(
                 raise errors.pop()
         return "\n".join(holds)
 
-    monkeypatch.setattr(packages, "run", apt)
+    mock_run(monkeypatch, packages, apt)
     monkeypatch.setattr(packages, "POLICY", tmp_path / "policy-rc.d")
     given = params(
         steps.ARGUMENTS, {"step": "install", "progress_file": str(tmp_path / "file"), "packages": {"ovn-host": "2", "ovn-common": "2"}}
@@ -170,7 +171,7 @@ def test_failed_installation_continues_with_the_versions_that_are_offered_later(
         given = {"step": step, "progress_file": file, "packages": {f"ovn-{name}": version for name, version in versions.items()}}
         steps.run_upgrade_step(params(steps.ARGUMENTS, given), False)
 
-    monkeypatch.setattr(packages, "run", apt)
+    mock_run(monkeypatch, packages, apt)
     monkeypatch.setattr(packages, "POLICY", tmp_path / "policy-rc.d")
     with pytest.raises(OvnError):
         run("install", common="2")
@@ -238,7 +239,7 @@ def test_packages_that_a_killed_dpkg_damaged_are_reinstalled(tmp_path, monkeypat
     def run(program, *given, **_options):
         return real(program, f"--admindir={tmp_path}", *given) if program == "dpkg-query" else commands.append(list(given))
 
-    monkeypatch.setattr(packages, "run", run)
+    mock_run(monkeypatch, packages, run)
     monkeypatch.setattr(packages, "POLICY", tmp_path / "policy-rc.d")
     packages.install({"ovn-host": "2"}, 1)
     assert commands[-1][commands[-1].index(packages.INSTALL[-1]) + 1 :] == arguments

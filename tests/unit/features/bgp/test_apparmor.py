@@ -11,6 +11,8 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp import apparmor
 
+from ....support.commands import mock_run
+
 pytestmark = pytest.mark.once
 
 
@@ -26,7 +28,7 @@ def test_profile_keeps_its_mode(tmp_path: Path, monkeypatch: pytest.MonkeyPatch,
     options = []
     for name in ("PROFILE", "RULES_FILE", "LOADED_PROFILES"):
         monkeypatch.setattr(apparmor, name, tmp_path / name)
-    monkeypatch.setattr(apparmor, "run", lambda *command, timeout: options.append(command[1:-1]))
+    mock_run(monkeypatch, apparmor, lambda *command, timeout: options.append(command[1:-1]))
     assert not apparmor.rule_files()
     apparmor.PROFILE.touch()
     apparmor.LOADED_PROFILES.write_text(loaded)

@@ -18,6 +18,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp.daemon im
 from ansible_collections.overlay.ovn.plugins.module_utils.system import units
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.status import status_report
 
+from ....support.commands import mock_run
+
 pytestmark = pytest.mark.once
 FIRST, SECOND = "198.18.0.1", "198.18.0.2"
 PARAMS = {
@@ -62,7 +64,7 @@ def frr(monkeypatch: pytest.MonkeyPatch) -> Frr:
     monkeypatch.setattr(Daemon, "_read_commands", simulated.read_commands)
     monkeypatch.setattr(Daemon, "_show", simulated.show)
     monkeypatch.setattr(Daemon, "_run", lambda *_command: "")
-    monkeypatch.setattr(units, "run", lambda *_command, **_options: "ActiveState=active UnitFileState=enabled")
+    mock_run(monkeypatch, units, "ActiveState=active UnitFileState=enabled")
     monkeypatch.setattr(speaker, "find_bgpd", lambda: "bgpd")
     monkeypatch.setattr(speaker, "read_text", lambda _path: "")
     monkeypatch.setattr(speaker, "write_file", write_file)
