@@ -65,6 +65,11 @@
   vars:
     ovn_state: absent
   tasks:
+    - name: Validate the types of the network variables
+      overlay.ovn._plan:
+        step: plan.role_arguments.check_network_role
+      run_once: true
+
     - name: Verify that no other resources use the networks to be deleted
       ansible.builtin.import_role:
         name: overlay.ovn.network

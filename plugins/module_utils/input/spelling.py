@@ -26,6 +26,7 @@ GUESSES = {
     ("dns", "nameservers"): ("dns_nameservers",),
     ("acl", "acls", "security_groups"): ("security_acls",),
     ("mtu",): ("bridge_mtu",),
+    ("namespace", "network_namespace", "ns"): ("netns",),
     ("rules",): ("ingress egress",),
     ("src", "from"): ("source",),
     ("dst", "dest", "to"): ("destination",),

@@ -44,9 +44,14 @@ UNSET_HAS_MEANING = ("ovn_ipsec", "ovn_state", "ovn_tls")
 
 
 @cache
+def entry_points(role: str) -> dict[str, Spec]:
+    """Return the argument specification of each entry point of a role."""
+    return yaml_load((ROOT / "roles" / role / "meta" / "argument_specs.yml").read_text(encoding="utf-8"))["argument_specs"]
+
+
+@cache
 def _role_variables(role: str) -> dict[str, Spec]:
-    entry_points = yaml_load((ROOT / "roles" / role / "meta" / "argument_specs.yml").read_text(encoding="utf-8"))["argument_specs"]
-    return {name: option for entry in reversed(entry_points.values()) for name, option in entry.get("options", {}).items()}
+    return {name: option for entry in reversed(entry_points(role).values()) for name, option in entry.get("options", {}).items()}
 
 
 @cache
@@ -147,7 +152,12 @@ def setting_faults(name: str, value: Any) -> list[Fault]:
         return [Fault("", message) for message in messages]
     if value is None or name not in declared_variables():
         return []
-    spec = {name: declared_variables()[name]}
+    return argument_faults(name, declared_variables()[name], value)
+
+
+def argument_faults(name: str, option: Spec, value: Any) -> list[Fault]:
+    """Return the errors of a variable if Ansible's validation of role arguments rejects it."""
+    spec = {name: option}
     if messages := ArgumentSpecValidator(spec).validate({name: value}).error_messages:
         try:
             normalize(spec, {name: value})

@@ -52,6 +52,9 @@ class NewSite:
 
     def compile(self) -> list[Fault]:
         """Set `result`, or return the errors."""
+        # An unknown host is an error of its own. Without its NICs, the forwards and load balancers that name them would be errors too.
+        if unknown := self.site.resources.hosts_with_instances.difference(self.site.hosts.chassis):
+            self.networks.resources["network_nics"] = self.networks.nics.ports([*self.site.hosts.chassis, *unknown])
         return self._run(Task(networks.ARGUMENTS, networks.compile_networks), {})
 
     def evaluate(self, report: Report) -> int:

@@ -30,7 +30,7 @@ from ..settings.work import Play, SitePlan, Step
 from ..summary import journal
 from ..summary.progress import Planned, provisional_artifact
 from ..summary.results import resource_phrases
-from . import approval, deployment, features, gateways, orphans, packages, stored
+from . import approval, deployment, features, gateways, orphans, packages, role_arguments, stored
 from .batches import batch_sizes
 from .control_plane import ControlPlane, has_no_databases
 from .hosts import PORTS
@@ -344,6 +344,7 @@ def create(context: Context) -> StepResult:
     for host, ports in planner.ports.items():
         run_state.save(PORTS.of(host), ports)
     plan = planner.plan()
+    role_arguments.check_planned_roles(site, plan)
     plan.save()
     planner.intentions(plan).save()
     run_state.save(journal.UNREPORTED, True)

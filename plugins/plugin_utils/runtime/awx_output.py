@@ -23,7 +23,7 @@ MAX_EVENT = 800
 # Ansible adds two color codes to each line, and the job's terminal ends it with two characters.
 LINE_OVERHEAD = 13
 # The keys of a result that contain text for the operator.
-TEXT_KEYS = ("msg", "problems")
+TEXT_KEYS = ("msg", "problems", "report", "notes")
 # The temporary directory of a job, as its container sees it. It contains the working directory.
 JOB_DIRECTORY = "/runner/"
 

@@ -47,6 +47,9 @@ class Change:
     names: dict[str, list[str]] = field(default_factory=dict)
     # The numbers of database rows, if the resources are not rows themselves.
     rows: dict[str, int] = field(default_factory=dict)
+    # The number of new NICs, and a description of each one that the result names.
+    nic_count: int = 0
+    nics: list[str] = field(default_factory=list)
 
 
 @dataclass

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
 from typing import Any
@@ -17,21 +18,33 @@ from .journal import GATEWAYS, NETWORKS, Change, Journal
 # These limits apply to added and changed resources. Deletions and actions such as restarts are always listed.
 MAX_NAMES = 20
 MAX_HOST_LINES = 20
+MAX_NIC_LINES = 10
+# Objects on hosts whose names the user did not choose: the collection's own files, and names that contain a hash.
+GENERATED = re.compile(r"file /(etc/netns/|\S*overlay-ovn)|(file|link|unit|service|Bridge|Port|Interface) \S*ovn[a-z-]*[0-9a-f]{8}")
 
 
 def summarize(
-    journal: Journal, hosts: Collection[str], lost: Collection[str] = (), check_mode: bool = False, not_applied: Collection[str] = ()
+    journal: Journal,
+    hosts: Collection[str],
+    lost: Collection[str] = (),
+    check_mode: bool = False,
+    not_applied: Collection[str] = (),
+    brief: bool = False,
 ) -> dict[str, Any]:
-    """Return the value of ovn_plan. `hosts` took part in the run, and `lost` left it because of an error."""
+    """Return the value of ovn_plan. `hosts` took part in the run, and `lost` left it because of an error.
+
+    With `brief`, added and changed objects with generated names are only counted.
+    """
     totals = _totals(journal.changes)
     counts = {verb: sum(each.counts.get(verb, 0) for each in totals.values()) for verb in VERBS.values()}
     networks = totals.pop(NETWORKS, None)
     unchanged = set(hosts).difference(totals, lost, journal.unreachable)
     lines = [
         *_network_lines(networks, journal.networks_checked),
-        *_resource_lines(totals.values()),
+        *_resource_lines(totals.values(), brief),
         *_action_lines(each for each in journal.changes if each.host != NETWORKS),
         *([f"Hosts without changes: {len(unchanged)}."] if unchanged else []),
+        *_nic_lines(journal.changes),
         *journal.orphan_lines,
         *_warning_lines(journal),
         *_failure_lines(journal, lost),
@@ -81,11 +94,21 @@ def _network_lines(total: Change | None, checked: bool) -> Iterator[str]:
         yield f"Networks: {'; '.join(dict.fromkeys(total.actions))}."
 
 
-def _resource_lines(totals: Iterable[Change]) -> Iterator[str]:
+def _nic_lines(changes: list[Change]) -> Iterator[str]:
+    named = [text for change in changes for text in change.nics]
+    # In check mode, several tasks can predict the same NIC.
+    count = sum(change.nic_count for change in changes) - (len(named) - len(set(named)))
+    shown = sorted(set(named))[:MAX_NIC_LINES]
+    yield from (f"Instance {text}." for text in shown)
+    if count > len(shown):
+        yield f"New NICs not shown: {count - len(shown)}. The networks_info module returns the addresses of all NICs."
+
+
+def _resource_lines(totals: Iterable[Change], brief: bool) -> Iterator[str]:
     changed = [each for each in totals if each.counts]
     deleting = {each.host for each in changed if each.counts.get("destroy")}
     omitted = 0
-    for index, (text, hosts) in enumerate(_by_text((each.host, _resources(each)) for each in changed).items()):
+    for index, (text, hosts) in enumerate(_by_text((each.host, _resources(each, brief)) for each in changed).items()):
         if index < MAX_HOST_LINES or hosts[0] in deleting:
             yield f"{', '.join(hosts)}: {text}."
         else:
@@ -123,12 +146,19 @@ def _by_text(pairs: Iterable[tuple[str, str]]) -> dict[str, list[str]]:
     return {text: sorted(hosts) for text, hosts in groups.items()}
 
 
-def _resources(total: Change) -> str:
+def _resources(total: Change, brief: bool = False) -> str:
     parts = []
     for verb, count in total.counts.items():
-        names = total.names[verb][: None if verb == "destroy" else MAX_NAMES]
+        names = total.names[verb]
+        generated: Counter[str] = Counter()
+        if brief and verb != "destroy":
+            generated.update(name.split()[0].lower() for name in names if GENERATED.match(name))
+            names = [name for name in names if not GENERATED.match(name)]
+        names = names[: None if verb == "destroy" else MAX_NAMES]
+        kinds = [f"{number} {kind}{'s' if number > 1 else ''}" for kind, number in sorted(generated.items())]
+        more = count - len(names) - sum(generated.values())
         if count:
-            parts.append(f"{verb} {', '.join(names)}" + (f" and {count - len(names)} more" if count > len(names) else ""))
+            parts.append(f"{verb} {', '.join([*names, *kinds])}" + (f" and {more} more" if more > 0 else ""))
     return f"{_numbers(total.counts)} ({'; '.join(parts)})"
 
 

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ETH0
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import VERBS, destroyed
 
 from .journal import GATEWAYS, NETWORKS, Change
@@ -31,8 +32,11 @@ def describe(host: str, module: str, arguments: Json, result: Json) -> list[Chan
         actions = [f"delete the wrong MAC binding of {bindings}"] if bindings else []
         if "repaired_ports" in result:
             actions.append(f"restore broadcasts to {first_few(result['repaired_ports'])}")
+        networks = Change(NETWORKS, actions, _counts(plan["entries"]), _names(plan["entries"]), _counts(plan))
+        networks.nic_count = plan["entries"]["kinds"].get("NIC", {}).get("add", 0)
+        networks.nics = sorted(map(_nic_text, _new_nics(result, networks.nic_count)))
         return [
-            Change(NETWORKS, actions, _counts(plan["entries"]), _names(plan["entries"]), _counts(plan)),
+            networks,
             *(
                 Change(GATEWAYS, [f"move network {each['network']} from {each['from']} to {each['to']}"])
                 for each in result.get("gateway_moves", ())
@@ -70,6 +74,21 @@ def _counts(plan: Json) -> dict[str, int]:
 
 def _names(plan: Json) -> dict[str, list[str]]:
     return {**plan["names"], "destroy": destroyed(plan)}
+
+
+def _new_nics(result: Json, count: int) -> list[Json]:
+    """Return the new items of network_nics. The diff of a large change is truncated, so there can be fewer than `count`."""
+    nics = result.get("network_nics", [])
+    if count == len(nics):
+        return nics
+    added = [each["after"] for each in result.get("diff", ()) if each.get("after_header", "").startswith("NIC ") and not each["before"]]
+    keys = {(each.get("network"), each.get("instance"), each.get("name", ETH0)) for each in added}
+    return [each for each in nics if (each["network"], each["instance"], each["name"]) in keys]
+
+
+def _nic_text(nic: Json) -> str:
+    addresses = ", ".join(filter(None, (nic["ipv4_address"], nic["ipv6_address"])))
+    return f"{nic['instance']}: {addresses or 'no known address'} (new NIC {nic['name']} in network {nic['network']})"
 
 
 def _membership(arguments: Json, result: Json) -> str:

@@ -120,6 +120,8 @@ def _unfit(acl: Acl, network: Network) -> list[tuple[str, str]]:
 def _problem(subject: Subject, document: Document) -> str | None:
     """Why nobody can be meant."""
     if subject.kind == "acl" and subject.words[0] not in document.acls:
+        if (name := subject.words[0]) in document.address_sets:
+            return Lack(f"there is no ACL named {name!r}. To match the address set with that name, write ${name}.")
         return _missing("ACL", *subject.words)
     if subject.kind == "set" and subject.words[0] not in document.address_sets:
         return _missing("address set", *subject.words)

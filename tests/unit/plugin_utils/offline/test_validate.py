@@ -5,10 +5,14 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
 
 pytest.importorskip("ansible.cli")
 
+
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import awx_output  # noqa: E402
 
 from ....support.example import example_variables  # noqa: E402
 from ....support.validation import errors, lines  # noqa: E402
@@ -149,3 +153,29 @@ def test_expectations_without_ovn_are_not_reported_as_met(monkeypatch, tmp_path)
     given = {**example_variables(), "ovn_expectations": [{"from": "c1", "to": "c2"}]}
     assert lines(given)[0].startswith("Not checked: ovn_expectations") and lines(given)[-1].endswith("expectations met: 0.")
     assert errors({**given, "ovn_validate_expectations": "required"}) == ["ovn_validate_expectations"]
+
+
+def test_an_unknown_host_is_one_error():
+    given = example_variables()
+    given["ovn_instances"].append(instance("a", host="hots1"))
+    given["ovn_network_forwards"].append({"network": "net1", "listen_address": "198.18.2.11", "target_instance": "a"})
+    assert errors(given) == ["ovn_instances"]
+
+
+def test_errors_suggest_the_intended_spelling():
+    given = {**example_variables(), "ovn_network_address_sets": [{"name": "admins", "addresses": ["10.9.0.1"]}]}
+    given["ovn_network_acls"][0]["ingress"][0]["source"] = "admins"
+    given["ovn_instances"].append(instance("a", namespace="a"))
+    report = " ".join(lines(given))
+    assert "$admins" in report and "mean netns" in report
+
+
+def test_awx_shows_every_error(monkeypatch):
+    given, events = example_variables(), []
+    given["ovn_networks"] += [{"name": f"n{number}", "ipv4_address": f"10.9.{number}.1"} for number in range(9)]
+    report = lines(given)
+    monkeypatch.setenv("AWX_PRIVATE_DATA_DIR", "/runner")
+    monkeypatch.setattr(awx_output, "Display", lambda: SimpleNamespace(display=events.append))
+    task = SimpleNamespace(no_log=False, diff=False, ignore_errors=False, failed_when=[], until=[])
+    awx_output.display_long_result(task, "host1", {"failed": True, "msg": "Errors.", "report": report})
+    assert len(report) > 9 and set(report) <= {line for event in events for line in event[:1023].splitlines()}

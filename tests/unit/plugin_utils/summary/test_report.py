@@ -116,3 +116,27 @@ def test_a_dry_run_without_a_database(monkeypatch: pytest.MonkeyPatch, tmp_path:
     changed = _predict(SimpleNamespace(site=site, work=SimpleNamespace(plan=True), resources={"network_nics": []}))
     plan = summarize(read(), ())
     assert expected in plan["lines"][0] and changed == plan["changed"] == (not read().notices)
+
+
+def test_new_nics_are_listed_with_their_addresses(run: Module) -> None:
+    def apply(count: int, check: bool = False, **first: Any) -> list[str]:
+        nics = [{"network": "n", "instance": f"c{number:03}", "instance_id": f"id{number}"} for number in range(count)]
+        nics[0].update(first)
+        network = {"name": "n", "network": "none", "ipv4_address": "10.1.0.1/24", "ipv6_address": "none"}
+        return lines(run("networks", check, networks=[network], network_nics=nics))[2:]
+
+    assert apply(1, check=True) == apply(1) == ["Instance c000: 10.1.0.2 (new NIC eth0 in network n)."]
+    assert apply(2, mtu=1300) == ["Instance c001: 10.1.0.3 (new NIC eth0 in network n)."]
+    assert apply(2) == []
+    *shown, rest = apply(150)
+    assert len(shown) == 10 and shown[0].startswith("Instance c002: 10.1.0.") and "138" in rest
+
+
+def test_a_brief_summary_counts_generated_names_except_in_deletions() -> None:
+    generated = ["link ovn6370cfaaceb0", "unit overlay-ovn-nic-6370cfaaceb0", "file /etc/netns/c1/resolv.conf", "file /etc/overlay-ovn/a"]
+    items = [("add", "", name) for name in (*generated, "link ovnbr0", "file /etc/bind/db.ovn")]
+    journal = Journal(describe("h1", "", {}, {"plan": summary([*items, ("destroy", "", "link ovn1c5f5d3a08a6")])}))
+    full, brief = (summarize(journal, ["h1"], brief=each) for each in (False, True))
+    assert all(name in full["lines"][1] for name in generated)
+    assert brief["lines"][1].endswith("(add link ovnbr0, file /etc/bind/db.ovn, 2 files, 1 link, 1 unit; destroy link ovn1c5f5d3a08a6).")
+    assert {**brief, "lines": []} == {**full, "lines": []}
