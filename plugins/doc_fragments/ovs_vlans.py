@@ -15,9 +15,10 @@ options:
     type: int
   trunks:
     description:
-      - The VLAN IDs that a trunk port carries. If the list is empty, the port carries all VLANs.
+      - The VLAN IDs that a trunk port carries, or ranges such as V(128-138). If the list is empty, the port carries all VLANs.
+      - An access port ignores this list. A port with O(tag) is an access port unless O(vlan_mode) selects another mode.
     type: list
-    elements: int
+    elements: raw
   vlan_mode:
     description:
       - The VLAN mode of the port. If no mode is set, Open vSwitch derives the mode from O(tag) and O(trunks).

@@ -31,7 +31,10 @@ options:
     type: str
   port_group:
     description:
-      - The name of the port group that the ACL applies to. Either O(switch) or O(port_group) is required.
+      - The name of the port group that holds the ACL. Either O(switch) or O(port_group) is required.
+      - OVN applies the ACL to B(all ports) of every switch that has a member of the group. To limit it to the members, put
+        C(inport == @GROUP) or C(outport == @GROUP) in O(match). A new or changed ACL that selects no ports causes a warning, which
+        O(strict) accepts.
     type: str
   direction:
     description:

@@ -33,7 +33,7 @@ options:
     required: true
   router:
     description:
-      - The name of the logical router that the port belongs to. Required when creating the port.
+      - The name of the logical router that the port belongs to. Required with O(state=present), also for an existing port.
       - With O(state=absent), O(router) is optional. If set, the port is deleted only if it belongs to that router.
     type: str
   mac:

@@ -18,8 +18,7 @@ description:
 notes:
   - A duplicate IP address on a switch causes a warning, or an error with O(strict=true). If the database has more than 1,000 ports, the
     module skips the comparison with existing ports, unless O(strict=true) is set or the task lists more than 50 ports.
-  - OVN does not clear O(tag) when O(tag_request) is removed. To clear both columns, omit both from the port in a M(overlay.ovn.topology)
-    task with C(state=replaced).
+  - OVN does not clear O(tag) when O(tag_request) is removed or set to V(0). To remove the tag, delete the port and create it again.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -41,7 +40,7 @@ options:
     required: true
   switch:
     description:
-      - The name of the logical switch that the port belongs to. Required when creating the port.
+      - The name of the logical switch that the port belongs to. Required with O(state=present), also for an existing port.
       - With O(state=absent), O(switch) is optional. If set, the port is deleted only if it belongs to that switch.
     type: str
   type:

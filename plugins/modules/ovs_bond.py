@@ -40,6 +40,12 @@ options:
       - The bridge that contains the bond. Required with O(state=present).
       - With O(state=absent), the bond is deleted only if it is on this bridge.
     type: str
+  require_bridge:
+    description:
+      - Whether a missing bridge is also an error in check mode. By default, check mode warns and assumes that an earlier task creates it.
+    type: bool
+    default: false
+    version_added: 0.5.0
   interfaces:
     description:
       - The member interfaces of the bond, at least two. Required with O(state=present).
@@ -57,11 +63,16 @@ options:
         V({"dpdk0":{"dpdk-devargs":"0000:04:00.0"}}). For a DPDK device, put the PCI address in C(dpdk-devargs), not in the member name.
       - By default, keys that are not listed keep their values. Set a key to null to delete it.
     type: dict
+  mtu_request:
+    description:
+      - The MTU that Open vSwitch sets on every member. It does not restore the previous MTU when a member leaves or this option is unset.
+    type: int
+    version_added: 0.5.0
   bond_mode:
     description:
       - The load balancing mode of the bond. The Open vSwitch default is V(active-backup).
       - V(active-backup) sends all traffic through one member. V(balance-slb) balances by MAC address and VLAN. V(balance-tcp) balances by
-        flow and requires LACP on the physical switch.
+        flow and requires O(lacp), also on the physical switch.
     type: str
     choices:
       - active-backup
@@ -108,6 +119,7 @@ options:
       - lacp
       - bond_updelay
       - bond_downdelay
+      - mtu_request
 seealso:
   - module: overlay.ovn.ovs_port
   - module: overlay.ovn.ovs_bridge
@@ -126,13 +138,15 @@ EXAMPLES = r"""
     bond_mode: active-backup
     bond_updelay: 200
 
-- name: Create an LACP bond
+- name: Create an LACP bond with jumbo frames for some VLANs
   overlay.ovn.ovs_bond:
     bridge: br-ex
     name: bond0
     interfaces: [eth1, eth2]
     bond_mode: balance-tcp
     lacp: active
+    mtu_request: 9000
+    trunks: [10, 128-138]
     other_config:
       lacp-time: fast
 

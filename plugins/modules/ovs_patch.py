@@ -45,6 +45,12 @@ options:
       - The bridge at the peer end of the patch connection. With O(state=absent), the port O(peer) is deleted only if it is on this bridge.
     type: str
     required: true
+  require_bridge:
+    description:
+      - Whether a missing bridge is also an error in check mode. By default, check mode warns and assumes that an earlier task creates it.
+    type: bool
+    default: false
+    version_added: 0.5.0
 seealso:
   - module: overlay.ovn.ovs_port
   - module: overlay.ovn.ovs_bridge

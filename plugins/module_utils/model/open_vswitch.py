@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from . import values
+from . import notices, values
 from .nb.server import target
 from .rows import Link, Ref, Row, Want, row
 from .settings import keys, numbers
@@ -47,6 +47,7 @@ BRIDGE = Table(
         OTHER_CONFIG,
         EXTERNAL_IDS,
     ),
+    notices=(notices.rstp_disables_stp,),
 )
 
 # Of a port with several interfaces.
@@ -71,6 +72,7 @@ PORT = Table(
         OTHER_CONFIG,
         EXTERNAL_IDS,
     ),
+    notices=(notices.vlan_setting_is_ignored, notices.bond_lacks_lacp),
 )
 
 INTERFACE = Table(
@@ -91,6 +93,7 @@ INTERFACE = Table(
         OTHER_CONFIG,
         EXTERNAL_IDS,
     ),
+    notices=(notices.mtu_is_misplaced,),
 )
 
 MANAGER = Table(

@@ -8,10 +8,12 @@ from __future__ import annotations
 import re
 
 
-def vlan_range(text: str) -> range:
+def vlan_range(text: str, lowest: int = 1, highest: int = 4094) -> range:
     """Return the VLAN IDs of a value such as 10 or 100-199. Raises ValueError if it is invalid."""
     match = re.fullmatch(r"([0-9]{1,4})(?:-([0-9]{1,4}))?", text)
-    first, last = (int(match[1]), int(match[2] or match[1])) if match else (0, 0)
-    if not 1 <= first <= last <= 4094:
-        raise ValueError(f"{text!r} is not a VLAN ID or an ascending range of VLAN IDs. Use values from 1 to 4094, such as 10 or 100-199.")
+    first, last = (int(match[1]), int(match[2] or match[1])) if match else (-1, -1)
+    if not lowest <= first <= last <= highest:
+        raise ValueError(
+            f"{text!r} is not a VLAN ID or an ascending range of VLAN IDs. Use values from {lowest} to {highest}, such as 10 or 100-199."
+        )
     return range(first, last + 1)

@@ -65,7 +65,7 @@ def prepare_ports(context: Context) -> Ports:
     result: Ports = {"changed": False, "ovs_bond": [], "ovs_patch": []}
     for module, applied in (("ovs_bond", result["ovs_bond"]), ("ovs_patch", result["ovs_patch"])):
         for each in site.variables.value(OVS_OBJECTS[module]) or ():
-            if needs_new_bridge(context, module, {**each, "ovs_connection": site.host.ovs_connection}):
+            if needs_new_bridge(context, module, {**each, "ovs_connection": site.host.ovs_connection, "require_bridge": True}):
                 _predict(context, module, each)
                 result["changed"] = True
             else:

@@ -384,6 +384,11 @@ argument_specs:
                 of its options, for example V({"dpdk0":{"dpdk-devargs":"0000:04:00.0"}}). A PCI address cannot be used as a member name.
               - Unlisted keys are kept, and a key with a null value is deleted.
             type: dict
+          mtu_request:
+            description:
+              - MTU that Open vSwitch sets on every member of the bond.
+            type: int
+            version_added: 0.5.0
           bond_mode:
             description:
               - Load balancing mode of the bond. V(active-backup) sends all traffic through one member. V(balance-slb) balances by source
@@ -418,9 +423,9 @@ argument_specs:
             type: int
           trunks:
             description:
-              - VLAN IDs that the bond carries as a trunk port. An empty list allows all VLANs.
+              - VLAN IDs that the bond carries as a trunk port, or ranges such as V(128-138). An empty list allows all VLANs.
             type: list
-            elements: int
+            elements: raw
           vlan_mode:
             description:
               - VLAN tagging mode of the bond. By default, Open vSwitch derives the mode from C(tag) and C(trunks).
@@ -444,6 +449,7 @@ argument_specs:
               - lacp
               - bond_updelay
               - bond_downdelay
+              - mtu_request
           other_config:
             description:
               - Settings in the C(other_config) column of the bond, such as V(lacp-time), V(lacp-fallback-ab) or V(bond-rebalance-interval).

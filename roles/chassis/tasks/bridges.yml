@@ -31,10 +31,12 @@
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
     name: "{{ item.name }}"
     bridge: "{{ item.bridge | default(omit) }}"
+    require_bridge: true
     interfaces: "{{ item.interfaces | default(omit) }}"
     interface_type: "{{ item.interface_type | default(omit) }}"
     interface_options: "{{ item.interface_options | default(omit) }}"
     unset: "{{ item.unset | default(omit) }}"
+    mtu_request: "{{ item.mtu_request | default(omit) }}"
     bond_mode: "{{ item.bond_mode | default(omit) }}"
     lacp: "{{ item.lacp | default(omit) }}"
     bond_updelay: "{{ item.bond_updelay | default(omit) }}"
@@ -56,6 +58,7 @@
     bridge: "{{ item.bridge }}"
     peer: "{{ item.peer }}"
     peer_bridge: "{{ item.peer_bridge }}"
+    require_bridge: true
     state: "{{ item.state | default(omit) }}"
   loop: "{{ __chassis_ports.ovs_patch }}"
   loop_control:

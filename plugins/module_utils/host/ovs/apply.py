@@ -71,16 +71,20 @@ def _host(session: Session) -> str:
     return rows[0]["_uuid"]
 
 
-def reconcile_host(session: Session, program: Program, *, owner: str, check_mode: bool = False, counter: Counter | None = None) -> Outcome:
+def reconcile_host(
+    session: Session, program: Program, *, owner: str, check_mode: bool = False, counter: Counter | None = None, foresee: bool = False
+) -> Outcome:
     """The engine, for the rows of this host."""
     host = _host(session)
-    return reconcile(session, TABLES, lambda database: on_host(program(database), host), owner=owner, check_mode=check_mode, counter=counter)
+    return reconcile(
+        session, TABLES, lambda database: on_host(program(database), host), owner=owner, check_mode=check_mode, counter=counter, foresee=foresee
+    )
 
 
-def apply_open_vswitch(params: dict, check_mode: bool, program: Program) -> dict:
+def apply_open_vswitch(params: dict, check_mode: bool, program: Program, *, foresee: bool) -> dict:
     """A task that changes rows only."""
     with host_database(params) as session:
-        return apply_host(session, params, check_mode, program)
+        return apply_host(session, params, check_mode, program, foresee=foresee)
 
 
 def apply_host(
@@ -93,13 +97,15 @@ def apply_host(
     after: Iterable[Step] = (),
     notes: Notes = Notes(),
     reopened: Iterable[str] = (),
+    foresee: bool = False,
 ) -> dict:
     """Make the host what C(program) and the steps say. Returns the task's result.
 
     C(reopened) are interfaces whose links are made anew, which Open vSwitch is to open again.
+    With C(foresee), check mode assumes that earlier tasks create missing rows.
     """
     before, after, reopened = list(before), list(after), sorted(reopened)
-    outcome = reconcile_host(session, notes.last or program, owner=params["owner"], check_mode=True)
+    outcome = reconcile_host(session, notes.last or program, owner=params["owner"], check_mode=True, foresee=foresee and check_mode)
     _need_watch(outcome)
     if check_mode:
         with _telling(before, "was not updated"):
@@ -114,6 +120,7 @@ def apply_host(
         "plan": together(summary(step.item() for step in before), rows["plan"], summary(step.item() for step in after)),
         "diff": [step.diff() for step in before] + rows["diff"] + [step.diff() for step in after],
         "commands": _commands(before) + rows["commands"] + _commands(after),
+        **({"warnings": rows["warnings"]} if "warnings" in rows else {}),
     }
 
 

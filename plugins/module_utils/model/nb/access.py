@@ -9,6 +9,7 @@ import ipaddress
 
 from .. import values
 from ..mentions import by_name
+from ..notices import acl_reaches_non_members
 from ..settings import flags, is_on, keys
 from ..strings import unescape
 from ..table import Option, Parent, Table
@@ -146,6 +147,7 @@ ACL = Table(
         is_readable("match"),
     ),
     doubts=(is_known("match"), outport_is_known),
+    notices=(acl_reaches_non_members,),
     mentions=(
         by_sets_and_groups("match", "ignores the ACL"),
         by_ports("match", "matches no packets for that port"),

@@ -9,6 +9,7 @@ import ipaddress
 
 from .. import values
 from ..mentions import by_key, by_name, by_words
+from ..notices import physical_port_keeps_tag, physical_port_lacks_addresses
 from ..settings import flags, free, keys, numbers, texts, words
 from ..table import Option, Own, Parent, Table
 from .common import DATABASE, EXTERNAL_IDS
@@ -216,6 +217,7 @@ LOGICAL_SWITCH_PORT = Table(
         _addresses_fit,
         _inner_port_has_a_tag,
     ),
+    notices=(physical_port_lacks_addresses, physical_port_keeps_tag),
     mentions=(
         by_key("options", "router-port", "Logical_Router_Port", "forwards no packets to the router", only=("type", "router"), loose=True),
         by_name("peer", "Logical_Switch_Port", "forwards no packets to the peer switch", only=("type", "switch"), loose=True),

@@ -30,6 +30,15 @@ def doubts(want: Want, plan: Plan, after: After) -> list[Fault]:
     return list(dict.fromkeys([*plan.doubts, *shared, *_said(after, attrgetter("doubts"), Keys.doubts)]))
 
 
+def notices(want: Want, after: After) -> Iterator[Fault]:
+    """Yield the warnings that strict mode accepts. Compiled rows and rollbacks are not the user's input, and have none."""
+    for change in () if want.closed else after.judged:
+        row = change.wanted
+        for rule in row.ref.table.notices:
+            if found := rule(after.of(change), row.link.parent.table.name if row.link else ""):
+                yield row.fault(*found)
+
+
 def _said(after: After, rules: Callable[[Table], Iterable[Callable]], keys: Callable[[Keys, dict, dict], Iterable[str]]) -> Iterator[Fault]:
     """Yield the results of C(rules) for each planned row, and of C(keys) for each changed map with known keys."""
     for change in after.judged:

@@ -14,20 +14,22 @@ from ...host.ovs.bridges import bridges, fake_bridge_faults, ports_of, read_port
 from ...host.ovs.host_interfaces import interface_faults, up_steps
 from ...model import open_vswitch as model
 from ...model.edits import Merge
-from ...model.rows import Want
+from ...model.rows import UNSET, Want
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
-from .bridges import BOND_UNSET, columns_of, unset_argument
+from .bridges import BOND_UNSET, REQUIRE_BRIDGE, port_columns, unset_argument
 
 ARGUMENTS = merge(
     {option.name: option_argument(option) for option in model.PORT.options},
     {"bridge": {"type": "str"}, "interfaces": {"type": "list", "elements": "str"}},
-    {"interface_type": {"type": "str"}, "interface_options": {"type": "dict"}},
+    {"interface_type": {"type": "str"}, "interface_options": {"type": "dict"}, "mtu_request": {"type": "int"}},
+    REQUIRE_BRIDGE,
     unset_argument(BOND_UNSET),
     STATE,
     REPLACE,
     OPEN_VSWITCH,
 )
+ARGUMENTS["trunks"]["elements"] = "raw"
 RULES = {"required_if": [("state", "present", ["bridge", "interfaces"])]}
 
 
@@ -37,7 +39,7 @@ def run_bond(params: dict, check_mode: bool) -> dict:
     with host_database(params) as session:
         require(_faults(session, params) if present else link_faults("name", params["name"]))
         up = up_steps(name for _index, name in _links_among(session, params)) if present else []
-        result = apply_host(session, params, check_mode, lambda database: bond_want(database, params), after=up)
+        result = apply_host(session, params, check_mode, lambda database: bond_want(database, params), after=up, foresee=not params["require_bridge"])
         if present and not check_mode:
             for member in params["interfaces"]:
                 require_interface(session, member)
@@ -52,15 +54,16 @@ def bond_want(database: Session, params: dict) -> Want:
     if params["state"] == "absent":
         gone = bridge is None or name in ports_of(database, bridge)
         return Want([model.absent_port(name)] if gone else [])
-    rows, place = model.bond(bridge, name, columns_of(model.PORT, params), _members(params))
+    rows, place = model.bond(bridge, name, port_columns(params), _members(params))
     return Want(rows, exact=[place])
 
 
 def _members(params: dict) -> dict[str, dict]:
     """The columns of each member's interface."""
     options = params["interface_options"] or {}
-    kind = {} if params["interface_type"] is None else {"type": params["interface_type"]}
-    return {name: {**kind, **({"options": Merge(options[name])} if name in options else {})} for name in params["interfaces"]}
+    mtu = UNSET if "mtu_request" in (params["unset"] or ()) else params["mtu_request"]
+    shared = {column: value for column, value in (("type", params["interface_type"]), ("mtu_request", mtu)) if value is not None}
+    return {name: {**shared, **({"options": Merge(options[name])} if name in options else {})} for name in params["interfaces"]}
 
 
 def _faults(session: Session, params: dict) -> list[Fault]:
@@ -71,6 +74,10 @@ def input_faults(params: dict) -> list[Fault]:
     """Return the errors that do not depend on the host."""
     members = params["interfaces"]
     faults = link_faults("name", params["name"])
+    try:
+        port_columns(params)
+    except InvalidInput as exc:
+        faults += exc.faults
     if len(set(members)) < 2:
         faults.append(Fault("interfaces", (
             f"a bond needs at least two interfaces (got {', '.join(members) or 'none'}). Use overlay.ovn.ovs_port for a single interface."

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from ansible.module_utils.common.validation import check_type_int
+
 from ...arguments import OPEN_VSWITCH, REPLACE, STATE, merge, option_argument
 from ...errors import Fault, InvalidInput
 from ...host.links.links import Links
@@ -29,12 +31,14 @@ from ...model.edits import Merge, Replace
 from ...model.marks import OUR_KEYS
 from ...model.rows import UNSET, Want
 from ...model.table import Table
+from ...model.vlans import vlan_range
 from ...ovsdb.session import Session
 
 # What can be unset: where a module leaves what it is not told, a value has no way back by itself.
 BRIDGE_UNSET = ("datapath_type", "fail_mode", "protocols")
 PORT_UNSET = ("tag", "trunks", "vlan_mode", "mac", "mtu_request")
-BOND_UNSET = ("tag", "trunks", "vlan_mode", "bond_mode", "lacp", "bond_updelay", "bond_downdelay")
+BOND_UNSET = ("tag", "trunks", "vlan_mode", "bond_mode", "lacp", "bond_updelay", "bond_downdelay", "mtu_request")
+REQUIRE_BRIDGE = {"require_bridge": {"type": "bool", "default": False}}
 # Notes of ovn-controller beside ours; replacing a map spares them.
 KEPT = (*OUR_KEYS, "ovn-", "ct-zone-")
 
@@ -62,6 +66,7 @@ PORT_ARGUMENTS = merge(
     OPEN_VSWITCH,
 )
 PORT_ARGUMENTS["type"]["aliases"] = ["interface_type"]
+PORT_ARGUMENTS["trunks"]["elements"] = "raw"
 PORT_RULES = {"required_if": [("state", "present", ["bridge"])]}
 MAPPING_ARGUMENTS = merge(
     {"network": {"type": "str", "required": True}, "bridge": {"type": "str"}, "force": {"type": "bool", "default": False}},
@@ -93,10 +98,11 @@ def run_port(params: dict, check_mode: bool) -> dict:
     require(link_faults("name", params["name"]))
     with host_database(params) as session:
         up = up_steps([params["name"]]) if params["state"] == "present" and _is_link(session, params) else []
-        result = apply_host(session, params, check_mode, lambda database: port_want(database, params), after=up)
+        result = apply_host(session, params, check_mode, lambda database: port_want(database, params), after=up, foresee=True)
         if params["state"] == "present" and not check_mode:
             error = interface_trouble(session, params["name"], patience=0)
-            result["warnings"] = [f"ovs-vswitchd cannot use the interface {params['name']} yet: {error}"] if error else []
+            result.setdefault("warnings", [])
+            result["warnings"] += [f"ovs-vswitchd cannot use the interface {params['name']} yet: {error}"] if error else []
     return result
 
 
@@ -118,7 +124,7 @@ def port_want(database: Session, params: dict) -> Want:
         ))])
     if port is None and params["type"] in (None, ""):
         require(_faults_of_link(name))
-    columns = columns_of(model.PORT, params)
+    columns = port_columns(params)
     interface = columns_of(model.INTERFACE, {**params, "external_ids": params["interface_external_ids"], "other_config": None})
     return Want(model.port(bridge, name, columns, interface))
 
@@ -138,6 +144,24 @@ def _absent_port(database: Session, name: str, bridge: str | None) -> Want:
     if bridge and name not in ports_of(database, bridge):
         return Want()
     return Want([model.absent_port(name)])
+
+
+def port_columns(params: dict) -> dict:
+    """Return the columns of a port or bond, with the ranges in trunks expanded. Raises InvalidInput."""
+    vlans: list[int] = []
+    for index, item in enumerate(params["trunks"] or ()):
+        try:
+            vlans += _trunk_vlans(item)
+        except ValueError as exc:
+            raise InvalidInput([Fault(f"trunks[{index}]", str(exc))]) from exc
+    return columns_of(model.PORT, {**params, "trunks": list(dict.fromkeys(vlans))} if vlans else params)
+
+
+def _trunk_vlans(item: object) -> list[int]:
+    try:
+        return [check_type_int(item)]
+    except (TypeError, OverflowError):
+        return list(vlan_range(str(item).strip(), 0, 4095))
 
 
 def columns_of(table: Table, params: dict) -> dict:

@@ -33,7 +33,7 @@ def _work(table: Table) -> Callable[[dict, bool], dict]:
         key = tuple(params[name] for name in table.key)
         columns = columns_of(table, params) if params["state"] == "present" else {}
         want = Want([row(table, key, columns, parent=model.ROOT, state=params["state"])])
-        result = apply_open_vswitch(params, check_mode, lambda _: want)
+        result = apply_open_vswitch(params, check_mode, lambda _: want, foresee=True)
         return {**result, "warnings": [*result.get("warnings", ()), *_missing_files(columns)]}
 
     return work

@@ -14,6 +14,7 @@ from ...model.edits import Merge
 from ...model.marks import OWNER_MARK
 from ...model.rows import Row, Want
 from ...ovsdb.session import Session
+from .bridges import REQUIRE_BRIDGE
 
 ENDS = (("name", "bridge", "peer"), ("peer", "peer_bridge", "name"))
 ARGUMENTS = merge(
@@ -23,6 +24,7 @@ ARGUMENTS = merge(
         "peer": {"type": "str", "required": True},
         "peer_bridge": {"type": "str", "required": True},
     },
+    REQUIRE_BRIDGE,
     STATE,
     OPEN_VSWITCH,
 )
@@ -31,14 +33,15 @@ ARGUMENTS = merge(
 def run_patch(params: dict, check_mode: bool) -> dict:
     """The result of the module ovs_patch."""
     require(input_faults(params))
-    return apply_open_vswitch(params, check_mode, lambda database: patch_want(database, params))
+    foresee = check_mode and not params["require_bridge"]
+    return apply_open_vswitch(params, check_mode, lambda database: patch_want(database, params, foresee), foresee=foresee)
 
 
-def patch_want(database: Session, params: dict) -> Want:
+def patch_want(database: Session, params: dict, foresee: bool) -> Want:
     """Both ends, which are of no use without each other."""
     rows: list[Row] = []
     require([fault for _name, bridge, _peer in ENDS for fault in fake_bridge_faults(database, bridge, params[bridge])])
-    require(_foreign(database, params))
+    require(_foreign(database, params, foresee))
     for name, bridge, peer in ENDS:
         if params["state"] == "present":
             interface = {"type": "patch", "options": Merge({"peer": params[peer]})}
@@ -48,11 +51,11 @@ def patch_want(database: Session, params: dict) -> Want:
     return Want(rows)
 
 
-def _foreign(database: Session, params: dict) -> list[Fault]:
+def _foreign(database: Session, params: dict, foresee: bool) -> list[Fault]:
     """Bridges that are not there, and ports of these names that are something else, or somebody else's patch."""
     known = bridges(database) if params["state"] == "present" else {}
     faults = [Fault(bridge, f"there is no bridge {params[bridge]} on this host. Create it first with overlay.ovn.ovs_bridge.")
-              for _name, bridge, _peer in ENDS if params["state"] == "present" and params[bridge] not in known]
+              for _name, bridge, _peer in ENDS if params["state"] == "present" and not foresee and params[bridge] not in known]
     for name, _bridge, peer in ENDS:
         port = read_port(database, params[name])
         if port and port.types != ["patch"]:
