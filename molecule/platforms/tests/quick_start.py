@@ -22,7 +22,6 @@ def login(name: str) -> dict[str, Any]:
         "ansible_host": underlay(name),
         "ansible_user": "deploy",
         "ansible_become_password": "lab-password",
-        "ansible_pipelining": True,
         "ansible_private_key_file": f"{STATE}/{name}.key",
         "ansible_control_path_dir": str(STATE),
         "ansible_ssh_timeout": 30,

@@ -5,6 +5,9 @@
 # ansible_user: admin
 # ansible_become: true
 
+# Run each module with one SSH call instead of six. Remove this if sudo has requiretty.
+ansible_pipelining: true
+
 # ovn-controller settings for all chassis. A host variable replaces the whole dictionary. Omitted settings are not changed.
 # ovn_chassis_settings:
 #   monitor_all: true
