@@ -1,0 +1,35 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Only a security fix may break a working site."""
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from ...tools import check_fragments
+
+pytestmark = pytest.mark.once
+
+
+def test_the_next_release_announces_no_break():
+    assert not list(check_fragments.breaks(Path(__file__).parents[3] / "changelogs/fragments"))
+
+
+@pytest.mark.parametrize(
+    ("fragment", "rejected"),
+    [
+        ("bugfixes: [pki - a.]", False),
+        ("breaking_changes: [pki - a.]", True),
+        ("removed_features: [pki - a.]", True),
+        ("{breaking_changes: [pki - a.], security_fixes: [pki - b.]}", False),
+        ("{breaking_changes: [pki - a., nic - c.], security_fixes: [pki - b.]}", True),
+    ],
+)
+def test_a_break_needs_its_own_security_fix(tmp_path, fragment, rejected):
+    (tmp_path / "change.yaml").write_text(fragment)
+    (tmp_path / "other.yml").write_text("security_fixes: [pki - d.]")
+    done = subprocess.run([sys.executable, check_fragments.__file__, tmp_path], capture_output=True, text=True, check=False)
+    assert (done.returncode, "change.yaml" in done.stderr) == (rejected, rejected)
