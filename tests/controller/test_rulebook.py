@@ -31,6 +31,7 @@ def cloud(tmp_path_factory, schema_root):
     made = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)
     made.northd.process.kill()
     made.northd.process.wait()
+    made.variables["ovn_wait"] = "none"
     fill(made.northd.southbound)
     Site(made.northbound).apply(WHOLE)
     yield made

@@ -67,23 +67,25 @@ def instance(number: int, hosts: int, networks: int) -> dict:
 
 
 class Cloud:
-    """C(hosts) chassis, of which the first three are gateways, and a central host."""
+    """C(hosts) chassis, of which the first three are gateways, and a central host. C(sources) has initial database files, by database name."""
 
-    def __init__(self, folder: Path, root: Path, hosts: int, instances: int, networks: int = 20):
+    def __init__(self, folder: Path, root: Path, hosts: int, instances: int, networks: int = 20, sources: dict[str, Path] | None = None):
+        sources = sources or {}
         for name in ("nb", "sb"):
             (folder / name).mkdir()
         self.folder = folder
         # With the default of 1 ms, waiting for workers takes a large share of a busy machine.
         (folder / ".ansible.cfg").write_text("[defaults]\ninternal_poll_interval = 0.01\n")
-        self.northbound = Server(folder / "nb", root, "OVN_Northbound")
-        self.northd = Northd(self.northbound, folder / "sb", root)
+        self.northbound = Server(folder / "nb", root, "OVN_Northbound", sources.get("OVN_Northbound"))
+        self.northd = Northd(self.northbound, folder / "sb", root, sources.get("OVN_Southbound"))
         self.hosts = [f"h{number}" for number in range(hosts)]
         self.centrals: dict[str, dict] = {"central": {}}
         # Hosts of the inventory that have no part in OVN.
         self.strangers: list[str] = []
         self.variables = {
-            "ansible_connection": "local", "ansible_python_interpreter": sys.executable, "ovn_wait": "none",
-            "ovn_backup": False, "ovn_tls": False, "ovn_underlay_firewall": False,
+            "ansible_connection": "local", "ansible_python_interpreter": sys.executable, "ovn_backup_dir": str(folder / "undo"),
+            # The only default that is overridden: the simulated listeners use TCP, unless scale_tls is set.
+            "ovn_tls": False,
             "ovn_northbound_connection": [self.northbound.endpoint], "ovn_southbound_connection": [self.northd.southbound.endpoint],
             "ovn_uplinks": [UPLINK], "ovn_network_acls": [ACL], "ovn_networks": [network(number) for number in range(networks)],
             "ovn_instances": [instance(number, hosts, networks) for number in range(instances)],

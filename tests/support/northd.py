@@ -19,8 +19,8 @@ from .servers import Server
 class Northd:
     """It runs from the beginning; its folder's path is short enough for sockets."""
 
-    def __init__(self, northbound: Server, folder: Path, root: Path):
-        self.southbound = Server(folder, root, "OVN_Southbound")
+    def __init__(self, northbound: Server, folder: Path, root: Path, source: Path | None = None):
+        self.southbound = Server(folder, root, "OVN_Southbound", source)
         self.log = folder / "northd.log"
         self.process = subprocess.Popen([
             "ovn-northd", f"--ovnnb-db={northbound.endpoint}", f"--ovnsb-db={self.southbound.endpoint}",

@@ -25,6 +25,29 @@ from .cloud import ACL, UPLINK, instance, network
 
 trusted = getattr(template, "trust_as_template", str)
 CONVERGED = {"changed": False, "registered": True, "stale": [], "replaced": [], "down": [], "left_out": []}
+AUTHORITIES = {name: f"-----BEGIN CERTIFICATE-----{name}-----END CERTIFICATE-----\n" for name in ("central", "chassis")}
+PKI = {
+    "authorities": {name: {"certificate": pem, "written": 0, "given": False} for name, pem in AUTHORITIES.items()},
+    "trusted": {name: [pem] for name, pem in AUTHORITIES.items()},
+    "retired": [],
+}
+CLUSTER = {
+    "databases": [
+        {
+            **{"name": name, "model": "standalone", "has_rows": True, "running": True, "remotes": [], "servers": []},
+            **dict.fromkeys(("cluster_id", "server_id", "address"), ""),
+            **dict.fromkeys(("status", "role", "term", "leader")),
+            "connections": [{"target": f"pssl:{port}:198.18.4.1", "role": role, "inactivity_probe": 60000, "owner": "overlay.ovn.central"}],
+        }
+        for name, port, role in (("OVN_Northbound", 6641, ""), ("OVN_Southbound", 6642, "ovn-controller"))
+    ],
+    "behind": [],
+    "findings": [],
+    "ready": True,
+    "guarded": None,
+    "has_certificate": True,
+    "sources": [],
+}
 
 
 class Inventory:
@@ -72,9 +95,9 @@ class SurveyedSite(Inventory):
         addresses = {f"h{number}": f"198.18.{number // 200 + 4}.{number % 200 + 1}" for number in range(chassis)}
         super().__init__(
             {host: {"ansible_host": address} for host, address in addresses.items()},
+            # Externally managed databases require this. ManagedSite has TLS.
             ovn_tls=False,
             ovn_uplinks=[UPLINK],
-            ovn_underlay_firewall=False,
             ovn_network_acls=[ACL],
             ovn_networks=[network(number) for number in range(count)],
             ovn_instances=[instance(number, chassis, count) for number in range(instances)],
@@ -85,6 +108,7 @@ class SurveyedSite(Inventory):
         # The type of check that differs, by host, and the result of the networks module.
         self.differing, self.change, self.evacuated, self.task_tags = {}, {"plan": NOTHING}, [], []
         self.ufw = []
+        self.addresses = addresses
 
     def plan(self):
         """Run the steps of the survey role, and return the plan."""
@@ -120,9 +144,22 @@ class SurveyedSite(Inventory):
         return {**self.change, "network_nics": [{"lsp": name, "hwaddr": "00:16:3e:00:00:01", "mtu": 1442} for name in ports]}
 
     def _survey(self, host, arguments):
+        own = [self.addresses[host]] if host in self.addresses else []
+        firewall = {"changed": False, "addresses": own, "hosts": list(self.addresses.values()), "forwards": False}
+        results = {"pki_info": PKI, "cluster_info": CLUSTER, "underlay_firewall": firewall}
         return {
             "firewall": host in self.ufw,
+            "optional_roles": [check["type"] for check in arguments["checks"] if check["type"] == "underlay_firewall"],
             "checks": [
-                {**check, "converged": check["type"] != self.differing.get(host), "result": CONVERGED} for check in arguments["checks"]
+                {**check, "converged": check["type"] != self.differing.get(host), "result": results.get(check["type"], CONVERGED)}
+                for check in arguments["checks"]
             ],
         }
+
+
+class ManagedSite(SurveyedSite):
+    """A site with all defaults: the collection manages the databases, which use TLS."""
+
+    def __init__(self, chassis=4, instances=4, count=1):
+        super().__init__(chassis, instances, count)
+        del self.variables["ovn_tls"], self.inventory.get_host("h0").vars["ovn_manage_services"]

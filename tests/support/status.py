@@ -19,7 +19,6 @@ class InspectedSite(SurveyedSite):
         super().__init__(chassis, instances, count)
         self.play["__common_play"] = ""
         self.variables.update(role_defaults("diagnostics"))
-        self.addresses = {host: self.inventory.get_host(host).vars["ansible_host"] for host in self.hosts}
         self.tunnels = [
             {"chassis": host, "type": "geneve", "error": None, "local_ip": "", "remote_ip": address, "bfd": None}
             for host, address in self.addresses.items()

@@ -15,11 +15,11 @@ SIZES = (100, 1000)
 
 def main() -> None:
     init_plugin_loader()
-    from ..support.planning import SurveyedSite
+    from ..support.planning import ManagedSite
 
     seconds = []
     for hosts in SIZES:
-        site, started = SurveyedSite(hosts, 10 * hosts, 20), time.process_time()
+        site, started = ManagedSite(hosts, 10 * hosts, 20), time.process_time()
         site.plan()
         seconds.append(time.process_time() - started)
         memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024

@@ -60,6 +60,8 @@ def measured(report: kit.Report, hosts: int, instances: int) -> Run:
         try:
             cloud.register_chassis()
             cloud.variables |= {"ovn_tls": True, "scale_tls": True, "scale_send": True, "scale_converged": [*cloud.hosts, *cloud.centrals]}
+            chassis = cloud.inventory()["all"]["children"]["ovn_chassis"]["hosts"]
+            cloud.variables["scale_protected"] = ["198.18.0.1", *(own["ovn_encap_ip"] for own in chassis.values())]
             whole = [cloud.play("site.yml") for _first_and_again in range(2)]
             short = cloud.play("instances.yml", "-e", "ovn_only=c17")
             added = add_host(cloud)

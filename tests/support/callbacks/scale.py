@@ -15,6 +15,7 @@ description:
   - No module reaches a host. The answers are those of hosts where all is as it should be. What is left to the controller is done.
   - Hosts of the lab run their modules. Other hosts that are not local are down.
   - If the variable C(scale_send) is set, each module is also packed and piped to a process that discards it.
+  - The variable C(scale_protected) lists the addresses in the underlay firewall of the hosts.
 author: overlay.ovn contributors
 """
 
@@ -83,11 +84,11 @@ def answer(module: str, arguments: dict) -> dict:
     return {**same, **ANSWERS.get(name, {"diff": [], "rc": 0, "stdout": "Status: active"})}
 
 
-def survey(checks: list[dict], converged: bool) -> dict:
+def survey(checks: list[dict], converged: bool, installed: list[str]) -> dict:
     """Return a survey that finds differences, so that all roles run, unless the variable scale_converged lists the host."""
     reports = []
     for check in checks:
-        matches = converged or "stage" not in check
+        matches = converged or "stage" not in check or check["stage"] in installed
         result = {**answer(check["type"], check["args"]), "changed": not matches}
         reports.append({"type": check["type"], "stage": check.get("stage"), "item": check["item"], "converged": matches, "result": result})
     return {"changed": False, "checks": reports}
@@ -130,8 +131,13 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
         return {"ansible_facts": {**FACTS, **own, "module_setup": True, "gather_subset": given.get("gather_subset", ["all"])}}
     if name.endswith(".survey"):
         ANSWERS["deployment"] = task_vars.get("scale_deployments", {}).get(task_vars["inventory_hostname"], {})
-        return {**survey(given["checks"], task_vars["inventory_hostname"] in task_vars.get("scale_converged", [])),
-                "optional_roles": task_vars.get("scale_optional_roles", {}).get(task_vars["inventory_hostname"], []), **override(name, task_vars)}
+        if "scale_protected" in task_vars:
+            ANSWERS["underlay_firewall"] |= {"hosts": task_vars["scale_protected"], "addresses": [task_vars.get("ovn_encap_ip", "198.18.0.1")]}
+        converged = task_vars.get("scale_converged", [])
+        # If any host is converged, the site is deployed, and all hosts have the firewall.
+        installed = [check["type"] for check in given["checks"] if converged and check["type"] == "underlay_firewall"]
+        recorded = installed + task_vars.get("scale_optional_roles", {}).get(task_vars["inventory_hostname"], [])
+        return {**survey(given["checks"], task_vars["inventory_hostname"] in converged, installed), "optional_roles": recorded, **override(name, task_vars)}
     # The variable names a module, or one step of a module in one play.
     if (task_vars or {}).get("scale_failing") in (name, f"{name}:{given.get('step')}:{self._task.get_play().get_name().partition(' (')[0]}"):
         return {"failed": True, "msg": "Simulated failure."}

@@ -43,7 +43,9 @@ class WithFeatures(SurveyedSite):
 
     def _survey(self, host: str, arguments: dict[str, Any]) -> dict[str, Any]:
         self.checks += arguments["checks"]
-        return {**super()._survey(host, arguments), "optional_roles": ["bgp", "metrics", *(["backup_schedule"] if host == "h0" else [])]}
+        survey = super()._survey(host, arguments)
+        survey["optional_roles"] += ["bgp", "metrics", *(["backup_schedule"] if host == "h0" else [])]
+        return survey
 
     def steps(self, play: str = "late_features") -> list[tuple[str, str, list[str]]]:
         return [(step.role, step.entry, step.options.get("outdated", step.hosts)) for step in self.plan().plays[play].steps]

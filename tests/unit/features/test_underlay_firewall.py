@@ -26,7 +26,6 @@ class Protected(SurveyedSite):
 
     def __init__(self, **variables):
         super().__init__(chassis=3, instances=0)
-        del self.variables["ovn_underlay_firewall"]
         self.variables.update(variables)
         self.reports = {
             host: {"addresses": own, "hosts": ALL, "forwards": True, "changed": False} for host, own in (("h1", ALL[1:2]), ("h2", ALL[2:]))
@@ -225,7 +224,6 @@ def test_status_fails_for_a_new_gateway_of_another_site():
 def test_the_playbook_and_the_chassis_role_load_the_rules(tmp_path, schema_root, book, hosts):
     cloud = Cloud(tmp_path, schema_root, hosts=2, instances=0, networks=1)
     try:
-        del cloud.variables["ovn_underlay_firewall"]
         run = cloud.play(book)
     finally:
         cloud.stop()

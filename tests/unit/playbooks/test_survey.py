@@ -17,7 +17,8 @@ from ...support.cloud import ACL, Cloud
 pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="needs ansible-core")]
 
 # Modules that only read, and options that change how a task runs but not what it configures.
-READ_ONLY = {"_ping_routers", "survey", "package_facts", "cluster_info", "pki_info"}
+# undo_history belongs to the network change.
+READ_ONLY = {"_ping_routers", "survey", "package_facts", "cluster_info", "pki_info", "undo_history"}
 EXECUTION_OPTIONS = {"wait", "wait_timeout", "report_rows"}
 DEFAULTS = {"state": "present", "force": False, "renew": False}
 

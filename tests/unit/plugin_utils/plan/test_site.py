@@ -15,7 +15,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.work import W
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
 from ....support.cloud import ACL, UPLINK
-from ....support.planning import CONVERGED, SurveyedSite, trusted
+from ....support.planning import CONVERGED, ManagedSite, SurveyedSite, trusted
 
 pytestmark = pytest.mark.once
 ACL_CHANGE = {"plan": summary([("change", "ACL", "ACL web")]), "diff": [{"before": {"match": "tcp.dst == 80"}, "after": {}}]}
@@ -63,6 +63,13 @@ def test_an_interface_without_a_port_is_reported(site, monkeypatch):
 
 def test_a_matching_site_has_no_work(site):
     assert not steps(site) and journal.read().networks_checked
+
+
+def test_a_site_with_all_defaults_works_only_on_the_host_that_differs():
+    site = ManagedSite()
+    assert not steps(site)
+    site.differing = {"h3": "pki_certificate"}
+    assert site.plan().work["pki"] == ["h3"]
 
 
 def test_an_acl_change_runs_nothing_on_the_hosts(site):
