@@ -1,0 +1,59 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Load the frozen inventories, playbooks and accepted differences."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from functools import reduce
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+DIRECTORY = Path(__file__).parents[2] / "unit/compat/effects"
+
+
+@dataclass(frozen=True)
+class Case:
+    """One command that a user runs on a deployed site. cases.yml describes the fields."""
+
+    name: str
+    playbook: str | list[dict[str, Any]] = "site"
+    inventory: str = "small"
+    arguments: list[str] = field(default_factory=list)
+    variables: dict[str, Any] = field(default_factory=dict)
+    environment: dict[str, str] = field(default_factory=dict)
+    ports_up: bool = False
+    status: int = 0
+    since: str = "0.3.0"
+    quick: bool = False
+
+
+def load(name: str) -> Any:
+    return yaml.safe_load((DIRECTORY / f"{name}.yml").read_text(encoding="utf-8"))
+
+
+def includes(release: str | None, other: str) -> bool:
+    """Return whether `release` is at least `other`. None stands for the checkout."""
+    return release is None or list(map(int, release.split("."))) >= list(map(int, other.split(".")))
+
+
+def cases(release: str | None = None) -> list[Case]:
+    """Return the cases that a release supports."""
+    every = [Case(name, **fields) for name, fields in load("cases").items()]
+    return [case for case in every if includes(release, case.since)]
+
+
+def inventory(name: str, release: str | None = None) -> dict[str, Any]:
+    """Return an Ansible inventory, merged from the sections that a release supports."""
+    sections = load(f"inventories/{name}")
+    return reduce(merged, (section for since, section in sections.items() if includes(release, since)))
+
+
+def merged(base: Any, addition: Any) -> Any:
+    """Merge dictionaries recursively, and concatenate lists."""
+    if isinstance(base, dict) and isinstance(addition, dict):
+        return {**base, **{key: merged(base.get(key), value) for key, value in addition.items()}}
+    return base + addition if isinstance(base, list) else addition

@@ -1,0 +1,35 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# The accepted differences, by the release that introduces them. An entry applies only to comparisons with an earlier release.
+#   corrects      the wrong result of the earlier releases. A better default is no reason.
+#   differences   regular expressions for the lines that compare-effects prints
+
+0.4.0:
+  - corrects: Masqueraded traffic of instances and containers could reach the tunnel and database ports of OVN.
+    differences:
+      - 'added host \S+ _underlay_firewall\[\]'
+      - 'host \S+ apt\[\].* name=\["nftables"\]'
+      - 'host \S+ lineinfile\[/etc/overlay-ovn/optional-roles\].* line=underlay_firewall'
+  - corrects: The ARP filter hid gratuitous ARP from the router, so it did not follow an address that moved.
+    differences: ['(added|removed) row ACL\[to-lport 600 outport == "\S+-lsp-router" && arp\.op == 1 ']
+  - corrects: Packets for closed ports and unused addresses looped between the router and the uplink.
+    differences: ['added row Logical_Router_Policy\[[12] inport == ("\S+-lrp-ext") && outport == \1 ']
+  - corrects: A router without an IPv6 uplink competed with the real router behind an external interface.
+    differences: ['gained ipv6_ra_configs\.router_preference=LOW$']
+  - corrects: With multicast snooping, members lost their groups after five minutes.
+    differences: ['gained other_config\.mcast_(eth|ip4|ip6)_src=']
+
+0.5.0:
+  - corrects: A condition that excluded one host from an import failed the run.
+    differences: ['^when-(site|gateway|instances): exit status 2 became 0$']
+  - corrects: Mitogen was turned off, so hosts behind mitogen_via were unreachable.
+    differences: ['^strategy-mitogen: exit status 4 became 0$']
+  - corrects: A deployed host that could not install nftables failed the run.
+    differences:
+      - '^no-repository: exit status 2 became 0$'
+      - '_underlay_firewall\[\] (lost optional=false|gained (optional|best_effort)=true)$'
+  - corrects: A guessed source address deleted a working rule of ufw or firewalld.
+    differences: ['_host_firewall\[\] gained keep_sources=']
+  - corrects: The default actions of ACLs blocked the network's DNS resolver, or its replies.
+    differences: ['added row ACL\[to-lport 201 (0\]|.*\.dst == 53\b)']
