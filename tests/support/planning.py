@@ -34,7 +34,12 @@ PKI = {
 CLUSTER = {
     "databases": [
         {
-            **{"name": name, "model": "standalone", "has_rows": True, "running": True, "remotes": [], "servers": []},
+            "name": name,
+            "model": "standalone",
+            "has_rows": True,
+            "running": True,
+            "remotes": [],
+            "servers": [],
             **dict.fromkeys(("cluster_id", "server_id", "address"), ""),
             **dict.fromkeys(("status", "role", "term", "leader")),
             "connections": [{"target": f"pssl:{port}:198.18.4.1", "role": role, "inactivity_probe": 60000, "owner": "overlay.ovn.central"}],

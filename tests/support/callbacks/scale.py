@@ -94,6 +94,18 @@ def survey(checks: list[dict], converged: bool, installed: list[str]) -> dict:
     return {"changed": False, "checks": reports}
 
 
+def host_survey(checks: list[dict], task_vars: dict) -> dict:
+    """Return the result of the survey module, according to the variables of the host."""
+    ANSWERS["deployment"] = task_vars.get("scale_deployments", {}).get(task_vars["inventory_hostname"], {})
+    if "scale_protected" in task_vars:
+        ANSWERS["underlay_firewall"] |= {"hosts": task_vars["scale_protected"], "addresses": [task_vars.get("ovn_encap_ip", "198.18.0.1")]}
+    converged = task_vars.get("scale_converged", [])
+    # If any host is converged, the site is deployed, and all hosts have the firewall.
+    installed = [check["type"] for check in checks if converged and check["type"] == "underlay_firewall"]
+    recorded = installed + task_vars.get("scale_optional_roles", {}).get(task_vars["inventory_hostname"], [])
+    return {**survey(checks, task_vars["inventory_hostname"] in converged, installed), "optional_roles": recorded}
+
+
 _execute = ActionBase._execute_module
 
 
@@ -130,14 +142,7 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
         own = task_vars["scale_facts"].get(self._task.delegate_to or task_vars["inventory_hostname"], {})
         return {"ansible_facts": {**FACTS, **own, "module_setup": True, "gather_subset": given.get("gather_subset", ["all"])}}
     if name.endswith(".survey"):
-        ANSWERS["deployment"] = task_vars.get("scale_deployments", {}).get(task_vars["inventory_hostname"], {})
-        if "scale_protected" in task_vars:
-            ANSWERS["underlay_firewall"] |= {"hosts": task_vars["scale_protected"], "addresses": [task_vars.get("ovn_encap_ip", "198.18.0.1")]}
-        converged = task_vars.get("scale_converged", [])
-        # If any host is converged, the site is deployed, and all hosts have the firewall.
-        installed = [check["type"] for check in given["checks"] if converged and check["type"] == "underlay_firewall"]
-        recorded = installed + task_vars.get("scale_optional_roles", {}).get(task_vars["inventory_hostname"], [])
-        return {**survey(given["checks"], task_vars["inventory_hostname"] in converged, installed), "optional_roles": recorded, **override(name, task_vars)}
+        return {**host_survey(given["checks"], task_vars), **override(name, task_vars)}
     # The variable names a module, or one step of a module in one play.
     if (task_vars or {}).get("scale_failing") in (name, f"{name}:{given.get('step')}:{self._task.get_play().get_name().partition(' (')[0]}"):
         return {"failed": True, "msg": "Simulated failure."}
