@@ -165,4 +165,4 @@ when-upgrade:
   playbook: [{<<: *unless_maintenance, import_playbook: overlay.ovn.upgrade}, *later]
 when-validate:
   playbook: [{<<: *unless_maintenance, import_playbook: overlay.ovn.validate}, *later]
-  variables: {ovn_validate_strict: false, ovn_validate_accepted_warnings: [], ovn_validate_expectations: false}
+  variables: {ovn_validate_strict: false, ovn_validate_accepted_warnings: [], ovn_validate_expectations: never}
