@@ -19,6 +19,8 @@
     differences: ['gained ipv6_ra_configs\.router_preference=LOW$']
   - corrects: With multicast snooping, members lost their groups after five minutes.
     differences: ['gained other_config\.mcast_(eth|ip4|ip6)_src=']
+  - corrects: After one of two gateways crashed, the other had no BFD peer left and did not take over.
+    differences: ['added row (HA_Chassis|HA_Chassis_Group|Logical_Switch_Port)\[.*[:-]witness\]']
 
 0.5.0:
   - corrects: A condition that excluded one host from an import failed the run.
