@@ -143,6 +143,7 @@ when-return_to_service:
 when-rotate:
   playbook: [{<<: *unless_maintenance, import_playbook: overlay.ovn.rotate}, *later]
   variables: {ovn_rotate: certificates}
+  status: 2  # a rotation needs the certificate request of every host
 when-status:
   ports_up: true
   playbook: [{<<: *unless_maintenance, import_playbook: overlay.ovn.status}, *later]
