@@ -35,5 +35,5 @@
     differences: ['_host_firewall\[\] gained keep_sources=']
   - corrects: The default actions of ACLs blocked the network's DNS resolver, or its replies.
     differences: ['added row ACL\[to-lport 201 (0\]|.*\.dst == 53\b)']
-  - corrects: A dry run accepted a bond or patch on a bridge that does not exist.
-    differences: ['host \S+ ovs_(bond|patch)\[\S+\] gained require_bridge=(true|false)$']
+  - corrects: The first dry run of tasks for a bridge and its ports failed. The role passes this option to keep its own behavior.
+    differences: ['host \S+ ovs_(bond|patch)\[\S+\] gained require_bridge=true$']
