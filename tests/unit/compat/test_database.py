@@ -173,7 +173,7 @@ def test_stored_values_that_newer_checks_reject_are_warnings(release, site):
     }
     assert {fault.path for fault in caught.value.faults} == paths
     exported = site.info()["document"]
-    assert sum("ipv4_nat_routes" not in each for each in site.apply(exported)["warnings"]) == len(paths)
+    assert sum(each.startswith(("uplinks[", "networks[")) for each in site.apply(exported)["warnings"]) == len(paths)
     assert site.info()["document"] == exported
 
 

@@ -67,7 +67,7 @@ def network_function_applies(acl: dict) -> tuple[str, str] | None:
 def log_is_readable(acl: dict) -> tuple[str, str] | None:
     """ovn-northd copies both names into the log action without escaping them."""
     for column in ("name", "meter") if acl["log"] else ():
-        if unescape(acl[column] or "") is None:
+        if unescape(acl.get(column) or "") is None:
             return column, f"OVN cannot parse {acl[column]!r} in a logged ACL, and would ignore the ACL. Remove the backslashes and double quotes."
     return None
 
