@@ -105,7 +105,10 @@ def preview_and_apply(*expected: str) -> list[dict[str, Any]]:
 
 
 def test_a_bare_host() -> None:
-    preview_and_apply("ovn-host", "ovn-central", "dnsmasq-base", "ovnbr0", "forwarding", "network net1")
+    dry, real = preview_and_apply("ovn-host", "ovn-central", "dnsmasq-base", "ovnbr0", "network net1")
+    # A container can inherit forwarding from its machine, and the real run then leaves it unchanged.
+    assert "forwarding" in " ".join(dry["lines"])
+    assert "Instance c1: 10.173.1.2 (new NIC eth0 in network net1)." in real["lines"]
 
 
 @pytest.mark.parametrize(("name", "value", "expected"), CHANGES, ids=[each[0] for each in CHANGES])
