@@ -211,8 +211,9 @@ def _require_no_false_errors() -> None:
 
 
 def _plan_and_apply() -> tuple[dict[str, Any], dict[str, Any]]:
-    planned = controller.run("site", "--check").plan
-    return planned, controller.run("site", "-e", f"ovn_plan_id={planned['id']}").plan
+    # With --diff, the summary also names the generated files and interfaces.
+    planned = controller.run("site", "--check", "--diff").plan
+    return planned, controller.run("site", "--diff", "-e", f"ovn_plan_id={planned['id']}").plan
 
 
 def _changes(plan: dict[str, Any]) -> dict[str, Any]:
