@@ -47,6 +47,7 @@ class ActionModule(ActionBase):
             with_defaults=lambda name, arguments: self._subtask(name, arguments).args,
             play_variables=self._task.get_play().vars,
             concurrent_strategy=self._concurrent_strategy(),
+            user_play=Recorder(self._task, task_vars).user_play,
             extra_variables=list(load_extra_vars(self._loader)),
         )
         messages = context.messages = Messages(context.site, self._loader, self._task)

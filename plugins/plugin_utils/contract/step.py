@@ -56,6 +56,8 @@ class Context:
     play_variables: Mapping[str, Any] = field(default_factory=dict)
     # The name of the play's strategy if it lets hosts run different tasks at the same time, and otherwise an empty string.
     concurrent_strategy: str = ""
+    # Identifies a play that the user wrote. It is empty in the collection's playbooks.
+    user_play: str = ""
     # The names of the variables that were passed with -e.
     extra_variables: Collection[str] = ()
     # Adds inventory locations to a text. The action applies it to errors and warnings.

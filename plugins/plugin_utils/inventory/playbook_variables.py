@@ -80,6 +80,7 @@ PROVIDED_VARIABLES = frozenset(
     {
         # Facts, and artifacts that AWX passes to the next job of a workflow.
         "ovn_acl_log",
+        "ovn_attached_nics",
         "ovn_differences",
         "ovn_drift",
         "ovn_faults",

@@ -18,6 +18,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import
 
 from ..contract import hooks
 from ..contract.step import Context, PlanError, Result, StepResult, succeeded
+from ..inventory.lists import LISTS
 from ..inventory.prune import IDENTITY
 from ..runtime import run_state
 from ..runtime.survey import without_nulls
@@ -33,10 +34,12 @@ from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
 from ..summary.results import describe
-from . import approval, availability, deployment, orphans, scale, stored
+from . import approval, availability, deployment, orphans, scale, stored, unused_input
 from .control_plane import has_no_databases
 
 PREDICTED_INPUT: run_state.Key[str] = run_state.Key("run/predicted-input")
+PREDICTED_RESOURCES: run_state.Key[dict[str, list[Resource]]] = run_state.Key("run/predicted-resources")
+NIC_DEPENDENCIES = ("uplinks", "networks", "network_address_sets", "network_acls", "network_peers")
 LABELS = {
     "networks": "network",
     "network_address_sets": "address set",
@@ -191,6 +194,9 @@ def prepare(context: Context) -> NetworkWork:
     site = context.site
     networks = Networks(site)
     networks.work.expect(APPLIED)
+    if context.user_play:
+        attaches = "overlay.ovn.instance_nic" in site.variables.value("ansible_role_names", ())
+        unused_input.warn_host_lists(context, "network", [name for name in LISTS if name != "ovn_instances" or not attaches])
     run_state.save(PREDICTED_INPUT, _input_digest(site) if site.run.check_mode and not networks.work.plan else "")
     if site.db.missing:
         context.lines.append(f"The northbound database on {site.db.central_host} is not set up yet, so this run skips the networks.")
@@ -202,6 +208,8 @@ def prepare(context: Context) -> NetworkWork:
         stored.membership(context)
     arguments = {**_arguments(networks), **networks.write_arguments}
     _review_gateways(networks, arguments["networks"])
+    if context.user_play and site.run.check_mode and not site.run.removing:
+        run_state.save(PREDICTED_RESOURCES.of(site.hosts.site_id), {kind: arguments[kind] for kind in NIC_DEPENDENCIES})
     if site.run.check_mode and site.run.simulation != "never" or must_simulate(site):
         arguments.update(networks.simulation_arguments)
     if site.run.check_mode and (file := site.variables.value("ovn_plan_graph")):
@@ -226,6 +234,16 @@ def has_applied_ports(networks: Networks) -> bool:
     if not networks.work.plan and not (site.run.check_mode and run_state.load(PREDICTED_INPUT) == _input_digest(site)):
         return False
     return "network_nics" in networks.applied
+
+
+def predicted_dependencies(site: Site, ports: list[Resource]) -> dict[str, list[Resource]]:
+    """Return the resources of the network role's dry run, if `ports` need a network or an ACL that does not exist yet."""
+    if not (ports and site.run.check_mode) or site.run.removing:
+        return {}
+    networks, acls = ({each["name"] for each in site.stored.document.get(kind, ())} for kind in ("networks", "network_acls"))
+    if all(each["network"] in networks and acls.issuperset(each.get("security_acls", ())) for each in ports):
+        return {}
+    return run_state.load(PREDICTED_RESOURCES.of(site.hosts.site_id), {})
 
 
 def _input_digest(site: Site) -> str:

@@ -21,8 +21,8 @@ from ..settings.networks import Networks
 from ..settings.nics import SETTLED, SHARE, HostNics, Nics
 from ..settings.work import Play, SitePlan, Work
 from ..summary import journal, progress
-from . import stored, validation
-from .networks import has_applied_ports, must_simulate
+from . import host_instances, stored, unused_input, validation
+from .networks import has_applied_ports, must_simulate, predicted_dependencies
 
 APPLIED = "__instance_nic_made"
 
@@ -67,6 +67,7 @@ def require_registered(nics: Nics, hosts: Sequence[str]) -> None:
 
 def assign(context: Context) -> None:
     """Determine which NICs each host has, for the tasks that detach them."""
+    host_instances.merge(context)
     Nics(context.site).distribute()
 
 
@@ -78,15 +79,19 @@ class NicWork(StepResult):
 def prepare(context: Context) -> NicWork:
     """Validate the change, and return the `tasks` files that apply it and the `arguments` for the logical ports."""
     site = context.site
+    earlier_owners = host_instances.merge(context)
+    if context.user_play:
+        unused_input.warn_host_lists(context, "instance_nic", ["ovn_container_pools"])
     networks = Networks(site)
     has_ports = has_applied_ports(networks)
     writes = not has_ports and not site.db.missing
     if writes and not (networks.work.plan and networks.work.plan.stored_is_current):
         stored.networks(context)
+    host_instances.require_unclaimed(site, earlier_owners)
     if site.db.missing:
         context.lines.append("The northbound database is not set up yet, so this run skips the affected NICs.")
     ports = networks.nics.ports(site.hosts.active) if writes else []
-    arguments = networks.arguments({"network_nics": ports})
+    arguments = networks.arguments({**predicted_dependencies(site, ports), "network_nics": ports})
     shares = networks.nics.distribute(networks.applied["network_nics"] if has_ports else (), site.run.check_mode)
     detaches = not (has_ports and networks.work.plan) and any(share["absent"] for share in shares.values())
     # Detaching a NIC cannot be rolled back, so the database must accept the change first.

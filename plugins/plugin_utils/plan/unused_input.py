@@ -7,18 +7,20 @@ from __future__ import annotations
 
 import difflib
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.input.spelling import fold, similar_options
 
+from ..contract.step import Context
 from ..inventory.lists import LISTS
 from ..inventory.role_input import PREFIX, known_names
 from ..settings.site import Site
 from ..settings.templates import Templates
 from ..settings.uplinks import OPTIONS
-from ..settings.variables import Variables, plain
+from ..settings.variables import Variables, as_written
+from ..summary import journal
 
 # Evaluating a list for every host would take minutes on a large site.
 MAX_EVALUATIONS = 5
@@ -53,36 +55,40 @@ def _similar_groups(site: Site) -> Iterator[str]:
 
 
 def _ignored_lists(site: Site) -> Iterator[str]:
-    hosts, templates = site.hosts, Templates()
+    hosts = site.hosts
     first = hosts.some_chassis if hosts.some_chassis in hosts.chassis else hosts.chassis[0]
-    used = site.hostvars[first]
     for name in LISTS:
-        others = {
-            host: site.hostvars[host]
-            for host in (hosts.chassis if name in used else hosts.certified)
-            if host != first and name in site.hostvars[host]
-        }
-        inputs = templates.words(used.raw, name) - {"hostvars", "vars", "groups"} if others and name in used else set()
-        redefined = [host for host, own in others.items() if _differs(own, used, name)]
-        dependent = [host for host, own in others.items() if any(_differs(own, used, word) for word in inputs)]
-        if ignored := first_few(
-            host
-            for host in dict.fromkeys(redefined + dependent[:MAX_EVALUATIONS])
-            if _loses_items(others[host], used, name, host in redefined)
-        ):
+        if ignored := _ignored_hosts(site, name, first, hosts.chassis if name in site.hostvars[first] else hosts.certified):
             yield (
                 f"{name} of {ignored} is ignored, because the playbooks use only the list of {first}. "
                 "Define one list for all chassis hosts in group_vars."
             )
 
 
+def warn_host_lists(context: Context, role: str, names: Iterable[str]) -> None:
+    """Warn about the lists of the other hosts of the batch, in a task that runs once in a user's play."""
+    site = context.site
+    for name in () if context.concurrent_strategy else names:
+        first = site.on_chassis.host.name if site.host.is_central and name not in site.variables else site.host.name
+        if ignored := _ignored_hosts(site, name, first, site.hosts.batch):
+            remedy = "Only the instance_nic role applies each host's list" if name == "ovn_instances" else "Define one list for all hosts"
+            journal.warn(f"{name} of {ignored} is ignored by the {role} role, which uses only the list of {first}. {remedy}.")
+
+
+def _ignored_hosts(site: Site, name: str, first: str, hosts: Iterable[str]) -> str:
+    """Name the hosts whose list has items that the list of `first` lacks."""
+    used = site.hostvars[first]
+    others = {host: site.hostvars[host] for host in hosts if host != first and name in site.hostvars[host]}
+    inputs = Templates().words(used.raw, name) - {"hostvars", "vars", "groups"} if others and name in used else set()
+    redefined = [host for host, own in others.items() if _differs(own, used, name)]
+    dependent = [host for host, own in others.items() if any(_differs(own, used, word) for word in inputs)]
+    candidates = dict.fromkeys(redefined + dependent[:MAX_EVALUATIONS])
+    return first_few(host for host in candidates if _loses_items(others[host], used, name, host in redefined))
+
+
 def _differs(own: Variables, used: Variables, name: str) -> bool:
-    """Compare a variable before templating. Comparing encrypted strings would need the vault password."""
-
-    def written(value: Any) -> Any:
-        return plain(value, lambda text: text if isinstance(text, str) else None)
-
-    return own.raw.get(name) is not used.raw.get(name) and written(own.raw.get(name)) != written(used.raw.get(name))
+    """Compare a variable before templating."""
+    return own.raw.get(name) is not used.raw.get(name) and as_written(own.raw.get(name)) != as_written(used.raw.get(name))
 
 
 def _loses_items(own: Variables, used: Variables, name: str, redefined: bool) -> bool:

@@ -107,6 +107,11 @@ class Hosts:
         """The hosts of this play that have not failed."""
         return list(self._variables.get("ansible_play_hosts", ()))
 
+    @cached_property
+    def batch(self) -> list[str]:
+        """The active hosts in the current batch of `serial`."""
+        return list(self._variables.get("ansible_play_batch", ()))
+
     @exported
     def some_chassis(self) -> str:
         """A host of this play that has the resource lists."""

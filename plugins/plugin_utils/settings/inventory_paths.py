@@ -67,8 +67,10 @@ def nic_paths(site: Site, nics: Iterable[Mapping[str, Any]]) -> list[str]:
     def key(instance: Any, nic: Mapping[str, Any], state: str | None = None) -> tuple[Any, ...]:
         return nic.get("network"), instance, nic.get("name", "eth0"), nic.get("state", state) == "absent"
 
+    # An index into the merged lists of several hosts would match none of them.
+    by_name = site.resources.merged_instances is not None
     listed = [
-        (key(each["name"], nic, each.get("state")), f"ovn_instances[{number}].nics[{index}]")
+        (key(each["name"], nic, each.get("state")), f"ovn_instances[{each['name'] if by_name else number}].nics[{index}]")
         for number, each in enumerate(site.resources.canonical("ovn_instances"))
         for index, nic in enumerate(each["nics"])
     ]

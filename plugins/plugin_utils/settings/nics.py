@@ -13,16 +13,16 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory import nics
-from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import desired_place, is_host_list, place_chassis
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import desired_place, is_host_list, nic_hosts, place_chassis
 
 from ..inventory.container_pools import former_instances
 from ..runtime import run_state
 from ..runtime.survey import Check, checks
 from .exports import exported
-from .resources import Resource
+from .resources import PER_HOST, Resource
 from .site import RoleSettings
 from .variables import require_resolved
-from .work import Work
+from .work import REGISTERS, Work
 
 Nic = dict[str, Any]
 PRUNED: run_state.Key[list[dict[str, Any]]] = run_state.Key("run/nics-pruned")
@@ -89,7 +89,7 @@ class Nics(RoleSettings):
             listed.difference(self.site.hosts.system_ids.values()),
         )
 
-    def distribute(self, ports: Iterable[Nic] = (), predicted: bool = False) -> dict[str, dict[str, Any]]:
+    def distribute(self, ports: Collection[Nic] = (), predicted: bool = False) -> dict[str, dict[str, Any]]:
         """Save and return the share of each host. `ports` is the result network_nics, and `predicted` means that it was not written."""
         site = self.site
         halves, wanted = nics.host_halves(self.entries), nics.nics_to_attach(self.entries, ports, predicted)
@@ -99,6 +99,7 @@ class Nics(RoleSettings):
             each["state"] != nics.LEFT and self.places.get(each["lsp"]) in (None, desired_place(each)) and each["nic"].get("type") != "tap"
             for each in self.entries
         )
+        described = self._describe(ports) if PER_HOST in self.variables else {}
         shares = {}
         for host in site.hosts.active:
             share: dict[str, Any] = {"own": [], "absent": [], "here": [], "going": [], **halves.get(host, {}), **wanted.get(host, {})}
@@ -110,8 +111,26 @@ class Nics(RoleSettings):
             # In check mode pruned NICs still exist, so the task that attaches their replacements must plan their deletion.
             share["going" if site.run.check_mode and self.any_present else "absent"] += pruned
             shares[host] = {**share, "any_present": self.any_present, "waits": stays and site.run.wait != "none"}
+            if host in described:
+                shares[host]["described"] = described[host]
             run_state.save(SHARE.of(host), require_resolved(shares[host]))
         return shares
+
+    def _describe(self, ports: Iterable[Nic]) -> dict[str, list[Nic]]:
+        """Return the enabled NICs of each host. The values of a port that a dry run cannot compute are None."""
+        by_name = {each["lsp"]: each for each in ports}
+        found: dict[str, list[Nic]] = {}
+        for each in self.entries:
+            if each["state"] == nics.PRESENT and each["nic"].get("enabled", True):
+                port = by_name.get(each["lsp"], {})
+                description = {
+                    **{key: each["named"][key] for key in ("instance", "name", "network")},
+                    **{key: port.get(key) for key in ("ipv4_address", "ipv6_address", "hwaddr", "mtu")},
+                    "lsp": each["lsp"],
+                }
+                for host in nic_hosts(each):
+                    found.setdefault(host, []).append(description)
+        return found
 
 
 class HostNics(RoleSettings):
@@ -164,6 +183,16 @@ class HostNics(RoleSettings):
     def remaining(self) -> list[Nic]:
         """The NICs to wait for, and those to detach because they moved to another host."""
         return [] if self.site.host.missing else self._settled.get("remaining", [])
+
+    @property
+    def attached(self) -> dict[str, dict[str, Nic]]:
+        """The value of ovn_attached_nics."""
+        result = self.variables.value(REGISTERS["instance_nic"], {})
+        interfaces = {each["iface_id"]: each.get("name") for each in result.get("nics", ())}
+        found: dict[str, dict[str, Nic]] = {}
+        for each in self.share.get("described", ()):
+            found.setdefault(each["instance"], {})[each["name"]] = {**each, "host_name": interfaces.get(each["lsp"]) or None}
+        return found
 
     @property
     def error(self) -> str:

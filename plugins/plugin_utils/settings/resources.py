@@ -15,10 +15,14 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import
 from ..inventory.container_pools import VARIABLE as POOLS
 from ..inventory.container_pools import Pool, read_pools
 from ..inventory.role_input import resource_list
+from ..runtime import run_state
 from .hosts import Hosts
 from .variables import Variables
 
 Resource = dict[str, Any]
+# The instances of all hosts that run the instance_nic role, if their lists differ. Only tasks with the variable PER_HOST use them.
+MERGED: run_state.Key[list[Resource]] = run_state.Key("run/instances.merged")
+PER_HOST = "__instance_nic_per_host"
 
 
 class Resources:
@@ -44,8 +48,14 @@ class Resources:
         names = variables.value("common_lists", [name for name in LISTS if name in str(variables["ovn_extra"])])
         return {host: {name: variables.hostvars[host].value(name) for name in names} for host in variables["common_hosts"]}
 
+    @cached_property
+    def merged_instances(self) -> list[Resource] | None:
+        return run_state.load(MERGED) if PER_HOST in self._variables else None
+
     def canonical(self, variable: str) -> list[Resource]:
         """Return a list in canonical form, or raise InvalidInput."""
+        if variable == "ovn_instances" and self.merged_instances is not None:
+            return self.merged_instances
         self.validate(variable)
         return self._canonical[variable]
 

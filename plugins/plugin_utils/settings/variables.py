@@ -44,6 +44,11 @@ def plain(value: Any, resolve: Callable[[Any], Any] | None = None) -> Any:
     return next((kind(value) for kind in (bool, int, float) if isinstance(value, kind)), value)
 
 
+def as_written(value: Any) -> Any:
+    """Return a value before templating, for comparisons. Encrypted strings become None, because they need the vault password."""
+    return plain(value, lambda text: text if isinstance(text, str) else None)
+
+
 def unresolved(value: Any) -> Iterator[Undefined]:
     """Yield the templates in a value that could not be evaluated."""
     pending = [value]

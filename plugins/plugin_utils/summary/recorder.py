@@ -49,6 +49,12 @@ class Recorder:
         # False for the user's own tasks, which are neither recorded nor skipped.
         self.active = bool(self.host) and _is_ours(task)
 
+    @property
+    def user_play(self) -> str:
+        """The location of the task's play, or an empty string in the collection's playbooks."""
+        play = self._task.get_play()
+        return "" if _is_ours(play) else f"{play.get_path()} {play.get_name()}"
+
     def run(self, action: Callable[[], Result]) -> Result:
         """Call a function that connects to the host, and record its failure.
 

@@ -10,6 +10,12 @@ argument_specs:
       - NICs with C(state=absent) are deleted first.
       - If the C(host) of an instance changes, the role first attaches its NICs on the new host and binds their ports to that host. It then
         detaches the NICs from the old host.
+      - In your own plays, each host can have its own O(ovn_instances). The role merges the lists of the hosts that run it, and fails before
+        it changes anything if they define an instance differently. It never deletes an instance because no list has it.
+      - The role sets the variable C(ovn_attached_nics) to the host's enabled NICs from this call, by instance name and NIC name, as in
+        C(ovn_attached_nics.web1.eth0.ipv4_address). Each NIC has the keys C(instance), C(name), C(network), C(ipv4_address),
+        C(ipv6_address), C(hwaddr), C(mtu), C(host_name) (the interface on the host) and C(lsp) (the logical switch port). A value is null
+        if the NIC has none, or if a dry run cannot compute it.
     author:
       - overlay.ovn contributors
     options:

@@ -2,10 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The logical ports stay, and keep their addresses.
+- name: Read the instances that the host defines
+  ansible.builtin.import_tasks: declare.yml
+
 - name: Group the instance NICs by host
   overlay.ovn._plan:
     step: plan.nics.assign
   run_once: true
+  vars:
+    __instance_nic_per_host: true
 
 - name: Detach all instance NICs on the host
   overlay.ovn.nics:

@@ -8,5 +8,10 @@
   when: lookup('overlay.ovn._settings', 'plan.deployment:Verification.pending')
 
 # The collection's playbooks validate the variables once for all hosts, and include apply.yml directly.
+# With an import, a condition that excludes the first host would skip the tasks that run once.
 - name: Create and attach instance NICs
-  ansible.builtin.import_tasks: apply.yml
+  ansible.builtin.include_tasks: per_host.yml
+
+- name: Describe the NICs of the host in the variable ovn_attached_nics
+  ansible.builtin.set_fact:
+    ovn_attached_nics: "{{ lookup('overlay.ovn._settings', 'settings.nics:HostNics.attached') }}"  # noqa: var-naming[no-role-prefix]

@@ -1,0 +1,62 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The roles in plays that users write, with real databases and simulated hosts."""
+
+import json
+import re
+
+import pytest
+
+from ..support.cloud import Cloud
+
+pytestmark = [pytest.mark.once, pytest.mark.integration]
+PLAY = {"hosts": "ovn_chassis", "gather_facts": False}
+AGENT = {"name": "agent-{{ inventory_hostname }}", "host": "{{ inventory_hostname }}", "nics": [{"network": "net0", "netns": "agent"}]}
+NICS = {"role": "overlay.ovn.instance_nic", "ovn_instances": [AGENT]}
+SHOW = {"debug": {"msg": "{% for name, nics in ovn_attached_nics.items() %}NIC {{ name }} {{ nics.eth0.ipv4_address }};{% endfor %}"}}
+
+
+@pytest.fixture(name="cloud")
+def _cloud(short_path, schema_root):
+    cloud = Cloud(short_path, schema_root, hosts=2, instances=0, networks=1)
+    cloud.register_chassis()
+    yield cloud
+    cloud.stop()
+
+
+def attached(run, state="present"):
+    assert run.status == 0, run.text
+    nics = [(each["host"], nic) for each in run.modules for nic in each["args"].get("nics", ())]
+    names = {(host, nic["iface_id"]) for host, nic in nics if nic.get("state", "present") == state}
+    return sorted((host, port.removeprefix("overlay-net0-instance-").removesuffix("-eth0")) for host, port in names)
+
+
+@pytest.mark.parametrize(
+    ("serial", "options"), [(2, []), pytest.param(1, [], marks=pytest.mark.long), pytest.param(2, ["--check"], marks=pytest.mark.long)]
+)
+def test_each_host_gets_its_own_instance(cloud, serial, options):
+    run = cloud.play([{**PLAY, "serial": serial, "roles": ["overlay.ovn.network", NICS], "tasks": [SHOW]}], *options)
+    assert attached(run) == [("h0", "agent-h0"), ("h1", "agent-h1")]
+    assert sorted(re.findall(r"NIC (\S+) ([\d.]+);", run.text)) == [("agent-h0", "10.10.0.2"), ("agent-h1", "10.10.0.3")], run.text
+
+
+@pytest.mark.long
+def test_an_application_role_can_use_conditions_loops_and_tags(cloud):
+    role = {"name": NICS["role"]}
+    tasks = [
+        {"import_role": role, "vars": {"ovn_instances": [{**AGENT, "name": "db"}]}, "when": "inventory_hostname == 'h1'"},
+        {"include_role": role, "vars": {"ovn_instances": [{**AGENT, "name": "{{ item }}"}]}, "loop": ["web-{{ inventory_hostname }}"]},
+        {"include_role": {**role, "tasks_from": "detach"}, "vars": {"ovn_instances": [AGENT]}},
+    ]
+    (cloud.folder / "roles/app/tasks").mkdir(parents=True)
+    (cloud.folder / "roles/app/tasks/main.yml").write_text(json.dumps(tasks))
+    run = cloud.play([{**PLAY, "roles": [{"role": name, "tags": ["app"]} for name in ("overlay.ovn.network", "app")]}], "--tags", "app")
+    assert attached(run) == [("h0", "web-h0"), ("h1", "db"), ("h1", "web-h1")]
+    assert attached(run, "absent") == [("h0", "agent-h0"), ("h1", "agent-h1")]
+
+
+@pytest.mark.long
+def test_a_conflict_stops_all_hosts(cloud):
+    run = cloud.play([{**PLAY, "roles": [{**NICS, "ovn_instances": [{**AGENT, "name": "agent"}]}]}])
+    assert (run.status, run.text.count("fatal:"), run.on("nics")) == (2, 1, []) and "agent (h0, h1)" in run.text, run.text
