@@ -18,6 +18,7 @@ from pathlib import Path
 from ansible import context
 from ansible.plugins.loader import lookup_loader
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.missing_roles import print_missing_roles
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.aborted import print_unreported
 
 PLUGINS = "ansible_collections.overlay.ovn.plugins"
@@ -37,6 +38,7 @@ def _preload() -> None:
     import_module(f"{PLUGINS}.plugin_utils.actions.payload").dependencies()
 
 
+atexit.register(print_missing_roles)
 atexit.register(print_unreported)
 
 # Preloading is only an optimisation. The task that needs a file reports why it cannot be imported.

@@ -8,7 +8,7 @@ import re
 
 import pytest
 
-from ..support.cloud import Cloud
+from ..support.cloud import Cloud, instance
 
 pytestmark = [pytest.mark.once, pytest.mark.integration]
 PLAY = {"hosts": "ovn_chassis", "gather_facts": False}
@@ -60,3 +60,34 @@ def test_an_application_role_can_use_conditions_loops_and_tags(cloud):
 def test_a_conflict_stops_all_hosts(cloud):
     run = cloud.play([{**PLAY, "roles": [{**NICS, "ovn_instances": [{**AGENT, "name": "agent"}]}]}])
     assert (run.status, run.text.count("fatal:"), run.on("nics")) == (2, 1, []) and "agent (h0, h1)" in run.text, run.text
+
+
+def membership(cloud, state):
+    options = {"nb_connection": [cloud.northbound.endpoint], "sb_connection": [cloud.northd.southbound.endpoint]}
+    return {**PLAY, "hosts": "central", "tasks": [{"overlay.ovn.chassis_membership": {"name": "h0", "state": state, **options}}]}
+
+
+def test_the_roles_report_what_they_do_not_apply(cloud):
+    cloud.variables.update(
+        ovn_ipsec=True,
+        ovn_forwards=[],
+        ovn_plan_id="0123456789ab",
+        ovn_instances=[instance(0, 2, 1), instance(1, 2, 1), {**instance(2, 2, 1), "host": "h02"}],
+        ovn_expectations=[{"from": "c0", "to": "c1", "protocol": "tcp", "port": 22}],
+    )
+    roles = [f"overlay.ovn.{name}" for name in ("chassis", "uplink", "network", "instance_nic")]
+    run = cloud.play([membership(cloud, "evacuated"), {**PLAY, "roles": roles, "tasks": [SHOW]}])
+    assert (attached(run), run.on("chassis"), run.on("uplink")) == ([("h1", "c1")], ["h1"], ["h1"])
+    text = " ".join(run.text.split())
+    expected = ("ovn_network_forwards?", "ovn_plan_id", "c2 on h02", "Expectation not met", "evacuated host h0")
+    assert [each for each in expected if each not in text] == [] and text.count("NOT ENCRYPTED") == 2, run.text
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("evacuates", [False, True])
+def test_a_maintenance_play_configures_its_host(cloud, evacuates):
+    leave, join = ({"include_role": {"name": "overlay.ovn.network", "tasks_from": name}} for name in ("evacuate", "return_to_service"))
+    play = {**PLAY, "roles": ["overlay.ovn.chassis", "overlay.ovn.uplink"]}
+    plays = [{**play, "pre_tasks": [leave]}] if evacuates else [membership(cloud, "evacuated"), {**play, "tasks": [join]}]
+    run = cloud.play(plays, "--limit", "central,h0", "-e", json.dumps({"ovn_networks": []}))
+    assert (run.status, run.on("chassis"), run.on("uplink")) == (0, ["h0"], ["h0"]), run.text

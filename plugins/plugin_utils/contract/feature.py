@@ -77,6 +77,8 @@ class Feature(Contributor, ABC):
     name: ClassVar[str]
     # The variable that turns the feature on, if there is one.
     switch: ClassVar[str] = ""
+    # Names the settings that turn on a feature without a switch, for messages.
+    enabled_by: ClassVar[str] = "the settings of an optional feature"
     # The list of the resources that the feature serves. The feature is not removed while that variable is undefined.
     resource_list: ClassVar[str] = ""
     # Other tags of the site playbook that select the feature, and those that only validate it.
@@ -190,6 +192,10 @@ class Feature(Contributor, ABC):
     def missing_input(self) -> str:
         """Describe the missing input that turns the feature off on this host. Return an empty string if it was turned off explicitly."""
         return f"{self.switch} is no longer defined" if self.switch and not self.variables.is_set(self.switch) else ""
+
+    def risk_without_role(self, membership: Mapping[str, Any]) -> str:
+        """Describe the harm if a user's playbook omits the role. `membership` is a result of chassis_membership_info, or empty."""
+        return ""
 
     def refreshed_hosts(self) -> list[str]:
         """Return the hosts that the tasks for Event.NETWORKS_CHANGED modify even if they are outside the play."""

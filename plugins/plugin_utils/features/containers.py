@@ -34,6 +34,7 @@ class Containers(Feature):
     """A host uses the feature while the inventory gives it a pool, or a NIC of type docker or podman."""
 
     name = "containers"
+    enabled_by = "the Docker and Podman networks for ovn_instances and ovn_container_pools"
     tags = ("nics",)
     outlasts_networks = True
     events = {Event.NETWORKS_CHANGED: "refresh"}

@@ -28,6 +28,7 @@ class ExternalPorts(Feature):
     """If any network has such ports, all chassis run the role, because only a host knows whether it has a tunnel's local address."""
 
     name = "external_ports"
+    enabled_by = "the options tunnels and bridge_external_interfaces of ovn_networks"
     resource_list = "ovn_networks"
     tags = ("networks",)
     coordinated = True

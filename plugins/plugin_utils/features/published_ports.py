@@ -29,6 +29,7 @@ class PublishedPorts(Feature):
     """The rules follow the northbound database, so a forward that left the inventory keeps working until it is pruned."""
 
     name = "published_ports"
+    enabled_by = "the option host of ovn_network_forwards"
     tags = ("networks",)
     events = {Event.ROLLED_BACK: "refresh"}
     network_results = ("published_ports",)

@@ -34,7 +34,7 @@ from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
 from ..summary.results import describe
-from . import approval, availability, deployment, orphans, scale, stored, unused_input
+from . import approval, availability, deployment, orphans, role_review, scale, stored, unused_input
 from .control_plane import has_no_databases
 
 PREDICTED_INPUT: run_state.Key[str] = run_state.Key("run/predicted-input")
@@ -197,6 +197,7 @@ def prepare(context: Context) -> NetworkWork:
     if context.user_play:
         attaches = "overlay.ovn.instance_nic" in site.variables.value("ansible_role_names", ())
         unused_input.warn_host_lists(context, "network", [name for name in LISTS if name != "ovn_instances" or not attaches])
+        role_review.warn_references(site)
     run_state.save(PREDICTED_INPUT, _input_digest(site) if site.run.check_mode and not networks.work.plan else "")
     if site.db.missing:
         context.lines.append(f"The northbound database on {site.db.central_host} is not set up yet, so this run skips the networks.")
@@ -212,6 +213,8 @@ def prepare(context: Context) -> NetworkWork:
         run_state.save(PREDICTED_RESOURCES.of(site.hosts.site_id), {kind: arguments[kind] for kind in NIC_DEPENDENCIES})
     if site.run.check_mode and site.run.simulation != "never" or must_simulate(site):
         arguments.update(networks.simulation_arguments)
+    elif context.user_play and site.run.simulation == "warn":
+        role_review.warn_expectations(context, {**arguments, **networks.simulation_arguments, "wait": "none"})
     if site.run.check_mode and (file := site.variables.value("ovn_plan_graph")):
         arguments["graph"] = format_of(str(file))
     # Waiting needs a library that only the real run may install.

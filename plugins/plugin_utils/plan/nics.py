@@ -21,7 +21,7 @@ from ..settings.networks import Networks
 from ..settings.nics import SETTLED, SHARE, HostNics, Nics
 from ..settings.work import Play, SitePlan, Work
 from ..summary import journal, progress
-from . import host_instances, stored, unused_input, validation
+from . import host_instances, role_review, stored, unused_input, validation
 from .networks import has_applied_ports, must_simulate, predicted_dependencies
 
 APPLIED = "__instance_nic_made"
@@ -82,21 +82,26 @@ def prepare(context: Context) -> NicWork:
     earlier_owners = host_instances.merge(context)
     if context.user_play:
         unused_input.warn_host_lists(context, "instance_nic", ["ovn_container_pools"])
+        role_review.warn_references(site)
     networks = Networks(site)
     has_ports = has_applied_ports(networks)
     writes = not has_ports and not site.db.missing
     if writes and not (networks.work.plan and networks.work.plan.stored_is_current):
         stored.networks(context)
     host_instances.require_unclaimed(site, earlier_owners)
+    if context.user_play and writes:
+        role_review.warn_unselected(networks.nics)
     if site.db.missing:
         context.lines.append("The northbound database is not set up yet, so this run skips the affected NICs.")
-    ports = networks.nics.ports(site.hosts.active) if writes else []
+    ports = networks.nics.ports(site.hosts.in_service) if writes else []
     arguments = networks.arguments({**predicted_dependencies(site, ports), "network_nics": ports})
     shares = networks.nics.distribute(networks.applied["network_nics"] if has_ports else (), site.run.check_mode)
     detaches = not (has_ports and networks.work.plan) and any(share["absent"] for share in shares.values())
     # Detaching a NIC cannot be rolled back, so the database must accept the change first.
     if writes and (must_simulate(site) or detaches and not site.run.check_mode):
         context.module("networks", {**arguments, **(networks.simulation_arguments if must_simulate(site) else {})})
+    if ports and context.user_play and site.run.simulation == "warn":
+        role_review.warn_expectations(context, {**arguments, **networks.simulation_arguments, "verify_unchanged": False})
     if ports:
         networks.work.expect(APPLIED)
     attaches = networks.nics.any_present
@@ -138,11 +143,11 @@ def settle(context: Context) -> RemainingWork:
     """Return the ports that are `moving` or were `left` in another network, and whether any work is `unfinished`."""
     site = context.site
     nics = Nics(site)
-    work, moves = Work(site), nics.moves(site.hosts.active)
+    work, moves = Work(site), nics.moves(site.hosts.in_service)
     blocked = moves.get("blocked", {})
     busy = {port for ports in (*moves["busy"].values(), *blocked.values()) for port in ports}
     unfinished = failed = False
-    for host in site.hosts.active:
+    for host in site.hosts.in_service:
         share, attached = run_state.require(SHARE.of(host)), work.result("instance_nic", host)
         skipped = busy | {each["iface_id"] for each in attached.get("left_out", ())}
         served = [] if site.run.check_mode else [each for each in share["here"] if each["iface_id"] not in skipped]

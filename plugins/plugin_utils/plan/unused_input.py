@@ -29,8 +29,13 @@ LOGICAL_UPLINK_OPTION = re.compile(r"ipv[46]_(gateway|routes)|ipv[46]_ovn_ranges
 
 
 def warnings(site: Site) -> Iterator[str]:
-    yield from _similar_groups(site)
     yield from _ignored_lists(site)
+    yield from misspellings(site)
+
+
+def misspellings(site: Site) -> Iterator[str]:
+    """Describe the groups and the keys of ovn_uplink_parents that match nothing."""
+    yield from _similar_groups(site)
     found: dict[tuple[str, str], list[str]] = {}
     for host in site.hosts.gateways:
         for each in _unknown_parents(site.hostvars[host]):

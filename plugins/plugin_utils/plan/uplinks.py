@@ -36,6 +36,8 @@ class UplinkWork(StepResult):
 def prepare(context: Context) -> UplinkWork:
     """Return the `packages` that the host needs, and the `uplinks` to attach or detach."""
     site = context.site
+    if site.host.skipped:
+        return {"packages": [], "uplinks": []}
     uplinks = Uplinks(site)
     if not Work(site).plan:
         validate(context)

@@ -20,7 +20,7 @@ from ..inventory.container_pools import host_faults
 from ..inventory.inventory_sources import awx_warnings, inventory_problem
 from ..inventory.invocation import Invocation, invocation_error, is_imported, starts_at_task
 from ..inventory.role_input import corrected_settings, invalid_settings, variable_warnings
-from ..runtime import run_state
+from ..runtime import missing_roles, run_state
 from ..runtime.awx_output import in_awx
 from ..settings import play_variables
 from ..settings.chassis import OVS_OBJECTS
@@ -88,6 +88,8 @@ def invocation(context: Context) -> Preparation:
             journal.warn(f"{problem}, so hosts, groups or variables may be missing. Correct it according to Ansible's warning.")
     contacts_hosts = not site.variables.flag("common_offline") and (value("common_needs_root", True) or not site.db.external)
     facts, runs = Facts(site), set(site.run.tags) & {"all", *tags, *context.tags} - {"always"}
+    if runs and value("common_playbook") == "site":
+        run_state.append(missing_roles.SITE_RUNS, hosts.site_id)
     online = runs and not site.variables.flag("common_offline")
     if online and not facts.needed:
         facts.require_evaluated()

@@ -13,6 +13,9 @@ from __future__ import annotations
 import json
 import os
 import shutil
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from pathlib import Path
 from typing import Any, Generic, TypeVar, overload
 from urllib.parse import quote
@@ -44,6 +47,7 @@ class Log(str, Generic[T]):
 UNREACHABLE: Log[str] = Log("run/unreachable")
 # By host: the fact subsets that this playbook has gathered.
 GATHERED: Key[list[str]] = Key("run/facts-gathered")
+_SAVING = ContextVar("saving", default=True)
 
 
 def _path(key: str) -> Path:
@@ -51,8 +55,20 @@ def _path(key: str) -> Path:
     return Path(C.DEFAULT_LOCAL_TMP, "overlay.ovn", scope, quote(name, safe=""))
 
 
+@contextmanager
+def without_saving() -> Iterator[None]:
+    """Ignore save() inside this context, so that a query does not influence later tasks."""
+    token = _SAVING.set(False)
+    try:
+        yield
+    finally:
+        _SAVING.reset(token)
+
+
 def save(key: Key[T], value: T) -> None:
     """Replace the value of a key atomically."""
+    if not _SAVING.get():
+        return
     path = _path(key)
     path.parent.mkdir(parents=True, exist_ok=True)
     temporary = path.with_name(f".{os.getpid()}")

@@ -55,6 +55,10 @@ class Host:
     def is_gateway(self) -> bool:
         return self.name in self._hosts.gateways
 
+    @property
+    def skipped(self) -> bool:
+        return self.name in self._hosts.skipped
+
     @cached_property
     def ovs_connection(self) -> list[str] | str | None:
         return self._setting("ovn_ovs_connection", self.is_chassis)

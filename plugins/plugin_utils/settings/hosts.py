@@ -19,6 +19,7 @@ from .exports import exported
 from .variables import Variables
 
 CHOSEN: run_state.Key[list[str]] = run_state.Key("run/chosen")
+SKIPPED: run_state.Key[list[str]] = run_state.Key("run/roles.skipped")
 
 
 class Hosts:
@@ -106,6 +107,16 @@ class Hosts:
     def active(self) -> list[str]:
         """The hosts of this play that have not failed."""
         return list(self._variables.get("ansible_play_hosts", ()))
+
+    @cached_property
+    def skipped(self) -> list[str]:
+        """The evacuated hosts that the roles skip in a user's play. The collection's plays do not select such hosts."""
+        found = run_state.load(SKIPPED.of(self.site_id), [])
+        return found if found and self._variables.value("ovn_state") != "absent" else []
+
+    @cached_property
+    def in_service(self) -> list[str]:
+        return [host for host in self.active if host not in self.skipped]
 
     @cached_property
     def batch(self) -> list[str]:

@@ -76,7 +76,7 @@ class Nics(RoleSettings):
     def ports(self, hosts: Collection[str], keep_places: bool = True) -> list[Nic]:
         """Return the option network_nics for the NICs of `hosts`. A port is deleted only if its host is in the play or no chassis."""
         site = self.site
-        detaching = {*site.hosts.active, *(site.resources.hosts_with_instances - set(site.hosts.chassis))}
+        detaching = {*site.hosts.in_service, *(site.resources.hosts_with_instances - set(site.hosts.chassis))}
         return nics.nic_ports(self.entries, self.places if keep_places else {}, hosts, detaching, site.run.removing)
 
     def moves(self, hosts: Collection[str]) -> dict[str, Any]:
@@ -190,7 +190,7 @@ class HostNics(RoleSettings):
         result = self.variables.value(REGISTERS["instance_nic"], {})
         interfaces = {each["iface_id"]: each.get("name") for each in result.get("nics", ())}
         found: dict[str, dict[str, Nic]] = {}
-        for each in self.share.get("described", ()):
+        for each in () if self.site.host.skipped else self.share.get("described", ()):
             found.setdefault(each["instance"], {})[each["name"]] = {**each, "host_name": interfaces.get(each["lsp"]) or None}
         return found
 

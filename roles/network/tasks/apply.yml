@@ -40,3 +40,4 @@
   when:
     - __network_made.stale_udp is defined
     - ovn_chassis_group | default('ovn_chassis') in group_names
+    - not lookup('overlay.ovn._settings', 'host.skipped')

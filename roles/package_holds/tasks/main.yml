@@ -1,6 +1,11 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Warn about input that has no effect in this play
+  overlay.ovn._plan:
+    step: plan.role_review.enter
+  when: __common_play is not defined
+
 - name: Hold or release the OVN and Open vSwitch packages
   overlay.ovn._package_holds:
     state: "{{ ovn_state | default('present') }}"

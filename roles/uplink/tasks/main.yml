@@ -1,11 +1,19 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Check that no host serves another deployment, unless the playbook already did
+- name: Warn about input that has no effect in this play
+  overlay.ovn._plan:
+    step: plan.role_review.enter
+  register: __common_entered  # noqa: var-naming[no-role-prefix]
+  when: __common_play is not defined
+
+- name: Check the deployment and find the evacuated hosts, unless the playbook already did
   ansible.builtin.include_role:
     name: overlay.ovn.common
-    tasks_from: check_deployment
-  when: lookup('overlay.ovn._settings', 'plan.deployment:Verification.pending')
+    tasks_from: "{{ __common_check }}"
+  loop: "{{ query('overlay.ovn._settings', 'plan.role_review:Preparation.files')[0] }}"
+  loop_control:
+    loop_var: __common_check
 
 - name: Plan the uplinks of the host
   overlay.ovn._plan:

@@ -1,6 +1,11 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Warn about input that has no effect in this play
+  overlay.ovn._plan:
+    step: plan.role_review.enter
+  when: __common_play is not defined
+
 - name: Configure the uplink failover services
   overlay.ovn._uplink_failover:
     gateway: "{{ __uplink_failover_options.gateway and ovn_state | default('present') == 'present' }}"

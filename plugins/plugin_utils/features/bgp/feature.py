@@ -27,6 +27,7 @@ class Bgp(Feature):
     """A gateway uses BGP if one of the uplinks has peers."""
 
     name = "bgp"
+    enabled_by = "the option bgp_peers of ovn_uplinks"
     resource_list = "ovn_uplinks"
     tags = ("uplinks", "networks", "nics")
     while_evacuated = True

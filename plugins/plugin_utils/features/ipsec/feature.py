@@ -205,6 +205,15 @@ class Ipsec(Feature):
         # Without the baseline, old packets would make a broken tunnel look healthy.
         return baseline if baseline.get("failed") and not result.get("findings") else result
 
+    def risk_without_role(self, membership: Mapping[str, Any]) -> str:
+        """The other roles issue certificates and adjust the MTU, which looks as if the setting had been applied."""
+        encrypted = membership.get("ipsec", {}).get("enabled", False)
+        if self.switched_on and not encrypted:
+            return f"ovn_ipsec is true, but the tunnels {'are NOT' if membership else 'may NOT be'} ENCRYPTED"
+        if encrypted and self.variables.is_set(self.switch) and not self.switched_on:
+            return "ovn_ipsec is false, but the tunnels are still encrypted, so the larger MTU of the networks can lose packets"
+        return ""
+
     def missing_input(self) -> str:
         """An undefined ovn_ipsec keeps the current state, so it is never the cause of a removal."""
         return ""

@@ -28,6 +28,7 @@ class Lxd(Feature):
     """The hosts in the group ovn_lxd."""
 
     name = "lxd"
+    enabled_by = "the settings for the group ovn_lxd"
     tags = ("central", "chassis")
     early = True
     while_evacuated = True

@@ -1,0 +1,178 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the roles report and skip in a user's play."""
+
+import pytest
+
+pytest.importorskip("ansible.cli")
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.feature import ROLES, Event, role_defaults
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import evacuated_hosts, role_review
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import missing_roles, run_state
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.feature_classes import feature_classes
+from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.nics import Nics
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
+
+from ....support.cloud import UPLINK, instance, network
+from ....support.planning import Inventory, trusted
+
+pytestmark = pytest.mark.once
+CORE = tuple(role_review.STAGES)
+ENCRYPTED = {"evacuated": [], "ipsec": {"enabled": True}}
+
+
+@pytest.fixture(autouse=True)
+def _own_process(monkeypatch, tmp_path):
+    monkeypatch.setattr(run_state.C, "DEFAULT_LOCAL_TMP", str(tmp_path))
+
+
+class Play(Inventory):
+    def __init__(self, membership=None, **variables):
+        lists = {"ovn_uplinks": [UPLINK], "ovn_networks": [network(0)], "ovn_instances": [instance(1, 2, 1)]}
+        super().__init__({f"h{number}": {"ansible_host": f"198.18.0.1{number}"} for number in range(2)}, **{**lists, **variables})
+        self.membership, self.reads = membership or {"evacuated": []}, 0
+
+    def run(self, *roles, user_play="play"):
+        """Return the warnings during the run, and those at its end."""
+        for role in roles:
+            self.variables.update({**role_defaults(role), **self.variables})
+            self.play["ansible_role_name"] = f"overlay.ovn.{role}"
+            for host in self.hosts:
+                self.play[role_review.ENTERED] = role_review.enter(Context(self.site(host), None, user_play=user_play))
+            if role != "central" and role_review.Preparation(self.site()).reads_state:
+                role_review.read_site_state(Context(self.site(), self._read))
+            if role in ("network", "instance_nic"):
+                role_review.warn_references(self.site())
+        return journal.read().notices, missing_roles.warnings()
+
+    def _read(self, _module, _arguments):
+        self.reads += 1
+        return self.membership
+
+
+def test_a_complete_playbook_reads_once_and_gets_no_warning():
+    play = Play(ovn_prune="no", ovn_metrics=False)
+    assert play.run(*CORE) == ([], []) and play.reads == 1
+
+
+def test_the_playbooks_of_the_collection_are_not_reviewed():
+    play = Play(ovn_ipsec=True, ovn_plan_id="abc")
+    assert play.run(*CORE, user_play="") == ([], []) and not play.reads
+
+
+def test_an_application_play_needs_no_other_input_or_role():
+    play = Play(ENCRYPTED, ovn_networks=[], ovn_metrics=True, ovn_prune=True, ovn_ipsec=True, ovn_uplinks=trusted("{{ missing }}"))
+    assert play.run("instance_nic") == ([], [])
+
+
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("ovn_forwards", []),
+        ("ovn_plan_id", "0123456789ab"),
+        ("ovn_prune", True),
+        ("ovn_serial", 1),
+        ("ovn_extra", {"ovn_networks": []}),
+        ("ovn_uplink_parents", {"UPLNK": "eth2"}),
+        ("ovn_instances", [{**instance(1, 2, 1), "host": "h01"}]),
+    ],
+)
+def test_ignored_input_is_named(name, value):
+    (warning,), at_exit = Play(**{name: value}).run(*CORE)
+    assert name in warning and not at_exit
+
+
+@pytest.mark.parametrize(
+    ("name", "value", "role"),
+    [
+        ("ovn_metrics", True, "metrics"),
+        ("ovn_host_firewall", True, "host_firewall"),
+        ("ovn_package_holds", True, "package_holds"),
+        ("ovn_uplink_failover", True, "uplink_failover"),
+        ("ovn_interconnect_site", "west", "interconnect"),
+        ("ovn_central_backup_schedule", "daily", "backup_schedule"),
+        ("ovn_instances", [{"name": "a", "host": "h1", "nics": [{"network": "net0", "type": "docker"}]}], "containers"),
+        ("ovn_networks", [{**network(0), "bridge_external_interfaces": [{"chassis": "h1", "name": "eth2"}]}], "external_ports"),
+        ("ovn_network_forwards", [{"network": "net0", "listen_address": "198.18.1.9", "host": "h0"}], "published_ports"),
+        ("ovn_uplinks", [{**UPLINK, "bgp_peers": [{"name": "tor", "address": "198.18.1.1", "asn": 65000}]}], "bgp"),
+    ],
+)
+def test_a_setting_is_named_at_the_end_unless_its_role_follows(name, value, role):
+    play = Play(**{name: value}, ovn_bgp_asn=65001)
+    (warning,) = play.run(*CORE)[1]
+    assert name in warning and f"overlay.ovn.{role} " in warning
+    assert play.run(role, user_play="later") == ([], [])
+
+
+def test_each_feature_role_records_its_call_and_skips_like_the_site_playbook():
+    for feature in (each for each in feature_classes() if Event.CHASSIS_ROLE not in each.events):
+        tasks = (ROLES / feature.name / "tasks/main.yml").read_text()
+        assert "plan.role_review.enter" in tasks, feature.name
+        assert ("host.skipped" in tasks) == (feature.name in evacuated_hosts.SKIPPING_ROLES) != feature.while_evacuated, feature.name
+
+
+@pytest.mark.parametrize("role", CORE[1:])
+@pytest.mark.parametrize(("wanted", "membership"), [(True, None), (False, ENCRYPTED)])
+def test_unapplied_encryption_is_reported_twice_even_with_tags(role, wanted, membership):
+    play = Play(membership, ovn_ipsec=wanted)
+    play.play["ansible_run_tags"] = ["mine"]
+    (first,), (last,) = play.run(role)
+    assert "overlay.ovn.ipsec" in first and "overlay.ovn.ipsec" in last and first != last
+    assert not play.run("ipsec")[1]
+
+
+def test_a_listed_ipsec_role_must_also_run():
+    play = Play(ovn_ipsec=True)
+    play.play["ansible_role_names"] = ["overlay.ovn.ipsec"]
+    during, (last,) = play.run(*CORE)
+    assert not during and "NOT ENCRYPTED" in last
+
+
+def test_a_host_is_skipped_until_its_evacuation_ends():
+    play = Play({"evacuated": ["h1"]}, ovn_instances=[{**instance(1, 2, 1), "state": "absent"}])
+    assert "h1" in play.run("chassis")[0][0] and not Nics(play.site()).ports(play.hosts)
+    play.membership = {"failed": True, "msg": "Timeout."}
+    play.run("uplink")
+    assert play.site().hosts.in_service == ["h0"]
+    play.membership = {"evacuated": []}
+    play.run("instance_nic")
+    assert Nics(play.site()).ports(play.hosts)
+
+
+@pytest.mark.parametrize(
+    ("hosts", "role", "variables", "skipped"),
+    [
+        (["h1"], "chassis", {}, False),
+        (["h1"], "chassis", {"ansible_limit": "h1"}, True),
+        (["h1"], "instance_nic", {}, True),
+        (["h0", "h1"], "chassis", {"ovn_state": "absent"}, False),
+        (["h0", "h1"], "chassis", {"__network_result": {"gateways": []}}, False),
+        (["h0", "h1"], "chassis", {"__network_result": {"skipped": True}}, True),
+    ],
+)
+def test_maintenance_plays_reach_an_evacuated_host(hosts, role, variables, skipped):
+    play = Play({"evacuated": ["h1"]})
+    play.hosts = play.active = hosts
+    play.play.update(variables)
+    play.run(role)
+    assert play.site("h1").host.skipped == skipped
+
+
+def test_a_returning_host_runs_the_skipped_roles_only_with_their_settings():
+    play = Play({"evacuated": ["h1"]}, ovn_encap_type="vxlan")
+    play.run(*CORE)
+    assert [evacuated_hosts.Returning(play.site(host)).missed_roles for host in play.hosts] == [[], ["chassis", "uplink", "instance_nic"]]
+    del play.variables["ovn_encap_type"]
+    with pytest.raises(OvnError, match="ovn_encap_type"):
+        assert evacuated_hosts.Returning(play.site("h1")).missed_roles
+
+
+@pytest.mark.parametrize(("variables", "count"), [({}, 1), ({"ansible_limit": "h0"}, 0)])
+def test_a_new_instance_outside_the_play_is_named(variables, count):
+    play = Play()
+    play.play.update(variables, ansible_play_hosts_all=["h0"])
+    role_review.warn_unselected(Nics(play.site()))
+    assert ["c1 on h1" in each for each in journal.read().notices] == [True] * count
