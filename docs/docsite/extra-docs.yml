@@ -8,6 +8,7 @@ sections:
       - guide_quick_start
       - guide_tutorial
       - guide_concepts
+      - guide_roles
   - title: Configuration
     toctree:
       - guide_networks

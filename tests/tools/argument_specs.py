@@ -51,7 +51,10 @@ def written(role: str) -> str:
         if own:
             given = ROLES_GIVE.get(place[0], set())
             text = _replaced(
-                text, [*place, "options"], _merged({name: each for name, each in source.items() if name not in given}, own), _told
+                text,
+                ["options", *place, "options"],
+                _merged({name: each for name, each in source.items() if name not in given}, own),
+                _told,
             )
     return text
 

@@ -57,6 +57,11 @@ def preflight(context: Context) -> None:
 def validate(context: Context) -> None:
     """Validate the settings of one central host."""
     site, central = context.site, Central(context.site)
+    if not site.host.is_central:
+        raise PlanError(
+            f"{site.host.name} runs the central role, but is not in the group {site.hosts.central_group}. Add it or its group to that "
+            "group, or set ovn_central_group to the name of its group in every play. Nothing was changed on this host."
+        )
     if not central.address:
         raise PlanError(
             f"The address of {site.host.name} is not known: ansible_host is not an IP address and the host has no default IPv4 "

@@ -8,6 +8,13 @@ argument_specs:
       - Installs or removes the systemd backup timer with M(overlay.ovn.backup_timer).
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Back up the databases every day
+        hosts: ovn_central
+        vars:
+          ovn_central_backup_schedule: daily
+        roles:
+          - overlay.ovn.backup_schedule
     options:
       ovn_central_backup_schedule:
         description:

@@ -11,6 +11,19 @@ argument_specs:
       - The role runs its own instance of C(bgpd), and does not change other FRR configuration.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Announce the networks to the upstream router
+        hosts: ovn_gateways
+        vars:
+          ovn_bgp_asn: 65001
+          ovn_uplinks:
+            - name: UPLINK
+              parent: eth1
+              ipv4_gateway: 198.18.1.1/24
+              ipv4_ovn_ranges: [198.18.1.100-198.18.1.199]
+              bgp_peers: [{name: tor, address: 198.18.1.1, asn: 65000}]
+        roles:
+          - overlay.ovn.bgp
     options:
       ovn_bgp_asn:
         description:

@@ -18,6 +18,13 @@ argument_specs:
       - With O(ovn_state=absent), the role stops the services and deletes the databases. The packages stay installed.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Deploy the OVN databases on the hosts of your own group
+        hosts: dbservers
+        vars:
+          ovn_central_group: dbservers
+        roles:
+          - overlay.ovn.central
     options:
       ovn_central_group:
         description:

@@ -12,6 +12,14 @@ argument_specs:
         stay installed.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Deploy the chassis on the hosts of your own group
+        hosts: hypervisors
+        vars:
+          ovn_central_group: dbservers
+          ovn_chassis_group: hypervisors
+        roles:
+          - overlay.ovn.chassis
     options:
       ovn_central_group: &id001
         description:

@@ -10,6 +10,17 @@ argument_specs:
         C(ovn_instances). The P(overlay.ovn.instance_nic#role) role creates the NICs of both. The runtimes must already be installed.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Prepare a NIC and a Docker network for a container on each host
+        hosts: ovn_chassis
+        vars:
+          ovn_instances:
+            - name: web-{{ inventory_hostname }}
+              host: "{{ inventory_hostname }}"
+              nics: [{network: net1, type: docker}]
+        roles:
+          - overlay.ovn.instance_nic
+          - overlay.ovn.containers
     options:
       ovn_container_pools:
         description:

@@ -9,6 +9,12 @@ argument_specs:
         Run this entry point on the central hosts.
     author:
       - overlay.ovn contributors
+    examples: |
+      # Each entry point is a part of the playbook with the same name.
+      - name: Check the health of the site
+        ansible.builtin.import_playbook: overlay.ovn.status
+        vars:
+          ovn_status_json: status.json
     options:
       ovn_status_outside:
         description:

@@ -13,6 +13,17 @@ argument_specs:
       - A zone that you remove from O(ovn_dns_zones) is no longer served. NSD configuration that the role did not create is kept.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Serve a DNS zone
+        hosts: ovn_dns
+        vars:
+          ovn_dns_zones:
+            - name: lab.example
+              dns_nameservers: [ns.lab.example]
+              records:
+                - {name: ns, entries: [{type: A, value: 198.18.0.11}]}
+        roles:
+          - overlay.ovn.dns_zone
     options:
       ovn_central_group:
         description:

@@ -9,6 +9,17 @@ argument_specs:
         P(overlay.ovn.network#role) role documents. Interfaces and tunnels that are no longer listed are detached.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Connect a physical interface to a network
+        hosts: ovn_chassis
+        vars:
+          ovn_networks:
+            - name: storage
+              ipv4_address: 10.10.2.1/24
+              bridge_external_interfaces: [{chassis: host1, name: eth2}]
+        roles:
+          - overlay.ovn.network
+          - overlay.ovn.external_ports
     options:
       ovn_ovs_connection:
         description:

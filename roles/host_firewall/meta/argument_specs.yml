@@ -10,6 +10,13 @@ argument_specs:
       - The role neither installs nor enables a firewall, and never changes a rule that it did not add.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Open the ports of OVN in ufw or firewalld
+        hosts: ovn_central:ovn_chassis
+        vars:
+          ovn_host_firewall: true
+        roles:
+          - overlay.ovn.host_firewall
     options:
       ovn_host_firewall:
         description:

@@ -18,6 +18,21 @@ argument_specs:
         if the NIC has none, or if a dry run cannot compute it.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Connect a network namespace on each host
+        hosts: ovn_chassis
+        vars:
+          ovn_instances:
+            - name: web-{{ inventory_hostname }}
+              host: "{{ inventory_hostname }}"
+              nics: [{network: net1, netns: web, configure_netns: true}]
+        roles:
+          - overlay.ovn.instance_nic
+        tasks:
+          - name: Show its address
+            ansible.builtin.debug:
+              msg: "{{ ovn_attached_nics[item].eth0.ipv4_address }}"
+            loop: "{{ ovn_attached_nics | list }}"
     options:
       ovn_central_group: &id001
         description:

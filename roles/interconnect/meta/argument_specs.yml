@@ -11,6 +11,12 @@ argument_specs:
       - Tasks for the interconnection database hosts are delegated, so C(--limit) does not exclude those hosts.
     author:
       - overlay.ovn contributors
+    examples: |
+      # Set ovn_interconnect_site in the inventory, because the chassis and network roles read it too.
+      - name: Join the interconnection whose databases run in the group ovn_interconnect
+        hosts: ovn_central
+        roles:
+          - overlay.ovn.interconnect
     options:
       ovn_interconnect_site:
         description:

@@ -9,6 +9,17 @@ argument_specs:
       - Run the role on all chassis in one play, after the chassis role and before the network role.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Encrypt the tunnels, and lower the MTU of the inventory's networks and NICs
+        hosts: ovn_chassis
+        vars:
+          ovn_ipsec: true
+        roles:
+          - overlay.ovn.chassis
+          - overlay.ovn.ipsec
+          - overlay.ovn.uplink
+          - overlay.ovn.network
+          - overlay.ovn.instance_nic
     options:
       ovn_ipsec:
         description:

@@ -9,6 +9,12 @@ argument_specs:
       - Run the role after the P(overlay.ovn.chassis#role) role. The role does not install LXD or Incus.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Connect LXD or Incus to OVN
+        hosts: ovn_lxd
+        roles:
+          - overlay.ovn.chassis
+          - overlay.ovn.lxd
     options:
       ovn_lxd_group:
         description:

@@ -8,6 +8,13 @@ argument_specs:
       - Installs or removes the systemd metrics timer with M(overlay.ovn.metrics_timer).
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Write metrics for node_exporter
+        hosts: ovn_central:ovn_chassis
+        vars:
+          ovn_metrics: true
+        roles:
+          - overlay.ovn.metrics
     options:
       ovn_metrics:
         description:

@@ -12,6 +12,20 @@ argument_specs:
       - If the playbook has attached no host to an uplink, a new network gets the gateways that already serve that uplink.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Create a network with outbound NAT
+        hosts: ovn_chassis
+        vars:
+          ovn_uplinks:
+            - name: UPLINK
+              parent: eth1
+              ipv4_gateway: 198.18.1.1/24
+              ipv4_ovn_ranges: [198.18.1.100-198.18.1.199]
+          ovn_networks:
+            - {name: net1, network: UPLINK, ipv4_address: 10.10.1.1/24, ipv4_nat: true}
+        roles:
+          - overlay.ovn.uplink
+          - overlay.ovn.network
     options: &main
       ovn_central_group: &central_group
         description:

@@ -10,6 +10,13 @@ argument_specs:
       - A package that was already on hold is never released.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Hold the OVN and Open vSwitch packages
+        hosts: ovn_central:ovn_chassis
+        vars:
+          ovn_package_holds: true
+        roles:
+          - overlay.ovn.package_holds
     options:
       ovn_package_holds:
         description:

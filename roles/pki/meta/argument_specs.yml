@@ -13,6 +13,11 @@ argument_specs:
       - Keys and certificates are installed in C(/etc/ovn/pki/central/current) and C(/etc/ovn/pki/chassis/current).
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Issue and renew the certificates
+        hosts: ovn_central:ovn_chassis
+        roles:
+          - overlay.ovn.pki
     options: &options
       ovn_pki_host:
         description:

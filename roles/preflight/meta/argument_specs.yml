@@ -8,6 +8,11 @@ argument_specs:
       - Validates the uplinks, networks, instances and gateway hosts in the inventory, and the references between them. No changes are made.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Validate the inventory before any change
+        hosts: ovn_chassis
+        roles:
+          - {role: overlay.ovn.preflight, run_once: true}
     options:
       ovn_chassis_group:
         description:

@@ -10,6 +10,13 @@ argument_specs:
         P(overlay.ovn.uplink#role) and P(overlay.ovn.network#role) roles first.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Publish the inventory's forwards that have the option host
+        hosts: ovn_chassis
+        roles:
+          - overlay.ovn.uplink
+          - overlay.ovn.network
+          - overlay.ovn.published_ports
     options:
       ovn_state:
         description:

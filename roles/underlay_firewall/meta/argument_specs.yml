@@ -11,6 +11,13 @@ argument_specs:
         one play, because each host's rules list the addresses of the others.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Protect the databases and tunnels from instances
+        hosts: ovn_central:ovn_chassis
+        vars:
+          ovn_underlay_firewall: true
+        roles:
+          - overlay.ovn.underlay_firewall
     options:
       ovn_underlay_firewall:
         description:

@@ -9,6 +9,12 @@ argument_specs:
       - Give each variable the same value on all hosts.
     author:
       - overlay.ovn contributors (@overlay-ovn)
+    examples: |
+      # The role only plans an upgrade. Its playbook performs the steps.
+      - name: Upgrade two chassis at a time
+        ansible.builtin.import_playbook: overlay.ovn.upgrade
+        vars:
+          ovn_upgrade_batch_size: 2
     options:
       ovn_upgrade_batch_size:
         description:

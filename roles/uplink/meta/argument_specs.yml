@@ -12,6 +12,17 @@ argument_specs:
         networks.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Attach the gateways to the physical network
+        hosts: ovn_chassis
+        vars:
+          ovn_uplinks:
+            - name: UPLINK
+              parent: eth1
+              ipv4_gateway: 198.18.1.1/24
+              ipv4_ovn_ranges: [198.18.1.100-198.18.1.199]
+        roles:
+          - overlay.ovn.uplink
     options:
       ovn_central_group:
         description:

@@ -10,6 +10,13 @@ argument_specs:
         central hosts. Apply the role to both groups.
     author:
       - overlay.ovn contributors
+    examples: |
+      - name: Move the gateways when an uplink fails
+        hosts: ovn_central:ovn_chassis
+        vars:
+          ovn_uplink_failover: true
+        roles:
+          - overlay.ovn.uplink_failover
     options:
       ovn_uplink_failover:
         description:

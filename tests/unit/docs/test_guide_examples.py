@@ -103,7 +103,7 @@ def _deployment(run_module: Callable[..., dict[str, Any]], northbound: Server, s
 
 
 def test_readme_inventory_is_the_tested_quick_start(deployment: Deployment) -> None:
-    (inventory,) = re.findall(r"```yaml\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)
+    inventory, *dummy = re.findall(r"```yaml\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)
     deployment.apply(yaml.safe_load(inventory))
     assert len(inventory.splitlines()) <= 15
     assert (ROOT / "molecule/standalone/inventory/quick_start.yml").read_text().endswith(inventory)

@@ -9,8 +9,8 @@ pytest.importorskip("ansible.cli")
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.feature import ROLES, Event, role_defaults
-from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import evacuated_hosts, role_review
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import central, evacuated_hosts, role_review
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import missing_roles, run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.feature_classes import feature_classes
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.nics import Nics
@@ -176,3 +176,8 @@ def test_a_new_instance_outside_the_play_is_named(variables, count):
     play.play.update(variables, ansible_play_hosts_all=["h0"])
     role_review.warn_unselected(Nics(play.site()))
     assert ["c1 on h1" in each for each in journal.read().notices] == [True] * count
+
+
+def test_the_central_role_names_the_group_that_its_host_lacks():
+    with pytest.raises(PlanError, match="ovn_central_group"):
+        central.validate(Context(Play().site("h1"), None))

@@ -1,0 +1,66 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The playbooks of the roles guide and the README, as they are printed. The tests run in order."""
+
+import re
+from pathlib import Path
+
+import pytest
+from guides import GUIDES, blocks
+from lab import PROJECT, STATE, Instance, comes_true, host, rows, run_playbook_command
+
+LAB = Path(__file__).parents[1] / "inventory"
+INVENTORY, PLAYBOOK = blocks((GUIDES / "guide_roles.rst").read_text(encoding="utf-8"), "yaml")
+AGENTS = [Instance(f"agent-{name}", name, "net1", "agent") for name in ("host1", "host2")]
+SHOW = """
+  tasks:
+    - debug: {msg: "NIC {{ item.eth0.hwaddr }} {{ item.eth0.host_name }} on {{ inventory_hostname }};"}
+      loop: "{{ ovn_attached_nics.values() | list }}"
+"""
+
+
+def play(text, *options):
+    inventory, playbook = STATE / "inventory.yml", STATE / "site.yml"
+    inventory.write_text(INVENTORY, encoding="utf-8")
+    playbook.write_text(text, encoding="utf-8")
+    command = ["ansible-playbook", "-v", "-i", str(inventory), "-i", str(LAB), str(playbook)]
+    run = run_playbook_command([*command, *options])
+    assert run.rc == 0, run.text[-4000:]
+    return run
+
+
+@pytest.fixture(name="deployment", scope="module", autouse=True)
+def _deployment():
+    return play(PLAYBOOK)
+
+
+def test_the_playbook_prints_no_warning(deployment):
+    assert not re.findall(r"\[WARNING\]: (?!Module remote_tmp).*", deployment.text)
+
+
+@pytest.mark.parametrize(("source", "target"), [AGENTS, AGENTS[::-1]])
+def test_the_agents_reach_their_configured_addresses_and_the_router(source, target):
+    address = host(target.host).check_output(f"cat /etc/{target.name}.conf").removeprefix("listen=")
+    assert address == target.address("inet")
+    assert comes_true(lambda: source.pings(address)) and comes_true(lambda: source.pings("198.18.1.1"))
+
+
+def test_site_plans_only_the_change_of_origin():
+    run = play("- import_playbook: overlay.ovn.site", "--check", "-e", "ovn_prune=true")
+    assert sum(run.changed.values()) == 1, run.text[-4000:]
+    (result,) = run.results
+    assert (result["plan"]["add"], result["plan"]["destroy"]) == (0, 0)
+    settings = re.findall(r"-- (\w+) \w+ \S+ (.*)", "\n".join(result["commands"]))
+    assert {(verb, re.sub(r"[\"'\\ ]", "", value)) for verb, value in settings} == {("set", "external_ids:overlay_origin=inventory")}
+
+
+def test_the_readme_plays_keep_the_agents_and_add_switches():
+    roles, modules = re.findall(r"```yaml\n(- hosts.*?)```", (PROJECT / "README.md").read_text(encoding="utf-8"), re.DOTALL)
+    run = play(roles + SHOW + modules)
+    assert run.changed == {"host1": 2, "host2": 0}
+    assert "lab" in [row["name"] for row in rows("ovn-nbctl", "Logical_Switch", "name")]
+    for agent in AGENTS:
+        hwaddr, interface = re.search(rf"NIC (\S+) (\S+) on {agent.host};", run.text).groups()
+        assert hwaddr in agent.output("ip link show eth0")
+        assert agent.name in host(agent.host).check_output(f"ovs-vsctl get Interface {interface} external_ids:iface-id")
