@@ -66,7 +66,7 @@ def read(context: Context, role: str) -> None:
             if hosts.system_ids_of([host])[host] in state["evacuated"]:
                 evacuated.add(host)
     only_evacuated = evacuated.issuperset(hosts.selected) and not evacuated.issuperset(hosts.chassis)
-    if role == "chassis" and only_evacuated and not site.variables.is_set("ansible_limit") and "__common_returning" not in site.variables:
+    if role == "chassis" and only_evacuated and "__common_returning" not in site.variables:
         journal.warn(
             f"This play selects only evacuated hosts, so the roles configure them and start their services: {first_few(hosts.selected)}."
         )

@@ -146,7 +146,7 @@ def test_a_host_is_skipped_until_its_evacuation_ends():
     ("hosts", "role", "variables", "skipped"),
     [
         (["h1"], "chassis", {}, False),
-        (["h1"], "chassis", {"ansible_limit": "h1"}, True),
+        (["h1"], "chassis", {"ansible_limit": "h1"}, False),
         (["h1"], "instance_nic", {}, True),
         (["h0", "h1"], "chassis", {"ovn_state": "absent"}, False),
         (["h0", "h1"], "chassis", {"__network_result": {"gateways": []}}, False),
