@@ -102,5 +102,6 @@ class Chassis(RoleSettings):
             found += checks([self.ssl], "ovs_ssl", ovs_connection=host.ovs_connection)
         found += checks([self.arguments], "chassis")
         for module, variable in OVS_OBJECTS.items():
-            found += checks(self.variables.value(variable) or (), module, ovs_connection=host.ovs_connection)
+            options = {"require_bridge": True} if module in ("ovs_bond", "ovs_patch") else {}
+            found += checks(self.variables.value(variable) or (), module, ovs_connection=host.ovs_connection, **options)
         return found
