@@ -59,7 +59,8 @@ HOST_ANSWERS = {
 def cloud(tmp_path_factory, schema_root):
     made = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)
     made.variables |= {"ovn_backup": True, "ovn_backup_dir": str(tmp_path_factory.mktemp("b"))}
-    assert made.play("site.yml").status == 0
+    # Waiting increments nb_cfg, which simulated chassis never confirm.
+    assert made.play("site.yml", "-e", "ovn_wait=none").status == 0
     bind_ports(made)
     yield made
     made.stop()

@@ -24,7 +24,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 from .cloud import ACL, UPLINK, instance, network
 
 trusted = getattr(template, "trust_as_template", str)
-CONVERGED = {"changed": False, "registered": True, "stale": [], "replaced": [], "down": [], "left_out": []}
+CONVERGED = {"changed": False, "registered": True, "stale": [], "replaced": [], "down": [], "left_out": [], "addresses": []}
 AUTHORITIES = {name: f"-----BEGIN CERTIFICATE-----{name}-----END CERTIFICATE-----\n" for name in ("central", "chassis")}
 PKI = {
     "authorities": {name: {"certificate": pem, "written": 0, "given": False} for name, pem in AUTHORITIES.items()},

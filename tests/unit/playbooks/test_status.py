@@ -41,7 +41,8 @@ def stats(text: str) -> dict:
 
 @pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
 def test_a_cluster_is_shown_and_evaluated(cloud, monkeypatch):
-    assert cloud.play("site.yml").status == 0
+    # Waiting increments nb_cfg, which simulated chassis never confirm.
+    assert cloud.play("site.yml", "-e", "ovn_wait=none").status == 0
     monkeypatch.setenv("ANSIBLE_SHOW_CUSTOM_STATS", "1")
     # A reboot can leave a port marked as up without a chassis.
     subprocess.run(
