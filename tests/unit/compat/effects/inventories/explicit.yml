@@ -388,7 +388,7 @@
            dns_ipv4_mapped: true}
       ovn_instances:
         - {name: guest, host: [h0, h1], nics: [{network: boot, type: link, host_name: vnet0, hwaddr: "00:16:3e:00:13:01",
-                                               ipv4_routes: [10.22.0.0/24], ipv6_routes: ["fd42:22::/64"]}]}
+                                                ipv4_routes: [10.22.0.0/24], ipv6_routes: ["fd42:22::/64"]}]}
         - {name: vpn, host: h0, nics: [{network: mapped, netns: vpn, ipv4_routes: [198.19.8.0/24]}]}
 
 0.5.0:
