@@ -13,6 +13,7 @@ from jinja2 import UndefinedError
 
 from ...module_utils.errors import UNTOUCHED, OvnError, first_few
 from ..contract.feature import role_defaults
+from ..contract.registry import features
 from ..contract.step import Context, Result
 from ..inventory.role_input import known_names
 from ..runtime import missing_roles, run_state
@@ -24,7 +25,8 @@ from ..summary.failures import connection_error, module_error
 from .approval import digest
 from .stored import EVACUATED
 
-SKIPPING_ROLES = ("chassis", "uplink", "instance_nic", "containers", "external_ports", "published_ports")
+CORE_ROLES = ("chassis", "uplink", "instance_nic")
+LONG_RESULTS = ("chassis", "gateways", "tunnel_addresses", "attached_uplinks", "invocation", "warnings", "deprecations")
 TIMEOUT = 5
 # By site. It is separate from site.stored, which influences what the roles write.
 MEMBERSHIP: run_state.Key[dict[str, Any]] = run_state.Key("run/roles.membership")
@@ -34,7 +36,7 @@ MISSED: run_state.Key[list[tuple[str, dict[str, str]]]] = run_state.Key("run/rol
 
 
 def membership(site: Site) -> dict[str, Any] | None:
-    """Return the keys `evacuated` and `ipsec` of chassis_membership_info. The result is empty if unknown, and None before read()."""
+    """Return the result of chassis_membership_info, without its long lists. It is empty if unknown, and None before read()."""
     return run_state.load(MEMBERSHIP.of(site.hosts.site_id))
 
 
@@ -49,7 +51,7 @@ def enter(site: Site, role: str) -> None:
     # The entry points evacuate and return_to_service register this result.
     if "__common_returning" in site.variables or "gateways" in site.variables.value("__network_result", {}):
         run_state.append(MAINTAINED, host)
-    elif role in SKIPPING_ROLES and (membership(site) is None or host in site.hosts.skipped):
+    elif _skips(site, role) and (membership(site) is None or host in site.hosts.skipped):
         defaults = {**role_defaults("common"), **role_defaults("network"), **role_defaults(role)}
         own = {name: value for name, value in _settings(site).items() if name not in defaults or value != _digest(defaults[name])}
         run_state.save(MISSED.of(host), [*run_state.load(MISSED.of(host), []), (role, own)])
@@ -75,8 +77,13 @@ def read(context: Context, role: str) -> None:
     maintained = set(run_state.items(MAINTAINED))
     skipped = evacuated - maintained
     run_state.save(SKIPPED.of(hosts.site_id), sorted(skipped))
-    for host in sorted(skipped.intersection(hosts.batch)) if role in SKIPPING_ROLES else ():
+    for host in sorted(skipped.intersection(hosts.batch)) if _skips(site, role) else ():
         journal.warn(EVACUATED.format(host))
+
+
+def _skips(site: Site, role: str) -> bool:
+    """Return whether a role leaves evacuated hosts alone."""
+    return role in CORE_ROLES or any(each.name == role and not each.while_evacuated for each in features(site))
 
 
 def _read_membership(context: Context) -> dict[str, Any]:
@@ -98,7 +105,8 @@ def _read_membership(context: Context) -> dict[str, Any]:
     if result.get("failed"):
         reason = str(module_error(result)).replace(UNTOUCHED, "").strip()
         journal.warn(f"Cannot read which hosts are evacuated, so the roles may configure such a host. {reason}")
-    return {key: result[key] for key in ("evacuated", "ipsec") if key in result}
+        return {}
+    return {key: value for key, value in result.items() if key not in LONG_RESULTS}
 
 
 class Returning(RoleSettings):

@@ -111,7 +111,7 @@ def test_each_feature_role_records_its_call_and_skips_like_the_site_playbook():
     for feature in (each for each in feature_classes() if Event.CHASSIS_ROLE not in each.events):
         tasks = (ROLES / feature.name / "tasks/main.yml").read_text()
         assert "plan.role_review.enter" in tasks, feature.name
-        assert ("host.skipped" in tasks) == (feature.name in evacuated_hosts.SKIPPING_ROLES) != feature.while_evacuated, feature.name
+        assert ("host.skipped" in tasks) != feature.while_evacuated, feature.name
 
 
 @pytest.mark.parametrize("role", CORE[1:])
