@@ -91,3 +91,13 @@ def test_a_maintenance_play_configures_its_host(cloud, evacuates):
     plays = [{**play, "pre_tasks": [leave]}] if evacuates else [membership(cloud, "evacuated"), {**play, "tasks": [join]}]
     run = cloud.play(plays, "--limit", "central,h0", "-e", json.dumps({"ovn_networks": []}))
     assert (run.status, run.on("chassis"), run.on("uplink")) == (0, ["h0"], ["h0"]), run.text
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("module", [False, True])
+def test_a_play_for_all_hosts_can_end_an_evacuation(cloud, module):
+    join = {"include_role": {"name": "overlay.ovn.network", "tasks_from": "return_to_service"}}
+    play = {**PLAY, "roles": [{"role": "overlay.ovn.chassis", "ovn_encap_type": "geneve"}, "overlay.ovn.uplink"]}
+    end = membership(cloud, "present") if module else {**PLAY, "hosts": "h0", "tasks": [join]}
+    run = cloud.play([membership(cloud, "evacuated"), play, end], "-e", json.dumps({"ovn_networks": []}))
+    assert (run.status, run.on("chassis"), run.on("uplink")) == (0, ["h0", "h1"], ["h0", "h1"]), run.text

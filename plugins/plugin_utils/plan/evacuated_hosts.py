@@ -5,24 +5,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any
 
 from ansible.errors import AnsibleError
 from jinja2 import UndefinedError
 
-from ...module_utils.errors import UNTOUCHED, OvnError, first_few
-from ..contract.feature import role_defaults
+from ...module_utils.errors import UNTOUCHED, first_few
 from ..contract.registry import features
 from ..contract.step import Context, Result
-from ..inventory.role_input import known_names
 from ..runtime import missing_roles, run_state
 from ..settings.hosts import SKIPPED
-from ..settings.site import RoleSettings, Site
-from ..settings.variables import as_written
+from ..settings.site import Site
+from ..sources import playbook_tasks
 from ..summary import journal
 from ..summary.failures import connection_error, module_error
-from .approval import digest
 from .stored import EVACUATED
 
 CORE_ROLES = ("chassis", "uplink", "instance_nic")
@@ -31,8 +29,6 @@ TIMEOUT = 5
 # By site. It is separate from site.stored, which influences what the roles write.
 MEMBERSHIP: run_state.Key[dict[str, Any]] = run_state.Key("run/roles.membership")
 MAINTAINED: run_state.Log[str] = run_state.Log("run/roles.maintained")
-# By host: the role of each call while it may have been evacuated, with the digests of its settings.
-MISSED: run_state.Key[list[tuple[str, dict[str, str]]]] = run_state.Key("run/roles.missed")
 
 
 def membership(site: Site) -> dict[str, Any] | None:
@@ -45,16 +41,10 @@ def must_read(site: Site) -> bool:
     return not site.run.removing and (membership(site) is None or bool(site.hosts.skipped))
 
 
-def enter(site: Site, role: str) -> None:
-    """Keep what the entry point return_to_service needs to run the role later."""
-    host = site.host.name
-    # The entry points evacuate and return_to_service register this result.
-    if "__common_returning" in site.variables or "gateways" in site.variables.value("__network_result", {}):
-        run_state.append(MAINTAINED, host)
-    elif _skips(site, role) and (membership(site) is None or host in site.hosts.skipped):
-        defaults = {**role_defaults("common"), **role_defaults("network"), **role_defaults(role)}
-        own = {name: value for name, value in _settings(site).items() if name not in defaults or value != _digest(defaults[name])}
-        run_state.save(MISSED.of(host), [*run_state.load(MISSED.of(host), []), (role, own)])
+def enter(site: Site) -> None:
+    """Record that this run has evacuated the host. The entry point evacuate registers this result."""
+    if "gateways" in site.variables.value("__network_result", {}):
+        run_state.append(MAINTAINED, site.host.name)
 
 
 def read(context: Context, role: str) -> None:
@@ -68,17 +58,38 @@ def read(context: Context, role: str) -> None:
             if hosts.system_ids_of([host])[host] in state["evacuated"]:
                 evacuated.add(host)
     only_evacuated = evacuated.issuperset(hosts.selected) and not evacuated.issuperset(hosts.chassis)
-    if role == "chassis" and only_evacuated and "__common_returning" not in site.variables:
-        journal.warn(
-            f"This play selects only evacuated hosts, so the roles configure them and start their services: {first_few(hosts.selected)}."
-        )
-        for host in hosts.selected:
-            run_state.append(MAINTAINED, host)
-    maintained = set(run_state.items(MAINTAINED))
-    skipped = evacuated - maintained
+    pending = sorted(evacuated.difference(run_state.items(MAINTAINED)))
+    if role == "chassis" and only_evacuated:
+        _maintain(hosts.selected, "This play selects only evacuated hosts")
+    elif pending and (reason := maintenance_reason(playbook_tasks.calls())):
+        _maintain(pending, reason)
+    skipped = evacuated.difference(run_state.items(MAINTAINED))
     run_state.save(SKIPPED.of(hosts.site_id), sorted(skipped))
     for host in sorted(skipped.intersection(hosts.batch)) if _skips(site, role) else ():
         journal.warn(EVACUATED.format(host))
+
+
+def maintenance_reason(calls: Iterable[playbook_tasks.Call]) -> str:
+    """Return why the playbook may end an evacuation, if it may. A host that returns to service must not have missed its roles."""
+    try:
+        ends = any(_ends_evacuation(module, arguments) for module, arguments in calls)
+    except playbook_tasks.UnknownTasks as exc:
+        return f"The tasks of '{exc}' are not known in advance and may return hosts to service"
+    return "This playbook can return hosts to service" if ends else ""
+
+
+def _ends_evacuation(module: str, arguments: dict[str, Any]) -> bool:
+    if module in ("include_role", "import_role") and str(arguments.get("name", arguments.get("role"))).startswith(playbook_tasks.OURS):
+        return any(text in str(arguments.get("tasks_from")) for text in ("return_to_service", "{{"))
+    if module == "import_playbook":
+        return str(arguments.get("_raw_params")).startswith("overlay.ovn.return_to_service")
+    return module == "chassis_membership" and arguments.get("state") not in ("evacuated", "absent")
+
+
+def _maintain(hosts: list[str], reason: str) -> None:
+    journal.warn(f"{reason}, so the roles configure these evacuated hosts and start their services: {first_few(hosts)}.")
+    for host in hosts:
+        run_state.append(MAINTAINED, host)
 
 
 def _skips(site: Site, role: str) -> bool:
@@ -107,29 +118,3 @@ def _read_membership(context: Context) -> dict[str, Any]:
         journal.warn(f"Cannot read which hosts are evacuated, so the roles may configure such a host. {reason}")
         return {}
     return {key: value for key, value in result.items() if key not in LONG_RESULTS}
-
-
-class Returning(RoleSettings):
-    """The host of the entry point return_to_service."""
-
-    @property
-    def missed_roles(self) -> list[str]:
-        """The roles that skipped the host earlier in this playbook. Raises OvnError if they would now have other settings."""
-        site = self.site
-        missed = run_state.load(MISSED.of(site.host.name), []) if site.host.skipped else []
-        current = _settings(site) if missed else {}
-        for role, settings in missed:
-            if differing := [name for name, value in settings.items() if current.get(name) != value]:
-                raise OvnError(
-                    f"The role overlay.ovn.{role} skipped the evacuated host {site.host.name}, and cannot run now without its value of "
-                    f"{first_few(differing)}. Set the same value for this task, or select only evacuated hosts in the play's hosts."
-                )
-        return list(dict.fromkeys(role for role, _settings in missed))
-
-
-def _settings(site: Site) -> dict[str, str]:
-    return {name: _digest(site.variables.raw[name]) for name in sorted(known_names()) if name in site.variables}
-
-
-def _digest(value: Any) -> str:
-    return digest(repr(as_written(value)))

@@ -63,7 +63,7 @@ def enter(context: Context) -> Entry:
     role = site.variables["ansible_role_name"].rpartition(".")[2]
     for warning in variable_warnings(site.variables.raw):
         journal.warn(warning)
-    evacuated_hosts.enter(site, role)
+    evacuated_hosts.enter(site)
     if _record_call(context, role) and role in STAGES:
         for review in (_review_inventory, _review_playbook_variables, _expect_roles):
             with suppress(OvnError, UndefinedError):

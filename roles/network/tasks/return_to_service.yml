@@ -2,15 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # To be run after the role "uplink": a host whose uplinks failed takes no gateways.
-- name: Run the roles that skipped the evacuated host earlier in this playbook
-  ansible.builtin.include_role:
-    name: overlay.ovn.{{ __network_missed_role }}
-  loop: "{{ query('overlay.ovn._settings', 'plan.evacuated_hosts:Returning.missed_roles')[0] }}"
-  loop_control:
-    loop_var: __network_missed_role
-  vars:
-    __common_returning: true  # noqa: var-naming[no-role-prefix]
-
 - name: Read the gateway chassis of each network
   overlay.ovn._plan:
     step: plan.stored.membership

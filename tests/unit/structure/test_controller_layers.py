@@ -28,7 +28,7 @@ LAYERS = {
     "reports": "runtime inventory",
     "upgrade": "reports",
     "contract": "runtime summary inventory settings sources",
-    "plan": "runtime summary inventory cluster settings reports upgrade contract",
+    "plan": "runtime summary inventory cluster settings sources reports upgrade contract",
     "features": "runtime summary inventory settings reports contract",
     "offline": "runtime summary inventory settings contract plan features",
     "lab": "inventory settings contract plan features",

@@ -7,10 +7,9 @@ import pytest
 
 pytest.importorskip("ansible.cli")
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.feature import ROLES, Event, role_defaults
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import central, evacuated_hosts, role_review
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import central, role_review
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import missing_roles, run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.feature_classes import feature_classes
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.nics import Nics
@@ -161,13 +160,36 @@ def test_maintenance_plays_reach_an_evacuated_host(hosts, role, variables, skipp
     assert play.site("h1").host.skipped == skipped
 
 
-def test_a_returning_host_runs_the_skipped_roles_only_with_their_settings():
-    play = Play({"evacuated": ["h1"]}, ovn_encap_type="vxlan")
-    play.run(*CORE)
-    assert [evacuated_hosts.Returning(play.site(host)).missed_roles for host in play.hosts] == [[], ["chassis", "uplink", "instance_nic"]]
-    del play.variables["ovn_encap_type"]
-    with pytest.raises(OvnError, match="ovn_encap_type"):
-        assert evacuated_hosts.Returning(play.site("h1")).missed_roles
+JOIN = "- overlay.ovn.chassis_membership: {name: h1}"
+
+
+@pytest.mark.parametrize(
+    ("play", "files", "skipped"),
+    [
+        ("roles: [overlay.ovn.chassis]", {"maintenance.yml": JOIN}, True),
+        ("tasks: [{name: Don't, chassis_membership: name=h1 state=evacuated}]", {}, True),
+        ("roles: [app]", {"roles/app/tasks/main.yml": "- include_tasks: '{{ os }}.yml'", "roles/app/handlers/main.yml": "---"}, True),
+        ("tasks: [include_tasks: a.yml]", {"a.yml": "- include_tasks: a.yml"}, True),
+        ("post_tasks: [block: [overlay.ovn.chassis_membership: {state: '{{ state }}'}]]", {}, False),
+        ("tasks: [local_action: overlay.ovn.chassis_membership name=h1]", {}, False),
+        ("tasks: [import_role: {name: overlay.ovn.network, tasks_from: return_to_service.yml}]", {}, False),
+        ("import_playbook: overlay.ovn.return_to_service", {}, False),
+        ("import_playbook: sub/b.yml", {"sub/b.yml": "- tasks: [import_tasks: {file: c.yml}]", "sub/tasks/c.yml": JOIN}, False),
+        ("roles: [role: app]", {"roles/app/meta/main.yml": "dependencies: [base]", "roles/base/handlers/main.yml": JOIN}, False),
+        ("tasks: [include_tasks: '{{ step }}.yml']", {}, False),
+        ("tasks: [include_tasks: a.yml]", {"a.yml": "$ANSIBLE_VAULT;1.1;AES256\n3233"}, False),
+        ("roles: [acme.missing.role]", {}, False),
+    ],
+)
+def test_a_playbook_that_may_end_the_evacuation_configures_the_host(monkeypatch, tmp_path, play, files, skipped):
+    for name, text in {"site.yml": f"- {play}", **files}.items():
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(text)
+    monkeypatch.setattr("ansible.context.CLIARGS", {"args": [str(tmp_path / "site.yml")]})
+    run = Play({"evacuated": ["h1"]})
+    (warning,) = run.run("chassis")[0]
+    assert run.site("h1").host.skipped == skipped and "h1" in warning
+    assert JOIN not in files.values() or "not known" not in warning
 
 
 @pytest.mark.parametrize(("variables", "count"), [({}, 1), ({"ansible_limit": "h0"}, 0)])
