@@ -14,6 +14,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
+import stored_data
 from conftest import HERE, comes_true, run
 
 # The test kernel lacks the iptables extensions that ufw uses for logging, IPv6 and lists of ports. Only DHCP on the bridge needs such a list.
@@ -124,6 +125,7 @@ def test_a_new_instance_gets_a_dns_record():
 
 def test_a_second_run_changes_nothing():
     assert not re.search("changed=[1-9]", play("site"))
+    stored_data.record("hardened", FIREWALLS)
 
 
 def test_status_finds_no_problem():
