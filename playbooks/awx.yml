@@ -7,7 +7,7 @@
 #   -e ovn_awx_inventory_url=URL      Git repository that contains your inventory (required)
 #   -e ovn_awx_playbooks_url=URL      Git repository that contains this collection (required, unless the AWX project has one)
 #   -e ovn_awx_confirm_teardown=true  make the teardown template require a confirmation (recommended)
-# docs/docsite/rst/guide_awx.rst describes the other variables.
+# docs/docsite/rst/guide_playbook_variables.rst describes the other variables.
 # Jobs take playbooks from the project, but roles and modules from the image. After updating the collection, rebuild and push the image,
 # then run this playbook again to synchronize the project.
 - name: Configure AWX for OVN

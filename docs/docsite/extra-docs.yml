@@ -2,57 +2,90 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 sections:
-  - title: Getting started
+  - title: Tutorials
     toctree:
       - guide_installation
       - guide_quick_start
       - guide_tutorial
-      - guide_concepts
-      - guide_roles
+      - guide_containers
   - title: Configuration
     toctree:
       - guide_networks
+      - guide_peering
       - guide_uplinks
       - guide_managed_bridge
-      - guide_containers
+      - guide_shared_interface
+      - guide_external_ports
+      - guide_gateways
+      - guide_failure_detection
       - guide_instances
+      - guide_virtual_machines
+      - guide_instance_access
       - guide_acls
+      - guide_untrusted
       - guide_forwards
-      - guide_interconnect
-      - guide_ipsec
-      - guide_bgp
       - guide_dns
-  - title: Operations
+      - guide_dns_zones
+      - guide_bgp
+      - guide_ipsec
+      - guide_interconnect
+      - guide_large_sites
+      - guide_roles
+      - guide_modules
+      - guide_existing_ovn
+      - guide_lxd_provide
+      - guide_lxd_import
+      - guide_openvswitch
+      - guide_awx
+      - guide_eda
+  - title: Operation
     toctree:
       - guide_inventory_tests
       - guide_changes
+      - guide_history
       - guide_pruning
+      - guide_drift
       - guide_maintenance
-      - guide_failure_detection
       - guide_cluster
-      - guide_health
       - guide_backup
       - guide_upgrades
-      - guide_security
+      - guide_updating
+      - guide_tls
+      - guide_firewalls
+      - guide_health
       - guide_reachability
-      - guide_drift
+      - guide_acl_log
+      - guide_graph
       - guide_troubleshooting
       - guide_uninstall
-  - title: Integration
+  - title: Explanation
     toctree:
-      - guide_existing_ovn
-      - guide_lxd_import
-      - guide_lxd
-      - guide_awx
+      - guide_concepts
+      - guide_layouts
+      - guide_failover
+      - guide_security
+      - guide_underlay_firewall
+      - guide_acl_evaluation
+      - guide_tracing
+      - guide_ownership
   - title: Reference
     toctree:
-      - guide_variables
       - guide_playbooks
-      - guide_modules
+      - guide_playbook_variables
+      - guide_variables
+      - guide_variable_index
+      - guide_removed_variables
+      - guide_input
+      - guide_health_checks
+      - guide_downtime
+      - guide_requirements
+      - guide_ports
+      - guide_limits
       - guide_sizing
-      - guide_large_sites
+      - guide_lxd
       - guide_lxd_differences
-  - title: Development
+      - guide_module_index
+  - title: Contributing
     toctree:
       - guide_architecture
       - guide_decisions

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # What an operator does to a running site, one entry each.
-#   id       links the entry to the section of docs/docsite/rst/guide_changes.rst that has it in an ".. operations:" comment
+#   id       links the entry to the section of docs/docsite/rst/guide_downtime.rst that has it in an ".. operations:" comment
 #   edit     what is changed in the inventory: VARIABLE, or VARIABLE.NAME.KEY... for the entries of lists; + appends an entry
 #   by_hand  what happens on a host before the run; restart: the host is started again; cards: a host gets another card on the uplink's wire
 #   plays    playbooks that are run before the run, each with its options, for each of the hosts in place of HOST; broken_off: the first

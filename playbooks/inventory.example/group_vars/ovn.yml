@@ -87,7 +87,7 @@ ovn_network_peers:
 
 # An instance is an existing network namespace (container) or a virtual machine. Changing its host moves its NICs.
 # For Docker and Podman, see ovn_container_pools in docs/docsite/rst/guide_containers.rst.
-# For LXC, Incus, systemd-nspawn and libvirt, see docs/docsite/rst/guide_instances.rst.
+# For LXC, Incus, systemd-nspawn and libvirt, see docs/docsite/rst/guide_instances.rst and guide_virtual_machines.rst.
 ovn_instances:
   - name: c1
     host: host1

@@ -21,7 +21,7 @@ PACKAGES = (
     "bridge-utils busybox-static crun dnsmasq-base docker-cli docker.io ifupdown iptables libnss-resolve linux-sysctl-defaults netplan.io "
     "network-manager nftables systemd-resolved udev"
 )
-SECTION = (GUIDES / "guide_uplinks.rst").read_text(encoding="utf-8").partition("Share the only interface with the host\n")[2]
+SECTION = (GUIDES / "guide_shared_interface.rst").read_text(encoding="utf-8")
 NETPLAN, LAN = blocks(SECTION, "yaml")[0], yaml.safe_load(blocks(SECTION, "yaml")[1])
 MANAGED = {
     "name": "ovnbr0",

@@ -33,9 +33,7 @@ MACHINE = {
 }
 # The host that crashes comes first, because OVN does not document a list whose first chassis lacks the port.
 LISTED = {"name": "vm1", "host": ["host2", "host1"], "nics": [{**MACHINE["nics"][0], "type": "link"}]}
-JUMP, GUEST_VARIABLES = map(
-    yaml.safe_load, blocks((GUIDES / "guide_instances.rst").read_text().partition("Reach instances with Ansible")[2], "yaml")
-)
+JUMP, GUEST_VARIABLES = map(yaml.safe_load, blocks((GUIDES / "guide_instance_access.rst").read_text(), "yaml"))
 
 
 def sh(host: str, command: str) -> str:

@@ -36,7 +36,15 @@ PAGES = (
     "forwards",
     "dns",
     "modules",
-    "installation",
+    "requirements",
+    "peering",
+    "external_ports",
+    "shared_interface",
+    "virtual_machines",
+    "instance_access",
+    "acl_log",
+    "dns_zones",
+    "pruning",
     "failure_detection",
 )
 SYSTEM_IDS = {"host1": "host1", "host2": "host2"}
@@ -114,4 +122,10 @@ def test_readme_inventory_is_the_tested_quick_start(deployment: Deployment) -> N
 @pytest.mark.integration
 def test_guide_examples_extend_the_tutorial_and_are_idempotent(deployment: Deployment, page: str) -> None:
     for example in (examples("tutorial")[0], *examples(page)):
+        deployment.apply(example)
+
+
+@pytest.mark.integration
+def test_the_untrusted_guests_extend_the_quick_start(deployment: Deployment) -> None:
+    for example in (examples("quick_start")[0], *examples("untrusted")):
         deployment.apply(example)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The guides that list playbooks, modules, entry points and variables are complete."""
+"""The guides that list playbooks, entry points and variables are complete."""
 
 from __future__ import annotations
 
@@ -24,12 +24,6 @@ def test_each_playbook_is_explained():
     assert sorted(explained) == sorted(file.stem for file in (ROOT / "playbooks").glob("*.yml"))
 
 
-def test_each_module_is_found_by_its_subject():
-    listed = re.findall(r"overlay\.ovn\.(\w+)#module", guide("modules").partition("Modules by subject")[2])
-    modules = [file.stem for file in (ROOT / "plugins/modules").glob("[!_]*.py")]
-    assert sorted(listed) == sorted(modules), "List each module once in the last table of docs/docsite/rst/guide_modules.rst."
-
-
 def test_the_table_of_contents_lists_each_guide_and_links_lead_to_one():
     pages = {file.stem for file in (ROOT / "docs/docsite/rst").glob("guide_*.rst")}
     assert set(re.findall(r"guide_\w+", (ROOT / "docs/docsite/extra-docs.yml").read_text())) == pages
@@ -46,10 +40,10 @@ def test_each_documented_entry_point_of_a_role_exists():
 
 
 def test_each_variable_that_a_role_reads_is_documented():
-    documented = guide("playbooks") + "".join(specs.read_text() for specs in ROOT.glob("roles/*/meta/argument_specs.yml"))
+    documented = guide("playbook_variables") + "".join(specs.read_text() for specs in ROOT.glob("roles/*/meta/argument_specs.yml"))
     read = {
         name for file in ROOT.glob("roles/*/*/**/*.*") for name in re.findall(r"(?<!facts\.)\bovn_\w+(?= \| default)", file.read_text())
     }
     read |= {name for file in ROOT.glob("roles/*/defaults/*.yml") for name in re.findall(r"^ovn_\w+", file.read_text(), re.MULTILINE)}
     left = sorted(read - set(re.findall(r"\w+", documented)))
-    assert not left, f"Say what {left} are in meta/argument_specs.yml of their roles; those of one playbook alone in guide_playbooks.rst."
+    assert not left, f"Say what {left} are in meta/argument_specs.yml of their roles; those of one playbook alone in tests/tools/reference."

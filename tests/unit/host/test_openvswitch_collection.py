@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Bridges, ports and bonds that the openvswitch.openvswitch collection created stay unchanged (guide_existing_ovn.rst)."""
+"""Bridges, ports and bonds that the openvswitch.openvswitch collection created stay unchanged (guide_openvswitch.rst)."""
 
 from __future__ import annotations
 

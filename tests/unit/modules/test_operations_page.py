@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The guide "Changes and downtime" agrees with the day2 scenario. A comment in each section lists the IDs of its operations."""
+"""The guide "Downtime of each change" agrees with the day2 scenario. A comment in each section lists the IDs of its operations."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ yaml = pytest.importorskip("yaml")
 
 ROOT = Path(__file__).parents[3]
 OPERATIONS = yaml.safe_load((ROOT / "molecule/day2/tests/operations.yml").read_text())
-GUIDE = (ROOT / "docs/docsite/rst/guide_changes.rst").read_text()
+GUIDE = (ROOT / "docs/docsite/rst/guide_downtime.rst").read_text()
 SECTIONS = re.findall(r"^\.\. operations: (.+)\n\n((?:.+\n)+)", GUIDE, re.MULTILINE)
 
 

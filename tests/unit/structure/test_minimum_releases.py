@@ -79,7 +79,7 @@ def recent_commands(_name, source):
 
 
 def test_the_record_is_that_of_the_documented_releases():
-    manual = " ".join((ROOT / "docs/docsite/rst/guide_installation.rst").read_text().split())
+    manual = " ".join((ROOT / "docs/docsite/rst/guide_requirements.rst").read_text().split())
     assert RECORD["minimum"] == recent_names.MINIMUM
     assert all(f"{name} {version}" in manual for name, version in RECORD["minimum"].items())
 

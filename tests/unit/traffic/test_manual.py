@@ -23,7 +23,7 @@ from .world import PORTS, World
 HOSTS = {"host1": "hv0", "host2": "hv1"}
 PROTOCOLS = ("tcp", "udp")
 # Pages that are applied together define no network or instance in two ways.
-PAGES = [("forwards", "dns"), ("networks",), ("acls", "uplinks")]
+PAGES = [("forwards", "dns", "dns_zones"), ("networks", "peering", "external_ports"), ("acls", "acl_log", "uplinks", "shared_interface")]
 CASES = list(product(PAGES, ("lxd", "incus")))
 
 
@@ -95,3 +95,21 @@ def test_examples_carry_traffic(world, pages, flavor):
             assert not found, "\n".join([*found, str(example)])
             check_names(world, config)
         check_expectations(world, example.get("ovn_expectations", []))
+
+
+def test_untrusted_guests_reach_only_the_internet_and_dns(world):
+    """The outside machine has the addresses of the managed bridge, its host and another machine on the LAN."""
+    (example,) = examples("untrusted")
+    (guest,), (network,) = example["ovn_instances"], example["ovn_networks"]
+    example["ovn_uplinks"] = examples("quick_start")[0]["all"]["vars"]["ovn_uplinks"]
+    example["ovn_instances"].append({**guest, "name": "other", "host": "host2"})
+    world.apply(**resources({**example, "ovn_networks": [{**network, "security_acls": []}]}, "lxd", world.model))
+    world.machines[OUTSIDE].run("ip address add 198.18.0.11 dev eth0 && ip address add 198.18.0.50 dev eth0")
+    protected = ("10.173.0.1", "198.18.0.11", "198.18.0.50", world.model.nics["other"]["ipv4_address"])
+    blocked = [Request("guest", protocol, address, port) for protocol, address, port in product(PROTOCOLS, protected, (22, 8080))]
+    assert all(world.send(blocked).values())
+
+    world.apply(**resources(example, "lxd", world.model))
+    world.machines[OUTSIDE].call("serve", [*PORTS, 53])
+    allowed = {Request("guest", protocol, *target) for protocol, target in product(PROTOCOLS, [(REMOTE[4], 443), ("10.173.0.1", 53)])}
+    assert {request for request, answer in world.send([*blocked, *allowed], allowed).items() if answer} == allowed

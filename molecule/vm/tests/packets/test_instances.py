@@ -15,7 +15,7 @@ import pytest
 from guides import GUIDES, blocks
 from lab import PROJECT, Instance, ask, comes_true, first_process, host, playbook, rows, variables
 
-GUIDE = (GUIDES / "guide_instances.rst").read_text()
+GUIDE = "".join((GUIDES / f"guide_{page}.rst").read_text() for page in ("instances", "virtual_machines"))
 INVENTORY = Path(__file__).parents[2] / "inventory"
 PINGER = Instance("p", "host1", "net1", "p")
 FILES = Path(os.environ.get("OVN_CACHE", PROJECT / ".cache")) / "vm" / os.environ.get("LAB_SUITE", "trixie")

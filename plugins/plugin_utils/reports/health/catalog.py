@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The health checks of the status playbook. IDs are a public interface: never rename one. guide_health.rst lists them."""
+"""The health checks of the status playbook. IDs are a public interface: never rename one. guide_health_checks.rst lists them."""
 
 from __future__ import annotations
 

@@ -39,7 +39,10 @@ pytestmark = pytest.mark.once
 PAGES = [
     "quick_start",
     "acls",
-    *(pytest.param(page, marks=pytest.mark.long) for page in ("networks", "forwards", "containers", "managed_bridge")),
+    *(
+        pytest.param(page, marks=pytest.mark.long)
+        for page in ("networks", "peering", "external_ports", "forwards", "containers", "managed_bridge")
+    ),
 ]
 # The warnings of modules have the paths of their own options.
 PATH = re.compile(r"^(\S+:\d+: )?(\w+\[\d+\](\.nics\[\d+\])?)?")

@@ -1,0 +1,226 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# When each check of plugins/plugin_utils/reports/health/catalog.py reports a finding, in reStructuredText.
+core:
+  disk-full: The disk has no room to compact a database.
+  certificate-expired: A host or CA certificate has expired.
+  certificate-missing: A TLS file is missing, so a daemon would fail at its next start.
+  raft-quorum: No reachable member of a RAFT cluster has a leader.
+  host-unreachable: Ansible cannot connect to a host or run a module on it.
+  database-storage: A database file is corrupt, missing or cannot be written.
+  database-down: A database server is stopped or does not respond.
+  ovsdb-down: The database server of Open vSwitch is stopped or unresponsive.
+  vswitchd-down: ovs-vswitchd is stopped or unresponsive.
+  flow-restore-wait: >-
+    This Open vSwitch flag is still set after a restart, and blocks new connections. It is not reported where ovn-controller keeps it set
+    for the next restart, as 26.03.1 does on gateways.
+  chassis-unconfigured: The host's Open vSwitch database has no OVN settings.
+  host-address: Connections fail, and the host lacks its tunnel or database address.
+  chassis-database: >-
+    ``ovn-remote`` differs from the inventory. If it only lacks some servers, the finding is a warning.
+  chassis-identity: The system ID differs from the inventory.
+  chassis-duplicate: Another host uses the same system ID.
+  host-network: Tunnels, pings and database connections all fail between hosts.
+  raft-member: A RAFT member is disconnected, has left its cluster or appears twice in the cluster's list of servers.
+  database-unreadable: The northbound or southbound database cannot be read.
+  schema-mismatch: The schema of a cluster differs from that of the installed packages.
+  northd-down: ovn-northd is stopped, paused, unresponsive or disconnected.
+  controller-down: ovn-controller is stopped, paused, unresponsive or disconnected.
+  version-pinned: A chassis ignores changes because it has ``ovn-match-northd-version`` set and the versions differ.
+  rbac-rejected: >-
+    Role-based access control (RBAC) is rejecting the transactions of a chassis. If the rejections stopped within the last five minutes, the
+    finding is a warning.
+  transaction-rejected: A database is rejecting the transactions of a daemon for a reason other than RBAC.
+  rbac-blocks-feature: A configured feature needs a permission that RBAC does not grant.
+  northd-stalled: No ovn-northd is active, or the latest change has not reached the southbound database.
+  chassis-unregistered: A chassis of the inventory is missing from the southbound database.
+  flows-missing: The integration bridge lacks the default or tunnel flows of ovn-controller.
+  conntrack-full: The connection tracking table is at least 98% full.
+  chassis-lag: A chassis has not applied the latest change.
+  uplink-down: On a gateway, an uplink has no bridge mapping, no flows or no working interface, or its port has left the Linux bridge.
+  uplink-firewall: >-
+    The host's firewall drops the packets on an uplink's Linux bridge. If a rule might accept some of them, the finding is a warning.
+  uplink-gateway: The uplink's IPv4 router answers the ARP probes of other gateways, but not of this one.
+  uplink-mtu: The MTU of the uplink's interface is below that of a network, and below the uplink's ``mtu`` or 1500.
+  feature-status: The state of an optional feature cannot be read. This finding has the severity ``unknown``.
+  tunnel-bridge: With the userspace datapath, the tunnel address is not on a bridge.
+  tunnel-down: A tunnel interface has an error, its BFD session is down or, without BFD, test frames do not arrive.
+  tunnel-mtu: >-
+    The underlay between two chassis drops the full-size packets of a network that both use. If the peer answers no pings at all, a warning
+    says that the MTU could not be checked.
+  configuration-invalid: The network configuration stored in the database is damaged or inconsistent.
+  configuration-drift: Database rows differ from the stored network configuration.
+  gateway-missing: >-
+    A network with an uplink has no active gateway, or its last running gateway has :ref:`stopped serving it
+    <ansible_collections.overlay.ovn.docsite.guide_failover>`.
+  unmanaged-drop: An ACL or router policy that the collection did not create blocks a test packet.
+  address-conflict: Another device answers for a listen address, or for the uplink address of a router that gets no reply.
+  gateway-mac: A router uses a wrong MAC address for the uplink's gateway.
+  router-address: A router or listen address does not answer ARP or NDP from the uplink.
+  router-path: >-
+    OVN or the host loses the test packet, or the uplink's gateway is down, answers only other networks or is silent although it must
+    answer.
+  port-duplicate: Several interfaces of a host have the ``iface-id`` of one NIC.
+  port-binding: A NIC is bound to the wrong host. If the right one has no interface for it, the finding is a warning.
+  nic-down: An enabled NIC is not up on any chassis, or its host interface is down. An interface without a carrier is a warning.
+  host-traffic: Several instances of one host lose pings for an unknown reason.
+  dhcp-failed: OVN does not answer a NIC's DHCP request.
+  name-failed: An instance's own name does not resolve.
+  resolver-down: No server in ``dns_nameservers`` answers a NIC, or the DNS service of a managed bridge does not.
+  packet-size: A target answers small pings, but full-size ones are lost.
+  backend-offline: A backend fails its health check. The finding names its load balancers, and how many backends each has left.
+  expectation-unmet: A test in ``ovn_expectations`` fails.
+  ping-failed: >-
+    A test ping gets no reply, although no declared rule blocks it. If the target seems to ignore pings, the finding is a warning.
+  firewall-missing: The firewall rules that protect the southbound database are missing or modified.
+  underlay-firewall: >-
+    The :ref:`underlay firewall <ansible_collections.overlay.ovn.docsite.guide_underlay_firewall>` is missing or outdated. This is only a
+    warning if the host forwards no packets, or if the rules lack only addresses of other hosts that OVN does not use.
+  certificate-expiring: A host or CA certificate expires within 30 days. If it expires in 30 to 60 days, the finding is a warning.
+  backup-age: A scheduled backup is more than an hour late, or the newest backup is older than ``ovn_status_backup_max_age``.
+  router-path-unconfirmed: >-
+    The uplink's gateway ignores the test packets, the host's firewall may drop them, or the OVN pipeline is not recognized.
+  resolver-unconfirmed: >-
+    A DNS server resolves no outside names, or one of several is silent. Silence is also only a warning for a gateway that is announced by
+    default, and for a server that the network may reach without its uplink or through anycast.
+  gateway-demoted: :ref:`Uplink failover <ansible_collections.overlay.ovn.docsite.guide_failure_detection>` ranks a gateway last.
+  uplink-capacity: An uplink is near its :ref:`limit <ansible_collections.overlay.ovn.docsite.guide_large_sites>`.
+  unmanaged-rule: A managed network has an unmanaged ACL, policy, route, NAT or QoS rule.
+  nic-orphaned: A managed host interface has no logical port.
+  nic-multiple-hosts: A virtual machine with a host list is bound to several hosts.
+  migration-unprepared: The destination in ``migrate_to``, or a host in an instance's host list, lacks the NIC.
+  migration-unfinished: A migrated instance has arrived, and its ``host`` must be changed.
+  upgrade-unfinished: An upgrade or rollback is running, paused or interrupted.
+  version-skew: A daemon runs a different OVN release than the active ovn-northd. Different point releases are not reported.
+  disk-low: A file system with databases, logs or backups has less than 10% and less than 2 GiB free.
+  address-range: At most 10% of an uplink's OVN ranges, or of a network's IPv4 addresses, is free.
+# Features compose their remedies when they run, so these are summaries in plain text. The default severity is error.
+features:
+  failover-service:
+    when: An uplink failover service is stopped, or cannot use its database.
+    remedy: Check the database, then run the overlay.ovn.site playbook.
+  timer-failed:
+    when: The metrics or backup timer is stopped, or its last run failed.
+    remedy: Read the journal of the service that the finding names. If the timer is stopped, run the overlay.ovn.site playbook.
+  metrics-stale:
+    when: The metrics file is missing or older than four collection intervals.
+    remedy: Read the journal of the metrics service on the host.
+  bridge-firewall:
+    when: >-
+      The host's firewall drops the outbound traffic or DNS queries of a managed bridge. The finding is a warning for firewalld, for inbound
+      connections, and if a rule might accept some of the traffic.
+    remedy: Run the commands in the finding, or set ovn_docker_firewall or ovn_host_firewall and run the overlay.ovn.site playbook.
+  bridge-drift:
+    when: >-
+      A managed bridge is down, or has lost its NAT rules, IP forwarding or DNS service. Other differences from the inventory are warnings.
+      On a host that is no active or standby gateway of the bridge's networks, all ``bridge-*`` findings are warnings.
+    remedy: Run the overlay.ovn.site playbook.
+  external-port-drift:
+    when: An external interface or tunnel is missing or differs from the inventory.
+    remedy: Run the overlay.ovn.site playbook.
+  lxd-connection:
+    when: The OVN settings or certificate links of LXD or Incus differ from the inventory.
+    remedy: Run the overlay.ovn.site playbook.
+  lxd-restart:
+    severity: warning
+    when: Incus needs a restart to load new endpoints or certificates.
+    remedy: Run the overlay.ovn.site playbook with -e ovn_lxd_restart=true.
+  dns-server-down:
+    when: NSD is not running on a DNS server that has ``ovn_dns_auto_update``.
+    remedy: Run the overlay.ovn.site playbook.
+  dns-zone-outdated:
+    severity: warning
+    when: A zone file differs from the networks, on a DNS server that has ``ovn_dns_auto_update``.
+    remedy: Run the overlay.ovn.site playbook.
+  published-port-drift:
+    when: The DNAT rules of published ports are missing or outdated.
+    remedy: Run the overlay.ovn.site playbook.
+  published-port-standby:
+    when: The network's active gateway does not publish its ports.
+    remedy: Make the publishing host the active gateway, or publish the ports on the active gateway too.
+  published-port-conflict:
+    severity: warning
+    when: The host listens on a published port, or no longer has its address.
+    remedy: Stop the host's service or restore its address. Alternatively, change the port or address of the forward.
+  published-port-firewall:
+    when: The host's firewall drops connections to a published port. If a rule might accept some clients, the finding is a warning.
+    remedy: Allow the connections as the finding describes.
+  container-driver:
+    when: The network driver or a network of Docker or Podman is missing.
+    remedy: Run the overlay.ovn.site playbook.
+  container-nic:
+    when: A Docker or Podman NIC is missing on the host or in its running container, or has wrong addresses or routes.
+    remedy: Restart the container. If the NIC is missing on the host, first run the overlay.ovn.site playbook.
+  container-pool:
+    severity: warning
+    when: A pool is full, or one of its containers has published ports that it does not allow.
+    remedy: >-
+      Raise the size of a full pool. Remove the container's published ports, or set allow_published_ports: true on the pool.
+  container-address:
+    severity: warning
+    when: Docker does not know a container's address.
+    remedy: Use a pool, or give the container the MAC address of its NIC.
+  bgp-service-down:
+    when: The BGP service is stopped or not configured.
+    remedy: Run the overlay.ovn.site playbook.
+  bgp-session-down:
+    when: A session is not established.
+    remedy: Check that the peer accepts connections from the host on TCP port 179, and that the ASNs and the password match.
+  bgp-family-missing:
+    when: An uplink has IPv4 or IPv6 prefixes to announce, but none of its established sessions carries that address family.
+    remedy: On the router, activate the address family for the host.
+  bgp-update-rejected:
+    when: A route from the peer reset the session. With FRR 8.4 (Debian 12), every IPv6 route with a link-local next hop has this effect.
+    remedy: Configure the peer to send no routes to the host.
+  bgp-out-of-date:
+    when: The announced prefixes differ from the northbound database, or the daemon was reconfigured by hand.
+    remedy: Run the overlay.ovn.site playbook.
+  ipsec-daemon-stopped:
+    when: >-
+      ``strongswan-starter`` or ``openvswitch-ipsec`` is not running.
+    remedy: Run the overlay.ovn.site playbook.
+  ipsec-disabled:
+    when: OVN does not request encryption for a tunnel.
+    remedy: Run the overlay.ovn.site playbook.
+  ipsec-not-enforced:
+    when: The kernel policies that block unencrypted Geneve packets are missing.
+    remedy: Run the overlay.ovn.site playbook. If all policies were flushed, also run 'systemctl restart strongswan-starter' on the host.
+  ipsec-certificate:
+    when: The certificate is missing, or expires within 60 days (warning) or 30 days (error).
+    remedy: Run the overlay.ovn.site playbook.
+  ipsec-peer-down:
+    when: The key exchange with another chassis fails.
+    remedy: Check that the peer is running. Allow UDP ports 500 and 4500 and the ESP protocol between the chassis.
+  ipsec-not-receiving:
+    when: The key exchange succeeds, but the test packets of another chassis do not arrive. Usually a firewall drops the ESP protocol.
+    remedy: Allow UDP ports 500 and 4500 and the ESP protocol between the chassis.
+  ipsec-not-tested:
+    severity: warning
+    when: Nothing was received from a chassis that sent no test packets.
+    remedy: Run the overlay.ovn.status playbook when it can reach all chassis.
+  interconnect-daemon:
+    when: >-
+      ``ovn-ic`` is stopped or paused on a central host, or it is on standby on all central hosts.
+    remedy: Run 'systemctl restart ovn-ic', and read /var/log/ovn/ovn-ic.log.
+  interconnect-database:
+    when: An interconnection database host is unreachable, or its servers have a problem.
+    remedy: Check that the host is running, and run the overlay.ovn.site playbook.
+  interconnect-trust:
+    when: The database hosts trust different CAs for a site, for example because one host missed a CA rotation.
+    remedy: Run the overlay.ovn.site playbook in that site, or in the site that lists it in ovn_interconnect_trusted_sites.
+  interconnect-peering:
+    when: A peering is down, is out of date, or was changed manually.
+    remedy: Run the overlay.ovn.site playbook. If the problem persists, run the overlay.ovn.status playbook in the other site.
+  interconnect-pending:
+    severity: warning
+    when: The other site has not configured the peering yet.
+    remedy: Add the peering to the other site's inventory.
+  container-resolver:
+    severity: warning
+    when: A container cannot resolve OVN names.
+    remedy: Recreate the container with --dns and the server that the finding names.
+  container-name:
+    severity: warning
+    when: A name can resolve to the wrong container.
+    remedy: Rename one of the two.
