@@ -18,6 +18,7 @@ from ..runtime.survey import Check, checks
 from ..settings.uplinks import Uplinks
 
 RUN_SITE = "Run the overlay.ovn.site playbook."
+RETURN = "The host is evacuated. After its maintenance, run overlay.ovn.return_to_service with -e ovn_hosts={host}."
 EFFECTS = {"all": "all outside traffic", "DNS": "DNS for outside names", "IPv4": "outbound IPv4 traffic", "IPv6": "outbound IPv6 traffic"}
 
 
@@ -50,7 +51,8 @@ class ManagedBridges(Feature):
 
 def bridge_findings(reports: Sequence[Result], chassis: str, info: Result) -> Iterator[Finding]:
     """Evaluate the survey of a host. An outage is an error if a network depends on that bridge, or would after a failover."""
-    needed = {} if chassis in info.get("evacuated", ()) else required_uplinks(info).get(chassis, {})
+    evacuated = chassis in info.get("evacuated", ())
+    needed = {} if evacuated else required_uplinks(info).get(chassis, {})
     outages = [
         (uplink, each)
         for uplink, found in reports[0]["result"].get("outages", {}).items()
@@ -76,4 +78,6 @@ def bridge_findings(reports: Sequence[Result], chassis: str, info: Result) -> It
         result = report["result"]
         if result.get("failed") or result.get("changed") and report["item"]["name"] not in reported:
             detail = result["msg"] if "msg" in result else host_changes(result)
-            yield Finding("bridge-drift", f"A managed bridge differs from the inventory. {detail}", RUN_SITE, WARNING)
+            yield Finding(
+                "bridge-drift", f"A managed bridge differs from the inventory. {detail}", RETURN if evacuated else RUN_SITE, WARNING
+            )

@@ -9,6 +9,10 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
+from ansible.errors import AnsibleError
+from jinja2 import UndefinedError
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.priorities import priorities, standby_priorities
 
 from ..inventory.distributions import manages
@@ -63,6 +67,17 @@ def deployed(site: Site, info: Mapping[str, Any], down: Collection[str]) -> Site
         )
         networks.append(NetworkLayout(each["name"], *(_hosts(layout, filter(chassis.__contains__, names)) for names in roles)))
     return replace(_site_layout(layout, networks, chassis), evacuated=_hosts(layout, info["evacuated"]), down=sorted(down))
+
+
+def before_failure(site: Site, info: Mapping[str, Any]) -> SiteLayout:
+    """Return the site including its unreachable hosts. If networks_info has failed, the inventory is the only source."""
+    if "networks" in info:
+        return deployed(site, info, ())
+    try:
+        return planned(site.on_chassis)
+    # The status playbook does not validate the networks, and their templates may need the facts of a host that is down.
+    except (AnsibleError, OvnError, UndefinedError, LookupError, TypeError):
+        return _site_layout(GatewayLayout(site), [], ())
 
 
 def _planned_networks(layout: GatewayLayout) -> Iterator[NetworkLayout]:

@@ -26,7 +26,11 @@ from .site_guards import FORCE
 
 REMEDY = (
     "Delete the host from this inventory. To move it here, first remove it with the decommission or central_remove playbook of the other "
-    f"deployment. To continue anyway, and interrupt the other deployment's use of the host, add -e {FORCE}=true. {UNTOUCHED}"
+    f"deployment. To continue anyway, and interrupt the other deployment's use of the host, add -e {FORCE}=true."
+)
+REBUILT = (
+    "If you replaced a lost central host and it has come back, keep its replacement in ovn_central, and follow "
+    "'If the lost host comes back' in the recovery guide instead."
 )
 MAX_HOSTS = 20
 REPORT: run_state.Key[dict[str, Any]] = run_state.Key("run/deployment.report")
@@ -118,7 +122,8 @@ def verify(context: Context) -> None:
     affected = [host for host in hosts.active if host in reports and host in members]
     conflicts = {host: f"{host} serves another OVN deployment: {reason}." for host in affected if (reason := deployment.conflict(host))}
     if rejected := [host for host in conflicts if not reports[host]["force"]]:
-        raise PlanError(" ".join([*(conflicts[host] for host in rejected[:MAX_HOSTS]), REMEDY]), hosts=rejected)
+        remedies = [REMEDY, REBUILT] if any(reports[host]["database"] for host in rejected) else [REMEDY]
+        raise PlanError(" ".join([*(conflicts[host] for host in rejected[:MAX_HOSTS]), *remedies, UNTOUCHED]), hosts=rejected)
     if not site.variables.flag("common_reads_only"):
         sources = [*reports.values(), run_state.load(DELEGATE_REPORT.of(hosts.site_id), {})]
         site_guards.verify(site, [each for each in sources if each.get("contents")], reports)

@@ -236,6 +236,8 @@ def report(context: Context) -> None:
     ):
         if expectations:
             observed.shared[name] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations, "details": True})
+    if any(each.get("unreachable") for each in observed.health.values()):
+        observed.shared["layout"] = availability.before_failure(site, observed.info)
     result = build_report(observed, settings.names("ovn_status_ignore"), settings.number("ovn_status_backup_max_age"))
     context.lines += result.pop("lines")
     if observed.is_readable:

@@ -45,8 +45,11 @@ def evacuated(context: Context) -> None:
     report_evacuated(context, context.site.hosts.active)
 
 
-def report_evacuated(context: Context, hosts: Collection[str]) -> None:
-    context.lines += [EVACUATED.format(host) for host in context.site.stored.evacuated if host in hosts]
+def report_evacuated(context: Context, hosts: Collection[str]) -> list[str]:
+    """Print and return a line for each of the hosts that is evacuated."""
+    lines = [EVACUATED.format(host) for host in context.site.stored.evacuated if host in hosts]
+    context.lines += lines
+    return lines
 
 
 def read_all(context: Context, timeout: int | None = None) -> Result:

@@ -10,7 +10,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 from ..contract.step import Context, PlanError, Result, StepResult
 from ..runtime import awx_output, run_state
 from ..settings.work import Work
-from ..summary import journal, progress
+from ..summary import journal, progress, unreachable
 from ..summary.disruptions import disruptions
 from ..summary.report import summarize
 from .orphans import report_interfaces
@@ -32,6 +32,8 @@ def publish(context: Context) -> Summary:
         report_interfaces(site)
     if skipped := run_state.load(progress.SKIPPED, []):
         journal.notice(f"Skipped by the condition of the import: {first_few(skipped, progress.MAX_HOSTS)}.")
+    if advice := unreachable.take_advice():
+        journal.notice(advice)
     recorded, lost = journal.read(), set(site.hosts.lost) & set(site.hosts.selected)
     remaining = progress.not_applied(work.networks_applied)
     check_mode, brief = site.run.check_mode or journal.is_preview(), not site.variables.get("ansible_diff_mode")

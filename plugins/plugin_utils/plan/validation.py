@@ -28,7 +28,7 @@ from ..settings.distributions import DISTRIBUTIONS
 from ..settings.site import Site
 from ..settings.variables import require_resolved
 from ..settings.work import NOT_PLANNED, Work
-from ..summary import journal
+from ..summary import journal, unreachable
 from . import unused_input
 from .facts import DECIDED, Facts
 
@@ -77,6 +77,7 @@ def invocation(context: Context) -> Preparation:
     ):
         raise PlanError(error)
     _require_selectable_groups(context, tags)
+    unreachable.start(value("common_playbook"))
     raw = [site.hostvars.of_inventory(host) for host in hosts.selected]
     _warn({warning for variables in raw for warning in variable_warnings(variables)})
     _warn(awx_warnings(site.hostvars))

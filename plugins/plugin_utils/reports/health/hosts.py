@@ -12,6 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, 
 from ansible_collections.overlay.ovn.plugins.module_utils.pki import info as pki
 
 from .catalog import FEATURE
+from .recovery import Recovery
 from .site import Result, Site, not_evaluated, reason
 
 # The main check that depends on each subset of the health_info module, and what the subset describes.
@@ -36,10 +37,12 @@ ROTATE = "Replace the CA by running the overlay.ovn.rotate playbook with -e ovn_
 
 def access(site: Site) -> Iterator[Finding]:
     """Yield the hosts, and the parts of hosts, that could not be inspected."""
+    recovery = Recovery(site, site.shared["layout"]) if "layout" in site.shared else None
     for host, result in site.health.items():
         if result.get("unreachable"):
             why = "see the connection error above" if "earlier in this run" in reason(result) else reason(result)
-            yield Finding("host-unreachable", f"host {host} is unreachable: {why}", host=host)
+            finding = Finding("host-unreachable", f"host {host} is unreachable: {why}", host=host)
+            yield recovery.explain(finding) if recovery else finding
         elif result.get("failed"):
             yield not_evaluated("host-unreachable", "the daemons, tunnels and disks", reason(result), host)
         for subset, why in result.get("errors", {}).items():
