@@ -34,9 +34,9 @@ def unplugged(*names, interface="eth1"):
 
 
 @contextmanager
-def powered_off(name):
+def powered_off(name, interfaces=("eth0", "eth1")):
     """Crash a host without closing its connections, and boot it afterwards."""
-    set_ports([switch_port(name, each) for each in ("eth0", "eth1")], "down")
+    set_ports([switch_port(name, each) for each in interfaces], "down")
     subprocess.run(["podman", "stop", "--time=0", f"{LAB}-{name}"], check=True, capture_output=True)
     try:
         yield

@@ -13,6 +13,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+import host_changes
 import pytest
 import yaml
 from lab import PROJECT, STATE, Instance, Run, comes_true, host, restart, rows, run_playbook_command
@@ -53,6 +54,7 @@ TWO_BRIDGES = {
 }
 C1, C2 = Instance("c1", "host1", "net1", "c1"), Instance("c2", "host1", "net2", "c2")
 ORIGINAL = STATE / "original-settings"
+BARE_HOST = STATE / "bare-host.json"
 TWO_HOSTS = ("-i", str(INVENTORY.parent / "files" / "second_host.yml"))
 LONG = pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="part of make test-long")
 
@@ -123,11 +125,18 @@ def test_check_mode_on_a_bare_host() -> None:
 
 
 def test_one_run_gives_an_address_dns_and_outbound_access() -> None:
+    BARE_HOST.write_text(json.dumps(host_changes.snapshot("host1")), encoding="utf-8")
     assert "[WARNING]" not in run("site").text
     assert C1.address("inet") == "10.173.1.2"
     assert comes_true(lambda: source_address(C1)) == "198.18.0.11"
     assert "10.173.1.2" in C1.output("getent ahostsv4 c1.ovn")
     assert "198.18.1.1" in sh("dig +short @127.0.0.53 www.example.com")
+
+
+def test_the_manual_lists_exactly_what_changed_on_the_host() -> None:
+    before = json.loads(BARE_HOST.read_text(encoding="utf-8"))
+    found = host_changes.differences("host1", before, (*host_changes.FIRST_HOST, "Managed bridge", "Published ports"))
+    assert not found, "\n".join(["Update guide_host_changes.rst:", *found])
 
 
 def test_second_run_changes_nothing() -> None:
