@@ -48,6 +48,7 @@ sections:
       - guide_maintenance
       - guide_cluster
       - guide_backup
+      - guide_recovery
       - guide_upgrades
       - guide_updating
       - guide_tls
@@ -79,6 +80,7 @@ sections:
       - guide_health_checks
       - guide_downtime
       - guide_requirements
+      - guide_host_changes
       - guide_ports
       - guide_limits
       - guide_sizing

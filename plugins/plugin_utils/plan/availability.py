@@ -72,7 +72,11 @@ def deployed(site: Site, info: Mapping[str, Any], down: Collection[str]) -> Site
 def before_failure(site: Site, info: Mapping[str, Any]) -> SiteLayout:
     """Return the site including its unreachable hosts. If networks_info has failed, the inventory is the only source."""
     if "networks" in info:
-        return deployed(site, info, ())
+        # A clean shutdown unregisters a chassis. It then matters only to the networks that it has left without a gateway.
+        registered = deployed(site, info, ())
+        complete = deployed(site, {**info, "chassis": [*info["chassis"], *({"name": each} for each in site.hosts.system_ids.values())]}, ())
+        networks = [current if current.gateways else former for current, former in zip(registered.networks, complete.networks)]
+        return replace(registered, networks=networks)
     try:
         return planned(site.on_chassis)
     # The status playbook does not validate the networks, and their templates may need the facts of a host that is down.

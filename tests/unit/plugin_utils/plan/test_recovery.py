@@ -23,7 +23,7 @@ UNREADABLE = {"failed": True}
 DISCONNECTED = {"controller": {"disconnected": ["southbound"]}}
 
 
-def databases(members, active, standby="", witness=None, evacuated=""):
+def databases(members, active, standby="", witness=None, evacuated="", registered="abc"):
     network = {
         "name": NETWORK["name"],
         "chassis": [{"name": name, "priority": 100 - index} for index, name in enumerate(members)],
@@ -31,7 +31,12 @@ def databases(members, active, standby="", witness=None, evacuated=""):
         "standby": list(standby),
         "witness": witness,
     }
-    return {"chassis": [{"name": name, "tunnels": []} for name in "abc"], "evacuated": list(evacuated), "nics": [], "networks": [network]}
+    return {
+        "chassis": [{"name": name, "tunnels": []} for name in registered],
+        "evacuated": list(evacuated),
+        "nics": [],
+        "networks": [network],
+    }
 
 
 def first_finding(planned, down, info, survivor):
@@ -49,6 +54,8 @@ def playbooks(finding):
     [
         pytest.param("ba ab b", "a", databases("a", "a", standby="b"), True, "evacuate site", id="gateway with a cold standby"),
         pytest.param("ab ab a", "b", databases("a", "a", standby="b"), False, "site", id="cold standby"),
+        pytest.param("ba ab b", "a", databases("a", None, standby="b", registered="b"), True, "evacuate site", id="gateway shut down"),
+        pytest.param("ab ab a", "b", databases("ab", "a", registered="a"), False, "site", id="second gateway shut down"),
         pytest.param("ab ab a", "b", databases("ab", None), True, "evacuate site", id="second gateway without a witness"),
         pytest.param("abc ab abc", "a", databases("ab", "b", witness="c"), False, "evacuate site", id="after a failover"),
         pytest.param("abc ab abc", "c", databases("ab", "a", witness="c"), False, "site", id="witness"),
