@@ -336,8 +336,7 @@ def create(context: Context) -> StepResult:
         orphans.report(planner.networks, planner.validation.orphans)
     if "networks" in planner.tags and planner.hosts["instance_nic"] and not planner.runs_networks:
         journal.networks_checked()
-    for line in stored.report_evacuated(context, site.hosts.selected):
-        journal.notice(line)
+    stored.report_evacuated(context, site.hosts.selected, in_summary=True)
     context.lines += planner.lines()
     if approval.is_wanted(site):
         networks = planner.validation.plan.get("text", "not checked.").removeprefix("Plan: ")

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from ..contract.step import Context, Result, succeeded
+from ..summary import journal
 
 EVACUATED = "Skipping evacuated host {0}. To end its evacuation, run overlay.ovn.return_to_service with -e ovn_hosts={0}."
 
@@ -45,11 +46,12 @@ def evacuated(context: Context) -> None:
     report_evacuated(context, context.site.hosts.active)
 
 
-def report_evacuated(context: Context, hosts: Collection[str]) -> list[str]:
-    """Print and return a line for each of the hosts that is evacuated."""
+def report_evacuated(context: Context, hosts: Collection[str], in_summary: bool = False) -> None:
+    """Print a line for each of the hosts that is evacuated."""
     lines = [EVACUATED.format(host) for host in context.site.stored.evacuated if host in hosts]
     context.lines += lines
-    return lines
+    for line in lines if in_summary else ():
+        journal.notice(line)
 
 
 def read_all(context: Context, timeout: int | None = None) -> Result:
