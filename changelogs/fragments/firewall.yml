@@ -12,8 +12,8 @@ bugfixes:
     of iptables, nor reload firewalld, which discards runtime rules.
   - The underlay firewall, ``status`` and the container drivers work where ``ip -details`` crashes, as on Ubuntu 24.04 with a VXLAN device.
   - instance_nic role - no longer return ``skipped`` from an action, which ansible-core is going to reject.
-  - The services for uplink failover, metrics, backups, IPsec, BGP, DNS zones and the Docker driver no longer miss a restart or reload when a
-    run fails after it has written their files.
+  - The services for uplink failover, metrics, backups, IPsec, BGP, DNS zones and the Docker driver no longer miss a restart or reload when
+    a run fails after it has written their files.
 security_fixes:
   - Managed bridges - restarting a bridge's unit after the nftables rules were flushed restored NAT without the underlay firewall. Both are
     now loaded together.

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
-
+---
 bugfixes:
   - >-
     A NIC or port that is added together with an ACL no longer misses broadcasts and multicasts on OVN 25.03 to 26.03. The ``site``

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
-
+---
 security_fixes:
   - >-
     The network modules warn if UDP from source port 53 bypasses a network's ACLs, as on Debian 12 (CVE-2025-0650 in OVN), and
