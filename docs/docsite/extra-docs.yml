@@ -24,6 +24,7 @@ sections:
       - guide_acls
       - guide_untrusted
       - guide_forwards
+      - guide_lan
       - guide_dns
       - guide_dns_zones
       - guide_bgp

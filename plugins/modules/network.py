@@ -83,6 +83,16 @@ options:
       - The uplink is never selected automatically, so adding a second uplink does not affect existing networks.
     type: str
     default: none
+  provider:
+    description:
+      - The name of an uplink whose physical network the instances join directly, instead of through a router. They use static addresses
+        or the DHCP server of that network, and ACLs still apply. Each instance's host needs the uplink.
+      - The uplink defines the subnets, gateways and DNS servers, and the MTU defaults to 1500. Options for subnets, routers, gateways,
+        DHCP, multicast snooping, external interfaces and tunnels are rejected.
+      - An uplink can have one provider network. This option cannot be added, changed or removed later.
+      - See R(Instances on the LAN,ansible_collections.overlay.ovn.docsite.guide_lan).
+    type: str
+    version_added: 0.5.0
   uplinks:
     description:
       - Definitions of the uplinks (external physical networks) that the network can connect to. The list may include unused uplinks.
@@ -832,6 +842,11 @@ network:
       description: The name of the network.
       type: str
       returned: always
+    provider:
+      description: The name of the uplink whose physical network the instances join directly.
+      type: str
+      returned: for a provider network
+      version_added: 0.5.0
     network:
       description: The name of the network's uplink, or V(none).
       type: str

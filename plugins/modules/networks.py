@@ -533,6 +533,11 @@ networks:
       description: The name of the network.
       type: str
       sample: net1
+    provider:
+      description: The name of the uplink whose physical network the instances join directly.
+      type: str
+      returned: for a provider network
+      version_added: 0.5.0
     network:
       description: The name of the network's uplink, or V(none).
       type: str

@@ -168,6 +168,11 @@ networks:
     name:
       description: The name of the network.
       type: str
+    provider:
+      description: The name of the uplink whose physical network the instances join directly.
+      type: str
+      returned: for a provider network
+      version_added: 0.5.0
     base_name:
       description: The name prefix of the network's logical router, logical switches and other OVN objects.
       type: str

@@ -160,6 +160,17 @@ class Fabric:
             chassis.appctl("tnl/neigh/set", "br-phys", other.address, other.mac)
             chassis.appctl("revalidator/purge")
 
+    def extend_uplink(self) -> None:
+        """Connect the second chassis to the physical network of the first one's uplink."""
+        for chassis, stream in zip(self._cabling[0], ("pstream=punix", "stream=unix")):
+            chassis.vsctl(
+                "--may-exist add-br br-ext",
+                "set Bridge br-ext datapath_type=dummy",
+                "add-port br-ext cable",
+                f"set Interface cable type=dummy options:{stream}:{chassis.folder.parent}/cable",
+                f"set Open_vSwitch . external_ids:ovn-bridge-mappings={UPLINK}:br-ext",
+            )
+
     def attach_external(self, interface: str, port: str) -> None:
         """Plug the logical port of an external interface into the gateway chassis."""
         chassis = self._hosts[interface] = self._hosts[OUTSIDE]

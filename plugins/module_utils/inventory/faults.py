@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterable
 from ..errors import Fault
 from ..features.containers.records import DOCKER, RUNTIMES
 from ..host.links.names import NETNS_NAME
-from .nics import ABSENT, ETH0
+from .nics import ABSENT, ETH0, uplink_name
 from .places import instance_hosts
 
 # How many things of one kind are named.
@@ -55,7 +55,7 @@ def _unlinked(networks: list[dict], uplinks: list[dict]) -> Iterable[Fault]:
     going = {each["name"] for each in uplinks} - set(known)
     wrong: dict[str, list[str]] = {}
     for each in networks:
-        uplink = each.get("network") or "none"
+        uplink = uplink_name(each)
         if uplink != "none" and uplink not in known and each.get("state") != ABSENT:
             wrong.setdefault(uplink, []).append(each["name"])
     for uplink, names in wrong.items():

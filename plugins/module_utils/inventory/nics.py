@@ -24,6 +24,11 @@ ETH0, PRESENT, ABSENT = "eth0", "present", "absent"
 LEFT = "left"
 
 
+def uplink_name(network: Mapping) -> str:
+    """Return the uplink that a network uses, through a router or as its provider, or none."""
+    return network.get("provider") or network.get("network") or "none"
+
+
 def base_names(networks: Iterable[dict], remembered: dict) -> dict[str, str]:
     """What the rows of networks are named after, where that is not their name: as it is given, as C(remembered), a result of networks_info,
     has it, or after the name that they had before."""
@@ -67,7 +72,7 @@ def instance_nics(
 
 def _container(name: str, nic: Mapping, order: int, network: Mapping | None) -> dict:
     """Return the option container of the nics module. A gateway that the user chose can lead out of a network without an uplink."""
-    exits = (network.get("network"), network.get("ipv4_dhcp_gateway"), nic.get("ipv4_gateway"), nic.get("ipv6_gateway")) if network else ()
+    exits = (uplink_name(network), network.get("ipv4_dhcp_gateway"), nic.get("ipv4_gateway"), nic.get("ipv6_gateway")) if network else ()
     optional = {"order": order, "isolated": bool(exits) and set(exits) <= {None, "none"}, "compose_project": nic.get("compose_project")}
     return {"runtime": nic["type"], "name": name, "network": nic["network"],
             **{key: value for key, value in optional.items() if value}, **nic.get("container", {})}

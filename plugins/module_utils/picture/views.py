@@ -120,7 +120,7 @@ def physical(survey: Survey) -> View:
 def _is_joint(ports: list[Port]) -> bool:
     """Return whether a switch with these ports only connects routers to an uplink."""
     kinds = {port.kind for port in ports}
-    return LOCALNET in kinds and NORMAL not in kinds
+    return LOCALNET in kinds and NORMAL not in kinds and not ports[0].provider
 
 
 def _router(router: Router, doors: list[Door], joined: list[str], survey: Survey) -> Box:

@@ -64,7 +64,12 @@ def _by_address(source: Spot, target: Spot, usual: list[Path], topology: Topolog
     sender, receiver = source.port, target.port
     if not sender:
         yield from _from_uplink(source.address, usual, topology)
+        if receiver and receiver.provider and source.address not in ANYWHERE.values():
+            paths = _on_link(source, receiver, usual, topology)
+            yield from (replace(path, source=source.address) for path in paths if path.address.version == source.address.version)
         return
+    if sender.provider:
+        yield from _from_uplink(source.address, usual, topology)
     sources = [source.address, *other_addresses(source, [sender, receiver], topology)]
     # The IPv6 connection covers the link-local addresses, if the two NICs have one.
     is_dual_stack = receiver and all(any(each.version == 6 for each in port.addresses) for port in (sender, receiver))
@@ -86,7 +91,9 @@ def _by_address(source: Spot, target: Spot, usual: list[Path], topology: Topolog
 def spoofed(source: Spot, target: Spot, service: Service, topology: Topology) -> list[Path]:
     """Return paths from addresses that the sender does not own: a foreign one, an unused one, its neighbors' and those in the ACLs."""
     sender = source.port
-    if not sender or sender.security or not (sender.acls or (target.port and target.port.acls)):
+    if not sender or not (sender.acls or (target.port and target.port.acls)):
+        return []
+    if sender.security and not (sender.provider and sender.permits(ANYWHERE[source.address.version])):
         return []
     neighbors = {port.acls: port for port in topology.members[sender.switch] if port.instance and port not in (sender, target.port)}
     candidates = [

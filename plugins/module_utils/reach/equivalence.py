@@ -162,7 +162,8 @@ class Equivalence:
         """Return what a verdict can depend on besides names and addresses. For the chassis itself, see TraceLog."""
         host = self.placement.host(port)
         routes = guest_routes(port, self.topology)
-        return port.switch, port.acls, routes, len(port.addresses), bool(port.instance), port.is_up, host.zones if host else None
+        links = (host.uplinks if port.provider else host.zones) if host else None
+        return port.switch, port.acls, routes, len(port.addresses), bool(port.instance), port.is_up, links
 
 
 def _words(*values: object) -> str:

@@ -64,7 +64,7 @@ class Packet:
 
     @property
     def is_flooded(self) -> bool:
-        return bool(self.target_mac and int(self.target_mac[:2], 16) & 1)
+        return _is_group(self.target_mac)
 
     def __str__(self) -> str:
         version = self.target.version
@@ -84,7 +84,7 @@ def packet(
     if not (sender.port or door) and (transit := topology.transit_between(sender.address, receiver.address)):
         return Packet(transit.port.name, transit.port.mac, transit.beside.mac, sender.address, receiver.address, service, is_answer)
     inport, source_mac, target_mac = (
-        _from_port(sender.port, sender, receiver, topology, mac) if sender.port else _from_outside(receiver, topology, door)
+        _from_port(sender.port, sender, receiver, topology, mac) if sender.port else _from_outside(receiver, topology, door, mac)
     )
     return Packet(inport, source_mac, target_mac, sender.address, receiver.address, service, is_answer)
 
@@ -107,6 +107,10 @@ def resolved_packets(
     ]
 
 
+def _is_group(mac: str | None) -> bool:
+    return bool(mac and int(mac[:2], 16) & 1)
+
+
 def _from_port(port: Port, sender: Spot, receiver: Spot, topology: Topology, mac: str | None) -> tuple[str, str | None, str]:
     hop = mac or topology.next_hop(port, sender.address, receiver.address, receiver.port)
     if hop is None and not topology.localnet(port):
@@ -114,7 +118,9 @@ def _from_port(port: Port, sender: Spot, receiver: Spot, topology: Topology, mac
     return port.name, port.mac, hop or EXTERNAL_MAC
 
 
-def _from_outside(target: Spot, topology: Topology, door: Door | None) -> tuple[str, str, str | None]:
+def _from_outside(target: Spot, topology: Topology, door: Door | None, mac: str | None) -> tuple[str, str, str | None]:
+    if target.port and target.port.provider and (localnet := topology.localnet(target.port)):
+        return localnet.name, EXTERNAL_MAC, mac if _is_group(mac) else target.port.mac
     if target.port and target.address in target.port.addresses and (localnet := topology.localnet(target.port)):
         return localnet.name, EXTERNAL_MAC, target.port.mac
     door = door or next(iter(topology.doors_to(target.address)), None)

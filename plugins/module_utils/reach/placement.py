@@ -53,7 +53,15 @@ class Placement:
         for stop in stops:
             for obstacle in self._of_gateway(stop) if isinstance(stop, Door) else self._of_port(stop):
                 yield obstacle._replace(caveat=OUTAGE)
-        hosts = list(filter(None, map(self.host, stops)))
+        bridged = [stop for stop in stops if isinstance(stop, Port) and stop.provider]
+        for port in bridged:
+            if (host := self.host(port)) and port.provider not in host.uplinks:
+                yield Obstacle(
+                    f"the host of {port} has no bridge mapping for uplink {port.provider}",
+                    "Run the site playbook for that host.",
+                    caveat=OUTAGE,
+                )
+        hosts = [host for stop in stops if stop not in bridged and (host := self.host(stop))]
         for one, other in zip(hosts, hosts[1:]):
             if one.zones != other.zones and not one.zones & other.zones:
                 yield Obstacle(

@@ -72,6 +72,8 @@ class Port:
     security: tuple[str, ...] = ()
     # The port receives the frames for MAC addresses that no port lists.
     accepts_unknown: bool = False
+    # The uplink, if the port is in a provider network.
+    provider: str = ""
 
     @cached_property
     def link_local(self) -> Address | None:
@@ -365,7 +367,7 @@ class Topology:
 
     def is_bridged(self, address: Address, port: Port | None) -> bool:
         """Return whether the port has this address directly on a physical network."""
-        return bool(port and address in port.addresses and self.localnet(port))
+        return bool(port and address in (*port.addresses, *(port.shared if port.provider else ())) and self.localnet(port))
 
     def expects_snat(self, port: Port, version: int) -> bool:
         """Return whether the stored configuration of a port's network enables NAT for an address family."""
@@ -404,6 +406,8 @@ class Topology:
 
     def uplink_families(self, port: Port) -> set[int]:
         """Return the address families in which a port's network has an uplink address."""
+        if port.provider:
+            return {address.version for address in port.addresses}
         beside = set(self.gateways.get(port.switch, ()))
         return {interface.version for door in self.doors if beside & set(door.router.ports) for interface in door.beside.interfaces}
 
@@ -462,14 +466,15 @@ def read_topology(tables: Mapping[str, list[dict]]) -> Topology:
     )
     found.listen_addresses.update(_read(ipaddress.ip_address, (each.rpartition("/")[2] for each in marks)))
     for switch in tables["Logical_Switch"]:
-        network = (_entry(switch, "networks", NAMED) or switch)["name"]
+        stored = _entry(switch, "networks", NAMED) or switch
+        network, provider = stored["name"], str(stored.get("provider") or "")
         name = switch["name"] or switch["_uuid"]
         found.names[switch["_uuid"]], found.switches[name] = f"network {network}", network or name
         found.balancing[name] = _attached(switch, balancers)
         for row in (switch_ports[each] for each in sorted(switch["ports"]) if each in switch_ports):
-            port = _port(row, name, network, members.get(row["_uuid"], frozenset()))
+            port = _port(row, name, network, members.get(row["_uuid"], frozenset()), provider)
             found.ports[port.name] = port
-            if port.kind == LOCALNET:
+            if port.kind == LOCALNET and not provider:
                 found.names[switch["_uuid"]] = f"uplink {port.network}"
             if port.kind == ROUTER and (beside := router_ports.get(row["options"].get("router-port"))):
                 found.gateways.setdefault(port.switch, []).append(beside)
@@ -572,9 +577,11 @@ def _members(groups: Iterable[dict], acls: Mapping[str, str]) -> dict[str, froze
     return {port: frozenset(names) for port, names in found.items()}
 
 
-def _port(row: dict, switch: str, network: str, acls: frozenset[str]) -> Port:
+def _port(row: dict, switch: str, network: str, acls: frozenset[str], provider: str) -> Port:
     nic = _entry(row, "network_nics", NIC)
     mac, addresses = _addresses([*sorted(row["addresses"]), row["dynamic_addresses"] or ""])
+    if nic and provider:  # the port lists only the MAC address
+        addresses = list(_read(ipaddress.ip_address, (str(nic.get(f"ipv{version}_address")) for version in (4, 6))))
     if row["type"] == LOCALNET:
         network = row["options"].get("network_name", network)
     return Port(
@@ -592,6 +599,7 @@ def _port(row: dict, switch: str, network: str, acls: frozenset[str]) -> Port:
         row["options"].get("requested-chassis", ""),
         tuple(sorted(row["port_security"])),
         "unknown" in row["addresses"],
+        provider,
     )
 
 

@@ -372,10 +372,13 @@ class VerdictEvaluator:
 
     def _follow(self, tracer: Tracers, pair: Pair, *, is_answer: bool = False) -> Iterator[Trace]:
         """Trace a packet to its end. One that leaves through an uplink re-enters at the router that exposes its destination."""
+        has_next_hop = pair.source.port and pair.source.port.provider and pair.via and isinstance(pair.via.hop, Door)
         for trace in self._leg(tracer, pair, is_answer):
             has_left = any(kind == LOCALNET for _port, kind in trace.outputs) and not self._is_there(trace, pair.target)
             if has_left and (
-                self.topology.doors_to(pair.target.address) or self.topology.is_bridged(pair.target.address, pair.target.port)
+                has_next_hop
+                or self.topology.doors_to(pair.target.address)
+                or self.topology.is_bridged(pair.target.address, pair.target.port)
             ):
                 yield from map(trace.then, self._leg(tracer, replace(pair, source=_as_seen(pair.source, trace)), is_answer))
             else:

@@ -33,7 +33,7 @@ def run_network(params: dict, check_mode: bool) -> dict:
     if params["state"] == "absent":
         change = DocumentChange(absent=entry, unused=uplinks, force=params["force"])
     else:
-        own = [each for each in uplinks if each[1]["name"] == params["network"]]
+        own = [each for each in uplinks if each[1]["name"] == (params["provider"] or params["network"])]
         change = DocumentChange(force=params["force"], present=[*(own or uplinks), *entry])
     result, compiled = run_one(entry[0], params, check_mode, change)
     network = compiled.document.networks.get(params["name"])
@@ -46,6 +46,7 @@ def facts(network: Network) -> dict:
     return {
         "name": settings.name,
         "network": settings.uplink.name if settings.uplink else "none",
+        **({"provider": settings.provider.name} if settings.provider else {}),
         "base_name": settings.names.base,
         "hwaddr": settings.mac,
         "mtu": settings.mtu,

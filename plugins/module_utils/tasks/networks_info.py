@@ -184,6 +184,7 @@ def _network(network: Network, document: Document, south: dict) -> dict:
     failed = demoted(network.members, document.observed.priority_overrides.get(network.names.chassis_group, {}))
     return {
         "name": network.name,
+        **({"provider": settings.provider.name} if settings.provider else {}),
         "base_name": network.names.base,
         "hwaddr": settings.mac,
         "mtu": settings.mtu,

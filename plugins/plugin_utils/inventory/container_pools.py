@@ -133,7 +133,9 @@ class Pool:
         if not self.network:
             yield self.fault("network", f"{self.options['network']} is not defined. Add it to ovn_networks, or correct the name.")
         elif not _parsed(IPv4Interface, self.network.get("ipv4_address")):
-            yield self.fault("network", f"{self.network['name']} has no explicit IPv4 subnet. Set its ipv4_address in ovn_networks.")
+            provider = self.network.get("provider")
+            option = f"ipv4_gateway of {provider} in ovn_uplinks" if provider else "its ipv4_address in ovn_networks"
+            yield self.fault("network", f"{self.network['name']} has no explicit IPv4 subnet. Set {option}.")
         elif (
             not _parsed(IPv4Network, self.options["ipv4_range"])
             or not self.block.subnet_of(self.router.network)
@@ -167,9 +169,11 @@ def _parsed(kind: type, text: str | None) -> Any:
         return None
 
 
-def read_pools(items: Sequence[Resource], networks: Sequence[Resource], instances: Sequence[Resource] = ()) -> list[Pool]:
+def read_pools(
+    items: Sequence[Resource], networks: Sequence[Resource], instances: Sequence[Resource] = (), uplinks: Sequence[Resource] = ()
+) -> list[Pool]:
     """Return the pools of the canonical lists, or raise InvalidInput."""
-    by_name = {each["name"]: each for each in networks}
+    by_name = {each["name"]: _with_provider_subnet(each, uplinks) for each in networks}
     pools = [
         Pool(
             f"{VARIABLE}[{index}]",
@@ -183,6 +187,14 @@ def read_pools(items: Sequence[Resource], networks: Sequence[Resource], instance
     if faults := [fault for each in pools for fault in each.faults()] or [*_pool_conflicts(present), *_nic_conflicts(present, instances)]:
         raise InvalidInput(faults)
     return pools
+
+
+def _with_provider_subnet(network: Resource, uplinks: Sequence[Resource]) -> Resource:
+    """Return a network's options. A provider network gets the IPv4 subnet of its uplink as ipv4_address."""
+    if not network.get("provider"):
+        return network
+    uplink = next((each for each in uplinks if each["name"] == network["provider"]), {})
+    return {**network, "ipv4_address": uplink.get("ipv4_subnet") or uplink.get("ipv4_gateway") or uplink.get("ipv4_address")}
 
 
 def _pool_conflicts(pools: Sequence[Pool]) -> Iterator[Fault]:

@@ -42,7 +42,9 @@ def with_dns_defaults(networks: Iterable[dict], instances: Iterable[dict], store
     deployed = {each["name"]: each for each in stored.get("networks", ())}
     completed = []
     for network in networks:
-        if before := deployed.get(str(network["name"])) or deployed.get(str(network.get("renamed_from", ""))):
+        if network.get("provider"):
+            mapped = None
+        elif before := deployed.get(str(network["name"])) or deployed.get(str(network.get("renamed_from", ""))):
             mapped = before.get("dns_ipv4_mapped")
         else:
             mapped = True if network["name"] in used and network.get("ipv6_address") == "none" else None

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 
 from ...module_utils.inventory.hosts import system_id, told
-from ...module_utils.inventory.nics import ABSENT
+from ...module_utils.inventory.nics import ABSENT, uplink_name
 
 # Uplink options common to all hosts. The LXD type only concerns the gateway address; each host detects the type of its parent.
 SHARED = ("name", "parent", "vlan", "vlan_tagged", "gvrp", "mtu")
@@ -114,5 +114,5 @@ def gateway_members(membership: Mapping) -> list[str]:
 def free_uplinks(uplinks: Iterable[Mapping], document: Mapping, networks: Iterable[Mapping]) -> list[Mapping]:
     """Return the uplinks that no network in the stored `document` uses once `networks` are deleted."""
     going = {each["name"] for each in networks}
-    needed = {each.get("network") for each in document.get("networks", ()) if each["name"] not in going}
+    needed = {uplink_name(each) for each in document.get("networks", ()) if each["name"] not in going}
     return [each for each in uplinks if each["name"] not in needed]

@@ -17,7 +17,7 @@ from .report import Report
 
 PATH = re.compile(r"(\w+)\[(\d+)\](?:\.(\w+))?")
 # The validation of the inventory's references has already reported these.
-REFERENCE = re.compile(r"ovn_(networks|instances)\[\d+\](\.nics\[\d+\])?\.network")
+REFERENCE = re.compile(r"ovn_(networks|instances)\[\d+\](\.nics\[\d+\])?\.(network|provider)")
 # No other resource becomes invalid without these options, so their resource can stay.
 DISPENSABLE = ("dns_", "security_", "description", "user", "port_security", "mtu", "bridge_mtu", "ingress", "egress", "addresses")
 
@@ -108,4 +108,8 @@ def _text(item: Any, option: str) -> str:
 
 def _references(item: Any) -> set[str]:
     nics = item.get("nics") if isinstance(item, dict) else None
-    return {_text(each, option) for each in (item, *(nics if isinstance(nics, list) else ())) for option in ("network", "target_network")}
+    return {
+        _text(each, option)
+        for each in (item, *(nics if isinstance(nics, list) else ()))
+        for option in ("network", "provider", "target_network")
+    }

@@ -36,6 +36,7 @@ from .control_plane import ControlPlane, has_no_databases
 from .hosts import PORTS
 from .networks import Validation, save_deletions
 from .nics import require_registered
+from .provider_networks import require_uplinks_kept
 from .survey import HostState, Scope
 
 MAX_REASONS = 20
@@ -325,6 +326,7 @@ def create(context: Context) -> StepResult:
     if planner.removals and (problem := inventory_problem(site.hostvars)):
         raise PlanError(f"This run would remove gateways or uplinks, but {problem}. Correct or remove that source. {UNTOUCHED}")
     gateways.require_unchanged_names(site, planner.tags)
+    require_uplinks_kept(planner.networks, planner.validation.orphans, planner.tags)
     if "nics" in planner.tags and "chassis" not in planner.tags:
         require_registered(planner.networks.nics, planner.hosts["instance_nic"])
     # If the database could not be read, the deletions are planned later, unless they need approval.

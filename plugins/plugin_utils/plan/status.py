@@ -85,7 +85,7 @@ def read_databases(context: Context) -> None:
     run_state.save(DATABASES, {"info": info, "shared": known.shared})
     tested = {**info, "nics": [nic for nic in info.get("nics", ()) if nic["instance"] not in skip and nic["network"] not in skip]}
     pings, uplinks = service_plan.with_sizes(known, status_pings(tested, instances, outside)), required_uplinks(info)
-    mtus = sorted({each["mtu"] for each in info.get("networks", ()) if each["mtu"]})
+    mtus = sorted({each["mtu"] for each in info.get("networks", ()) if each["mtu"] and "provider" not in each})
     for host in _hosts(site):
         observations.reset(
             host,

@@ -31,6 +31,7 @@ from ..settings.work import NOT_PLANNED, Work
 from ..summary import journal, unreachable
 from . import unused_input
 from .facts import DECIDED, Facts
+from .provider_networks import placement_faults
 
 CHASSIS_SETTINGS = (
     "ovn_system_id",
@@ -168,6 +169,7 @@ def inventory_errors(site: Site) -> list[Fault]:
     ]
     return [
         *misplaced,
+        *placement_faults(site),
         *faults.inventory_faults(lists, hosts.chassis, hosts.gateways, identities, bool(site.db.southbound)),
         *tls_faults(_tls_settings(site) if site.db.tls else {}),
         *distribution_faults(site.hostvars, hosts.active, hosts.central, DISTRIBUTIONS),

@@ -30,7 +30,8 @@ def inventory_graph(
             raise AnsibleFilterError(f"{name}: must be one of {', '.join(choices)}, got {given!r}.")
     lists = {name: resource_list(variables.get(name), name)[0] for name in LISTS}
     try:
-        lists["ovn_instances"] += [each for pool in read_pools(lists[POOLS], lists["ovn_networks"]) for each in pool.instances()]
+        pools = read_pools(lists[POOLS], lists["ovn_networks"], uplinks=lists["ovn_uplinks"])
+        lists["ovn_instances"] += [each for pool in pools for each in pool.instances()]
         views = [logical(lists), physical(lists, chassis, gateways)]
     except KeyError as exc:
         raise AnsibleFilterError(

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
+from ...module_utils.inventory.nics import uplink_name
 from ...module_utils.inventory.places import instance_hosts
 from ...module_utils.network.base.names import PREFIX, Names
 from ...module_utils.network.base.pool_names import address_count, by_pool
@@ -42,7 +43,7 @@ def logical(variables: Mapping) -> View:
         head = Box(
             f"router {router}", router, tuple(f"peered with {other}" for other in joined.get(router, ())), tuple(published.get(name, ()))
         )
-        return Group(head if subnets or _uplink(network) else None, (box,))
+        return Group(head if subnets or network.get("network") not in (None, NONE) else None, (box,))
 
     # Place peered networks next to each other, and isolated networks last.
     ordered = sorted(networks, key=lambda each: (min([routers[each["name"]], *joined.get(routers[each["name"]], ())]), each["name"]))
@@ -75,10 +76,12 @@ def _by_key(pairs: Iterable[tuple]) -> dict[str, list]:
 
 
 def _uplink(network: Mapping) -> str:
-    return "" if network.get("network") in (None, NONE) else network["network"]
+    return "" if uplink_name(network) == NONE else uplink_name(network)
 
 
 def _subnets(network: Mapping) -> tuple[str, ...]:
+    if network.get("provider"):
+        return ()
     given = {version: network.get(f"ipv{version}_address") or "auto" for version in (4, 6)}
     return tuple(f"IPv{version} auto" if address == "auto" else address for version, address in given.items() if address != NONE)
 

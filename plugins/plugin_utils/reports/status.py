@@ -158,6 +158,8 @@ def _identity(nic: dict) -> tuple[str, str, str]:
 
 
 def _network(network: dict) -> tuple:
+    if "provider" in network:
+        return network["name"], f"those of {network['provider']}", "none", "not needed"
     inside, outside = ([network[f"{side}ipv{version}_address"] for version in (4, 6)] for side in ("", "uplink_"))
     return network["name"], _listed(inside), _listed(outside), network["active_chassis"] or "none"
 

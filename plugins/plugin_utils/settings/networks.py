@@ -9,6 +9,7 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import uplink_name
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory import uplinks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names, without_key
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries, tunnel_underlay, with_dns_defaults
@@ -98,7 +99,7 @@ class Networks(RoleSettings):
     @cached_property
     def used_uplinks(self) -> list[Resource]:
         """The uplinks of the inventory's networks. Other uplinks concern only the hosts."""
-        used = {each.get("network", "none") for each in self.site.resources.networks}
+        used = {uplink_name(each) for each in self.site.resources.networks}
         return [each for each in self.all_uplinks if each["name"] in used]
 
     @cached_property

@@ -77,7 +77,10 @@ class Resources:
     @cached_property
     def pools(self) -> list[Pool]:
         items = self.canonical(POOLS)
-        return read_pools(items, self.networks, self.canonical("ovn_instances")) if items else []
+        if not items:
+            return []
+        uplinks = self.uplinks if any(each.get("provider") for each in self.networks) else []
+        return read_pools(items, self.networks, self.canonical("ovn_instances"), uplinks)
 
     @cached_property
     def instances(self) -> list[Resource]:

@@ -380,6 +380,7 @@ argument_specs:
           ipv4_nat_routes: *bool
           ipv6_dhcp_options: *dict
           ipv6_nat_routes: *bool
+          provider: *str
       ovn_instances:
         description: *see
         type: raw

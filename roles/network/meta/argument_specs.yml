@@ -681,6 +681,16 @@ argument_specs:
                 was deployed without this default keeps its prefixes untranslated.
             type: bool
             version_added: 0.4.0
+          provider:
+            description:
+              - The name of an uplink whose physical network the instances join directly, instead of through a router. They use static
+                addresses or the DHCP server of that network, and ACLs still apply. Each instance's host needs the uplink.
+              - The uplink defines the subnets, gateways and DNS servers, and the MTU defaults to 1500. Options for subnets, routers,
+                gateways, DHCP, multicast snooping, external interfaces and tunnels are rejected.
+              - An uplink can have one provider network. This option cannot be added, changed or removed later.
+              - See R(Instances on the LAN,ansible_collections.overlay.ovn.docsite.guide_lan).
+            type: str
+            version_added: 0.5.0
       ovn_network_acls:
         description:
           - List of network ACLs (firewall rule sets). Each item accepts C(state) and the options of P(overlay.ovn.network_acl#module).

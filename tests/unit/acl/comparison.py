@@ -106,8 +106,11 @@ class Comparison:
         nics = model.config["network_nics"]
         # The last NIC that lists a shared address holds it.
         self.holders = {(nic["network"], address): nic for nic in nics for version in (4, 6) for address in own_addresses(nic, version)}
-        fabric.learn((nic, address) for (_network, address), nic in self.holders.items())
+        self._learn()
         fabric.attach(nics)
+
+    def _learn(self) -> None:
+        self.fabric.learn((nic, address) for (_network, address), nic in self.holders.items())
 
     def case(self, probe: Probe) -> Case:
         """Return the model's prediction. A routed packet for a shared address goes to the NIC that holds it."""
@@ -162,13 +165,15 @@ class Comparison:
     def _unexpected(self, cases: list[Case]) -> list[Case]:
         return [each for each in cases if self._outcome(each) not in each.accepted]
 
+    def _audience(self, probe: Probe) -> list[Resource]:
+        return self.model.nics(probe.sender["network"]) if probe.way == FLOODED else [probe.receiver]
+
     def _outcome(self, case: Case) -> str:
         probe = case.probe
         requests, replies, resets = (
             {name for name, _frame in self.fabric.seen(case.number, flags)} for flags in (SYN, SYN | ACK, RST | ACK)
         )
-        audience = self.model.nics(probe.sender["network"]) if probe.way == FLOODED else [probe.receiver]
-        if strays := requests - {nic["instance"] for nic in audience}:
+        if strays := requests - {nic["instance"] for nic in self._audience(probe)}:
             return f"delivered to {sorted(strays)}"
         if probe.receiver["instance"] in requests:
             return "answered" if case.has_reply and probe.sender["instance"] in replies else "allow"

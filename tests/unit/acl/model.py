@@ -143,9 +143,13 @@ class Model:
         return bool(self.named("networks", network).get("security_acls")) or any(map(self._acls, self.nics(network)))
 
     def _decide(self, check: Check) -> str:
-        if rules := [("allow" if action == STATELESS else action, is_reversed) for action, is_reversed in self._rules(check)]:
-            return min(rules, key=PRECEDENCE.index)[0]
-        return self._default(check.entry, "egress") or self._default(check.exit, "ingress") or "allow"
+        return (
+            self._strongest(self._rules(check)) or self._default(check.entry, "egress") or self._default(check.exit, "ingress") or "allow"
+        )
+
+    def _strongest(self, matching: Iterable[tuple[str, bool]]) -> str | None:
+        rules = [("allow" if action == STATELESS else action, is_reversed) for action, is_reversed in matching]
+        return min(rules, key=PRECEDENCE.index)[0] if rules else None
 
     def _is_tracked(self, check: Check) -> bool:
         return all(action != STATELESS for each in (check, check.reversed()) for action, _reversed in self._rules(each))

@@ -51,7 +51,7 @@ class RandomSite:
     def change(self) -> dict:
         """Create, change or delete one resource in `config`, and return the arguments of the task that does the same."""
         choice = self.random.choice
-        kind, key, resource, deletion_rate = choice(
+        change = choice(
             [
                 ("network_acls", "name", self._acl(choice(ACLS)), 0),
                 ("networks", "name", self._network(choice(NETWORKS)), 0),
@@ -59,6 +59,9 @@ class RandomSite:
                 *2 * [("network_nics", "instance", self._nic(choice(NETWORKS), choice(HOSTS)), 0.3)],
             ]
         )
+        return self._apply(*change)
+
+    def _apply(self, kind: str, key: str, resource: Resource, deletion_rate: float) -> dict:
         self.config[kind] = [each for each in self.config[kind] if each[key] != resource[key]]
         if self.random.random() < deletion_rate:
             return {kind: [resource], "state": "absent"}

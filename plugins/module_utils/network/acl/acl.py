@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from ...errors import Lack
@@ -15,7 +15,7 @@ from ..base.reading import Reading
 from ..state.acl import Acl, Rule, Subject
 from ..state.document import Document, Network
 from .log_meter import read_log_rate
-from .rule import DIRECTIONS, read_rule
+from .rule import DIRECTIONS, NAMED_SIDE, read_rule
 from .subjects import read_name
 
 PREFIX = "overlay_acl_"
@@ -110,11 +110,29 @@ def _unfit(acl: Acl, network: Network) -> list[tuple[str, str]]:
         f"the ACL's port group for network {network.name} would be named {names}, but another port group of this ACL already has that "
         "name. Rename the ACL or the network."
     ))] if names in acl.groups else []
+    if network.settings.provider:
+        problems += _provider_problems(acl, network)
     return problems + [
         (where, f"@{'/'.join(subject.words)} refers to a peer of network {subject.words[0]}, so it cannot be used in network {network.name}. "
                 "Move this rule to a separate ACL.")
         for where, subject in acl.subjects() if subject.kind == "peer" and subject.words[0] != network.name
     ]
+
+
+def _provider_problems(acl: Acl, network: Network) -> Iterator[tuple[str, str]]:
+    """Yield the option and the error for each rule that a provider network cannot enforce."""
+    where = f"in the provider network {network.name}"
+    for rule in acl.enabled_rules:
+        side = f"{rule.where}.{NAMED_SIDE[rule.direction]}"
+        if rule.is_stateless:
+            yield f"{rule.where}.action", f"allow-stateless is not supported {where}. Use allow."
+        if rule.in_network:
+            yield side, f"@internal and @external need a router, so they cannot be used {where}. Use subnets or an address set."
+        if rule.named_acls and not rule.allows:
+            yield side, (
+                f"a {rule.action} rule cannot name the ACL {rule.named_acls[0]} {where}, because a detour through the physical router "
+                "would bypass it. Use addresses, or allow only the wanted ACLs."
+            )
 
 
 def _problem(subject: Subject, document: Document) -> str | None:

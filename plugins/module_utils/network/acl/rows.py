@@ -21,7 +21,7 @@ from ..state.nic import Nic
 from .acl import concerns_networks, read_acl
 from .log_meter import meter_columns, meter_rows, meter_scopes
 from .members import joined_groups, member_group_rows, network_marks_of, networks_using, peer_networks
-from .rule_rows import acl_row, default_log_name, failsafe_row, rule_rows
+from .rule_rows import acl_row, default_log_name, failsafe_row, rule_rows, stage_of
 from .spoofing import spoofing_rows
 
 # What is done with packets of a NIC that no rule of its ACLs says anything about: direction, priority, the side it is on.
@@ -88,7 +88,7 @@ def acl_network_rows(acl: Acl, network: Network, document: Document) -> list[Row
         router = Ref(nb.LOGICAL_SWITCH_PORT, (names.internal_switch_port,))
         group = row(nb.PORT_GROUP, (acl.network_group(names),), {"ports": frozenset([router]), "external_ids": marks})
         members = [*member_group_rows(acl, network, document), *_missing_groups(acl, network, document)]
-        document.cache[key] = [group, *members, *_rule_rows(acl, document, marks, network)]
+        document.cache[key] = [*([] if network.settings.provider else [group]), *members, *_rule_rows(acl, document, marks, network)]
     return document.cache[key]
 
 
@@ -103,7 +103,7 @@ def check_anchors(touched: Iterable[tuple[str, tuple]], readings: dict, document
     """Note ACLs in a network that has no router, by whose port their rules are tied to the network's switch."""
     for kind, identity in touched:
         network = document.networks.get(identity[0]) if kind in ("networks", "network_nics") else None
-        if network and not network.settings.has_router and document.entries[kind][identity].acls:
+        if network and not (network.settings.has_router or network.settings.provider) and document.entries[kind][identity].acls:
             readings[kind, identity].fault("security_acls", f"ACLs require a router, but network {network.name} has no subnet and no uplink. "
                                            "Set ipv4_address or ipv6_address on the network, or remove security_acls.")
 
@@ -178,7 +178,11 @@ def nic_default_rows(nic: Nic, network: Network, document: Document) -> list[Row
         log_name = default_log_name(nic, direction) if logged else None
         meter = meter_columns(network.settings, document.former_network((network.name,)), logged)
         action = nic_default(nic, network, direction, "action")
-        rows.append(acl_row(group, priority, f'{side} == "{nic.port}"', action, marks, log_name, **meter))
+        stage = stage_of(direction, network)
+        rows.append(acl_row(group, priority, f'{side} == "{nic.port}"', action, marks, log_name, stage, **meter))
+        if network.settings.provider and (direction, action) == ("ingress", "reject"):
+            # Otherwise ovn-controller would build an error for every broadcast of the physical network.
+            rows.append(acl_row(group, priority + 1, f'{side} == "{nic.port}" && eth.mcast', "drop", marks, log_name, stage, **meter))
     return rows
 
 

@@ -35,9 +35,16 @@ FIELDS = {"source": "src", "destination": "dst"}
 LOG_NAME_MAX = 63
 
 
-def acl_row(group: Ref, priority: int, match: str, action: str, marks: Merge, log_name: str | None = None, **columns: str | None) -> Row:
+def stage_of(direction: str, network: Network | None) -> str:
+    """Return the stage of a rule or default action. In a provider network, only the sender's chassis knows the sender."""
+    return FROM_PORT if direction == "egress" and network and network.settings.provider else STAGE
+
+
+def acl_row(
+    group: Ref, priority: int, match: str, action: str, marks: Merge, log_name: str | None = None, stage: str = STAGE, **columns: str | None
+) -> Row:
     """A rule of a group of ports; with a name it is logged."""
-    return row(nb.ACL, (STAGE, priority, match, None), {
+    return row(nb.ACL, (stage, priority, match, None), {
         "action": ACTIONS.get(action, action),
         "log": log_name is not None,
         "name": log_name,
@@ -55,10 +62,11 @@ def failsafe_row(group: str, marks: Merge) -> Row:
 def rule_rows(acl: Acl, rule: Rule, document: Document, marks: Merge, network: Network | None) -> Iterator[Row]:
     """Yield the rows of a rule: those in one network, or without a network those that all networks share."""
     meter = meter_columns(acl, document.former_acl(acl.identity), rule.state == "logged")
+    selectors = Selectors(rule, document, network, stage_of(rule.direction, network))
     for variant in acl.flavor.variants(acl.group, rule.direction):
         log_name = rule_log_name(variant, rule) if rule.state == "logged" else None
-        for group, match in _matches(acl, rule, variant, Selectors(rule, document, network)):
-            yield acl_row(group, variant.priorities[rule.action], match, rule.action, marks, log_name, **meter)
+        for group, match in _matches(acl, rule, variant, selectors):
+            yield acl_row(group, variant.priorities[rule.action], match, rule.action, marks, log_name, selectors.stage, **meter)
         # Each port tracks connections separately, and drops replies as invalid if it has seen only one direction.
         for stage, reverse in ((FROM_PORT, False), (FROM_PORT, True), (TO_PORT, True)) if rule.is_stateless else ():
             for group, match in _matches(acl, rule, variant, Selectors(rule, document, network, stage, reverse)):

@@ -92,7 +92,7 @@ class Selectors:
         if self.rule.only_leaves_network:  # the router's port is on the sender's chassis
             return self.group("src", acl, group) if self.reverse else fixed(f"inport == @{group}")
         direct, settings = self.group("src", acl, group), network.settings
-        if not self.rule.allows:
+        if settings.provider or not self.rule.allows:
             return direct
         nics = member_nics(acl, group, network, self.document)
         if acl.name in settings.acls and not settings.host_ports() and len(nics) == len(self.document.nics_of(network.name)):
@@ -166,6 +166,9 @@ class Selectors:
         nearby = networks_using(acl, [network, *peer_networks(network, document)], document)
         if not nearby:
             return fixed(nobody(acl.everybody))
+        if network.settings.provider:  # a packet from another chassis arrives through the localnet port
+            macs = tuple(sorted(nic.mac for nic in member_nics(acl, acl.everybody, network, document)))
+            return _listing(f"{ANY_FRAME} && eth.{end}", macs) if macs else fixed(nobody(acl.everybody))
         direct = self._ports(end, member_group(acl.everybody, network.names), member_nics(acl, acl.everybody, network, document))
         return any_of([self.routed_members(end, acl, acl.everybody, nearby), *direct])
 

@@ -74,6 +74,11 @@ class Names:
     def internal_switch_port(self) -> str:
         return f"{self.internal_switch}-lsp-router"
 
+    @property
+    def localnet_port(self) -> str:
+        """The port that connects a provider network to its uplink."""
+        return f"{self.internal_switch}-lsp-provider"
+
     def external_port(self, chassis: str, interface: str) -> str:
         """The port of an interface of a host that is joined to the network."""
         return f"{self.base}-external-{chassis}-{interface}"

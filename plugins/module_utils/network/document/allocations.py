@@ -48,7 +48,7 @@ def address_usage(document: Document, names: list[str] | None) -> dict[str, list
     uplinks = [
         uplink
         for _identity, uplink in sorted(document.entries["uplinks"].items())
-        if names is None or any(network.settings.uplink == uplink for network in networks)
+        if names is None or any(uplink in (network.settings.uplink, network.settings.provider) for network in networks)
     ]
     by_network = {name: list(_network_allocations(network, document)) for name, network in document.networks.items()}
     listed = [each for network in networks for each in by_network[network.name]]
@@ -93,10 +93,11 @@ def _listen_allocations(network: Network, uplink: str | None, document: Document
 def _nic_allocations(network: Network, uplink: str | None, document: Document) -> Iterator[Allocation]:
     """Yield the addresses and routes of a network's NICs."""
     name, sides = network.name, network.settings.sides
+    provider = network.settings.provider.name if network.settings.provider else None
     for nic in document.nics_of(name):
         user = f"{nic.instance} {nic.device}"
         for address in addressing(nic, document).known:
-            yield Allocation(address, "nic", user, name, None, sides[address.version].nat or address.version in nic.egress, nic.mac)
+            yield Allocation(address, "nic", user, name, provider, sides[address.version].nat or address.version in nic.egress, nic.mac)
         for prefix in dict.fromkeys(nic.all_routes):
             yield Allocation(prefix, "route", user, name, uplink if prefix in nic.published else None)
         for address in nic.egress.values():

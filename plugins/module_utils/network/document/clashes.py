@@ -128,6 +128,8 @@ def _of_network(settings: Settings, document: Document) -> Iterator[Name]:
     yield from _of_groups([names.port_group, *(group for acl in known_acls(network, document) for group in document.acls[acl].groups_in(names))])
     yield from ((SWITCH_PORT, name) for name in (names.internal_switch_port, names.external_switch_port, names.provider_port))
     yield from ((SWITCH_PORT, name) for name in settings.host_ports())
+    if settings.provider:
+        yield SWITCH_PORT, names.localnet_port
     yield from ((ROUTER_PORT, name) for name in (names.internal_router_port, names.external_router_port))
 
 

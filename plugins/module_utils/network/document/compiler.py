@@ -31,7 +31,7 @@ from ..gateway.member_changes import undo_options
 from ..listener.rows import holders
 from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
-from ..network.options import ISOLATED, PASSING, read_network
+from ..network.options import ISOLATED, PASSING, read_network, uplink_of
 from ..nic.allocate import allocate_nics, released_addresses, report_abandoned
 from ..nic.mac_collisions import resolve_mac_collisions
 from ..nic.route_nat import rollback_options, stored_defaults
@@ -454,7 +454,7 @@ class _Compiler:
     def _uplinks_but_for(self, leaving: list[Address]) -> set[Address]:
         """The uplinks of the networks that stay: a network may name one that its task does not."""
         networks = [self.readings[address] for address in self.readings.keys() - leaving if address[0] == "networks"]
-        return {("uplinks", (reading.get("network"),)) for reading in networks}
+        return {("uplinks", (uplink_of(reading),)) for reading in networks}
 
     def _is_ignored(self, address: Address) -> bool:
         return any(fnmatchcase(_words(address), pattern) for pattern in self.change.limits.ignore)

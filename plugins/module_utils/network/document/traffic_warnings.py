@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 
 from ..base.reading import Reading
@@ -25,19 +26,35 @@ FIRST_EPHEMERAL_PORT = 32768
 MANY_PORTS = 10
 # The first release that applies arp_proxy to requests from a localnet port.
 UPLINK_ARP_PROXY = (23, 6)
+# Half of what a broadcast reaches within the 4,096 resubmits of Open vSwitch. The rest is left for the uplink's routers.
+MANY_PROVIDER_NICS = 100
 
 
 def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, Reading], document: Document) -> list[str]:
     """Return the warnings for the resources of a task, whose addresses have been allocated."""
     found: list[str] = []
+    providers: set[str] = set()
     for kind, identity in resources:
         if kind == "networks":
             found += _network(document.networks[identity[0]], readings[kind, identity])
         elif kind == "network_nics":
             found += _nic(document.entries[kind][identity], document)
+            if document.networks[identity[0]].settings.provider:
+                providers.add(identity[0])
         elif kind in LISTENERS:
             found += _listener(document.entries[kind][identity], document)
+    for name in sorted(providers):
+        found += _crowded_hosts(name, document)
     return list(dict.fromkeys(found))
+
+
+def _crowded_hosts(network: str, document: Document) -> Iterator[str]:
+    for chassis, count in Counter(nic.chassis for nic in document.nics_of(network) if nic.enabled).items():
+        if count > MANY_PROVIDER_NICS:
+            yield (
+                f"The provider network {network} has {count} NICs on {chassis or 'unspecified hosts'}. ARP and other broadcasts reach only "
+                "about 200 NICs on one host, and each router on the uplink counts as four. Use smaller pools, more hosts or another VLAN."
+            )
 
 
 def _network(network: Network, reading: Reading) -> Iterator[str]:

@@ -193,7 +193,7 @@ def zone_warnings(zone: Zone, document: Document) -> Iterator[str]:
     if not networks and not zone.extra:
         yield f"Reverse zone {zone.name} has no PTR records, because no network uses it. Set {option} on a network."
     for network in networks:
-        subnet = network.settings.sides[zone.version].subnet
+        subnet = network.settings.instance_subnet(zone.version)
         if not (subnet and covered and int(subnet[0]) <= covered[-1] and covered[0] <= int(subnet[-1])):
             yield (
                 f"Reverse zone {zone.name} has no PTR records for network {network.name}, because it does not match the network's "

@@ -23,6 +23,9 @@ def check_listener(listener: Listener, document: Document, reading: Reading) -> 
     if network is None:
         reading.fault("network", Lack(f"there is no network {listener.network}. Create it first, or correct the name."))
         return None
+    if network.settings.provider:
+        reading.fault("network", f"{network.name} is a provider network, which has no router. Connect to the instances' own addresses instead.")
+        return None
     version = listener.address.version
     if network.settings.sides[version].subnet is None:
         reading.fault("listen_address", f"network {network.name} has no IPv{version} subnet, so it cannot have IPv{version} targets. "

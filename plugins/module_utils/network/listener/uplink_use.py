@@ -9,7 +9,6 @@ import ipaddress
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from ...errors import sure
 from ..base.addresses import Address, Prefix, is_host, last_usable
 from ..base.memory import Remembered
 from ..base.uses import PUBLISHED, PUBLISHED_INSIDE, use_mark
@@ -39,6 +38,9 @@ def uses(uplink: Uplink, prefix: Prefix, document: Document, *, publishes: bool 
     be the same, and who publishes proves who listens.
     """
     _look_at_publishers(uplink.name, document)
+    if not uplink.sides[prefix.version].routed(prefix):
+        for network in provider_networks(uplink.name, document):
+            document.looks.at_users("network_nics", ("networks", (network.name,)))
     if publishes:
         for kind in ("network_forwards", "network_load_balancers"):
             document.looks.at_all(kind)
@@ -48,6 +50,16 @@ def uses(uplink: Uplink, prefix: Prefix, document: Document, *, publishes: bool 
         length = gateway.network.prefixlen if gateway else prefix.prefixlen
         document.looks.at_holder(uplink.name, f"{prefix.network_address}/{length}")
     return [use for use in _book(uplink.name, document)[0] if use.prefix.version == prefix.version and use.prefix.overlaps(prefix)]
+
+
+def provider_networks(uplink: str, document: Document) -> list[Network]:
+    """Return the provider networks of an uplink. They count as publishers, so its other networks need not be read."""
+    document.looks.at_users("networks", (PUBLISHED, (uplink,)))
+    key = "provider networks", uplink
+    if key not in document.cache:
+        known = [dict.__getitem__(document.networks, name) for name, in document.known_users("networks", ("uplinks", (uplink,)))]
+        document.cache[key] = [network for network in known if network.settings.provider]
+    return document.cache[key]
 
 
 def chosen(listener: Listener, document: Document) -> Address | None:
@@ -107,7 +119,7 @@ def _book(uplink: str, document: Document) -> tuple[list[Use], dict]:
 
 def _of_uplink(networks: list[Network]) -> Iterator[Use]:
     """Its gateways, which each network on it has alike."""
-    for uplink in [sure(network.settings.uplink) for network in networks][:1]:
+    for uplink in [network.settings.uplink for network in networks if network.settings.uplink][:1]:
         for side in uplink.sides.values():
             if side.gateway:
                 yield Use(alone(side.gateway.ip), "the gateway", "", ("uplinks", uplink.identity))
@@ -124,7 +136,7 @@ def _of_network(network: Network, document: Document) -> Iterator[Use]:
         if side.subnet and not side.nat:
             yield Use(side.subnet, f"the subnet of network {name}", name, entry)
     for nic in _parts("network_nics", name, document):
-        for prefix in nic.published:
+        for prefix in map(alone, (*nic.fixed.values(), *nic.shared)) if network.settings.provider else nic.published:
             yield Use(prefix, f"NIC {nic.instance} {nic.device} of network {name}", name, ("network_nics", nic.identity))
     for listener in _known_listeners(name, document):
         if not (listener.is_automatic or listener.host):
@@ -155,8 +167,8 @@ def _choose(networks: list[Network], found: list[Use], document: Document) -> di
 
     What they get is added to the uses found.
     """
-    automatic = [(each, sure(network.settings.uplink)) for network in networks for each in _known_listeners(network.name, document)
-                 if each.is_automatic]
+    automatic = [(each, network.settings.uplink) for network in networks for each in _known_listeners(network.name, document)
+                 if each.is_automatic and network.settings.uplink]
     result: dict[tuple, Address] = {}
     for choose in (_kept, _first_free):
         for listener, uplink in sorted(automatic, key=lambda each: _entry(each[0])):

@@ -31,7 +31,7 @@ def allocate(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: 
     decided = {**_subnets(settings, taken, former, observed), **_hwaddr(settings, former, observed), **_underlay(settings, former)}
     if not decided:
         return settings
-    uplink = settings.uplink
+    uplink = settings.uplink or settings.provider
     whole = read_network(Reading({**settings.options, **decided}), {"uplinks": {uplink.identity: uplink} if uplink else {}})
     return replace(whole, chassis=settings.chassis, chassis_absent=settings.chassis_absent, may_have_no_chassis=settings.may_have_no_chassis,
                    chassis_standby=settings.chassis_standby, chassis_witnesses=settings.chassis_witnesses)

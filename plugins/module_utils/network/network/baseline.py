@@ -49,6 +49,8 @@ def hushed_rows(settings: Settings, refs: Refs, has_external_routes: bool) -> li
 
 
 def _matches(settings: Settings) -> list[str]:
+    if settings.provider:
+        return []
     port = settings.names.internal_switch_port
     to_router, from_router = f'outport == "{port}"', f'inport == "{port}"'
     matches = [

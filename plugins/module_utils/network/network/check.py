@@ -17,10 +17,12 @@ from ..nic.allocate import check_kept
 from ..state.document import Document, Network
 from ..state.settings import Settings, Side
 from .options import check_addresses, require_ipv6_mtu, require_own_addresses
+from .provider import check_provider
 
 
 def check_network(settings: Settings, document: Document, reading: Reading) -> None:
     """Note every rule that a network breaks beside the others."""
+    check_provider(settings, document, reading)
     check_addresses(settings, reading)
     check_kept(settings, document, reading)
     reading.warn_unless("ipv6_dhcp", require_own_addresses, settings)

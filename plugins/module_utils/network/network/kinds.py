@@ -21,7 +21,7 @@ from ..state.settings import Settings
 from ..state.uplink import read_uplink
 from .allocate import outer_guards
 from .check import check_network
-from .options import ISOLATED, read_network, uplink_of
+from .options import read_network, uplink_of
 from .peer import check_peer, peer_absent, peer_rows, peer_scopes, read_peer
 from .rows import gateway_guards, network_absent, network_home, network_rows, network_scopes, network_told_rows
 from .uplink_rows import uplink_absent, uplink_home, uplink_rows, uplink_scopes
@@ -87,13 +87,13 @@ def _of_peering(identity: tuple, document: Document, former: Document) -> list[A
 
 
 def _uplink_of(settings: Settings) -> list[tuple]:
-    name = settings.options.get("network") or ISOLATED
-    return [] if name == ISOLATED else [(name,)]
+    name = uplink_of(Reading(settings.options))
+    return [(name,)] if name else []
 
 
 def _published_by_network(settings: Settings) -> list[tuple]:
     plain = any(side.subnet and not side.nat or side.nat_address for side in settings.sides.values())
-    return _uplink_of(settings) if plain else []
+    return _uplink_of(settings) if plain or settings.provider else []
 
 
 def _published_by_nics(settings: Settings, document: Document) -> list[tuple]:

@@ -33,6 +33,7 @@ from ..state.settings import (
     overlay_mtu,
 )
 from ..state.uplink import Uplink
+from .provider import as_provider
 
 ISOLATED = "none"
 AUTO = "auto"
@@ -51,7 +52,7 @@ def read_network(reading: Reading, entries: dict | None = None) -> Settings:
 def uplink_of(reading: Reading) -> str | None:
     """The name of the uplink that a network is on."""
     name = reading.get("network") or ISOLATED
-    return None if name == ISOLATED else name
+    return reading.get("provider") or (None if name == ISOLATED else name)
 
 
 class _NetworkReader:
@@ -103,6 +104,8 @@ class _NetworkReader:
             options={key: value for key, value in self.reading.options.items() if key not in PASSING},
         )
         self._zones()
+        if self.get("provider"):
+            return as_provider(settings, self.reading)
         self._tunnels()
         check_addresses(settings, self.reading)
         return settings
@@ -125,9 +128,10 @@ class _NetworkReader:
             return None
         if (name,) not in self.uplinks:
             listed = ", ".join(sorted(known for (known,) in self.uplinks)) or "none"
-            self.reading.fault("network", Lack(
+            option, isolated = ("provider", "omit provider") if self.get("provider") else ("network", f"set network: {ISOLATED}")
+            self.reading.fault(option, Lack(
                 f"there is no uplink {name!r} (uplinks known: {listed}). "
-                f"Add it to uplinks, correct the name, or set network: {ISOLATED} for an isolated network."
+                f"Add it to uplinks, correct the name, or {isolated} for an isolated network."
             ))
         return self.uplinks.get((name,))
 

@@ -45,7 +45,10 @@ def check_peer(peer: Peer, document: Document, reading: Reading) -> None:
     if any(name not in document.networks for _option, name in both):
         return
     one, two = (document.networks[name] for _option, name in both)
-    if not _families(one, two):
+    if providers := [(option, name) for option, name in both if document.networks[name].settings.provider]:
+        option, name = providers[0]
+        reading.fault(option, f"{name} is a provider network, which has no router to peer. Other networks reach it through their uplink.")
+    elif not _families(one, two):
         reading.fault("target_network", f"networks {one.name} and {two.name} have no IP version in common. Configure IPv4 or IPv6 on both.")
 
 

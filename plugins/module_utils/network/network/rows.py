@@ -34,6 +34,7 @@ from ..state.nic_addressing import addressing
 from ..state.settings import Settings
 from .baseline import baseline_rows, hushed_rows
 from .loops import loop_rows
+from .provider import provider_rows
 from .router import address_set_rows, binding_absent_rows, internal_port, router_rows
 from .shared_switch import own_switch_absent, shared_switch_scopes
 from .switch import external_switch, switch_rows
@@ -52,7 +53,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
     return [
         *rows,
         *_reserve_rows(settings, refs, former, document.observed),
-        *address_set_rows(settings, refs, _behind(settings, document)),
+        *(provider_rows(network, document) if settings.provider else address_set_rows(settings, refs, _behind(settings, document))),
         row(nb.PORT_GROUP, refs.port_group.key, {"external_ids": network_marks(settings.names)}),
         *network_acl_rows(network, document),
         *resolver_rows(settings, document),
@@ -67,6 +68,8 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
 
 def network_told_rows(settings: Settings, document: Document) -> list[Row]:
     """The rows that are others than before by what the uplink tells."""
+    if settings.provider:
+        return []
     former = sure(document.former_network(settings.identity))
     now, before = (_telling(each, document) for each in (settings, former))
     if settings.resolvers() != former.resolvers():

@@ -22,6 +22,7 @@ from .migration import check_migration
 from .neighbours import Neighbours, neighbours
 from .overrides import check_overrides
 from .port_security import check_port_security
+from .provider import check_provider_nic
 from .shared_addresses import check_shared_addresses
 
 VERSIONS = (4, 6)
@@ -40,22 +41,30 @@ def check_nic(nic: Nic, document: Document, reading: Reading) -> None:
     _check_base(nic, reading)
     _check_identity(nic, others, reading)
     _check_mac(nic, network.settings, others, reading)
-    _check_denied(nic, network.settings, reading)
-    for version, address in nic.fixed.items():
-        reading.checked(f"ipv{version}_address", _fixed, nic, version, address, document)
-    _check_families(nic, network.settings, reading)
-    _check_unserved(nic, network.settings, reading)
-    _check_nesting(nic, others, reading)
-    _check_routes(nic, network.settings, reading)
-    _check_external(nic, network.settings, document, reading)
-    _check_egress(nic, network.settings, document, reading)
-    check_overrides(nic, network.settings, reading)
-    check_migration(nic, document, reading)
-    check_shared_addresses(nic, document, reading)
-    check_port_security(addressing(nic, document), reading)
+    if network.settings.provider:
+        check_provider_nic(nic, network.settings, document, reading)
+        check_overrides(nic, network.settings, reading)
+    else:
+        _check_overlay_nic(nic, network.settings, others, document, reading)
     check_acls(nic.acls, "security_acls", nic.network, document, reading)
     if not reading.is_remembered:
         warn_in_assignment(network, nic, document)
+
+
+def _check_overlay_nic(nic: Nic, settings: Settings, others: Neighbours, document: Document, reading: Reading) -> None:
+    _check_denied(nic, settings, reading)
+    for version, address in nic.fixed.items():
+        reading.checked(f"ipv{version}_address", _fixed, nic, version, address, document)
+    _check_families(nic, settings, reading)
+    _check_unserved(nic, settings, reading)
+    _check_nesting(nic, others, reading)
+    _check_routes(nic, settings, reading)
+    _check_external(nic, settings, document, reading)
+    _check_egress(nic, settings, document, reading)
+    check_overrides(nic, settings, reading)
+    check_migration(nic, document, reading)
+    check_shared_addresses(nic, document, reading)
+    check_port_security(addressing(nic, document), reading)
 
 
 def _check_base(nic: Nic, reading: Reading) -> None:

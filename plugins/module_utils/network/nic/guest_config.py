@@ -7,7 +7,9 @@ from __future__ import annotations
 
 from typing import Any
 
+from ..base.addresses import Address
 from ..state.nic_addressing import Addressing
+from ..state.settings import Settings
 
 DEFAULT_ROUTES = {4: "0.0.0.0/0", 6: "::/0"}
 
@@ -18,9 +20,9 @@ def guest_config(addressing: Addressing) -> dict[str, Any]:
     addresses: list[str] = []
     routes: dict[str, str | None] = {}
     for address in addressing.known:
-        side = settings.sides[address.version]
-        addresses.append(f"{address}/{side.subnet.prefixlen if side.subnet and not side.l3only else address.max_prefixlen}")
-        gateway = addressing.nic.gateways.get(address.version, settings.lease.gateway if address.version == 4 else side.router)
+        side, subnet = settings.sides[address.version], settings.instance_subnet(address.version)
+        addresses.append(f"{address}/{subnet.prefixlen if subnet and not side.l3only else address.max_prefixlen}")
+        gateway = addressing.nic.gateways.get(address.version, _default_gateway(settings, address.version))
         if gateway:
             routes[DEFAULT_ROUTES[address.version]] = str(gateway)
         if address.version == 4:
@@ -32,3 +34,9 @@ def guest_config(addressing: Addressing) -> dict[str, Any]:
         "nameservers": [str(server) for server in settings.resolvers() if server.version in versions],
         "search": list(settings.search),
     }
+
+
+def _default_gateway(settings: Settings, version: int) -> Address | None:
+    if settings.provider and (gateway := settings.provider.sides[version].gateway):
+        return gateway.ip
+    return settings.lease.gateway if version == 4 else settings.sides[version].router

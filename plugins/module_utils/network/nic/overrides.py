@@ -17,7 +17,7 @@ def check_overrides(nic: Nic, settings: Settings, reading: Reading) -> None:
         reading.fault(
             "mtu", f"{nic.mtu} exceeds the MTU {settings.mtu} of network {settings.name}. Lower it, or raise the network's bridge_mtu."
         )
-    elif nic.mtu and nic.mtu < IPV6_MIN_MTU and settings.sides[6].subnet and 6 not in nic.denied:
+    elif nic.mtu and nic.mtu < IPV6_MIN_MTU and settings.instance_subnet(6) and 6 not in nic.denied:
         reading.fault("mtu", f"{nic.mtu} is too low for IPv6, which needs {IPV6_MIN_MTU}. Raise it, or set ipv6_address: none.")
     for version in nic.gateways:
         reading.checked(f"ipv{version}_gateway", _check_gateway, nic, version, settings)
@@ -25,7 +25,7 @@ def check_overrides(nic: Nic, settings: Settings, reading: Reading) -> None:
 
 def _check_gateway(nic: Nic, version: int, settings: Settings) -> None:
     """Raise ValueError if the instance cannot learn or reach its gateway."""
-    gateway, subnet = nic.gateways[version], settings.sides[version].subnet
+    gateway, subnet = nic.gateways[version], settings.instance_subnet(version)
     if subnet is None or version in nic.denied:
         if gateway:
             raise ValueError(f"the NIC has no IPv{version} address, so it cannot use the gateway {gateway}. Omit this option.")

@@ -9,6 +9,7 @@ from ...model import northbound as nb
 from ...model.edits import Members
 from ...model.marks import NETWORK_MARK
 from ...model.rows import Link, Ref, Row, Scope, row
+from ..base.addresses import eui64
 from ..base.names import Names
 from ..base.reading import Reading
 from ..base.refs import derived_marks, refs_of
@@ -19,6 +20,8 @@ from ..state.nic_addressing import Addressing
 from ..state.settings import Settings
 
 PRIORITY = 32767
+# With a MAC address alone, OVN 23.03 drops neighbor advertisements.
+ANY_ADDRESS = {4: ["0.0.0.0/0"], 6: ["::/0", "fe80::/64"]}
 DHCP_REPLIES = "(ip4 && udp.dst == 68) || (ip6 && udp.dst == 546)"
 # OVN accepts router advertisements before any ACL, so only a meter can drop them. Open vSwitch refills a meter for at most burst / rate
 # whole milliseconds, which is zero here, so the meter passes 125 bytes in its lifetime.
@@ -49,6 +52,8 @@ def check_port_security(here: Addressing, reading: Reading) -> None:
 
 def port_security_columns(here: Addressing, before: Addressing | None) -> dict[str, list[str]]:
     """Return the port_security column of a NIC's port. The column is not managed unless the option is or was enabled."""
+    if here.settings.provider:  # rules identify these NICs by MAC address, so that is always enforced
+        return {"port_security": [" ".join([here.nic.mac, *_allowed_on_provider(here, 4), *_allowed_on_provider(here, 6)])]}
     if _is_secured(here):
         return {"port_security": [" ".join([here.nic.mac, *_allowed(here)])]}
     return {"port_security": []} if _is_secured(before) else {}
@@ -110,6 +115,20 @@ def _allowed(here: Addressing) -> list[str]:
     """Return the NIC's addresses and prefixes. If one is IPv6, OVN adds the link-local address."""
     extras = [prefix if prefix.num_addresses > 1 else prefix[0] for prefix in extra_prefixes(here.nic, here.settings)]
     return list(dict.fromkeys(map(str, [*here.known, *extras])))
+
+
+def _allowed_on_provider(here: Addressing, version: int) -> list[str]:
+    """Return what a NIC of a provider network may use in one family. Only a static address or none limits it."""
+    nic, subnet = here.nic, here.settings.instance_subnet(version)
+    if _is_secured(here) and version in nic.denied:
+        return []
+    if not (_is_secured(here) and subnet and version in nic.fixed):
+        return ANY_ADDRESS[version]
+    address = nic.fixed[version]
+    # The prefix length admits the subnet's broadcasts. Without host bits, as in a /31, it would admit the whole subnet.
+    own = f"{address}/{subnet.prefixlen}" if version == 4 and address != subnet[0] else address
+    slaac = [eui64(nic.mac, subnet)] if subnet.prefixlen == 64 else []
+    return list(dict.fromkeys(map(str, [own, *slaac, *(each for each in nic.shared if each.version == version)])))
 
 
 def _group(names: Names) -> Ref:

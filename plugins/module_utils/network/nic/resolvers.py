@@ -30,7 +30,7 @@ def resolver_rows(settings: Settings, document: Document) -> list[Row]:
     """Return the rules of a network that uses ACLs."""
     routers = {side.router for side in settings.sides.values()}
     servers = [each for each in settings.resolvers() if each not in routers]
-    if not (servers and acls_in_force(document.networks[settings.name], document)):
+    if settings.provider or not (servers and acls_in_force(document.networks[settings.name], document)):
         return []
     names = settings.names
     # Replies need connection tracking. One allow-related row enables it for the whole switch, even if it matches nothing.

@@ -59,7 +59,8 @@ def _port(nic: Nic, here: Addressing, refs: Refs, dhcpv4: Ref, document: Documen
     parent = document.entries[KIND].get((nic.network, nic.instance, nic.nested)) if nic.nested else None
     allocated = " ".join(map(spelt, here.known)) if here.known and is_dynamic(nic, here.settings) else None
     return row(nb.LOGICAL_SWITCH_PORT, (nic.port,), {
-        "addresses": port_addresses(nic, here.addresses),
+        # OVN answers ARP and ND for the addresses of a port, even if no instance uses them. It must not do so on a physical network.
+        "addresses": [nic.mac] if here.settings.provider else port_addresses(nic, here.addresses),
         **port_security_columns(here, former_addressing(nic, document)),
         "dhcpv4_options": dhcpv4 if 4 in families else None,
         "dhcpv6_options": refs.dhcp[6] if 6 in families else None,

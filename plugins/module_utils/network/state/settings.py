@@ -94,6 +94,8 @@ class Settings:
     stateful: bool
     fixed: dict[int, Address]
     flavor: str = LXD
+    # The uplink whose physical network the instances join directly. Such a network has no C(uplink), subnets or router of its own.
+    provider: Uplink | None = None
     # Those that join its gateways, those that leave them, and whether the last ones may.
     chassis: tuple[str, ...] = ()
     chassis_absent: tuple[str, ...] = ()
@@ -180,6 +182,11 @@ class Settings:
     def subnets(self) -> list[Prefix]:
         return [side.subnet for side in self.sides.values() if side.subnet]
 
+    def instance_subnet(self, version: int) -> Prefix | None:
+        """Return the subnet that contains the instances' addresses: the network's own, or that of its provider."""
+        gateway = self.provider.sides[version].gateway if self.provider else None
+        return gateway.network if gateway else self.sides[version].subnet
+
     def resolvers(self) -> list[Address]:
         """The name servers that instances are given: the network's own, else the uplink's.
 
@@ -187,6 +194,8 @@ class Settings:
         """
         if self.nameservers:
             return list(self.nameservers)
+        if self.provider:
+            return self.provider.resolvers()
         servers = self.uplink.resolvers() if self.uplink else []
         if self.uplink and not self.is_incus:
             return servers

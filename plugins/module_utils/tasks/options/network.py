@@ -31,6 +31,7 @@ OPTIONS = {
     "renamed_from": TEXT,
     "flavor": {"type": "str", "choices": ["lxd", "incus"], "default": "lxd"},
     "network": {"type": "str", "default": "none"},
+    "provider": TEXT,
     "chassis": TEXTS,
     "chassis_absent": TEXTS,
     "chassis_order": TEXTS,

@@ -253,6 +253,11 @@ def validate_inventory(hosts: DatabaseHosts, hostvars: HostVars, settings: Mappi
                 for each in present
                 if known and each.network not in known
             ),
+            *(
+                Fault(f"{each.path}.network", f"{each.network} is a provider network, which has no router to peer. Use another network.")
+                for each in present
+                if listed.get(each.network, {}).get("provider")
+            ),
             *peering.overlap_faults(present, networks, hosts.merged("transit_switches")),
         ]
     )

@@ -113,12 +113,12 @@ def tunnel_mtu(site: Site) -> Iterator[Finding]:
 
 
 def _networks_by_chassis(site: Site) -> dict[str, set[str]]:
-    """Return the networks for which each chassis in service has a NIC or is a gateway."""
+    """Return the tunneled networks for which each chassis in service has a NIC or is a gateway."""
     uses = [(nic["chassis"], nic["network"]) for nic in site.info.get("nics", ())]
     uses += [(gateway["name"], network["name"]) for network in site.info.get("networks", ()) for gateway in network["chassis"]]
     networks: dict[str, set[str]] = {name: set() for name in site.in_service}
     for chassis, network in uses:
-        if chassis in networks:
+        if chassis in networks and "provider" not in site.networks.get(network, {}):
             networks[chassis].add(network)
     return networks
 

@@ -10,6 +10,7 @@ from shlex import quote
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
+from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import uplink_name
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import disabled_nics, reattach
 
 from .site import Result, Site
@@ -21,16 +22,22 @@ STATES = {"down": "is down", "missing": "does not exist", "no carrier": "has no 
 
 
 def required_uplinks(info: Result) -> dict[str, dict[str, Result]]:
-    """Return the stored options of the uplinks for which each chassis is a gateway or cold standby. `mtu` is the largest that a network needs."""
+    """Return the stored options of the uplinks that each chassis needs as a gateway, as a cold standby or for a provider network.
+
+    `mtu` is the largest that a network needs.
+    """
     document = info.get("document", {})
     stored = {each["name"]: each for each in document.get("uplinks", ())}
-    by_network = {each["name"]: stored.get(each.get("network")) for each in document.get("networks", ())}
+    by_network = {each["name"]: stored.get(uplink_name(each)) for each in document.get("networks", ())}
     required: dict[str, dict[str, Result]] = {}
     for network in sorted(info.get("networks", ()), key=lambda each: each["mtu"] or 0):
         if uplink := by_network.get(network["name"]):
             mtu = outbound_size(network["mtu"], uplink)
-            for gateway in (*(each["name"] for each in network["chassis"]), *network.get("standby", ())):
-                required.setdefault(gateway, {})[uplink["name"]] = {**uplink, "mtu": mtu}
+            users = [*(each["name"] for each in network["chassis"]), *network.get("standby", ())]
+            if "provider" in network:
+                users = [nic["chassis"] for nic in info["nics"] if nic["network"] == network["name"] and nic["chassis"]]
+            for chassis in users:
+                required.setdefault(chassis, {})[uplink["name"]] = {**uplink, "mtu": mtu}
     return required
 
 

@@ -32,6 +32,8 @@ def plan_services(site: Site, skip: Collection[str] = (), outside: Sequence[str]
     ports, disabled = site.diagnostics.get("nic_ports", {}), disabled_nics(site.info)
     candidates: dict[str, dict[str, list[Result]]] = {}
     for nic in site.info.get("nics", ()):
+        if "provider" in site.networks.get(nic["network"], {}):  # the physical network has the services
+            continue
         is_wanted = (
             nic["instance"] not in skip and nic["network"] not in skip and (nic["network"], nic["instance"], nic["name"]) not in disabled
         )

@@ -396,3 +396,7 @@
     vars:
       ovn_ovs_bonds:
         - {name: bond2, bridge: br-a, interfaces: [eth10, eth11], mtu_request: 9000}
+      ovn_networks:
+        - {name: lan, provider: HOSTED, port_security: true}
+      ovn_instances:
+        - {name: printer, host: h0, nics: [{network: lan, netns: printer, configure_netns: true, ipv4_address: 198.18.11.12}]}

@@ -1,0 +1,110 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Provider networks: one switch that a localnet port joins to the physical network of an uplink, on every chassis."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from ...errors import sure
+from ...model import northbound as nb
+from ...model.rows import Row, row
+from ..acl.rows import acls_in_force
+from ..acl.selectors import FROM_PORT, TO_PORT
+from ..base.reading import Reading
+from ..base.refs import derived_marks, network_marks, refs_of
+from ..listener.uplink_use import provider_networks
+from ..state.document import Document, Network
+from ..state.settings import ETHERNET_MTU, Settings, Side
+from .baseline import BASELINE_PRIORITY
+from .shared_switch import localnet_port
+
+# The prefixes of the unsupported options, with the alternative.
+UNSUPPORTED = {
+    ("ipv4_address", "ipv6_address"): "The uplink defines the subnets.",
+    ("ipv4_dhcp_", "ipv6_dhcp_", "dns_ipv4_mapped"): "Configure the DHCP and DNS servers of the physical network instead.",
+    ("chassis",): "Traffic leaves through each instance's own host.",
+    ("bridge_multicast_",): "All instances receive the multicasts that their ACLs allow.",
+    ("bridge_external_interfaces", "tunnels"): "It could form a loop, so connect other machines to the physical network instead.",
+    ("ipv4_nat", "ipv6_nat", "ipv4_l3only", "ipv6_l3only", "l2proxy", "bridge_hwaddr", "volatile_"): (
+        "For a router, create a separate network with the option 'network'."
+    ),
+}
+
+# OVN itself accepts neighbor discovery, router advertisements and MLD.
+LINK_PROTOCOLS = "arp || eth.type == 0x8035 || (igmp && ip.ttl == 1 && ip4.mcast)"
+DHCP_REQUESTS = "(ip4 && udp.src == 68 && udp.dst == 67) || (ip6 && udp.src == 546 && udp.dst == 547)"
+DHCP_REPLIES = "(ip4 && udp.src == 67 && udp.dst == 68) || (ip6 && udp.src == 547 && udp.dst == 546)"
+BASELINE = (
+    (FROM_PORT, BASELINE_PRIORITY, f"{LINK_PROTOCOLS} || {DHCP_REQUESTS}", "allow-related"),
+    (TO_PORT, BASELINE_PRIORITY, f"{LINK_PROTOCOLS} || {DHCP_REPLIES}", "allow"),
+    # The sender's rules have already been applied, so this overrides the failsafe rows of its ACLs.
+    (TO_PORT, 2, "1", "allow"),
+    # A reject rule answers a broadcast or multicast from the group's address.
+    (TO_PORT, 32767, "eth.src[40]", "drop"),
+)
+
+
+def as_provider(settings: Settings, reading: Reading) -> Settings:
+    """Return the parsed settings as those of a provider network, and record an error for each option that it cannot have."""
+    _check_options(reading)
+    uplink = settings.uplink
+    if uplink and uplink.options.get("managed"):
+        reading.fault(
+            "provider",
+            f"uplink {uplink.name} is a managed bridge, which is not a physical network. Use another uplink, or the option 'network'.",
+        )
+    limit = uplink.options.get("mtu") if uplink else None
+    mtu = settings.mtu if reading.get("bridge_mtu") else min(ETHERNET_MTU, limit or ETHERNET_MTU)
+    if limit and mtu > limit:
+        reading.fault("bridge_mtu", f"{mtu} exceeds the MTU {limit} of the uplink. Lower it, or raise the uplink's mtu.")
+    return replace(
+        settings,
+        provider=uplink,
+        uplink=None,
+        sides={version: Side(version, None, dhcp=False, nat=False) for version in (4, 6)},
+        auto=frozenset(),
+        mtu=mtu,
+        dns_mode="none",
+        search=settings.search if reading.get("dns_search") or reading.get("dns_domain") else (),
+    )
+
+
+def _check_options(reading: Reading) -> None:
+    def reject(option: str, alternative: str) -> None:
+        reading.fault(option, f"{reading.get(option)!r} cannot be combined with the option provider. Remove it. {alternative}")
+
+    if reading.get("network") not in (None, "", "none"):
+        reject("network", "For a router, create a separate network on the same uplink.")
+    if reading.get("flavor") == "incus":
+        reject("flavor", "The network's ACLs can still have that flavor.")
+    for prefixes, alternative in UNSUPPORTED.items():
+        for option, value in reading.options.items():
+            if value and option.startswith(prefixes):
+                reject(option, alternative)
+
+
+def check_provider(settings: Settings, document: Document, reading: Reading) -> None:
+    """Record an error if any network changes its provider, or if an uplink gets a second provider network."""
+    former, provider = document.former_network(settings.identity), reading.get("provider") or None
+    before = former and former.options.get("provider") or None
+    exists = former or settings.names.internal_router_port in document.observed.ports
+    if exists and provider != before:
+        reading.fault(
+            "provider",
+            f"cannot change from {before or 'unset'} to {provider or 'unset'}, because the instances would keep addresses of the "
+            "wrong network. Create a network with another name, and move the NICs to it.",
+        )
+    for other in provider_networks(provider, document) if provider else ():
+        if other.name != settings.name:
+            reading.fault("provider", f"uplink {provider} already has the provider network {other.name}. Put the NICs in that network.")
+
+
+def provider_rows(network: Network, document: Document) -> list[Row]:
+    """Return the localnet port and the baseline rules. A network without ACLs has no rules, and so tracks no connections."""
+    names, switch = network.names, refs_of(network.names).internal_switch
+    rows = [localnet_port(switch, sure(network.settings.provider), network_marks(names))]
+    for stage, priority, match, action in BASELINE if acls_in_force(network, document) else ():
+        rows.append(row(nb.ACL, (stage, priority, match, None), {"action": action, "external_ids": derived_marks(names)}, parent=switch))
+    return rows

@@ -1,0 +1,87 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Keep the instances of provider networks on hosts that have the uplink. Without it, their ports are up but cut off."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from ...module_utils.errors import UNTOUCHED, Fault, first_few
+from ...module_utils.inventory.nics import ABSENT, ETH0
+from ...module_utils.inventory.places import instance_hosts
+from ..contract.step import PlanError
+from ..settings.networks import Networks
+from ..settings.resources import Resource
+from ..settings.scale import Scale
+from ..settings.site import Site
+
+KEEP_UPLINK = "List the host in ovn_gateways with a parent for that uplink"
+
+
+def placement_faults(site: Site) -> Iterator[Fault]:
+    """Yield an error for each instance or pool whose hosts cannot serve its provider network."""
+    resources, providers = site.resources, _providers(site.resources.networks)
+    if not providers or site.run.removing:
+        return
+    users = [(pool.path, pool.options, pool.network["name"]) for pool in resources.pools if pool.present]
+    for index, instance in enumerate(resources.canonical("ovn_instances")):
+        nics = [nic for nic in instance["nics"] if nic.get("state", instance.get("state")) != ABSENT]
+        users += [(f"ovn_instances[{index}]", instance, nic["network"]) for nic in nics]
+    attached = Scale(site).gateways
+    defined = {each["name"] for each in resources.uplinks}.difference(resources.absent_uplinks)
+    for path, user, network in users:
+        if (uplink := providers.get(network, "")) not in defined:
+            continue
+        host, *others = instance_hosts(user)
+        # The networks module sees these two only after the hosts have attached an existing NIC.
+        if others or user.get("migrate_to"):
+            yield Fault(
+                f"{path}.{'host' if others else 'migrate_to'}",
+                f"{user['name']} is in the provider network {network}, which supports neither host lists nor live migration. "
+                "Use one host. To move the instance, stop it and change its host.",
+            )
+        elif host in site.hosts.system_ids and site.hosts.system_ids[host] not in attached.get(uplink, ()):
+            yield Fault(
+                f"{path}.host",
+                f"{host} lacks the uplink {uplink}, which {user['name']} needs in the provider network {network}. "
+                f"{KEEP_UPLINK}, or use another host.",
+            )
+
+
+def require_uplinks_kept(networks: Networks, orphans: Iterable[Resource], tags: set[str]) -> None:
+    """Fail if the run would detach an uplink from a host whose stored NICs need it. A NIC that moves counts, because the move can fail."""
+    site = networks.site
+    providers = _providers(site.stored.document.get("networks", ()))
+    if not providers or not {"uplinks", "networks"} <= tags or site.run.removing:
+        return
+    deleted = {each["label"] for each in orphans if each["status"] == "deleted"}
+    deleted.update(f"network {each['name']}" for each in site.resources.networks if each.get("state") == ABSENT)
+    deleted.update(_label(each) for each in networks.resources["network_nics"] if each.get("state") == ABSENT)
+    nics = [nic for nic in site.stored.document["network_nics"] if deleted.isdisjoint([_label(nic), f"network {nic['network']}"])]
+    for host, uplink in _detached_uplinks(networks):
+        on_host = [nic for nic in nics if nic.get("requested_chassis") == site.hosts.system_ids[host]]
+        if instances := [nic["instance"] for nic in on_host if providers.get(nic["network"]) == uplink]:
+            raise PlanError(
+                f"Removing the uplink {uplink} from {host} would disconnect these instances of its provider network: "
+                f"{first_few(instances)}. {KEEP_UPLINK} until a run has moved or deleted them. {UNTOUCHED}"
+            )
+
+
+def _detached_uplinks(networks: Networks) -> Iterator[tuple[str, str]]:
+    """Yield each host and uplink that the run detaches by force. On other hosts, the uplink module keeps an uplink that is in use."""
+    site = networks.site
+    wanted, members = Scale(site).gateways, site.stored.gateway_chassis
+    defined = {each["name"] for each in site.resources.uplinks}
+    for host, chassis in site.hosts.system_ids.items():
+        if host in networks.work.selected and (host in site.hosts.gateways or chassis in members):
+            current = site.stored.membership.get("attached_uplinks", {}).get(chassis, defined)
+            yield from ((host, uplink) for uplink in sorted(defined.intersection(current)) if chassis not in wanted.get(uplink, ()))
+
+
+def _providers(networks: Iterable[Resource]) -> dict[str, str]:
+    return {each["name"]: each["provider"] for each in networks if each.get("provider")}
+
+
+def _label(nic: Resource) -> str:
+    return f"NIC {nic['network']} {nic['instance']} {nic.get('name', ETH0)}"

@@ -1,0 +1,148 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Packets in a provider network, with NICs on two chassis and a machine on the physical network."""
+
+from __future__ import annotations
+
+import json
+from contextlib import ExitStack
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.health.packets import solicitation
+from ansible_collections.overlay.ovn.plugins.module_utils.network.acl import splitting
+
+from ...support.fabric import OUTSIDE, PCAP_HEADER, PCAP_RECORD, wait_for_chassis
+from ...support.frames import ACK, RST, SYN
+from ...support.guest import Guest
+from ...support.long import rounds, seeds
+from ...support.recompute import recompute_differences
+from ...support.tenants import network, nic, syn, uplinked
+from .comparison import GROUP_MACS, snapshot
+from .conftest import ALLOW
+from .provider_sites import LAN, MACHINE, NETWORK, ProviderComparison, ProviderModel, ProviderSite
+
+WEB = {"name": "web", "ingress": [{**ALLOW, "protocol": "tcp", "destination_port": ["80"]}]}
+
+
+@pytest.fixture(autouse=True)
+def _cable(fabric):
+    fabric.extend_uplink()
+
+
+def frames(fabric, interface):
+    data = (fabric.chassis_of(interface).folder / f"{interface}.pcap").read_bytes()[PCAP_HEADER:]
+    while data:
+        end = PCAP_RECORD + int.from_bytes(data[8:12], "little")
+        yield data[PCAP_RECORD:end]
+        data = data[end:]
+
+
+def are_met(fabric, *expectations):
+    entries = [{"from": [source], "to": [target], **options} for source, target, options in expectations]
+    return [each.is_met for each in snapshot(fabric).evaluate(entries)]
+
+
+@pytest.mark.each_release
+@pytest.mark.parametrize("seed", seeds(rounds(1, 6)))
+def test_random_sites_follow_the_model(site, fabric, monkeypatch, seed):
+    random_site = ProviderSite(seed)
+    config = random_site.config
+    for is_split in (False, True):
+        if is_split:
+            monkeypatch.setattr(splitting, "LONGEST_LIST", 1)
+            monkeypatch.setattr(splitting, "BUCKET_SIZE", 1)
+        site.document(**config)
+        fabric.attach(config["network_nics"])
+        for _step in range(5):
+            task = random_site.change()
+            site.document(uplinks=[], **task)
+            assert not site.document(check=True, **config)["changed"], task
+        found = ProviderComparison(fabric, ProviderModel(config)).disagreements([random_site.probe() for dummy in range(150)])
+        found += recompute_differences(fabric.northbound, fabric.southbound)
+        assert not found, "\n".join([*found, json.dumps(config)])
+
+
+@pytest.mark.each_release
+def test_ovn_answers_neither_broadcasts_nor_neighbor_requests(site, fabric):
+    nics = [nic("a1", 10, "web"), nic("a1", 11, "web"), nic("a1", 12, "rude"), nic("a1", 13, "rude"), nic("a1", 15)]
+    acls = [WEB, {"name": "rude", "ingress": [{"action": "reject"}]}]
+    site.document(uplinks=[LAN], networks=[NETWORK], network_acls=acls, network_nics=nics)
+    fabric.attach(nics)
+    for group in ("10.0.1.255", "255.255.255.255", *GROUP_MACS):
+        request = syn(MACHINE, nics[0], 6 if ":" in group else 4, 81)._replace(protocol="udp", destination=group)
+        number = fabric.connect(OUTSIDE, request._replace(destination_mac=GROUP_MACS.get(group, "ff:ff:ff:ff:ff:ff")))
+        assert fabric.wait(lambda number=number: [name for name, _frame in fabric.seen(number, SYN)] == ["a1h15"])
+    for each in nics[:4]:
+        for option in ("ipv4_address", "ipv6_address"):
+            request = solicitation(int(MACHINE["hwaddr"].replace(":", ""), 16), each[option], MACHINE[option])
+            fabric.chassis_of(OUTSIDE).appctl("netdev-dummy/receive", OUTSIDE, request.hex())
+        # Any other answer of this chassis would precede the reset.
+        number = fabric.connect(OUTSIDE, syn(MACHINE, each, 4, 81))
+        assert fabric.wait(lambda number=number: fabric.seen(number, RST | ACK))
+    # OVN announces each port to the physical switches with RARP.
+    assert [frame[23] for frame in frames(fabric, OUTSIDE) if frame[12:14] != b"\x80\x35"] == [6] * 4
+
+
+@pytest.mark.root
+@pytest.mark.each_release
+def test_linux_guests_exchange_full_size_packets_beside_a_nat_network(site, fabric):
+    client, server = nic("a2", 11), nic("a1", 11, "ping", port_security=True)
+    dynamic = nic("a1", 12, "ping", port_security=True)
+    site.document(
+        uplinks=[LAN],
+        networks=[NETWORK, network("a2", **uplinked(nat=True))],
+        network_acls=[{"name": "ping", "ingress": [{**ALLOW, "protocol": f"icmp{version}"} for version in (4, 6)]}],
+        network_nics=[client, server, {**dynamic, "ipv4_address": None, "ipv6_address": None}],
+    )
+    fabric.attach([client, server, dynamic])
+    with ExitStack() as stack:
+        guests = []
+        for each in (MACHINE, client, server, dynamic):
+            guests.append(Guest(fabric.chassis_of(each["instance"]), each["instance"], each["hwaddr"], stack))
+            guests[-1].run(f"ip address add {each['ipv4_address']}/24 dev eth0; ip address add {each['ipv6_address']}/64 dev eth0 nodad")
+        guests[1].run("ip route add default via 10.0.2.1; ip route replace default via fd42:10:2::1")
+        for shared in (False, True):
+            site.document(uplinks=[{**LAN, "shared_switch": shared}])
+            fabric.attach([])
+            for address in (each[f"ipv{version}_address"] for each in (server, dynamic) for version in (4, 6)):
+                guests[0].run(f"ping -c1 -i0.2 -w30 -Mdo -s{1452 if ':' in address else 1472} {address}")
+                guests[1].run(f"ping -c1 -i0.2 -w30 {address}")
+            assert all(are_met(fabric, ("a2h11", "a1h11", {}), ("a2h11", "a1h11", {"port": 80, "reachable": False})))
+
+
+def test_expectations_cover_the_physical_network_and_a_lost_uplink(site, fabric):
+    nics = [nic("a1", 10), nic("a1", 11, "web"), nic("a2", 10)]
+    mdns = {**ALLOW, "protocol": "udp", "destination": ["224.0.0.251"]}
+    site.document(
+        uplinks=[{**LAN, "ipv4_routes": ["10.0.1.200/32"]}],
+        networks=[NETWORK, network("a2", **uplinked(nat=True))],
+        network_acls=[{**WEB, "ingress": [*WEB["ingress"], mdns]}],
+        network_nics=nics,
+        network_forwards=[{"network": "a2", "listen_address": "10.0.1.200", "target_address": "10.0.2.10"}],
+    )
+    fabric.attach(nics)
+    works, blocked = {"port": 80}, {"port": 81, "reachable": False}
+    met = [(source, "a1h11", options) for source in ("10.0.1.2", "outside") for options in (works, blocked)]
+    met += [("a1h10", "outside", works), ("a1h10", "10.0.1.200", works), ("a1h11", "outside", blocked), ("a1h11", "a2h10", blocked)]
+    assert are_met(fabric, *met) == [True] * len(met)
+    unmet = [("a1h10", "outside", blocked), ("a1h10", "a2h10", blocked), ("10.0.1.2", "a1h11", {**blocked, "protocol": "udp"})]
+    # On the uplink, a NIC can use a router as its next hop to the addresses behind NAT.
+    unmet.append(("a1h10", "fd42:10:2::10", blocked))
+    assert are_met(fabric, *unmet) == [False] * len(unmet)
+    fabric.chassis_of("a1h11").vsctl("remove Open_vSwitch . external_ids ovn-bridge-mappings")
+    wait_for_chassis(fabric.northbound)
+    assert are_met(fabric, met[0], ("10.0.1.2", "a1h10", works)) == [False, True]
+
+
+@pytest.mark.long
+def test_a_broadcast_reaches_200_nics_on_a_host_and_a_warning_comes_earlier(site, fabric):
+    nics = [{"network": "a1", "instance": f"n{number}", "requested_chassis": "hv0"} for number in range(200)]
+    secured = {**NETWORK, "port_security": True, "security_acls": ["open"]}
+    first = site.document(uplinks=[LAN], networks=[secured], network_acls=[{"name": "open", "ingress": [ALLOW]}], network_nics=nics[:100])
+    assert not first.get("warnings") and "200 NICs on hv0" in site.document(network_nics=nics[100:])["warnings"][0]
+    fabric.attach(nics)
+    request = syn(MACHINE, MACHINE, 4, 81)._replace(protocol="udp", destination="10.0.1.255", destination_mac="ff:ff:ff:ff:ff:ff")
+    number = fabric.connect(OUTSIDE, request)
+    assert fabric.wait(lambda: len(fabric.seen(number, SYN)) == len(nics))
