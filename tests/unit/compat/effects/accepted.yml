@@ -37,3 +37,9 @@
     differences: ['added row ACL\[to-lport 201 (0\]|.*\.dst == 53\b)']
   - corrects: The first dry run of tasks for a bridge and its ports failed. The role passes this option to keep its own behavior.
     differences: ['host \S+ ovs_(bond|patch)\[\S+\] gained require_bridge=true$']
+  - corrects: After decommission, the witnesses stayed outdated until the next run of site. A network with one gateway has none.
+    differences: ['^when-decommission: removed row (HA_Chassis|HA_Chassis_Group|Logical_Switch_Port)\[.*[:-]witness\]']
+  - corrects: >-
+      An older release would revert the corrections above, so site raises the stored format. Until site has run, ovn_plan_verify reports
+      that change like any other.
+    differences: ['^verify: exit status 0 became 2$']
