@@ -28,6 +28,14 @@ file services.txt "service status and start times" systemctl --no-pager --full -
 file addresses.json "ip address" ip -json -pretty address
 file links.json "ip link, with statistics" ip -json -pretty -statistics -details link
 file routes.json "ip route, all tables" ip -json -pretty route show table all
+file rules.txt "ip rule" sh -c 'ip -4 rule; ip -6 rule'
+file nftables.txt "firewall and NAT rules" nft list ruleset
+for program in iptables ip6tables; do
+    # nft does not show legacy rules. Listing them on a host that has none would load kernel modules.
+    if grep -qs . "/proc/net/${program%tables}_tables_names"; then
+        file "$program.txt" "legacy firewall and NAT rules" "$(command -v "$program-legacy-save" || echo "$program-save")"
+    fi
+done
 file ovs-show.txt "ovs-vsctl show" ovs-vsctl show
 file ovs-rows.txt "all rows of the database Open_vSwitch" ovsdb-client --format=list dump
 file ovs-coverage.txt "coverage counters of ovs-vswitchd" ovs-appctl coverage/show

@@ -127,6 +127,7 @@ def told(folder: Path, *tools: str) -> dict[str, str]:
 def test_a_missing_program_is_reported(tmp_path):
     texts = told(tmp_path, "uname")
     assert "h0/ovs-show.txt" not in texts and "Linux" in texts["h0/versions.txt"]
+    assert "h0/nftables.txt" in texts["INDEX.txt"]
     assert ["h0/ovs-show.txt", "ovs-vsctl is not installed"] in index(texts)
     assert ["status.txt", "cannot read the databases: Nobody listens."] in index(texts)
 
