@@ -80,6 +80,11 @@ options:
       vlan:
         description: The VLAN ID of the uplink.
         type: int
+  namespaces:
+    description:
+      - The network namespace or container of each logical port, as in O(overlay.ovn.nics#module:nics[].netns).
+    type: dict
+    version_added: 0.5.0
   routers:
     description:
       - The logical routers through which to send test packets if O(gather) includes V(forwarding). The C(status) playbook computes
@@ -89,7 +94,7 @@ options:
     version_added: 0.3.0
   services:
     description:
-      - The NICs for which to test DHCP, DNS and full-size packets. The conditions and remarks of O(routers) apply.
+      - The NICs for which to test DHCP, DNS, full-size packets and inbound connections. The conditions and remarks of O(routers) apply.
     type: list
     elements: dict
     default: []
@@ -216,6 +221,7 @@ forwarding:
     - Whether the integration bridge has the flows of ovn-controller, the receive counters of the tunnels, and the logical ports whose
       interface is V(down), is V(missing) or has V(no carrier).
     - C(ports) has the interfaces of each logical port, and C(conntrack) the number of tracked connections and their limit.
+    - C(stopped) lists the ports in O(namespaces) whose namespace does not exist, and C(mapping_warnings) the problems of the bridge mappings.
     - In C(uplinks), an uplink without a bridge is V(null). C(gateway_answers) is V(null) if no ARP probe was sent.
     - For an uplink on a Linux bridge, C(detached) names OVN's port if it has left the bridge, and C(firewalls) lists what drops its packets.
   returned: if requested and readable
@@ -232,6 +238,7 @@ pings:
   description:
     - The result of each item of O(pings). C(answered) is V(null) if the namespace does not exist. C(error) is set if nothing could be sent.
     - With O(pings[].size), C(large_lost) is V(true) if the large ping got neither a reply nor an ICMP error.
+    - A failed ping has C(filtered) if the namespace may drop pings by itself, and C(multihomed) if it has several interfaces.
   returned: if O(pings) is not empty
   type: list
   elements: dict

@@ -129,11 +129,11 @@ def test_reboot() -> None:
 
 def test_status_and_repair() -> None:
     sh("docker compose stop docker2")
-    report = play("status", **EXTENDED).text
+    report = play("status", "-v", **EXTENDED).text
     for instance, state in (("docker1", "running"), ("docker2", "stopped"), ("podman2", "not created")):
         assert re.search(f"{instance} .*: {state}", report)
     sh("ip link delete podman1-host")
-    assert re.search("podman1 .*: broken", play("status", fails=True, **EXTENDED).text)
+    assert re.search("podman1 .*: broken", play("status", "-v", fails=True, **EXTENDED).text)
     play("instances", ovn_only="podman1", **EXTENDED)
     sh("podman restart podman1")
     assert answers("podman1")

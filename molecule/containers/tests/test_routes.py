@@ -119,7 +119,7 @@ def test_restart_of_a_daemon_with_its_own_mounts(on: str) -> None:
 
 def test_status() -> None:
     sh("nsenter --net --target $(docker inspect --format {{.State.Pid}} blog-host1-1) ip rule delete priority 30100")
-    report = play("status", fails=True, **VARIABLES).text
+    report = play("status", "-v", fails=True, **VARIABLES).text
     assert "blog-host1 in network net1: misrouted" in report and report.count(": misrouted") == 1
     assert "container-address" in report and "container-name" in report and "container-resolver" not in report
 

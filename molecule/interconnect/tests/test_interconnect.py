@@ -146,7 +146,7 @@ def test_a_manual_change_on_a_database_host_invalidates_the_plan_and_is_repaired
 
 
 def test_status_shows_the_peering_and_a_stopped_daemon() -> None:
-    assert "west/web" in play("east", "status", CLUSTER).text
+    assert "west/web" in play("east", "status", "-v", CLUSTER).text
     host("host1").check_output("systemctl stop ovn-ic")
     try:
         assert "ovn-ic" in play("east", "status", CLUSTER, rc=2).text

@@ -86,17 +86,24 @@ class Capture:
         """Capture and drop packets, except those that copy() has given the marker and label in `unless`."""
         self._add(label, table, TOP_PRIORITY - 1, _match(match, _bit(*unless, 0) if unless else b""), b"")
 
+    def drop(self, table: int, match: Match) -> None:
+        """Drop the packets that consume() does not take."""
+        self._modify(ADD, 0, table, TOP_PRIORITY - 2, _match(match))
+
     def skip(self, table: int, match: Match) -> None:
         """Pass packets on to the next table, without capturing them."""
         self._modify(ADD, 0, table, TOP_PRIORITY, _match(match) + _padded(APPLY_ACTIONS, bytes(4) + _resubmit(table + 1)))
 
-    def inject(self, table: int, fields: Match, frame: bytes, in_port: int = CONTROLLER_PORT) -> None:
-        actions = b"".join(_padded(SET_FIELD, _field(*each), counts_padding=True) for each in fields.items()) + _resubmit(table)
+    def inject(self, table: int, fields: Match, frame: bytes, in_port: int = CONTROLLER_PORT, lookup_port: int = SAME_PORT) -> None:
+        """Send a frame to a table. `lookup_port` replaces the input port for the first lookup only."""
+        actions = b"".join(_padded(SET_FIELD, _field(*each), counts_padding=True) for each in fields.items()) + _resubmit(
+            table, lookup_port
+        )
         self.bridge.send(PACKET_OUT, struct.pack("!IH2x", NO_BUFFER, len(actions)) + _match({"in_port": in_port}) + actions + frame)
 
     def collect(self) -> Iterator[tuple[int, bytes]]:
         """Wait until the bridge has processed all requests, and yield the label and frame of each packet that it has captured."""
-        self._wait()
+        self.wait()
         while self.bridge.packet_ins:
             message = self.bridge.packet_ins.popleft()
             label, length = struct.unpack_from("!15xB2xH", message)
@@ -104,9 +111,9 @@ class Capture:
 
     def clear(self) -> None:
         self._modify(DELETE, 0, ALL_TABLES, 0, _match({}))
-        self._wait()
+        self.wait()
 
-    def _wait(self) -> None:
+    def wait(self) -> None:
         self.bridge.send(BARRIER_REQUEST, b"")
         self.bridge.reply()
 
@@ -168,8 +175,8 @@ def _match(fields: Match, extra: bytes = b"") -> bytes:
     return _padded(MATCH_OXM, b"".join(_field(name, fields[name]) for name in FIELDS if name in fields) + extra)
 
 
-def _resubmit(table: int) -> bytes:
-    return struct.pack("!HHIHHB3x", EXTENSION, 16, NICIRA, RESUBMIT, SAME_PORT, table)
+def _resubmit(table: int, port: int = SAME_PORT) -> bytes:
+    return struct.pack("!HHIHHB3x", EXTENSION, 16, NICIRA, RESUBMIT, port, table)
 
 
 def _padded(kind: int, body: bytes, counts_padding: bool = False) -> bytes:

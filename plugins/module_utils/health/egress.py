@@ -97,5 +97,11 @@ def next_hop(version: int) -> str:
     return "" if not gateway or ip_address(gateway).is_link_local else gateway
 
 
+def has_default_route(version: int) -> bool:
+    """Return whether any routing table leads to arbitrary addresses. VPN clients split the default route into a few short prefixes."""
+    routes = _ip(f"-{version}", "route", "show", "table", "all", "match", "203.0.113.0" if version == 4 else "2001:db8::")
+    return any(route.get("type", "unicast") == "unicast" and "linkdown" not in route.get("flags", ()) for route in routes)
+
+
 def _ip(*arguments: str) -> Iterator[dict[str, Any]]:
     yield from json.loads(command_output("ip", "-json", *arguments).strip() or "[]")

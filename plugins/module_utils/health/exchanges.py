@@ -17,6 +17,8 @@ from .path_mtu import SMALL
 
 # The first round is short, because its packets can be lost to address resolution and to cached datapath flows.
 FIRST_ROUND, ROUND_SECONDS, MIN_ROUNDS, MAX_SECONDS = 0.3, 1, 4, 30
+# The extra seconds between later rounds. Each packet that a rule denies can write a log entry.
+BACKOFF = 3
 # ovs-vswitchd drops captured packets that are not read in time, and gateways limit the rate of their replies.
 BATCH, PAUSE = 10, 0.02
 LABEL = 15
@@ -40,8 +42,10 @@ class Query:
     reply: Reply | None = None
     # A query whose reply makes this one unnecessary.
     unless: Query | None = None
+    sent: int = 0
 
     def send(self) -> None:
+        self.sent += 1
         self.sender(self.frame)
 
     def receive(self, replies: Replies) -> None:
@@ -60,20 +64,30 @@ class SizeTest:
     size: int
     large: int
     small: int
+    # Whether the target must answer, so that it gets the whole waiting time.
+    essential: bool = False
+    min_rounds: int = MIN_ROUNDS
     _passed: bool = False
     _sent: int = 0
+    _large_sent: int = 0
     # The rounds in which the small ping was answered.
     _answered: set[int] = field(default_factory=set)
 
     @property
+    def is_answered(self) -> bool:
+        return self._passed or bool(self._answered)
+
+    @property
     def passes(self) -> bool | None:
         """None if too few small pings were answered to tell."""
-        return self._passed or (False if len(self._answered) >= MIN_ROUNDS - 1 else None)
+        return self._passed or (False if min(len(self._answered), self._large_sent) >= MIN_ROUNDS - 1 else None)
 
     def send(self) -> None:
         """The large ping comes first, so that a rate limit cannot favor the small one."""
         self._sent += 1
-        self.sender(self.endpoints.echo(self.large, self.size))
+        if self._sent == 1 or self._answered:
+            self._large_sent += 1
+            self.sender(self.endpoints.echo(self.large, self.size))
         self.sender(self.endpoints.echo(self.small, SMALL))
 
     def receive(self, replies: Replies) -> None:
@@ -83,11 +97,13 @@ class SizeTest:
             if reply.mtu is None:
                 self._passed = True
             elif SMALL < reply.mtu < self.size:
-                self.size, self._answered = reply.mtu, set()
+                self.size, self._answered, self._sent, self._large_sent = reply.mtu, set(), 0, 0
                 self.send()
 
     def is_open(self, rounds: int, expired: bool) -> bool:
-        return not self._passed and (rounds < 2 or bool(self._answered) and (rounds < MIN_ROUNDS or not expired))
+        return not self._passed and (
+            rounds < self.min_rounds or self.is_answered and rounds < MIN_ROUNDS or (self.is_answered or self.essential) and not expired
+        )
 
 
 def exchange(capture: Capture, tests: Sequence[Query | SizeTest], wait: float) -> None:
@@ -99,9 +115,12 @@ def exchange(capture: Capture, tests: Sequence[Query | SizeTest], wait: float) -
             for each in tests:
                 each.receive(replies)
 
+    def still_open() -> list[Query | SizeTest]:
+        return [each for each in tests if each.is_open(rounds, time.monotonic() - started >= min(wait, MAX_SECONDS))]
+
     started, rounds = time.monotonic(), 0
     collect()
-    while pending := [each for each in tests if each.is_open(rounds, time.monotonic() - started >= min(wait, MAX_SECONDS))]:
+    while pending := still_open():
         for number, test in enumerate(pending, 1):
             test.send()
             if number % BATCH == 0:
@@ -110,3 +129,5 @@ def exchange(capture: Capture, tests: Sequence[Query | SizeTest], wait: float) -
         while time.monotonic() < deadline and any(each.is_open(rounds, False) for each in pending):
             collect()
         rounds += 1
+        while rounds >= MIN_ROUNDS and time.monotonic() < deadline + BACKOFF and still_open():
+            collect()

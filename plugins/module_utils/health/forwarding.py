@@ -14,11 +14,14 @@ from typing import Any
 
 from ..firewall.bridge.br_netfilter import blockages
 from ..host.links.names import uplink_pair
+from ..host.nic.instances import Instances
+from ..host.ovs.bridges import mapping_warnings
 from ..model.marks import NIC_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
+from ..ovsdb.session import Session
 from ..ovsdb.transport import RpcError
-from ..system.commands import command_output
+from ..system.commands import CommandError, command_output
 from .daemons import Daemon, awaits_flow_restore, find_daemon
 from .openflow import open_bridge
 from .probes import answers_arp, is_local, probe_mac
@@ -29,7 +32,7 @@ Row = dict[str, Any]
 LOCAL_PORT = {0xFFFE: 0xFFFFFFFE}
 
 
-def read_forwarding(database: Database, params: dict[str, Any], wait: float) -> Row:
+def read_forwarding(database: Session, params: dict[str, Any], wait: float) -> Row:
     """Return the subset `forwarding` of health_info, after giving a restarted daemon `wait` seconds to install its flows."""
     deadline = time.monotonic() + wait
     while True:
@@ -40,6 +43,8 @@ def read_forwarding(database: Database, params: dict[str, Any], wait: float) -> 
                 **state,
                 "nics_down": dict(switch.nics_down()),
                 "ports": switch.logical_ports(),
+                "stopped": sorted(switch.stopped_instances(params.get("namespaces") or {})),
+                "mapping_warnings": mapping_warnings(database),
                 "uplinks": {each["name"]: switch.uplink(each) for each in params["uplinks"]},
             }
         time.sleep(0.5)
@@ -73,6 +78,15 @@ class Switch:
             for bridge in bridges
         }
         self._port_of = {each: port for port in ports for each in port["interfaces"]}
+        # The OpenFlow port of the integration bridge for each localnet port.
+        self.patch_ports: dict[str, int] = {
+            rows[port]["external_ids"]["ovn-localnet-port"]: rows[each]["ofport"]
+            for bridge in bridges
+            for port in bridge["ports"]
+            if bridge["name"] == self.name and "ovn-localnet-port" in rows[port]["external_ids"]
+            for each in rows[port]["interfaces"]
+            if (rows[each]["ofport"] or 0) > 0
+        }
         self._datapath = next((bridge["datapath_type"] for bridge in bridges if bridge["name"] == self.name), "")
         self._tunnels = {
             row["ofport"]: (chassis, row["options"]["remote_ip"])
@@ -103,6 +117,16 @@ class Switch:
         attached = [(port, _link(row)) for row in self._interfaces.get(self.name, ()) if (port := row["external_ids"].get("iface-id"))]
         working = {port for port, link in attached if link["state"] == "up"}
         yield from ((port, link) for port, link in attached if port not in working)
+
+    def stopped_instances(self, namespaces: dict[str, str]) -> Iterator[str]:
+        """Yield the logical ports that have no working interface, and whose network namespace or container does not exist."""
+        working, instances = self.logical_ports().keys() - dict(self.nics_down()), Instances()
+        for port in namespaces.keys() - working:
+            try:
+                instances.find(str(namespaces[port]))
+            except ValueError as exc:
+                if not isinstance(exc.__cause__, CommandError):
+                    yield port
 
     def logical_ports(self) -> dict[str, list[Row]]:
         """Return the interfaces that claim each logical port."""
@@ -176,7 +200,8 @@ def _linux_bridge(uplink: Row, devices: list[str], is_router: bool) -> Row:
     if not (bridge := json.loads(listing)[0].get("master")):
         return {"detached": inner}
     versions = [] if is_router or uplink["vlan"] else sorted({6 if ":" in each else 4 for each in uplink["gateways"]})
-    return {"firewalls": [each._asdict() for each in blockages(bridge, versions)]}
+    is_empty = versions and len(json.loads(command_output("ip", "-json", "link", "show", "master", bridge) or "[]")) == 1
+    return {"firewalls": [each._asdict() for each in blockages(bridge, versions)], **({"empty_bridge": bridge} if is_empty else {})}
 
 
 def _conntrack(vswitchd: Daemon | None, datapath: str) -> Row | None:

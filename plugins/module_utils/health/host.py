@@ -49,6 +49,7 @@ ARGUMENTS = {
             "vlan": {"type": "int"},
         },
     },
+    "namespaces": {"type": "dict"},
     "routers": {"type": "dict"},
     "services": {"type": "list", "elements": "dict", "default": []},
     "addresses": {"type": "list", "elements": "str", "default": []},

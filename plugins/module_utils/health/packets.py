@@ -24,6 +24,8 @@ DHCP_TTL = 199
 PAYLOAD, DONT_FRAGMENT = b"overlay.ovn status", 0x4000
 # The EtherType and the ARP header, up to the operation.
 ARP_REQUEST, ARP_REPLY = (struct.pack("!3H2BH", ARP, 1, IPV4, 6, 4, operation) for operation in (1, 2))
+# The senders of inbound test connections. No client has the IPv4 dummy address (RFC 7600) or a discard-only address (RFC 6666).
+CLIENTS = {4: "192.0.0.8", 6: "100::8"}
 Match = dict[str, int]
 
 
@@ -75,13 +77,20 @@ class Endpoints(NamedTuple):
         body = (struct.pack("!HH", number, number) + b"size test of overlay.ovn").ljust(size - header, b"\0")
         return self._ethernet() + _ip_packet(self.source, self.target, protocol, bytes([ECHO[protocol][0], 0]), body, flags=DONT_FRAGMENT)
 
-    def query(self, number: int, name: str, recursive: bool = True) -> bytes:
+    def query(self, number: int, name: str, recursive: bool = True, port: int = DNS_PORT) -> bytes:
         """Return a DNS query from port `number` for an address of the sender's family. It has no EDNS record, which OVN 23.03 would not answer."""
         labels = b"".join(bytes([len(label)]) + label for label in f"{name}.".encode().split(b"."))
         return self._udp(
-            (number, DNS_PORT),
+            (number, port),
             struct.pack("!HBxH6x", number, recursive, 1) + labels + struct.pack("!HH", 28 if ":" in self.source else 1, 1),
         )
+
+    def connect(self, number: int, protocol: str, port: int) -> bytes:
+        """Return the first packet of a connection from port `number`. A datagram is a DNS query, because OVN parses those for port 53."""
+        if protocol == "udp":
+            return self.query(number, "overlay-ovn.invalid", False, port)
+        header = struct.pack("!HHIIBBH", number, port, number, 0, 0x50, SYN, 1024)
+        return self._ethernet() + _ip_packet(self.source, self.target, TCP, header, bytes(2))
 
     def dhcp(self, number: int) -> bytes:
         """Return a DHCPDISCOVER or an Information-request, which change no lease. The first is no broadcast frame, so no other server gets it."""
@@ -107,12 +116,17 @@ class Reply(NamedTuple):
     mtu: int | None = None
     rcode: int = 0
     records: int = 0
+    # The address and port to which a captured test connection was going.
+    destination: tuple[str, int] | None = None
 
 
 def parse_reply(frame: bytes) -> Reply | None:
     """Return None for other traffic, which may be malformed."""
-    with suppress(struct.error, IndexError):
+    with suppress(struct.error, IndexError, ValueError):
         protocol, data = _transport(frame[14:])
+        if protocol in (TCP, UDP) and (source := source_address(frame)) in CLIENTS.values():
+            number, port = struct.unpack_from("!HH", data)
+            return Reply(number, destination=(str(ip_address(frame[38:54] if ":" in source else frame[30:34])), port))
         if protocol == UDP:
             (port,) = struct.unpack_from("!H", data)
             if port == DNS_PORT:

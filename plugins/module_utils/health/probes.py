@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import ctypes
 import hashlib
+import re
 import select
 import socket
 import struct
@@ -17,7 +18,7 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 from typing import Any
 
-from ..system.commands import PROBE_TIMEOUT, CommandError, CommandNotFound, find_program, run
+from ..system.commands import PROBE_TIMEOUT, CommandError, CommandNotFound, command_output, find_program, run
 from .packets import ARP_REPLY, ARP_REQUEST
 from .path_mtu import ATTEMPTS, WAIT_SECONDS
 
@@ -39,8 +40,26 @@ def _ping(ping: dict[str, Any]) -> dict[str, Any]:
     if not find_program("ping"):
         raise CommandNotFound("The program ping is not installed.")
     if failure := _ping_failure(ping):
-        return {"answered": False, "error": "" if "packets transmitted" in failure else failure}
+        return {"answered": False, "error": "" if "packets transmitted" in failure else failure, **_guest_policy(ping["netns"])}
     return {"answered": True, "error": "", **({"large_lost": _loses_large_pings(ping)} if ping.get("size") else {})}
+
+
+def _guest_policy(netns: str) -> dict[str, bool]:
+    """Return whether a namespace may drop pings by itself (`filtered`), or send them through another interface (`multihomed`)."""
+
+    def inside(*command: str) -> str:
+        return command_output("ip", "netns", "exec", netns, *command)
+
+    rules = [inside("nft", "--terse", "list", "ruleset"), inside("ip", "-4", "rule"), inside("ip", "-6", "rule")]
+    switches = ("/proc/sys/net/ipv4/icmp_echo_ignore_all", "/proc/sys/net/ipv6/icmp/echo_ignore_all")
+    # Listing legacy iptables rules would load kernel modules, so the existence of their table counts.
+    settings = inside("sh", "-c", 'cat "$@" 2>/dev/null; true', "sh", *switches, "/proc/net/ip_tables_names", "/proc/net/ip6_tables_names")
+    has_rules = re.search(r"\b(drop|reject|blackhole|prohibit|unreachable)\b", " ".join(rules), re.IGNORECASE)
+    found = {
+        "filtered": has_rules or {"1", "filter"}.intersection(settings.split()) or not find_program("nft"),
+        "multihomed": sum("LOOPBACK" not in line for line in inside("ip", "-oneline", "link", "show", "up").splitlines()) > 1,
+    }
+    return {name: True for name, applies in found.items() if applies}
 
 
 def _loses_large_pings(ping: dict[str, Any]) -> bool:

@@ -24,9 +24,10 @@ from typing import Any
 from ..ovsdb.transport import RpcError
 from .capture import Capture, exclusive, open_capture
 from .daemons import Daemon, find_daemon
-from .egress import Egress, next_hop
+from .egress import Egress, has_default_route, next_hop
 from .exchanges import BATCH, LABEL, PAUSE, SizeTest, exchange, request_numbers
 from .forwarding import Switch
+from .inbound_probe import SENDER_MAC, Connections, await_repetitions
 from .neighbors import MARKER, ProviderBridge
 from .packets import ARP, PAYLOAD, Endpoints, Match, Request, mac_number, request_index, source_address
 
@@ -35,7 +36,6 @@ ROUND_SECONDS, MIN_ROUNDS, MAX_SECONDS = 1, 3, 60
 MAX_SEARCHES = 20
 # The least time that other devices get to claim a listen address. The other tests run meanwhile.
 SEARCH_SECONDS = 0.25
-SENDER_MAC = 0x020000000001
 Row = dict[str, Any]
 
 
@@ -77,6 +77,9 @@ class RouterPath:
     size: int = 0
     # If the host routes the uplink's packets: a target beyond it, or an empty string for its default gateway.
     beyond: str | None = None
+    # The `target`, `protocol` and `port` of connections from the uplink, and the logical port through which they enter.
+    inbound: Sequence[Row] = ()
+    localnet: str = ""
 
     @property
     def mac_number(self) -> int:
@@ -114,10 +117,16 @@ def probe_routers(switch: Switch, params: Row) -> list[Row]:
     paths = [Progress(RouterPath(**each)) for each in plan["paths"]]
     default_gateway = cache(next_hop)
     onward = {
-        index: Progress(replace(each.path, gateway=target, answers=(), arp_source=""), details={"gateway": target}, is_onward=True)
+        index: Progress(
+            replace(each.path, gateway=target, answers=(), arp_source="", inbound=()), details={"gateway": target}, is_onward=True
+        )
         for index, each in enumerate(paths)
         if each.path.beyond is not None and (target := each.path.beyond or default_gateway(ip_address(each.path.gateway).version))
     }
+    is_routed = cache(has_default_route)
+    for index, each in enumerate(paths):
+        if each.path.beyond == "" and index not in onward:
+            each.details["default_route"] = is_routed(ip_address(each.path.gateway).version)
     with exclusive(folder, 2 * MAX_SECONDS), ExitStack() as stack:
 
         def connect(bridge: str) -> Capture:
@@ -135,6 +144,7 @@ def probe_routers(switch: Switch, params: Row) -> list[Row]:
             probe.run(params["wait_timeout"])
             probe.ask_for_listen_addresses()
             probe.test_sizes(params["wait_timeout"])
+            probe.test_inbound(switch.patch_ports, params["wait_timeout"])
             probe.record_duplicates()
             probe.ask_neighbors()
             probe.ask_routers(params["wait_timeout"])
@@ -217,11 +227,29 @@ class Probe:
                     path.size,
                     next(numbers),
                     next(numbers),
+                    min_rounds=2,
                 )
             )
         exchange(self._integration, tests, wait)
         for each, test in zip(answered, tests):
-            each.details.update(size=test.size, size_passes=test.passes)
+            each.details.update(size=test.size, size_passes=test.passes, answers_pings=test.is_answered)
+
+    def test_inbound(self, patch_ports: Mapping[str, int], wait: float) -> None:
+        """Record whether each connection from the uplink `entered` OVN, and the `destination` to which the router sent it."""
+        numbers, legs = request_numbers(), []
+        for each in self._paths:
+            path, bridge = each.path, self._uplinks.get(each.path.uplink)
+            if not (bridge and bridge.ports and path.localnet in patch_ports and each.stage):
+                continue
+            for test in path.inbound:
+                packets = Connections(self._integration, self._tables["output"], numbers, test)
+                routed = packets.through_router(patch_ports[path.localnet], path.mac_number, path.internal, self._tables["arp_resolve"])
+                legs.append((each, packets.through_bridge(bridge, path.mac_number), routed))
+        exchange(self._integration, [query for leg in legs for query in leg[1:]], wait)
+        await_repetitions(leg[2] for leg in legs)
+        for each, bridged, routed in legs:
+            result = {"entered": bool(bridged.reply), "destination": routed.reply.destination if routed.reply else None}
+            each.details.setdefault("connections", []).append(result)
 
     def ask_for_listen_addresses(self) -> None:
         for uplink in {each.path.uplink for each, _address in self._searches}:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Test DHCP, DNS and full-size packets on behalf of a NIC, without entering its instance.
+"""Test DHCP, DNS, full-size packets and inbound connections on behalf of a NIC, without entering its instance.
 
 A request enters the integration bridge as if the NIC had sent it. Temporary flows take the DHCP and DNS replies just before their delivery.
 OpenFlow cannot tell ICMP messages from the instance's own, so those are only copied.
@@ -22,6 +22,7 @@ from .capture import Capture, exclusive, open_capture
 from .daemons import find_daemon
 from .exchanges import LABEL, Query, SizeTest, exchange, request_numbers
 from .forwarding import Switch
+from .inbound_probe import Connections, await_repetitions
 from .packets import DHCP4, DHCP6, DHCP_TTL, DNS_PORT, ICMP4, ICMP6, IPV4, IPV6, UDP, Endpoints, Match, mac_number
 
 LIFETIME = 120
@@ -37,7 +38,8 @@ class NicTests:
     keys: Mapping[str, int]
     mac: str
     addresses: Sequence[str]
-    # Each has a `service`, a `target` address and the `mac` of the next hop. The services are dhcp, name and resolver with a `name`, and size.
+    # Each has a `service`, a `target` address and the `mac` of the next hop. The services are dhcp, name and resolver with a `name`, size,
+    # and inbound with a `protocol`, a `port` and the keys of the `router` port.
     tests: Sequence[Row]
 
 
@@ -47,11 +49,13 @@ def probe_services(switch: Switch, params: Row) -> list[list[Row] | None]:
     nics = [NicTests(**each) for each in params["services"]]
     probes = {}
     with exclusive(folder, LIFETIME), open_capture(folder / f"{switch.name}.mgmt", params["timeout"], LIFETIME) as capture:
-        for nic in nics:
+        for index, nic in enumerate(nics):
             if len(ports.get(nic.port, ())) == 1 and (tables := capture.tables(nic.keys["cookie"], _outport(nic), ports[nic.port][0])):
-                probes[nic.port] = NicProbe(capture, nic, ports[nic.port][0], max(tables), numbers)
-        exchange(capture, [each for probe in probes.values() for each in (*probe.tests, *probe.controls.values())], params["wait_timeout"])
-    return [list(probes[nic.port].results(switch.name, params)) if nic.port in probes else None for nic in nics]
+                probes[index] = NicProbe(capture, nic, ports[nic.port][0], max(tables), numbers)
+        tests = [each for probe in probes.values() for each in (*probe.tests, *probe.controls.values())]
+        exchange(capture, tests, params["wait_timeout"])
+        await_repetitions(each for each in tests if isinstance(each, Query))
+    return [list(probes[index].results(switch.name, params)) if index in probes else None for index in range(len(nics))]
 
 
 def _outport(nic: NicTests) -> Match:
@@ -70,7 +74,9 @@ class NicProbe:
     def results(self, bridge: str, params: Row) -> Iterator[Row]:
         for planned, test in zip(self._nic.tests, self.tests):
             if isinstance(test, SizeTest):
-                yield {"works": test.passes, "size": test.size}
+                yield {"works": test.passes, "size": test.size, "answered": test.is_answered}
+            elif planned["service"] == "inbound":
+                yield {"works": bool(test.reply)}
             elif planned["service"] == "resolver":
                 yield {
                     "works": bool(test.reply or self.controls[planned["target"]].reply),
@@ -82,13 +88,16 @@ class NicProbe:
                 yield {"works": False, "flows": self._trace(test.frame, bridge, params)}
 
     def _prepare(self, test: Row) -> Query | SizeTest:
+        if test["service"] == "inbound":
+            packets = Connections(self._capture, self._table, self._numbers, test)
+            return packets.through_switch(test["router"], mac_number(test["mac"]), self._nic.keys, mac_number(self._nic.mac))
         is_ipv6 = ":" in test["target"]
         source = next(each for each in self._nic.addresses if (":" in each) == is_ipv6)
         endpoints = Endpoints(mac_number(self._nic.mac), mac_number(test["mac"]), source, test["target"])
         match = {**_outport(self._nic), "eth_type": IPV6 if is_ipv6 else IPV4, "ip_proto": UDP}
         if test["service"] == "size":
             self._capture.copy(LABEL, self._table, {**match, "ip_proto": ICMP6 if is_ipv6 else ICMP4}, "reg14")
-            return SizeTest(self._send, endpoints, test["size"], next(self._numbers), next(self._numbers))
+            return SizeTest(self._send, endpoints, test["size"], next(self._numbers), next(self._numbers), test.get("essential", False))
         if test["service"] == "dhcp":
             self._capture.consume(LABEL, self._table, {**match, "udp_dst": (DHCP6 if is_ipv6 else DHCP4)[0], "nw_ttl": DHCP_TTL})
             number = next(self._numbers)

@@ -22,16 +22,18 @@ Encaps = set[tuple[str, str, str]]
 
 def read_routing(southbound: Database) -> dict[str, Any]:
     """Return the ports, MAC bindings and router pipeline. The OpenFlow cookie of a row is the first part of its UUID."""
-    datapaths, ports, bindings, policies, *stages = southbound.read(
+    datapaths, ports, patches, bindings, policies, *stages = southbound.read(
         [
             op.select("Datapath_Binding", [], ["_uuid", "tunnel_key"]),
             op.select("Port_Binding", [], ["_uuid", "logical_port", "type", "datapath", "tunnel_key"]),
+            op.select("Port_Binding", [["type", "==", "patch"]], ["datapath", "options"]),
             op.select("MAC_Binding", [], ["_uuid", "logical_port", "ip", "mac"]),
             _flows("policy", ["_uuid", "priority", "match"]),
             *(_flows(name, ["table_id"]) for name in STAGES),
         ]
     )
     keys = {row["_uuid"]: row["tunnel_key"] for row in datapaths}
+    localnets = {row["datapath"]: row["logical_port"] for row in ports if row["type"] == "localnet"}
     tables = [number for rows in stages for number in {row["table_id"] for row in rows}]
     is_known = all(stages) and len(tables) == len(STAGES) and tables == sorted(tables)
     return {
@@ -44,6 +46,8 @@ def read_routing(southbound: Database) -> dict[str, Any]:
             }
             for name, kind in (("patch_ports", "patch"), ("nic_ports", ""))
         },
+        # The localnet port of the switch to which each router port is attached.
+        "localnets": {row["options"].get("peer", ""): localnets[row["datapath"]] for row in patches if row["datapath"] in localnets},
         "mac_bindings": {f"{row['logical_port']} {row['ip']} {row['mac']}": row["_uuid"] for row in bindings},
         "policy_flows": {
             row["_uuid"][:8]: {"stage": "lr_in_policy", "priority": row["priority"], "match": row["match"]} for row in policies

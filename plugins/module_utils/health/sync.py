@@ -12,7 +12,7 @@ from ..arguments import CONNECTION, SOUTHBOUND
 from ..connect import Connection, read_only
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
-from .listen_addresses import read_checked_vips, read_listen_addresses
+from .listen_addresses import read_checked_vips, read_listeners
 from .rules import read_extra_rules
 from .southbound import contested_chassis, read_acl_flows, read_encaps, read_routing
 
@@ -58,7 +58,7 @@ def _diagnostics(northbound: Database, southbound: Database) -> dict[str, Any]:
         "rules": rules,
         "acl_flows": read_acl_flows(southbound, rules),
         **read_routing(southbound),
-        "listen_addresses": read_listen_addresses(northbound),
+        **read_listeners(northbound),
         "checked_vips": read_checked_vips(northbound),
         "contested": contested_chassis(southbound, encaps),
         "tunnel_addresses": {address: name for name, address, _uuid in encaps},

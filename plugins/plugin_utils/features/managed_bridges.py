@@ -13,7 +13,7 @@ from ..contract.feature import Feature
 from ..contract.step import Context, Result
 from ..reports.drift import host_changes
 from ..reports.health.forwarding import required_uplinks
-from ..reports.health.pings import egress_location
+from ..reports.health.locations import egress_location
 from ..runtime.survey import Check, checks
 from ..settings.uplinks import Uplinks
 
@@ -73,6 +73,16 @@ def bridge_findings(reports: Sequence[Result], chassis: str, info: Result) -> It
             if all(warning != each["warning"] for _uplink, each in outages):
                 problem, remedy = warning.split(". ", 1)
                 yield Finding(check, f"{problem}.", remedy, WARNING)
+    for uplink, conflicts in reports[0]["result"].get("routes", {}).items():
+        for each in conflicts:
+            yield Finding(
+                "bridge-drift",
+                f"managed bridge of uplink {uplink}: {each['problem']}, so "
+                + ("replies to its networks go the wrong way" if each["diverted"] else "some of these addresses can be unreachable"),
+                "Exclude the bridge's subnet from that route or VPN, or choose a subnet that the host does not use.",
+                WARNING,
+                related=tuple(egress_location(chassis, uplink, lost) for lost in (each["family"], "DNS") if each["diverted"]),
+            )
     reported = {uplink for uplink, each in outages if not each["remedy"]}
     for report in reports:
         result = report["result"]

@@ -9,6 +9,7 @@ import json
 import math
 from collections.abc import Mapping
 from contextlib import suppress
+from functools import partial
 from pathlib import PurePosixPath
 from typing import Any
 
@@ -16,15 +17,18 @@ from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, OvnError
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
-from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import failed_ping_expectations, status_pings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import failed_ping_expectations
 
 from ..contract.step import Context, PlanError, Result, StepResult
 from ..inventory.addresses import tunnel_addresses
-from ..reports.health import observations, router_plan, service_plan, tunnel_sample
+from ..reports.health import denials, observations, router_plan, service_plan, tunnel_sample
 from ..reports.health.forwarding import required_uplinks
+from ..reports.health.inbound import Inbound
 from ..reports.health.report import build_report
+from ..reports.health.routers import Routers
 from ..reports.health.services import Services
 from ..reports.health.site import Site as Observed
 from ..runtime import run_state
@@ -69,7 +73,9 @@ def read_databases(context: Context) -> None:
         if expectations := site.resources.given("ovn_expectations"):
             shared["reached"] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations})
     homes = {each["name"]: instance_hosts(each) for each in instances}
+    declared = {(nic["network"], each["name"], nic.get("name", "eth0")): nic for each in instances for nic in each.get("nics") or ()}
     for nic in info.get("nics", ()):
+        nic.update(_provided_by_instance(declared.get((nic["network"], nic["instance"], nic["name"]), {})))
         hosts = homes.get(nic["instance"], [])
         nic.update({"host": None, "hosts": hosts} if len(hosts) > 1 else {"host": next(iter(hosts), None)})
     site.stored.save_networks(info)
@@ -82,16 +88,20 @@ def read_databases(context: Context) -> None:
     services = service_plan.plan_services(known, unprobed, outside)
     peers = math.ceil(settings.number("ovn_status_tunnel_peers"))
     known.shared["tunnel_sample"] = sample = tunnel_sample.select_peers(known, peers)
+    pings, uplinks = service_plan.plan_pings(known, instances, skip, outside), required_uplinks(info)
+    denials.withhold(known, pings, services, partial(_trace, context))
     run_state.save(DATABASES, {"info": info, "shared": known.shared})
-    tested = {**info, "nics": [nic for nic in info.get("nics", ()) if nic["instance"] not in skip and nic["network"] not in skip]}
-    pings, uplinks = service_plan.with_sizes(known, status_pings(tested, instances, outside)), required_uplinks(info)
     mtus = sorted({each["mtu"] for each in info.get("networks", ()) if each["mtu"] and "provider" not in each})
+    namespaces: dict[str, dict[str, str]] = {}
+    for nic in (each for each in info.get("nics", ()) if "own_netns" in each):
+        namespaces.setdefault(nic["host"], {})[nic["lsp"]] = nic["own_netns"]
     for host in _hosts(site):
         observations.reset(
             host,
             tests=host in in_service
             and {
                 "mtus": mtus,
+                "namespaces": namespaces.get(host),
                 "peers": sample.get(in_service[host]),
                 "pings": pings.get(host, []),
                 "routers": router_plan.arguments(known, host),
@@ -100,6 +110,17 @@ def read_databases(context: Context) -> None:
             },
         )
     feature_inspection.select_for_status(site, _hosts(site), shared.get("sync", {}))
+
+
+def _provided_by_instance(nic: Mapping[str, Any]) -> dict[str, Any]:
+    """Return what exists only while the instance of a NIC runs: its `own_interface`, or the namespace `own_netns`."""
+    if nic.get("type") == "link":
+        return {"own_interface": True}
+    return {"own_netns": nic["netns"]} if nic.get("netns") and not (nic.get("persistent") or nic.get("configure_netns")) else {}
+
+
+def _trace(context: Context, expectations: list[dict[str, Any]]) -> Result:
+    return attempt(context, "reachability", {**context.site.db.connections, "expectations": expectations, "details": True})
 
 
 def _answering_uplinks(settings: Diagnostics, known: Observed) -> list[str]:
@@ -230,16 +251,19 @@ def report(context: Context) -> None:
     observed = Observed(
         databases["info"], observations.load_all(_hosts(site)), site.db.central["addresses"], site.hosts.system_ids, databases["shared"]
     )
+    routers = Routers(observed)
     for name, expectations in (
         ("ping_traces", failed_ping_expectations(observed.pings)),
-        ("resolver_traces", Services(observed).expectations()),
+        ("resolver_traces", Services(observed, routers).expectations()),
+        ("inbound_traces", Inbound(observed, routers).expectations()),
     ):
         if expectations:
-            observed.shared[name] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations, "details": True})
+            observed.shared[name] = _trace(context, expectations)
     if any(each.get("unreachable") for each in observed.health.values()):
         observed.shared["layout"] = availability.before_failure(site, observed.info)
-    result = build_report(observed, settings.names("ovn_status_ignore"), settings.number("ovn_status_backup_max_age"))
-    context.lines += result.pop("lines")
+    result = build_report(observed, settings.names("ovn_status_ignore"), settings.number("ovn_status_backup_max_age"), with_summary=True)
+    details, summary = result.pop("lines"), result.pop("summary")
+    context.lines += details if site.variables.value("ansible_verbosity") else summary
     if observed.is_readable:
         down = [
             host
@@ -253,7 +277,7 @@ def report(context: Context) -> None:
         {
             "artifacts": {"ovn_faults": result["faults"], "ovn_health": result["health"]},
             "path": settings.path("ovn_status_json"),
-            "content": json.dumps(result["health"], indent=4, sort_keys=True) + "\n",
+            "content": json.dumps({**result["health"], "details": details}, indent=4, sort_keys=True) + "\n",
         },
     )
 
@@ -262,7 +286,7 @@ def verdict(context: Context) -> None:
     """Print the findings, and fail unless all are warnings. Ansible prints the message of a failure twice, so it only has the IDs."""
     result = run_state.require(VERDICT)
     if result["faults"]:
-        causes = dict.fromkeys(each["id"] for each in result["health"]["findings"] if not each["caused_by"])
+        causes = dict.fromkeys(each["id"] for each in result["health"]["findings"] if not each["caused_by"] and each["severity"] != WARNING)
         raise PlanError(
             f"The health checks found problems: {', '.join(causes)}.", problems=result["problems"], _ansible_verbose_always=True
         )

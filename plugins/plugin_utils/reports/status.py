@@ -11,7 +11,7 @@ from shlex import quote
 
 from ...module_utils.errors import first_few
 from ...module_utils.features.containers.records import RUNTIMES
-from ...module_utils.finding import Finding
+from ...module_utils.finding import WARNING, Finding
 from ...module_utils.inventory.nics import PRESENT
 from ...module_utils.inventory.places import instance_hosts
 from ...module_utils.network.base.pool_names import address_count, by_pool
@@ -19,6 +19,8 @@ from ..inventory.prune import is_ignored_chassis
 
 # The limit of pings per host. More would take longer and rarely show anything new.
 MOST_PINGS = 20
+# The most rows of a table in the short report.
+MOST_ROWS = 5
 # The location of a finding that can have effects anywhere.
 WHOLE_SITE = "whole site"
 
@@ -101,7 +103,7 @@ def _is_lost(ping: dict) -> bool:
     return not ping["answered"] and not ping["error"]
 
 
-def _diagnosis(address: str, trace: Mapping) -> dict:
+def diagnosis(address: str, trace: Mapping) -> dict:
     """Return whether policy blocks a ping, and the reason that the trace gives. The trace may cover both address families."""
     connections = [each for each in trace["connections"] if each["to"].endswith(f"({address})")] or trace["connections"]
     return {
@@ -115,23 +117,20 @@ def traced_pings(pings: Iterable[dict], traces: Mapping) -> list[dict]:
     """Return the ping results, with the diagnosis from C(traces) added to each unanswered ping."""
     traced = [dict(each) for each in pings]
     for ping, trace in zip(filter(_is_lost, traced), traces.get("expectations", ())):
-        ping.update(_diagnosis(ping["address"], trace))
+        ping.update(diagnosis(ping["address"], trace))
     return traced
 
 
 def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[str, list]:
     """Return the report's C(lines), C(findings) and their messages as C(faults). C(chassis) are the expected chassis, and C(pings) the pings to list."""
     chassis, pings = list(chassis), list(pings)
+    hosts, networks, nics = _inventory_tables(info)
     lines = [
-        *table(
-            "Chassis",
-            ("name", "host", "tunnels"),
-            [(each["name"], each["hostname"], " ".join(each["tunnels"])) for each in info["chassis"]],
-        ),
+        *table(*hosts),
         # Unknown chassis are not an error, because they may belong to another inventory.
         *(f"  {line}" for line in unknown_chassis(info, chassis)),
-        *table("Networks", ("name", "subnets", "uplink addresses", "active gateway"), map(_network, info["networks"])),
-        *table("NICs", ("instance", "network", "addresses", "chassis"), map(_nic, _pooled(info["nics"]))),
+        *table(*networks),
+        *table(*nics),
         *table(
             "Allocated addresses", ("address", "type", "used by", "network or uplink", "NAT"), _allocations(info.get("allocations", ()))
         ),
@@ -144,6 +143,21 @@ def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[st
         *_wrong(info),
     ]
     return {"lines": lines, "findings": findings, "faults": [each.message for each in findings]}
+
+
+def overview(info: dict, chassis: Iterable[str]) -> Iterator[str]:
+    """Yield the tables of chassis, networks and NICs, or only the number of rows of a long one."""
+    for title, head, rows in _inventory_tables(info):
+        yield from table(title, head, rows) if len(rows) <= MOST_ROWS else [f"{title}: {len(rows)}"]
+    yield from unknown_chassis(info, list(chassis))
+
+
+def _inventory_tables(info: dict) -> list[tuple[str, tuple, list[tuple]]]:
+    return [
+        ("Chassis", ("name", "host", "tunnels"), [(each["name"], each["hostname"], " ".join(each["tunnels"])) for each in info["chassis"]]),
+        ("Networks", ("name", "subnets", "uplink addresses", "active gateway"), list(map(_network, info["networks"]))),
+        ("NICs", ("instance", "network", "addresses", "chassis"), list(map(_nic, _pooled(info["nics"])))),
+    ]
 
 
 def _by_network(nics: Iterable[dict]) -> dict[str, list[dict]]:
@@ -252,11 +266,13 @@ def _wrong(info: dict) -> Iterator[Finding]:
     disabled = disabled_nics(info)
     for nic in _pooled(info["nics"]):
         if not nic["up"] and _identity(nic) not in disabled:
+            is_stopped = nic["lsp"] in info.get("stopped", ())
             yield Finding(
                 "nic-down",
                 f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: "
-                "nothing is attached to its port, or its host is offline.",
+                + ("its instance is not running." if is_stopped else "nothing is attached to its port, or its host is offline."),
                 reattach(nic),
+                WARNING if is_stopped else "",
                 related=nic_locations(nic),
             )
         yield from _migration_findings(nic, _identity(nic) not in disabled)
@@ -290,18 +306,22 @@ def _backend_findings(info: dict) -> Iterator[Finding]:
         if each["status"] != "online"
     }
     effects: dict[tuple, list[str]] = {}
+    dead: set[tuple] = set()
     for vip in info.get("checked_vips", ()):
         backends = {(vip["protocol"], *each) for each in vip["backends"]}
         lost = backends & failing.keys()
         instances = first_few(sorted(nics[port]["instance"] if port in nics else address for _protocol, port, address, _number in lost))
         left = "no backend" if lost == backends else f"{len(backends - lost)} of {len(backends)} backends"
+        dead.update(lost if lost == backends else ())
         for backend in lost:
             effects.setdefault(backend, []).append(f" Load balancer {vip['vip']}/{vip['protocol']} has {left} left (failing: {instances}).")
     for backend, check in sorted(failing.items()):
         message = f"load balancer backend {check['ip']} port {check['port']} is {check['status']}."
         if nic := nics.get(check["logical_port"]):
             message += f" It is instance {nic['instance']} of network {nic['network']}."
-        yield Finding("backend-offline", message + "".join(sorted(effects.get(backend, ()))[:3]), related=nic_locations(nic) if nic else ())
+        is_routine = check["logical_port"] in info.get("stopped", ()) and backend not in dead
+        message += "".join(sorted(effects.get(backend, ()))[:3])
+        yield Finding("backend-offline", message, severity=WARNING if is_routine else "", related=nic_locations(nic) if nic else ())
 
 
 def _migration_findings(nic: dict, is_enabled: bool) -> Iterator[Finding]:

@@ -230,7 +230,7 @@ def test_new_chassis_joins_with_a_limited_run() -> None:
     play("site", NEW_CHASSIS, "--limit=host3")
     assert json.loads(output("host3", "cat /etc/ansible/facts.d/ovn_ipsec.fact")) == {"verified": True}
     play("site", NEW_CHASSIS, "--tags=ovn_underlay_firewall")
-    assert play("status", NEW_CHASSIS).count("2 of 2 tunnels") >= 3
+    assert play("status", "-v", NEW_CHASSIS).count("2 of 2 tunnels") >= 3
 
 
 def test_disable_while_a_chassis_is_evacuated() -> None:

@@ -160,7 +160,7 @@ def test_first_host_shuts_down_without_disturbing_the_guest() -> None:
 
 
 def test_playbooks_find_the_guest_on_its_second_host() -> None:
-    assert re.search(rf"vm1 eth0 +net1 +{ADDRESS} +first\b(?! and)", play("status.yml", machine=LISTED))
+    assert re.search(rf"vm1 eth0 +net1 +{ADDRESS} +first\b(?! and)", play("status.yml", "-v", machine=LISTED))
     assert not re.search("changed=[1-9]", play("site.yml", machine=LISTED))
     assert "still uses" in play("instances.yml", "-e", "ovn_only=vm1", machine={**LISTED, "host": "host2"}, succeeds=False)
 

@@ -60,19 +60,24 @@ core:
   router-address: A router or listen address does not answer ARP or NDP from the uplink.
   router-path: >-
     OVN or the host loses the test packet, or the uplink's gateway is down, answers only other networks or is silent although it must
-    answer.
+    answer. Also if a NIC gets no reply of any kind, or the host of a managed bridge lacks a default route that the site needs.
   port-duplicate: Several interfaces of a host have the ``iface-id`` of one NIC.
   port-binding: A NIC is bound to the wrong host. If the right one has no interface for it, the finding is a warning.
-  nic-down: An enabled NIC is not up on any chassis, or its host interface is down. An interface without a carrier is a warning.
+  nic-down: An enabled NIC is not up on any chassis, or its host interface is down. For a stopped instance, the finding is a warning.
   host-traffic: Several instances of one host lose pings for an unknown reason.
   dhcp-failed: OVN does not answer a NIC's DHCP request.
   name-failed: An instance's own name does not resolve.
-  resolver-down: No server in ``dns_nameservers`` answers a NIC, or the DNS service of a managed bridge does not.
+  resolver-down: >-
+    No server in ``dns_nameservers`` answers a NIC, or the DNS service of a managed bridge does not. Also if the latter resolves no outside
+    names, although another server does or ``ovn_status_outside`` has a public address.
   packet-size: A target answers small pings, but full-size ones are lost.
-  backend-offline: A backend fails its health check. The finding names its load balancers, and how many backends each has left.
+  inbound-path: A test connection from the uplink does not reach a target of a forward or load balancer, and no declared rule denies it.
+  backend-offline: >-
+    A backend fails its health check. The finding names its load balancers, and how many backends each has left. It is a warning if the
+    instance is stopped and other backends work.
   expectation-unmet: A test in ``ovn_expectations`` fails.
   ping-failed: >-
-    A test ping gets no reply, although no declared rule blocks it. If the target seems to ignore pings, the finding is a warning.
+    A test ping gets no reply, although no declared rule blocks it. If a guest's own settings can be the cause, it is a warning.
   firewall-missing: The firewall rules that protect the southbound database are missing or modified.
   underlay-firewall: >-
     The :ref:`underlay firewall <ansible_collections.overlay.ovn.docsite.guide_underlay_firewall>` is missing or outdated. This is only a
@@ -80,7 +85,8 @@ core:
   certificate-expiring: A host or CA certificate expires within 30 days. If it expires in 30 to 60 days, the finding is a warning.
   backup-age: A scheduled backup is more than an hour late, or the newest backup is older than ``ovn_status_backup_max_age``.
   router-path-unconfirmed: >-
-    The uplink's gateway ignores the test packets, the host's firewall may drop them, or the OVN pipeline is not recognized.
+    A gateway ignores the test packets, the host's firewall may drop them, the host of a managed bridge has no default route,
+    or the OVN pipeline is not recognized.
   resolver-unconfirmed: >-
     A DNS server resolves no outside names, or one of several is silent. Silence is also only a warning for a gateway that is announced by
     default, and for a server that the network may reach without its uplink or through anycast.
@@ -114,6 +120,7 @@ features:
   bridge-drift:
     when: >-
       A managed bridge is down, or has lost its NAT rules, IP forwarding or DNS service. Other differences from the inventory are warnings.
+      So is a host route that overlaps its subnet, unless it diverts the test packets.
       On a host that is no active or standby gateway of the bridge's networks, all ``bridge-*`` findings are warnings.
     remedy: Run the overlay.ovn.site playbook.
   external-port-drift:

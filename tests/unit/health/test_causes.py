@@ -215,4 +215,4 @@ def test_a_bridge_explains_only_the_pings_that_cross_it(read) -> None:
             "health": {"pings": [{"answered": False, "error": ""}]},
         }
         found = summary(site_status(info, {"a": host}, [], HOSTS)["health"])
-        assert found[0] == "error bridge-drift a" and ("error ping-failed" not in found) == explains, (location, target)
+        assert found[0] == "error bridge-drift a" and ("ping-failed" not in " ".join(found)) == explains, (location, target)

@@ -103,8 +103,15 @@ def test_the_path_through_a_managed_bridge(gateway):
     sh("ip link set eth0 mtu 1300")
     assert check() == []
     gateway.upstream.run(IGNORE_PINGS, IGNORE_TCP)
-    assert (check(), check(answering=["UPLINK"])) == ([], DEAD)
+    assert (check(), check(answering=["UPLINK"])) == (UNCONFIRMED, DEAD)
     sh("ip rule add iif br0 blackhole")
     assert check() == DEAD
     sh("ip rule delete iif br0", "nft 'table ip test { chain lan { type filter hook forward priority 0; ip daddr 198.18.1.0/24 drop; }; }'")
-    assert (check(), check(outside=["198.18.9.1"]), check(outside=["198.18.1.1"])) == (UNCONFIRMED, [], DEAD)
+    assert (check(), check(outside=["198.18.9.1"]), check(outside=["198.18.1.1"])) == (UNCONFIRMED, DEAD, DEAD)
+    sh("ip route delete default")
+    assert (check(), check(answering=["UPLINK"])) == (UNCONFIRMED, DEAD)
+    site = gateway.plan()
+    site.networks["net1"]["services"]["dns_nameservers"] = ["9.9.9.9"]  # only evaluated: this test sends no queries
+    assert summary(gateway.status(site)) == DEAD
+    sh("ip route add default dev eth0 table 52")
+    assert check() == []

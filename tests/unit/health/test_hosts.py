@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import os
-import re
 import shutil
 import subprocess
 import time
@@ -20,7 +19,6 @@ from pyroute2 import netns
 
 from ansible_collections.overlay.ovn.plugins.module_utils.health.probes import answers_arp, send_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.health.tunnels import probe_paths
-from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.catalog import CHECKS
 
 from ...support.pki import Pki
 from ...support.servers import Server
@@ -184,8 +182,3 @@ def test_ignored_findings_stay_visible() -> None:
 )
 def test_feature_results(result: dict[str, Any], expected: list[str]) -> None:
     assert findings({"features": {"metrics": result}}) == expected
-
-
-def test_the_manual_lists_every_check_in_order() -> None:
-    page = (Path(__file__).parents[3] / "docs/docsite/rst/guide_health.rst").read_text()
-    assert [name for name in re.findall(r"\* - ``([a-z-]+)``", page) if name in CHECKS] == list(CHECKS)

@@ -14,8 +14,10 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.health.packets import Endpoints, parse_reply
-from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import router_plan, service_plan
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import denials, router_plan, service_plan
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.inbound import Inbound
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.report import build_report
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.routers import Routers
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.services import Services
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
 
@@ -55,22 +57,30 @@ class Cloud(Gateway):
         assert server.stdout.readline()
         return server
 
-    def check(self, *findings, outside=(), skip=()):
+    def trace(self, expectations):
+        return run("reachability", expectations=expectations, details=True, sb_connection=[self.fabric.southbound.endpoint], **self.north)
+
+    def check(self, *findings, outside=(), skip=(), predict=False):
         """Return the report, with whether the tests of each host `work`."""
         known = self.plan()
         plan = service_plan.plan_services(Site(known.info, {}, known.central, HOSTS, known.shared), skip, outside)
+        if predict:
+            denials.withhold(known, {}, plan, self.trace)
         observed = {}
         for chassis in map(self.fabric.chassis_of, ("vm", "far")):
             tests = {"services": plan.get(chassis.name, []), "routers": router_plan.arguments(known, chassis.name)}
             observed[chassis.name] = {"tests": tests, "health": inspect(chassis.folder, "forwarding", **tests)}
         site = Site(known.info, observed, known.central, HOSTS, known.shared)
-        if expectations := Services(site).expectations():
-            site.shared["resolver_traces"] = run(
-                "reachability", expectations=expectations, details=True, sb_connection=[self.fabric.southbound.endpoint], **self.north
-            )
+        for name, tests in (("resolver_traces", Services(site)), ("inbound_traces", Inbound(site, Routers(site)))):
+            if expectations := tests.expectations():
+                site.shared[name] = self.trace(expectations)
         report = build_report(site)
         assert summary(report["health"]) == list(findings), report["problems"]
-        return {**report["health"], "results": [each for nics in site.subsets("services").values() for tests in nics for each in tests]}
+        return {
+            **report["health"],
+            "site": site,
+            "results": [each for nics in site.subsets("services").values() for tests in nics for each in tests],
+        }
 
 
 @pytest.fixture(name="cloud")
@@ -203,6 +213,23 @@ def test_samples_are_reported_and_an_arp_proxy_is_no_duplicate(cloud, monkeypatc
         ],
     )
     assert sum("random sample" in each for each in cloud.check()["not_checked"]) == 2
+
+
+@pytest.mark.long
+def test_total_loss_is_no_dns_fault(cloud):
+    cloud.serve(SERVERS[0])
+    cloud.start(
+        network(1, ipv6_address="none"),
+        nics=[{**FAR, "instance": "floating", "ipv4_address": "10.10.1.7", "ipv4_address_external": "198.18.1.50"}],
+        uplinks=[{**UPLINK, "dns_nameservers": SERVERS, "ipv4_routes": ["198.18.1.48/28"]}],
+        network_forwards=[{"network": "net1", "listen_address": "198.18.1.50", "target_address": "10.10.1.7"}],
+    )
+    cloud.check()
+    cloud.upstream.run("ip neighbor replace 198.18.1.50 lladdr 02:00:00:00:00:77 dev eth0")
+    assert "floating" in cloud.check("error router-path", skip=["vm"])["findings"][0]["message"]
+    cloud.upstream.run("ip rule add from 198.18.1.1 blackhole")
+    site = cloud.check("error router-path", "warning router-path-unconfirmed hv0", skip=["vm"])["site"]
+    assert build_report(site, ["resolver-down"])["health"]["status"] == "warning"
 
 
 def test_truncated_frames_are_ignored():

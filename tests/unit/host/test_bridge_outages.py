@@ -85,6 +85,14 @@ def test_a_working_bridge_has_no_error(server, client):
         assert reaches(client, "198.18.0.1") and "error" not in severities(server), rule
 
 
+def test_an_overlapping_route_is_a_possible_cause_only_if_the_host_uses_it(server, client):
+    sh("ip link add vpn0 up type veth peer vpn1; ip link set vpn1 up; ip route add 10.0.0.0/8 dev vpn0 table 52")
+    assert reaches(client, "198.18.0.1") and [(each.severity, each.related) for each in findings(server)] == [("warning", ())]
+    sh("ip rule add lookup 52")
+    (found,) = findings(server)
+    assert not reaches(client, "198.18.0.1", 0.5) and "vpn0" in found.message and "egress gw UP0 IPv4" in found.related
+
+
 def test_dnsmasq_that_is_installed_but_not_running(server):
     server.run("uplink", **uplink())
     (server.folder / "units" / f"{Names('UP0').dnsmasq_unit}.service").touch()

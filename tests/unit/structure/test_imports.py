@@ -134,7 +134,7 @@ ALLOWED = {
     # Tunnel encryption on a chassis
     "features/ipsec": "errors firewall ovsdb model arguments connect pki host/ovs services",
     # Measurements for the health checks, which plugins/plugin_utils/reports/health evaluates
-    "health": "errors firewall ovsdb model arguments connect cluster host/ovs host/links host/bridge",
+    "health": "errors firewall ovsdb model arguments connect cluster host/ovs host/links host/bridge host/nic",
     # Test packets through the tunnels of a chassis
     "health/tunnel_probe": "errors firewall ovsdb arguments connect health features/ipsec/xfrm",
     # The collector of Prometheus metrics, which runs on hosts without Ansible

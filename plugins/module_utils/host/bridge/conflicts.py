@@ -55,6 +55,23 @@ def host_conflicts(bridge: Bridge) -> tuple[list[Fault], list[str]]:
     return errors, warnings
 
 
+def route_conflicts(bridge: Bridge) -> Iterator[dict[str, Any]]:
+    """Yield the `problem` of each prefix that another route overlaps, and whether the kernel has `diverted` the routers' packets."""
+    for option, prefix in _prefixes(bridge):
+        device = bridge.name
+        if not command_output("ip", f"-{prefix.version}", "route", "show", str(prefix), "dev", device).strip():
+            continue  # the bridge's own route is missing, which is drift
+        if option.endswith("_address"):
+            ranges = bridge.uplink.options.get(f"ipv{prefix.version}_ovn_ranges") or [str(prefix[prefix.num_addresses // 2])]
+            source = str(bridge.settings.families[prefix.version].address.ip)
+            output = command_output("ip", "-json", "route", "get", ranges[0].partition("-")[0].strip(), "from", source)
+            device = next((each.get("dev", "") for each in json.loads(output or "[]")), "")
+        route = next(_overlapping_routes(prefix, bridge.name), None)
+        if route or device not in (bridge.name, ""):
+            problem = f"{prefix} overlaps the route {route}" if route else f"the host routes {prefix} to {device}"
+            yield {"problem": problem, "family": f"IPv{prefix.version}", "diverted": device != bridge.name}
+
+
 def mutual_conflicts(bridges: Sequence[Bridge]) -> Iterator[Fault]:
     """Yield an error for each pair of bridges that have the same name or overlapping prefixes."""
     for first, second in combinations(bridges, 2):

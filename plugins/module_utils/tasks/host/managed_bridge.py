@@ -12,7 +12,7 @@ from typing import Any
 from ...errors import Fault, InvalidInput, Refused, sure
 from ...firewall.bridge.drops import firewall_warnings
 from ...firewall.bridge.tables import ruleset
-from ...host.bridge.conflicts import host_conflicts, mutual_conflicts, name_in_use
+from ...host.bridge.conflicts import host_conflicts, mutual_conflicts, name_in_use, route_conflicts
 from ...host.bridge.forwarding import advertisement_warnings
 from ...host.bridge.outages import outages
 from ...host.bridge.plan import BridgePlan, expected_link, ovs_rows, plan_bridge
@@ -92,6 +92,7 @@ def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
         "changed": False,
         "firewalls": [warning for bridge in valid for warning in firewall_warnings(bridge)],
         "advertisements": advertisement_warnings(),
+        "routes": {bridge.uplink.name: list(route_conflicts(bridge)) for bridge in valid if params.get("outages")},
         "outages": {bridge.uplink.name: [each._asdict() for each in outages(bridge)] for bridge in valid if params.get("outages")},
     }
 

@@ -129,6 +129,9 @@ CHECKS = {
         "Large transfers will hang. Raise the MTU along the path, let its ICMP errors pass, or lower bridge_mtu of the network. "
         "If the target only ignores large pings, add packet-size to ovn_status_ignore.",
     ),
+    "inbound-path": Check(
+        ERROR, "Run 'systemctl restart ovn-controller' on {host} to install its flows again. Look for programs that change its flows."
+    ),
     "backend-offline": Check(ERROR, "Start the service on the backend, and check that its ACLs allow the health check."),
     "expectation-unmet": Check(
         ERROR, "Trace the connection with the overlay.ovn.explain playbook and -e ovn_from=SOURCE -e ovn_to=TARGET."

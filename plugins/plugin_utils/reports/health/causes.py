@@ -10,15 +10,15 @@ from collections.abc import Sequence
 from fnmatch import fnmatchcase
 from functools import cache
 
-from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING, Finding
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
 
 from ...runtime.feature_classes import feature_classes
 from ..status import WHOLE_SITE
-from .pings import EGRESS
+from .locations import EGRESS, PATH
 from .site import Site
 
 TRAFFIC = "host-traffic backend-offline ping-failed"
-ROUTERS = "router-*"
+ROUTERS = "router-* inbound-path"
 # What the ovn-controller of a NIC's own host provides. Every DNS query passes through it.
 SERVICES = "dhcp-failed name-failed resolver-*"
 # Stands for the ping-failed findings whose target is beyond the uplink. Whatever explains a lost ping also explains a silent resolver.
@@ -55,25 +55,25 @@ LOCAL = {
     "chassis-unregistered": CHASSIS,
     "conntrack-full": f"{SERVICES} {ROUTERS} {TRAFFIC}",
     "chassis-lag": f"nic-down {SERVICES} {ROUTERS}",
-    "flows-missing": f"chassis-lag {SERVICES} {TRAFFIC}",
+    "flows-missing": f"inbound-path chassis-lag {SERVICES} {TRAFFIC}",
     "uplink-down": f"gateway-missing bridge-drift {ROUTERS} {TRAFFIC}",
     "uplink-firewall": f"{OUTSIDE_PING} {ROUTERS}",
     "uplink-gateway": f"{OUTSIDE_PING} {ROUTERS}",
     "bridge-drift": f"uplink-gateway {OUTSIDE_PING} {ROUTERS}",
     "uplink-mtu": "packet-size",
     "bridge-firewall": f"{OUTSIDE_PING} {ROUTERS}",
-    "configuration-drift": f"gateway-missing {SERVICES} {TRAFFIC}",
+    "configuration-drift": f"gateway-missing inbound-path {SERVICES} {TRAFFIC}",
     "timer-failed": "metrics-stale backup-age",
     "tunnel-bridge": TUNNELS,
     "tunnel-down": f"tunnel-mtu gateway-missing {ROUTERS} {TRAFFIC}",
     "tunnel-mtu": "tunnel-mtu packet-size",
-    "gateway-missing": "ping-failed",
+    "gateway-missing": "ping-failed inbound-path",
     "unmanaged-drop": f"unmanaged-rule {SERVICES} {ROUTERS} ping-failed",
     "address-conflict": OUTSIDE_PING,
     "gateway-mac": OUTSIDE_PING,
-    "router-address": f"router-path* {OUTSIDE_PING}",
-    "router-path": "ping-failed",
-    "port-*": f"nic-down {SERVICES} {TRAFFIC}",
+    "router-address": f"router-path* inbound-path {OUTSIDE_PING}",
+    "router-path": "ping-failed inbound-path",
+    "port-*": f"inbound-path nic-down {SERVICES} {TRAFFIC}",
     "host-traffic": TRAFFIC,
     "nic-down": f"{SERVICES} {TRAFFIC}",
     **{check: check for check in REPEATED},
@@ -92,7 +92,16 @@ SITE_WIDE = {
 }
 # The findings of these checks have effects only at the locations in their `related`.
 SCOPED = ("bridge-drift", "bridge-firewall", "configuration-drift")
+# These affect only the paths in their `related`, and not the other networks of the gateway.
+PATH_SCOPED = ("router-path", "gateway-mac", "address-conflict")
 ADDRESS = re.compile(r"\d+(?:\.\d+){3}|\b[0-9a-f]{1,4}(?::[0-9a-f]{0,4}){1,6}:[0-9a-f]{1,4}\b")
+
+
+def confirmed(findings: Sequence[Finding]) -> list[Finding]:
+    """Return the findings, with a scoped warning raised to an error if a probe lost the traffic that it puts at risk."""
+    probes = ("router-path", "resolver-down", "ping-failed")
+    lost = {name for each in findings if each.id in probes and each.severity == ERROR for name in each.related}
+    return [each._replace(severity=ERROR) if each.id in SCOPED and lost.intersection(each.related) else each for each in findings]
 
 
 def root_causes(findings: Sequence[Finding], site: Site) -> list[int]:
@@ -103,7 +112,11 @@ def root_causes(findings: Sequence[Finding], site: Site) -> list[int]:
     for index, finding in enumerate(findings):
         locations = _locations(finding, site)
         effects = [finding.id]
-        if finding.id in ("ping-failed", "resolver-down", "resolver-unconfirmed"):
+        if (
+            finding.id in ("ping-failed", "resolver-down", "resolver-unconfirmed")
+            or finding.id.startswith("router-path")
+            and not finding.host
+        ):
             effects += ["ping-failed", OUTSIDE_PING] if any(each.startswith(EGRESS) for each in locations) else ["ping-failed"]
         candidates = [
             roots[earlier]
@@ -112,20 +125,24 @@ def root_causes(findings: Sequence[Finding], site: Site) -> list[int]:
             if any(_can_cause(check, effect, location is None) for effect in effects)
         ]
         roots.append(min(candidates, default=index))
-        if finding.id in REPEATED and locations and not candidates:
-            causes.setdefault(locations[0], {}).setdefault(finding.id, index)
-        if finding.severity == WARNING or finding.id in REPEATED:
-            continue
-        if finding.id in SCOPED:
-            for name in finding.related:
-                causes.setdefault(None if name == WHOLE_SITE else site.aliases.get(name, name), {}).setdefault(finding.id, index)
-            continue
-        # A consequence on another host, such as a lost RAFT connection, is no problem of that host.
-        if locations and (not candidates or not finding.host):
-            causes.setdefault(locations[0], {}).setdefault(finding.id, index)
-        if not finding.host or finding.host in site.central:
-            causes.setdefault(None, {}).setdefault(finding.id, index)
+        for location in _affected(finding, locations, site, is_root=not candidates):
+            causes.setdefault(location, {}).setdefault(finding.id, index)
     return roots
+
+
+def _affected(finding: Finding, locations: list[str], site: Site, is_root: bool) -> Sequence[str | None]:
+    """Return the locations at which a finding can cause others. None stands for the whole site."""
+    if finding.id in REPEATED:
+        return locations[:1] if is_root else []
+    if finding.severity == WARNING:
+        return []
+    if finding.id in SCOPED:
+        return [None if name == WHOLE_SITE else site.aliases.get(name, name) for name in finding.related]
+    if finding.id in PATH_SCOPED:
+        return [name for name in finding.related if name.startswith(PATH) and is_root]
+    # A consequence on another host, such as a lost RAFT connection, is no problem of that host.
+    own = locations[:1] if is_root or not finding.host else []
+    return [*own, None] if not finding.host or finding.host in site.central else own
 
 
 @cache

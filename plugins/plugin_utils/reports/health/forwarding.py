@@ -98,7 +98,7 @@ def nics(site: Site) -> Iterator[Finding]:
                 "nic-down",
                 f"NIC {nic['instance']} {nic['name']} of network {nic['network']} is down: on {host}, {_describe(link)}",
                 _remedy(link, host, "Start the instance, or set its interface up.") or reattach(nic),
-                WARNING if link["state"] == "no carrier" else ERROR,
+                WARNING if nic["lsp"] in site.stopped else ERROR,
                 related=(f"port {nic['lsp']}", nic["chassis"]),
             )
 

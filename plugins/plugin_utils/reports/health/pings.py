@@ -1,12 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Explain the pings between instances that got no reply."""
+"""Explain the pings of instances that got no reply."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from functools import partial
 from shlex import quote
 from typing import Any
 
@@ -15,15 +16,19 @@ from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import network_locations, nic_locations, traced_pings
 
 from . import rules
+from .locations import outbound_locations, size_location
 from .site import Result, Site
 
-EGRESS = "egress "
+ONE_NIC = (
+    "Check the addresses and routes in the instance, its limit of tracked connections, "
+    "and the upstream router's route and neighbor entry for its outside address."
+)
 
 
 def diagnosed(site: Site) -> list[dict[str, Any]]:
     """Return the pings with the `nics` at their ends. A ping is `blocked` by a declared rule, or has an unmanaged `rule`."""
     nics = {nic_locations(nic)[0]: nic for nic in site.info.get("nics", ())}
-    pings = traced_pings(site.pings, site.shared.get("ping_traces", {}))
+    pings = [*traced_pings(site.pings, site.shared.get("ping_traces", {})), *map(dict, site.shared.get("denied_pings", ()))]
     for ping in pings:
         ping["nics"] = [nics[name] for end in ("from", "to") for name in ping["expectation"][end] if name in nics]
         for flow in ping.get("flows", ()):
@@ -32,14 +37,24 @@ def diagnosed(site: Site) -> list[dict[str, Any]]:
     return pings
 
 
-def failures(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
-    """Yield the failed pings. Those that could not be sent come first, because they show which instance is broken."""
-    failed = sorted((each for each in pings if not each["answered"] and not each.get("blocked")), key=lambda each: not each["error"])
+def answered_targets(pings: Sequence[Result]) -> set[tuple[str, str]]:
+    """Return each network and address between which a ping was answered."""
+    return {(nic["network"], each["address"]) for each in pings if each["answered"] for nic in each["nics"][:1]}
+
+
+def failures(site: Site, pings: Sequence[Result], answering: Collection[tuple[str, str]]) -> Iterator[Finding]:
+    """Yield the failed pings. Those that could not be sent come first, because they show which instance is broken.
+
+    `answering` has the networks and addresses between which any probe's ping was answered.
+    """
+    failed = sorted((each for each in pings if _is_failure(site, each, answering)), key=lambda each: not each["error"])
+    senders = {nic["lsp"] for each in pings for nic in each["nics"][:1] if not each.get("blocked")}
+    filtering = {nic["lsp"] for each in pings for nic in each["nics"][:1] if each.get("filtered")}
+    guest_cause = partial(_guest_cause, answering=answering, senders=senders, filtering=filtering)
     working = {(nic["lsp"], ":" in each["address"]) for each in pings if each["answered"] for nic in each["nics"]}
     counts = Counter(nic["lsp"] for each in failed for nic in each["nics"])
     connected = {name for each in pings if each["answered"] and len(_chassis(each)) > 1 for name in _chassis(each)}
-    yield from _isolated_hosts(site, [each for each in failed if not each["error"] and not each.get("reason")], connected)
-    uplinks = {each["name"]: each.get("network", "") for each in site.info.get("document", {}).get("networks", ())}
+    yield from _isolated_hosts(site, [each for each in failed if not (each["error"] or each.get("reason") or guest_cause(each))], connected)
     for ping in failed:
         why = ping["error"] or ping.get("reason")
         message = f"{ping['from']} gets no ping reply from {ping['to']} ({ping['address']}){f': {why}' if why else ''}"
@@ -47,15 +62,14 @@ def failures(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
         ends = ping["nics"] if ping["error"] else sorted(ping["nics"], key=lambda nic: -counts[nic["lsp"]])
         related = tuple(name for nic in ends for name in nic_locations(nic))
         if len(ends) == 1 and not ping["error"]:
-            network = site.networks[ends[0]["network"]]
-            egress = egress_location(
-                network["active_chassis"], uplinks.get(network["name"], ""), "IPv6" if ":" in ping["address"] else "IPv4"
-            )
-            related = (*network_locations(network), egress, *related)
+            related = (*outbound_locations(site, ends[0]["network"], ping["address"]), *related)
         hosts_work = len(_chassis(ping)) == 1 or _chassis(ping) <= connected
         if rule := ping.get("rule"):
             yield rules.blocking(site, rule)
             yield Finding("ping-failed", message, _trace_remedy(ping), related=(rules.location(rule),))
+        elif not ping.get("reason") and (cause := guest_cause(ping)):
+            remedy = "If that is intended, add the instance to ovn_status_skip. Otherwise, check its firewall, addresses and routes."
+            yield Finding("ping-failed", f"{message.rstrip('.')}; {cause}", remedy, WARNING, related=related)
         elif why:
             yield Finding("ping-failed", message, "" if ping["error"] else _trace_remedy(ping), related=related)
         elif len(ends) == 2 and all((nic["lsp"], ":" in ping["address"]) in working for nic in ends) and hosts_work:
@@ -66,6 +80,8 @@ def failures(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
                 WARNING,
                 related=related,
             )
+        elif len(ends) == 1 and (ends[0]["network"], ping["address"]) in answering:
+            yield Finding("ping-failed", f"{message}, although it answers other pings from that network", ONE_NIC, related=related)
         else:
             yield Finding("ping-failed", message, f"The cause is unknown. {_trace_remedy(ping)}", related=related)
 
@@ -80,13 +96,23 @@ def size_losses(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
         )
 
 
-def size_location(target: str) -> str:
-    return f"large packets to {target}"
+def _guest_cause(ping: Result, answering: Collection[tuple[str, str]], senders: set[str], filtering: set[str]) -> str:
+    """Return how an instance's own settings can explain a loss. Only the ports in `senders` were inspected from inside."""
+    source, *targets = ping["nics"]
+    if not targets and (source["network"], ping["address"]) not in answering:
+        return ""
+    if names := [nic["instance"] for nic in ping["nics"] if nic["lsp"] in filtering and not ping["error"]]:
+        return f"the firewall of {names[-1]} may drop pings"
+    if ping.get("optional") and (ping["error"] or ping.get("multihomed")):
+        return f"{ping['from']} may not use its network's router"
+    return f"{ping['to']} may ignore pings" if targets and targets[0]["lsp"] not in senders and not ping["error"] else ""
 
 
-def egress_location(chassis: str, uplink: str, traffic: str) -> str:
-    """Return the location of one type of traffic that leaves through a gateway's uplink."""
-    return f"{EGRESS}{chassis} {uplink} {traffic}"
+def _is_failure(site: Site, ping: Result, answering: Collection[tuple[str, str]]) -> bool:
+    """A stopped instance has its own finding, and so has a gateway that answers nobody."""
+    if ping["answered"] or ping.get("blocked") or any(nic["lsp"] in site.stopped for nic in ping["nics"]):
+        return False
+    return not ping.get("optional") or (ping["nics"][0]["network"], ping["address"]) in answering
 
 
 def _chassis(ping: Result) -> set[str]:

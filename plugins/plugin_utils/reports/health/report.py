@@ -10,11 +10,14 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, UNKNOWN, WARNING, Finding
-from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import status
+from ansible_collections.overlay.ovn.plugins.module_utils.health.router_probe import Stage
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import MOST_ROWS, overview, status
 
 from . import capacity, control_plane, data_plane, forwarding, hosts, identity, pings, rules, tunnel_sample
 from .catalog import CHECKS, FEATURE
-from .causes import is_symptom, root_causes
+from .causes import confirmed, is_symptom, root_causes
+from .inbound import Inbound
+from .locations import ignored_with
 from .routers import Routers
 from .services import Services
 from .site import Site
@@ -49,26 +52,39 @@ SEVERITIES = (ERROR, UNKNOWN, WARNING)
 RETRY = "Fix the cause and run the overlay.ovn.status playbook again."
 
 
-def build_report(site: Site, ignore: Collection[str] = (), backup_max_age: float = 0) -> dict[str, Any]:
-    """Return the report, as documented in plugins/filter/status.yml."""
-    sent, routers, services = pings.diagnosed(site), Routers(site), Services(site)
-    info = {**site.info, "checked_vips": site.diagnostics.get("checked_vips", ())}
+def build_report(site: Site, ignore: Collection[str] = (), backup_max_age: float = 0, *, with_summary: bool = False) -> dict[str, Any]:
+    """Return the report, as documented in plugins/filter/status.yml. The `summary` is a short form of the `lines`."""
+    sent, routers = pings.diagnosed(site), Routers(site)
+    services, inbound = Services(site, routers), Inbound(site, routers)
+    info = {**site.info, "checked_vips": site.diagnostics.get("checked_vips", ()), "stopped": site.stopped}
     tables = status(info, site.system_ids.values(), sent) if site.is_readable else {"lines": [], "findings": []}
     found = [*tables["findings"], *(each for evaluate in EVALUATORS for each in evaluate(site)), *hosts.backups(site, backup_max_age)]
     found += [
         *identity.partitions(site, found),
         *routers.findings(),
         *services.findings(),
-        *pings.failures(site, sent),
+        *inbound.findings(),
+        *pings.failures(site, sent, services.answering | pings.answered_targets(sent)),
         *pings.size_losses(site, sent),
     ]
     ordered = sorted(dict.fromkeys(map(_completed, found)), key=_position)
-    findings, ignored = [each for each in ordered if each.id not in ignore], [each for each in ordered if each.id in ignore]
-    not_checked, roots = [*_not_checked(site), *routers.not_checked(), *services.not_checked()], root_causes(findings, site)
+    marks = set(map(ignored_with, ignore))
+    ignored = dict.fromkeys(each for each in ordered if each.id in ignore or marks.intersection(each.related))
+    findings = sorted(confirmed([each for each in ordered if each not in ignored]), key=_position)
+    not_checked = [*_not_checked(site), *routers.not_checked(), *inbound.not_checked(), *services.not_checked()]
+    roots = root_causes(findings, site)
+    passed = {
+        "pings": sum(bool(each["answered"]) for each in sent),
+        "outbound paths": sum(each["stage"] == Stage.ANSWERED for each in routers.probes),
+        "inbound connections": inbound.delivered(),
+        "DHCP, DNS and packet sizes": sum(bool(services.outcome(each)) for each in services.tests),
+    }
     return {
+        **({"summary": list(_summary(site, passed, not_checked, ignored))} if with_summary else {}),
         "lines": [
             *tables["lines"],
             *routers.lines(),
+            *inbound.lines(),
             *services.lines(),
             *_backup_lines(site),
             *_feature_lines(site),
@@ -86,6 +102,18 @@ def build_report(site: Site, ignore: Collection[str] = (), backup_max_age: float
             **{key: site.info.get(key) for key in ("allocations", "address_ranges")},
         },
     }
+
+
+def _summary(site: Site, passed: dict[str, int], not_checked: list[str], ignored: Collection[Finding]) -> Iterator[str]:
+    if site.is_readable:
+        yield from overview(site.info, site.system_ids.values())
+    if any(passed.values()):
+        yield "Tests passed: " + ", ".join(f"{name} ({count})" for name, count in passed.items() if count)
+    rest = [f"and {len(not_checked) - MOST_ROWS} more"] if not_checked[MOST_ROWS:] else []
+    yield from _section("Not checked", [*not_checked[:MOST_ROWS], *rest])
+    if ignored:
+        yield f"Ignored: {', '.join(dict.fromkeys(each.id for each in ignored))}"
+    yield "For all tables, add -v."
 
 
 def _exported(finding: Finding, root: Finding) -> dict[str, str]:

@@ -15,6 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.health.router_probe im
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import Names
 
 from .forwarding import outbound_size
+from .inbound_plan import connections
 from .site import Result, Site
 
 
@@ -29,6 +30,7 @@ def plan_probes(
     for nic in site.info.get("nics", ()):
         for address in nic["addresses"]:
             addresses.setdefault((nic["network"], ip_address(address).version), []).append(address)
+    inbound = connections(site, skip)
     for name, network in site.networks.items():
         options = site.stored["networks"].get(name, {})
         for version in (4, 6):
@@ -46,6 +48,8 @@ def plan_probes(
                 )
                 if probe.get("expects_reply") and uplink.get("managed") and uplink.get(f"ipv{version}_routing") is not False:
                     probe["path"]["beyond"] = _beyond(_family(uplink, version), ip_addresses(outside, version))
+                if "path" in probe:
+                    probe["path"].update(inbound.get((name, version), {}))
                 yield {"network": name, "family": f"IPv{version}", "must_answer": uplink["name"] in answering, **probe}
 
 

@@ -18,7 +18,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import 
 from . import rules
 from .catalog import SITE
 from .data_plane import broken_tunnels
-from .pings import egress_location, size_location
+from .locations import egress_location, ignored_with, path_location, size_location
 from .site import Result, Site
 
 DEAD, UNCONFIRMED = "router-path", "router-path-unconfirmed"
@@ -75,6 +75,7 @@ class Routers:
                 "policy": None,
                 "left": None,
                 "size_passes": None,
+                "answers_pings": False,
                 "duplicates": {},
                 **each["onward"],
                 "stage": Stage[each["onward"]["stage"]],
@@ -83,7 +84,25 @@ class Routers:
             for each, verdict in self._verdicts
             if "onward" in each and each["stage"] >= Stage.SENT and verdict.check in ("", UNCONFIRMED)
         ]
+        self._answering |= {(each["uplink"], each["gateway"]) for each in onward if each["stage"] > Stage.SENT}
         self._verdicts += [(each, self._verdict(each)) for each in onward]
+
+    @property
+    def probes(self) -> list[Result]:
+        return [each for each, _verdict in self._verdicts]
+
+    def answered_targets(self) -> set[tuple[str, str]]:
+        """Return each network and address between which a ping was answered."""
+        return {(each["network"], each["gateway"]) for each in self.probes if each.get("answers_pings")}
+
+    def silent_paths(self) -> dict[tuple[str, str], bool]:
+        """Return the networks and families whose router got no reply at all, and whether a finding or a declared rule accounts for that."""
+        working = {(each["network"], each["family"]) for each in self.probes if each["stage"] in (Stage.ANSWERED, Stage.NOT_SENT)}
+        return {
+            key: bool(verdict.check or self._policy(each))
+            for each, verdict in self._verdicts
+            if "is_onward" not in each and (key := (each["network"], each["family"])) not in working
+        }
 
     def lines(self) -> list[str]:
         rows = [(each["network"], each["host"], each["gateway"], _text(each, verdict)) for each, verdict in self._verdicts]
@@ -96,8 +115,8 @@ class Routers:
             reasons[_label(each)] = _text(each, verdict) if is_open else ""
         for reason in filter(None, dict.fromkeys(reasons.values())):
             yield f"path to the uplink's gateway of {first_few(label for label, text in reasons.items() if text == reason)}: {reason}"
-        if labels := [_label(each) for each in self._probes if each.get("beyond") == "" and "onward" not in each]:
-            yield f"path through the host of {first_few(labels)}: its default gateway is missing or link-local. Name a target in ovn_status_outside"
+        if labels := [_label(each) for each in self._probes if each.get("default_route")]:
+            yield f"path through the host of {first_few(labels)}: its default route has no gateway that instances can ping. Name a target in ovn_status_outside"
         if hosts := sorted(
             {each["host"] for each in self._probes if each["stage"] and len(each.get("duplicates", ())) < len(each.get("answers", ())) - 1}
         ):
@@ -108,6 +127,7 @@ class Routers:
         yield from self._unanswered()
         yield from self._duplicates()
         yield from self._size_losses()
+        yield from self._missing_routes()
         groups: dict[tuple[str, str, Verdict], list[Result]] = {}
         for each, verdict in self._verdicts:
             if verdict.check:
@@ -116,15 +136,47 @@ class Routers:
             blockers = [rule for each in probes if (rule := self._policy(each))]
             yield from (rules.blocking(self._site, rule) for rule in blockers)
             target = probes[0]["gateway"] if "is_onward" in probes[0] else "the uplink's gateway"
-            egress = [
-                egress_location(self._site.system_ids[host], each["uplink"], each["family"]) for each in probes if "is_onward" in each
-            ]
+            egress = [self._egress(each) for each in probes if "is_onward" in each or each.get("beyond") is not None]
+            paths = [path_location(each["network"], each["family"]) for each in probes]
             yield Finding(
                 verdict.check,
                 f"host {host}: path from {first_few(map(_label, probes))} to {target}: {text}",
-                verdict.remedy.replace("{bindings}", " ".join(map(self._binding, probes))),
+                self._known_cause(probes[0]) or verdict.remedy.replace("{bindings}", " ".join(map(self._binding, probes))),
                 host=host,
-                related=(*map(rules.location, blockers), *verdict.related, *egress),
+                related=(*map(rules.location, blockers), *verdict.related, *egress, *paths),
+            )
+
+    def _egress(self, probe: Result) -> str:
+        return egress_location(self._site.system_ids[probe["host"]], probe["uplink"], probe["family"])
+
+    def _known_cause(self, probe: Result) -> str:
+        """Return what the site playbook warns about, if it can explain that a packet did not reach the gateway."""
+        state = self._site.health[probe["host"]].get("forwarding", {})
+        if probe["stage"] == Stage.ALLOWED and state.get("mapping_warnings"):
+            return " ".join(state["mapping_warnings"])
+        if probe.get("gateway_macs") == [] and (bridge := (state["uplinks"].get(probe["uplink"]) or {}).get("empty_bridge")):
+            return f"The Linux bridge {bridge} has no port other than OVN's. Add the external interface of {{host}} to it."
+        return ""
+
+    def _missing_routes(self) -> Iterator[Finding]:
+        """A site can be offline on purpose, unless its gateway must answer, its DNS servers are public, or another gateway has the route."""
+        online = {(each["uplink"], each["family"]) for each in self._probes if "onward" in each or each.get("default_route")}
+        groups: dict[tuple[str, str, bool, bool], list[Result]] = {}
+        for each in self._probes:
+            if each.get("default_route") is False:
+                is_needed = each["must_answer"] and each["family"] == "IPv4" or (each["uplink"], each["family"]) in online
+                servers = self._site.networks[each["network"]]["services"]["dns_nameservers"]
+                for_dns = bool(servers) and all(ip_address(one).is_global for one in servers) and each["family"] == "IPv4" and not is_needed
+                groups.setdefault((each["host"], each["family"], is_needed or for_dns, for_dns), []).append(each)
+        for (host, family, is_needed, for_dns), probes in groups.items():
+            marks = [ignored_with("resolver-down")] if for_dns else []
+            yield Finding(
+                DEAD if is_needed else UNCONFIRMED,
+                f"host {host} has no {family} default route, so {first_few(each['network'] for each in probes)} cannot reach "
+                f"{family} addresses beyond the host's own networks",
+                "Restore the route." + ("" if is_needed else f" If the host has none on purpose, add {UNCONFIRMED} to ovn_status_ignore."),
+                host=host,
+                related=(*(path_location(each["network"], each["family"]) for each in probes), *marks),
             )
 
     def _duplicates(self) -> Iterator[Finding]:
@@ -244,14 +296,22 @@ class Routers:
             return Verdict(
                 DEAD, "The uplink is in ovn_status_gateway_answers", f"Check {probe['gateway']} and the network between it and {{host}}."
             )
-        if "is_onward" in probe:
-            return Verdict(detail=f"{probe['gateway']} may ignore pings")
+        if "is_onward" in probe and probe["beyond"]:
+            return Verdict(
+                DEAD, "The target is in ovn_status_outside", f"Check {probe['gateway']} and the network between it and {{host}}."
+            )
+        if "is_onward" in probe and (probe["uplink"], probe["gateway"]) not in self._answering:
+            return Verdict(
+                UNCONFIRMED,
+                "The host's gateway ignores pings, or the network has no outside access",
+                f"Name an address that answers pings in ovn_status_outside, or add {UNCONFIRMED} to ovn_status_ignore.",
+            )
         if probe.get("onward", {}).get("stage") == Stage.ANSWERED.name:
             return Verdict(detail="The host ignores pings, but forwards them")
         if (probe["uplink"], probe["gateway"]) not in self._answering:
             return Verdict(
                 UNCONFIRMED,
-                "The gateway may ignore pings",
+                "The gateway ignores pings, or the network has no outside access",
                 "If it normally answers, this is an outage: add the uplink to ovn_status_gateway_answers to make it an error. "
                 f"Otherwise, allow pings to the gateway, or add {UNCONFIRMED} to ovn_status_ignore.",
             )

@@ -19,6 +19,19 @@ def of_network(site: Site, network: str) -> list[Result]:
     return [each for each in site.diagnostics.get("rules", ()) if site.networks[network]["base_name"] in each["networks"]]
 
 
+def filtered_networks(site: Site) -> set[str]:
+    """Return the networks in which a declared rule can deny packets."""
+    denying = [
+        each for each in site.diagnostics.get("rules", ()) if each["declared"] and each["columns"].get("action") in ("drop", "reject")
+    ]
+    base_names = {name for each in denying for name in each["networks"]}
+    return {
+        *(name for name, each in site.networks.items() if each["base_name"] in base_names),
+        *(name for name, each in site.stored["networks"].items() if each.get("security_acls")),
+        *(nic["network"] for nic in site.info.get("nics", ()) if site.nic_options(nic).get("security_acls")),
+    }
+
+
 def behind_flow(site: Site, network: str, flow: Result | None) -> Result | None:
     """Return the ACL or router policy that drops or reroutes packets with a logical flow, unless it is a generated one."""
     if not flow:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Decide for which NICs the hosts test DHCP, DNS and full-size packets."""
+"""Decide for which NICs the hosts test DHCP, DNS, full-size packets and inbound connections."""
 
 from __future__ import annotations
 
@@ -14,8 +14,9 @@ from itertools import islice
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.health.service_probe import NicTests
-from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import disabled_nics
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import MOST_PINGS, disabled_nics, status_pings
 
+from . import inbound_plan
 from .forwarding import outbound_size
 from .router_plan import ip_addresses
 from .site import Result, Site
@@ -23,12 +24,16 @@ from .site import Result, Site
 MAX_NETWORKS, MAX_OUTSIDE = 20, 2
 # A NIC with these options represents its network less well than others.
 SPECIAL = ("ipv4_gateway", "ipv6_gateway", "security_acls", "security_promiscuous", "mtu", "limits_egress", "limits_ingress", "limits_max")
+EXTERNAL = ("ipv4_address_external", "ipv6_address_external")
 DNS_NAME = re.compile(r"(?=.{1,253}$)[\w-]{1,63}(\.[\w-]{1,63})*", re.ASCII)
 Row = dict[str, Any]
 
 
 def plan_services(site: Site, skip: Collection[str] = (), outside: Sequence[str] = ()) -> dict[str, list[Row]]:
-    """Return the option `services` of health_info for each host: one NIC of each network, or of a random sample of the networks."""
+    """Return the option `services` of health_info for each host: one NIC of each network, or of a random sample of the networks.
+
+    Further items test the NICs with an outside address of their own, and the targets of forwards and load balancers.
+    """
     ports, disabled = site.diagnostics.get("nic_ports", {}), disabled_nics(site.info)
     candidates: dict[str, dict[str, list[Result]]] = {}
     for nic in site.info.get("nics", ()):
@@ -44,14 +49,46 @@ def plan_services(site: Site, skip: Collection[str] = (), outside: Sequence[str]
     # No resolver has cached a new name, and all hosts ask for the same one.
     label = f"overlay-ovn-{random.getrandbits(32):08x}"
     plan: dict[str, list[Row]] = {}
+
+    def add(nic: Result, tests: list[Row]) -> None:
+        item = NicTests(nic["lsp"], ports[nic["lsp"]], nic["hwaddr"], nic["addresses"], tests)
+        plan.setdefault(site.in_service[nic["chassis"]], []).append(asdict(item))
+
+    testable: dict[tuple[str, str], Result] = {}
     for host, networks in candidates.items():
         for name in sorted(random.sample(list(networks), min(len(networks), MAX_NETWORKS))):
             nic = min(
-                networks[name], key=lambda each: (-len(each["addresses"]), [bool(site.nic_options(each).get(option)) for option in SPECIAL])
+                networks[name],
+                key=lambda each: (-len(each["addresses"]), [bool(site.nic_options(each).get(option)) for option in (*SPECIAL, *EXTERNAL)]),
             )
-            tests = list(Client(site, nic, owners).tests(label, outside))
-            plan.setdefault(host, []).append(asdict(NicTests(nic["lsp"], ports[nic["lsp"]], nic["hwaddr"], nic["addresses"], tests)))
+            add(nic, list(Client(site, nic, owners).tests(label, outside)))
+        local, sampled = [nic for nics in networks.values() for nic in nics], {each["port"] for each in plan[host]}
+        exposed = [nic for nic in local if nic["lsp"] not in sampled and any(map(site.nic_options(nic).get, EXTERNAL))]
+        for nic in random.sample(exposed, min(len(exposed), MAX_NETWORKS)):
+            add(nic, list(Client(site, nic, owners).tests(label, outside)))
+        testable.update({(nic["network"], address): nic for nic in local for address in nic["addresses"]})
+    for nic, test in inbound_plan.deliveries(site, testable):
+        add(nic, [test])
     return plan
+
+
+def plan_pings(site: Site, instances: Sequence[Row], skip: Collection[str], outside: Sequence[str]) -> dict[str, list[Row]]:
+    """Return the pings of each host's namespaces. Those to the uplink's gateway are `optional`, because it may ignore all pings."""
+    nics = [nic for nic in site.info.get("nics", ()) if nic["instance"] not in skip and nic["network"] not in skip]
+    pings = with_sizes(site, status_pings({**site.info, "nics": nics}, instances, outside))
+    probed = {each["network"] for each in site.probes if "path" in each}
+    by_name, disabled = {each["name"]: each for each in instances}, disabled_nics(site.info)
+    optional: dict[str, list[Row]] = {}
+    for nic in nics:
+        if nic["network"] in probed and nic["instance"] in by_name and (nic["network"], nic["instance"], nic["name"]) not in disabled:
+            gateways = [each["target"] for each in Client(site, nic, {}).pings(()) if not (each["target"] in outside or each["anycast"])]
+            for host, planned in status_pings({"nics": [nic]}, [by_name[nic["instance"]]], gateways).items():
+                optional.setdefault(host, []).extend(
+                    {**each, "to": "the uplink's gateway", "size": None, "optional": True} for each in planned
+                )
+    for host, planned in optional.items():
+        pings.setdefault(host, []).extend(planned if len(planned) <= MOST_PINGS else random.sample(planned, MOST_PINGS))
+    return pings
 
 
 def with_sizes(site: Site, pings: Mapping[str, Sequence[Result]]) -> dict[str, list[Row]]:
@@ -101,7 +138,14 @@ class Client:
         if services["dns_domain"] and routers and DNS_NAME.fullmatch(name):
             yield {"service": "name", "name": name, **[*servers, *routers.values()][0]}
         yield from ({"service": "resolver", "name": label, "essential": self._is_essential(each["target"]), **each} for each in servers)
-        for version in (each for each in routers if self._network[f"uplink_ipv{each}_address"]):
+        yield from self.pings(outside)
+
+    def pings(self, outside: Sequence[str]) -> Iterator[Row]:
+        """Yield the tests of the uplink's gateway and of the outside addresses. With `anycast`, a reply can go to another site."""
+        mac, nic = self._network["hwaddr"], self._site.nic_options(self._nic)
+        for version in (each for each in self._routers if self._network[f"uplink_ipv{each}_address"]):
+            ip = f"ipv{version}"
+            uses_routes = not self._options.get(f"{ip}_nat") or self._options.get(f"{ip}_nat_address") or nic.get(f"{ip}_address_external")
             gateway = self._uplink.get(f"ipv{version}_{'address' if self._uplink.get('type') == 'bridge' else 'gateway'}") or ""
             for target in dict.fromkeys(islice(ip_addresses([gateway.partition("/")[0], *outside], version), 1 + MAX_OUTSIDE)):
                 if self._next_hop(target) == mac:
@@ -109,6 +153,8 @@ class Client:
                         "service": "size",
                         "target": target,
                         "mac": mac,
+                        "essential": target in ip_addresses(outside, version),
+                        "anycast": bool(uses_routes and self._uplink.get(f"{ip}_routes_anycast")),
                         "size": outbound_size(self._site.nic_mtu(self._nic), self._uplink),
                     }
 

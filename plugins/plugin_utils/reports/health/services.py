@@ -5,15 +5,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from ipaddress import ip_address
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
-from ansible_collections.overlay.ovn.plugins.module_utils.finding import Finding
+from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING, Finding
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import network_locations, nic_locations, table
 
-from . import rules
-from .pings import egress_location, size_location
+from . import inbound_plan, rules
+from .locations import egress_location, family, ignored_with, outbound_locations, path_location, size_location
+from .pings import ONE_NIC
+from .routers import DEAD, UNCONFIRMED, Routers
 from .service_plan import MAX_NETWORKS, resolvers
 from .site import Result, Site
 
@@ -21,49 +24,75 @@ SERVICES = {"dhcp": "DHCP", "name": "instance name", "resolver": "resolver", "si
 # NOERROR and NXDOMAIN show that a resolver has looked the name up.
 RESOLVED, RCODES = (0, 3), {None: "no reply", 2: "SERVFAIL", 5: "REFUSED"}
 MAX_TRACES = 200
+DENIED = "a declared rule denies the test packets"
 Row = dict[str, Any]
+
+
+def nic_results(site: Site) -> Iterator[tuple[str, Result, list[Row]]]:
+    """Yield the host, the NIC and the tests with their results for each item of the plan. A denied test has an `excuse`."""
+    nics = {nic["lsp"]: nic for nic in site.info.get("nics", ())} if site.subsets("services") else {}
+    for host, results in site.subsets("services").items():
+        denied = site.shared.get("denied_services", {}).get(host, {})
+        for index, (planned, found) in enumerate(zip(site.observed[host]["tests"]["services"], results)):
+            if found is not None:
+                nic = nics[planned["port"]]
+                sent = [{**test, **result, "nic": nic} for test, result in zip(planned["tests"], found)]
+                yield host, nic, [*sent, *({**each, "works": None, "excuse": DENIED, "nic": nic} for each in denied.get(str(index), ()))]
+
+
+def expectation(nic: Row, test: Result, owners: Mapping[tuple[str, str], Row]) -> Row:
+    """Return the reachability test that shows whether a rule denies a query, a ping or an inbound connection."""
+    if test["service"] == "inbound":
+        return inbound_plan.expectation(test["listener"])
+    owner = owners.get((nic["network"], test["target"]))
+    ends = {"from": [nic_locations(nic)[0]], "to": [nic_locations(owner)[0] if owner else test["target"]]}
+    return {**ends, "protocol": "udp", "port": 53} if test["service"] == "resolver" else ends
 
 
 class Services:
     """The tests of a site with their results."""
 
-    def __init__(self, site: Site) -> None:
-        self._site = site
-        nics = {nic["lsp"]: nic for nic in site.info.get("nics", ())} if site.subsets("services") else {}
-        self._owners = {(nic["network"], address): nic for nic in nics.values() for address in nic["addresses"]}
-        self._by_place: dict[tuple[str, str], list[Row]] = {}
-        for host, results in site.subsets("services").items():
-            for planned, found in zip(site.observed[host]["tests"]["services"], results):
-                if found is not None:
-                    nic = nics[planned["port"]]
-                    self._by_place[nic["network"], host] = [{**test, **result, "nic": nic} for test, result in zip(planned["tests"], found)]
-        self._tests = [each for tests in self._by_place.values() for each in tests]
-        self._silent = [each for each in self._tests if each["service"] == "resolver" and not each["works"]]
+    def __init__(self, site: Site, routers: Routers | None = None) -> None:
+        self._site, routers = site, routers or Routers(site)
+        # The network, host and tests of each NIC.
+        self._clients = [(nic["network"], host, tests) for host, nic, tests in nic_results(site) if not _of(tests, "inbound")]
+        self._owners = {
+            (nic["network"], address): nic for nic in site.info.get("nics", ()) if self._clients for address in nic["addresses"]
+        }
+        self.tests = [each for _network, _host, tests in self._clients for each in tests]
+        # The networks and addresses between which a ping was answered.
+        self.answering = routers.answered_targets() | {
+            (each["nic"]["network"], each["target"]) for each in self.tests if each.get("answered")
+        }
+        self._silent_paths = routers.silent_paths()
+        self._is_online = any(
+            each.get("rcode") in RESOLVED or each["service"] == "size" and each.get("essential") and ip_address(each["target"]).is_global
+            for each in self.tests
+        )
+        self._lost = [*(each for each in _of(self.tests, "resolver") if each["works"] is False), *filter(self._is_lost_ping, self.tests)]
         self._find_rules()
 
     def expectations(self) -> list[Row]:
-        """Return the reachability tests that show whether a rule keeps the queries from a silent resolver."""
-        return [
-            {
-                "from": [nic_locations(each["nic"])[0]],
-                "to": [nic_locations(owner)[0] if (owner := self._owner(each)) else each["target"]],
-                "protocol": "udp",
-                "port": 53,
-            }
-            for each in self._silent[:MAX_TRACES]
-        ]
+        """Return the reachability tests for the lost queries and pings."""
+        return [expectation(each["nic"], each, self._owners) for each in self._lost[:MAX_TRACES]]
+
+    def outcome(self, test: Result) -> bool | None:
+        """Return whether a service works, or None if that is not known."""
+        if test["service"] == "resolver" and test["works"]:
+            return test["rcode"] in RESOLVED
+        return False if self._is_lost_ping(test) else test["works"]
 
     def lines(self) -> list[str]:
-        by_network: dict[str, list[list[Row]]] = {}
-        for (network, _host), tests in sorted(self._by_place.items()):
-            by_network.setdefault(network, []).append(tests)
+        by_network: dict[str, list[Row]] = {}
+        for each in self.tests:
+            by_network.setdefault(each["nic"]["network"], []).append(each)
         rows = [
             (
                 network,
-                str(len(hosts)),
-                *(_cell([each for tests in hosts for each in tests if each["service"] == service]) for service in SERVICES),
+                str(len({each["nic"]["chassis"] for each in tests})),
+                *(_cell({self.outcome(each) for each in _of(tests, service)} - {None}) for service in SERVICES),
             )
-            for network, hosts in by_network.items()
+            for network, tests in sorted(by_network.items())
         ]
         return table("Services, tested for one NIC per network and host", ("network", "hosts", *SERVICES.values()), rows) if rows else []
 
@@ -73,40 +102,96 @@ class Services:
             (nic["network"], site.in_service[nic["chassis"]]) for nic in site.info.get("nics", ()) if nic["chassis"] in site.in_service
         }
         reasons: dict[tuple[str, str], dict[str, None]] = {}
-        for network, host in sorted(places - self._by_place.keys()) if site.diagnostics else ():
-            is_sampled = len(site.health.get(host, {}).get("services", ())) == MAX_NETWORKS
+        for network, host in sorted(places - {each[:2] for each in self._clients}) if site.diagnostics else ():
+            is_sampled = len(site.health.get(host, {}).get("services", ())) >= MAX_NETWORKS
             why = (
                 f"each run tests a random sample of {MAX_NETWORKS} networks per host"
                 if is_sampled
                 else "turned off, or no NIC can be tested"
             )
             reasons.setdefault(("services", why), {})[f"{network} on {host}"] = None
-        for (network, host), tests in self._by_place.items():
+        for network, host, tests in self._clients:
             omitted = [
-                (SERVICES[each["service"]], each.get("excuse") or f"{each['target']} answers no pings from the NIC")
+                (SERVICES[each["service"]], each.get("excuse") or f"{each['target']} ignores pings or answers too few")
                 for each in tests
-                if each["works"] is None
+                if self.outcome(each) is None
             ]
             for key in (*omitted, *(("resolver", f"the path to {each} is not known") for each in self._untested_resolvers(tests))):
                 reasons.setdefault(key, {})[f"{network} on {host}"] = None
         yield from (f"{subject} of {first_few(labels)}: {why}" for (subject, why), labels in reasons.items())
 
     def findings(self) -> Iterator[Finding]:
-        for (network, host), tests in self._by_place.items():
+        for network, host, tests in self._clients:
             for test in tests:
                 if finding := self._problem(test, tests, f"{test['nic']['instance']} ({network} on {host})"):
                     if rule := test.get("rule"):
                         yield rules.blocking(self._site, rule)
-                    yield finding._replace(related=(rules.location(rule),) if rule else self._locations(test))
+                    if test.get("untraced"):
+                        finding = finding._replace(message=f"{finding.message}. An ACL may apply", severity=WARNING)
+                    yield finding._replace(related=(rules.location(rule),) if rule else (*self._locations(test), *finding.related))
+
+    def _is_lost_ping(self, test: Result) -> bool:
+        """A gateway that answers TCP but nobody's pings only ignores them. A router may be unable to resolve a stopped instance."""
+        if test.get("answered") is not False or test.get("excuse") or test["anycast"] or test["nic"]["lsp"] in self._site.stopped:
+            return False
+        network, target = test["nic"]["network"], test["target"]
+        return test["essential"] or (network, target) in self.answering or (network, family(target)) in self._silent_paths
+
+    def _lost_ping(self, test: Result, siblings: Sequence[Result], client: str) -> Finding | None:
+        """Evaluate a lost ping together with everything else that the NIC sent through the uplink in that address family."""
+        network, target = test["nic"]["network"], test["target"]
+        outbound = [
+            each for each in _of(siblings, "resolver", "size") if family(each["target"]) == family(target) and not self._owner(each)
+        ]
+        has_replies = any(each["works"] or each.get("answered") for each in outbound)
+        silent = [each for each in _of(outbound, "resolver") if each["works"] is False]
+        is_isolated_case = (network, target) in self.answering
+        message = f"{client} gets no ping reply from {target}" + (", although other pings from its network do" if is_isolated_case else "")
+        remedy = ONE_NIC if is_isolated_case else f"Check the routes and firewalls between the network and {target}, in both directions."
+        if (
+            silent
+            and not has_replies
+            and (is_isolated_case or any(each["essential"] for each in silent))
+            and self._is_attached(test["nic"])
+        ):
+            return Finding(
+                DEAD,
+                f"{client} gets no {family(target)} reply of any kind through its uplink, neither to pings nor to DNS queries",
+                remedy,
+                related=() if is_isolated_case else (ignored_with("resolver-down"),),
+            )
+        if test["essential"] or is_isolated_case:
+            # A gateway can limit the rate of its own replies.
+            return Finding("ping-failed", message, remedy, WARNING if has_replies and not test["essential"] else "")
+        if has_replies or self._silent_paths[network, family(target)]:
+            return None
+        return Finding(UNCONFIRMED, f"{message}. The gateway ignores pings, or the network has no outside access")
+
+    def _is_attached(self, nic: Result) -> bool:
+        """Return whether a NIC has one working interface in the site. Otherwise, a check of its port names the cause."""
+        states = [
+            each for each in self._site.subsets("forwarding").values() if any(link["exists"] for link in each["ports"].get(nic["lsp"], ()))
+        ]
+        return len(states) == 1 and nic["lsp"] not in states[0]["nics_down"]
+
+    def _failed_lookup(self, test: Result, siblings: Sequence[Result], client: str) -> Finding:
+        """A declared server may serve only internal names. A managed bridge must resolve all, unless the site is offline."""
+        message = (
+            f"the DNS server {test['target']} runs, but resolves no outside name for {client}: {RCODES.get(test['rcode'], 'error reply')}"
+        )
+        if not any(each.get("rcode") in RESOLVED for each in siblings) and not self._untested_resolvers(siblings):
+            message += ". The instance cannot reach the outside by name"
+            if self._is_bridge(test) and self._is_online:
+                return Finding("resolver-down", message, self._resolver_remedy(test), related=(ignored_with("resolver-unconfirmed"),))
+        remedy = f"{self._resolver_remedy(test)} If it serves only internal names, add resolver-unconfirmed to ovn_status_ignore."
+        return Finding("resolver-unconfirmed", message, remedy)
 
     def _problem(self, test: Result, siblings: Sequence[Result], client: str) -> Finding | None:
         service, target = test["service"], test["target"]
         if service == "resolver" and test["works"] and test["rcode"] not in RESOLVED:
-            return Finding(
-                "resolver-unconfirmed",
-                f"the DNS server {target} runs, but resolves no outside name for {client}: {RCODES.get(test['rcode'], 'error reply')}",
-                f"{self._resolver_remedy(test)} If it serves only internal names, add resolver-unconfirmed to ovn_status_ignore.",
-            )
+            return self._failed_lookup(test, siblings, client)
+        if self._is_lost_ping(test):
+            return self._lost_ping(test, siblings, client)
         if test["works"] is not False:
             return None
         if service == "resolver":
@@ -142,30 +227,34 @@ class Services:
     def _find_rules(self) -> None:
         """Give each lost request the unmanaged `rule` that blocks it, or an `excuse` for a declared one."""
         site = self._site
-        for test in self._tests:
+        for test in self.tests:
             for cookie in test.get("flows", ()):
                 if rule := rules.behind_flow(site, test["nic"]["network"], site.diagnostics["acl_flows"].get(cookie)):
-                    test.update(
-                        {"works": None, "excuse": f"the declared {rules.describe(rule)} applies"} if rule["declared"] else {"rule": rule}
-                    )
-        for test, trace in zip(self._silent, site.shared.get("resolver_traces", {}).get("expectations", ())):
+                    test.update({"works": None, "excuse": DENIED} if rule["declared"] else {"rule": rule})
+        for test, trace in zip(self._lost, site.shared.get("resolver_traces", {}).get("expectations", ())):
             for connection in (each for each in trace["connections"] if each["blocked_by_policy"]):
                 rule = rules.behind_flow(site, test["nic"]["network"], connection.get("blocking_flow"))
-                test.update({"rule": rule} if rule and not rule["declared"] else {"works": None, "excuse": connection["reason"]})
-        for test in self._silent[MAX_TRACES:]:
-            test.update(works=None, excuse=f"no reply, but only {MAX_TRACES} lost queries are traced")
+                test.update({"rule": rule} if rule and not rule["declared"] else {"works": None, "excuse": DENIED})
+        filtered = rules.filtered_networks(site) if self._lost[MAX_TRACES:] else set()
+        for test in self._lost[MAX_TRACES:]:
+            test["untraced"] = test["nic"]["network"] in filtered
 
     def _locations(self, test: Result) -> tuple[str, ...]:
         """Return the subject of a test, and what it depends on."""
         nic, network = test["nic"], self._site.networks[test["nic"]["network"]]
         if test["service"] in ("dhcp", "name"):
             return nic_locations(nic)
+        outbound = outbound_locations(self._site, nic["network"], test["target"])
+        if self._is_lost_ping(test):
+            return (*outbound, *nic_locations(nic))
         subject = size_location(test["target"]) if test["service"] == "size" else f"resolver {test['target']}"
         if owner := self._owner(test):
             return (subject, *nic_locations(owner), *nic_locations(nic))
-        traffic = "DNS" if self._is_bridge(test) else "IPv6" if ":" in test["target"] else "IPv4"
-        egress = egress_location(network["active_chassis"], self._site.uplink_of(nic["network"]).get("name", ""), traffic)
-        return (subject, *network_locations(network), egress, *nic_locations(nic))
+        if not self._is_bridge(test):
+            return (subject, *outbound, *nic_locations(nic))
+        egress = egress_location(network["active_chassis"], self._site.uplink_of(nic["network"])["name"], "DNS")
+        paths = [path_location(nic["network"], each) for each in ("IPv4", family(test["target"]))]
+        return (subject, *network_locations(network), egress, *paths, *nic_locations(nic))
 
     def _owner(self, test: Result) -> Row | None:
         return self._owners.get((test["nic"]["network"], test["target"]))
@@ -177,6 +266,9 @@ class Services:
         )
 
 
-def _cell(tests: Sequence[Result]) -> str:
-    results = {each["works"] for each in tests} - {None}
+def _of(tests: Sequence[Result], *services: str) -> list[Any]:
+    return [each for each in tests if each["service"] in services]
+
+
+def _cell(results: set[bool | None]) -> str:
     return "not tested" if not results else "yes" if all(results) else "partly" if any(results) else "no"

@@ -70,6 +70,21 @@ class Site:
             for each in self.info.get("document", {}).get("network_nics", ())
         }
 
+    @cached_property
+    def stopped(self) -> set[str]:
+        """The logical ports of stopped instances. Their interface has no carrier, or what the instance itself provides does not exist."""
+        states, found = self.subsets("forwarding"), set()
+        for nic in self.info.get("nics", ()):
+            port, homes = nic["lsp"], [states.get(host, {}) for host in nic.get("hosts") or [nic.get("host", "")]]
+            link = states.get(self.aliases.get(nic["chassis"], ""), {}).get("nics_down", {}).get(port, {})
+            lacks_interface = nic.get("own_interface") and all(
+                each.get("nics_down", {}).get(port, {}).get("state") == "missing" for each in homes
+            )
+            lacks_namespace = port in homes[0].get("stopped", ())
+            if link.get("state") == "no carrier" or lacks_interface or lacks_namespace:
+                found.add(port)
+        return found
+
     def results(self, name: str) -> dict[str, Result]:
         """Return one result of each host that has it."""
         return {host: results[name] for host, results in sorted(self.observed.items()) if results.get(name)}
@@ -88,7 +103,7 @@ class Site:
 
     @cached_property
     def pings(self) -> list[dict[str, Any]]:
-        """The planned pings whose namespace exists, with their results."""
+        """The pings that were sent, with their results."""
         return [
             {**planned, **result}
             for host, results in self.subsets("pings").items()
