@@ -40,6 +40,14 @@ DUPLICATE = (
     f"ip -n other link set eth0 up; ip -n other address add {BALANCER}/16 dev eth0; "
     f"ip neighbor replace {BALANCER} lladdr 02:00:00:00:00:77 dev ovnbr0"
 )
+VPN = "ip link add vpn0 up type veth peer vpn1; ip link set vpn1 up; ip address add 10.200.0.2/24 dev vpn0; ip rule add lookup 52"
+NO_VPN = "ip link delete vpn0; ip rule delete lookup 52"
+NO_PINGS = "table inet own { chain input { type filter hook input priority 0; meta l4proto icmp drop; }; }"
+# This keeps a TAP device open, like a virtual machine that ignores pings.
+START_VM = (
+    'systemd-run --collect --unit=vm python3 -c "import fcntl, os, signal, struct; '
+    "fcntl.ioctl(os.open('/dev/net/tun', os.O_RDWR), 0x400454CA, struct.pack('16sH22x', b'tap-vm', 0x1002)); signal.pause()\""
+)
 # A flush also deletes the rules that protect the host.
 SIDE_EFFECTS = {"flush": ["firewall-missing"]}
 # Each group lists its outages in the order of the report.
@@ -90,6 +98,22 @@ OUTAGES = {
         Outage("outside", "ip rule add from 198.18.0.1 ipproto udp blackhole", "resolver-down", BRIDGE_DNS, "ip rule delete ipproto udp"),
         Outage("outside", "ip link set eth0 mtu 1300", "packet-size", _ping("app", MTU), "ip link set eth0 mtu 1500"),
     ],
+    "inbound": [
+        Outage(
+            "host2",
+            f": > /etc/resolv.conf; systemctl restart {DNSMASQ}",
+            "resolver-down",
+            BRIDGE_DNS,
+            f"{USE_ROUTER}; systemctl restart {DNSMASQ}",
+        ),
+        Outage("host2", "ovs-ofctl -O OpenFlow15 del-groups br-int", "inbound-path", INBOUND),
+        # A neighbor's router advertisement has this effect on IPv6.
+        Outage("host3", f"ip -n a3 route add {ROUTER} via 10.10.1.99", "ping-failed", _ping("a3"), f"ip -n a3 route delete {ROUTER}"),
+    ],
+    "routes": [
+        Outage("host2", f"{VPN}; ip route add 10.173.0.0/16 dev vpn0 table 52", "bridge-drift", _ping("app"), NO_VPN),
+        Outage("outside", "ip rule add to 198.18.1.100 blackhole", "router-path", _ping("a3"), "ip rule delete to 198.18.1.100"),
+    ],
 }
 # What must cause no error: the host, the change, its reversal, and the warnings. Each adds to the previous ones.
 HARMLESS = [
@@ -97,4 +121,15 @@ HARMLESS = [
     ("host3", "ip netns exec a3 ethtool -K eth0 tx on", "ip netns exec a3 ethtool -K eth0 tx off", set()),
     ("outside", "sysctl net.ipv4.icmp_echo_ignore_all=1", "sysctl net.ipv4.icmp_echo_ignore_all=0", set()),
     ("outside", "ip rule add ipproto tcp sport 9 blackhole", "ip rule delete ipproto tcp sport 9", {"router-path-unconfirmed"}),
+]
+# The same for events that are no drift either. They happen while the site has a virtual machine, which is stopped at first.
+ROUTINE = [
+    ("host3", f"ip netns exec a3 nft '{NO_PINGS}'", "ip netns exec a3 nft delete table inet own", {"nic-down", "ping-failed"}),
+    ("host1", START_VM, "systemctl stop vm", {"ping-failed"}),
+    (
+        "host2",
+        f"{VPN}; ip route add 10.201.0.0/16 dev vpn0 table 52; ip route delete default",
+        f"{NO_VPN}; {USE_ROUTER}",
+        {"ping-failed", "underlay-firewall", "router-path-unconfirmed"},
+    ),
 ]

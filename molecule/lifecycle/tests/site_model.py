@@ -14,6 +14,7 @@ ROUTER, FORWARD, SECOND_FORWARD = "198.18.1.1", "198.19.0.2", "198.19.0.3"
 MTU = 1442
 # The NICs of a decommissioned host are not pruned.
 LOST_INSTANCE = {"name": "a3", "host": "host3", "state": "absent", "nics": [{"network": "net1", "netns": "a3"}]}
+MACHINE = {"name": "vm", "host": "host1", "nics": [{"network": "net1", "type": "tap", "host_name": "tap-vm"}]}
 BALANCER = "10.173.2.1"
 # A managed bridge with two networks. The first has a load balancer, and the second denies all traffic.
 BRIDGE_RESOURCES = {
@@ -93,6 +94,7 @@ class Model:
     # Besides being a central host, host3 is a "chassis", a "gateway" or only "central".
     host3: str = "chassis"
     managed_bridge: bool = False
+    machine: bool = False
 
     @property
     def chassis(self) -> tuple[str, ...]:
@@ -195,5 +197,6 @@ class Model:
                 {"name": name, "host": guest.host, "nics": [{"network": guest.network, "netns": name, "ipv4_address": guest.address}]}
                 for name, guest in self.guests.items()
             ]
+            + ([MACHINE] if self.machine else [])
             + ([LOST_INSTANCE] if self.host3 == "central" else []),
         }

@@ -11,8 +11,9 @@ import shlex
 import subprocess
 import time
 from collections import Counter
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack
+from contextlib import ExitStack, contextmanager
 from dataclasses import replace
 from functools import cached_property
 from typing import Any
@@ -22,7 +23,7 @@ import traffic
 from faults import FAULTS, POWER_OFF, POWER_ON, Fault
 from generator import edited, prepared
 from lab import LAB, comes_true, host, restart
-from outages import HARMLESS, OUTAGES, SERVE, SIDE_EFFECTS, USE_ROUTER, Outage
+from outages import HARMLESS, OUTAGES, ROUTINE, SERVE, SIDE_EFFECTS, USE_ROUTER, Outage
 from site_model import Model
 
 BASELINE = os.environ.get("LIFECYCLE_BASELINE", "")
@@ -96,8 +97,18 @@ class Lifecycle:
             _diagnose_together(OUTAGES[name], SIDE_EFFECTS.get(name, []))
         self.require_healthy()
         _require_no_false_errors()
+        self._require_quiet_routine()
         self._delete_bridge()
         self.require_healthy()
+
+    def _require_quiet_routine(self) -> None:
+        """The next run of site deletes the virtual machine again."""
+        controller.save(replace(self.model, machine=True))
+        controller.run("site")
+        with _harmless(ROUTINE):
+            controller.run("drift")
+        with _harmless([("host3", "systemctl stop instance@a3", "systemctl start instance@a3", {"nic-down"})]):
+            controller.run("drift")
 
     def _add_bridge(self, checkout: str = "") -> None:
         _execute(self.model.gateways, USE_ROUTER)
@@ -196,13 +207,21 @@ def _diagnose_together(outages: list[Outage], side_effects: list[str]) -> None:
     require_clients(True)
 
 
-def _require_no_false_errors() -> None:
+@contextmanager
+def _harmless(events: list[tuple[str, str, str, set[str]]]) -> Iterator[None]:
+    """Require only the expected warnings after each event, and reverse all of them at the end."""
     with ExitStack() as stack:
-        for name, change, reversal, warnings in HARMLESS:
+        for name, change, reversal, warnings in events:
             _execute((name,), change)
             stack.callback(_execute, (name,), reversal)
             output, findings = controller.status()
             assert (output.rc, {each["id"] for each in findings}) == (0, warnings), output.text[-5000:]
+        yield
+
+
+def _require_no_false_errors() -> None:
+    with _harmless(HARMLESS):
+        controller.run("drift")
     controller.run("evacuate", "-e", "ovn_hosts=host2")
     controller.run("status")
     controller.run("return_to_service", "-e", "ovn_hosts=host2")
