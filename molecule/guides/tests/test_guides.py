@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import shutil
@@ -13,20 +14,21 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
+import host_changes
 import pytest
 from guides import GUIDES, blocks
-from lab import INVENTORY, PROJECT, host
+from hardware import powered_off
+from lab import CHASSIS, INVENTORY, PROJECT, STATE, comes_true, host
 
 # The tutorial's steps, by their numbers.
 STEPS = re.split(r"^\d\. .*\n-+$", (GUIDES / "guide_tutorial.rst").read_text(), flags=re.MULTILINE)
-LAST_INSTANCE = "- {name: c2, host: host2, nics: [{network: net1, netns: c2, configure_netns: true}]}"
+BARE_HOST, PING_LOG = STATE / "bare-host.json", "/run/ping.log"
 # The expected messages of commands that do not apply to the tutorial's site.
 REFUSED = {
     "import_lxd": "ovn_lxd",
     "upgrade -e ovn_upgrade_tasks=os-upgrade.yml": "os-upgrade.yml does not exist",
     **dict.fromkeys(("upgrade -e ovn_upgrade_rollback=true --check", "upgrade -e ovn_upgrade_rollback=true"), "roll back"),
     "central_recover": "there is nothing to recover",
-    "central_remove -e ovn_hosts=host3": "host3 is neither",
     "central_restore -e ovn_restore_backup=last": "-e ovn_central_confirm=true",
     "dns": "ovn_dns",
     "undo": "no change is selected",
@@ -53,7 +55,7 @@ ON_BARE_HOSTS = {
     ),
     "backup": "OVN_Northbound server is not running",
     "central_recover": "nothing to recover",
-    "central_remove": "host2 is neither",
+    "central_remove": "no cluster with a leader",
     "central_restore": "ovn_restore_backup:",
     "dns": "ovn_dns",
     "evacuate": "Install python3-ovsdbapp",
@@ -73,6 +75,11 @@ def commands(text: str) -> list[str]:
 
 def commands_of_all() -> list[str]:
     return [each for guide in sorted(GUIDES.glob("*.rst")) for each in commands(guide.read_text())]
+
+
+def assert_printed(step: str, output: str) -> None:
+    for line in "\n".join(blocks(step, "text")).splitlines():
+        assert line.removesuffix('..."').removesuffix(",") in output, output[-4000:]
 
 
 class Reader:
@@ -103,9 +110,7 @@ class Reader:
         return said
 
     def follows(self, step: str) -> None:
-        said = "".join(map(self.types, commands(step)))
-        for line in "\n".join(blocks(step, "text")).splitlines():
-            assert line.removesuffix('..."').removesuffix(",") in said, said[-4000:]
+        assert_printed(step, "".join(map(self.types, commands(step))))
 
 
 @pytest.fixture(name="reader", scope="module")
@@ -129,10 +134,10 @@ def _reader(tmp_path_factory: pytest.TempPathFactory) -> Reader:
 def without_python3_apt() -> Iterator[None]:
     """A minimal Debian has no Python, and check mode cannot install it."""
     library = "/usr/lib/python3/dist-packages/apt"
-    for name in ("host1", "host2"):
+    for name in CHASSIS:
         host(name).check_output(f"mv {library} {library}.away")
     yield
-    for name in ("host1", "host2"):
+    for name in CHASSIS:
         host(name).check_output(f"mv {library}.away {library}")
 
 
@@ -145,13 +150,55 @@ def test_check_mode_on_bare_hosts_succeeds_or_explains_why_not(reader: Reader, p
     assert bool(status) == bool(words) and words in " ".join(said.split()), said[-3000:]
 
 
-def test_the_tutorial_ends_with_working_traffic(reader: Reader) -> None:
-    for step in STEPS[2:5]:
-        reader.follows(step)
+def test_the_tutorial_deploys_three_hosts(reader: Reader) -> None:
+    BARE_HOST.write_text(json.dumps(host_changes.snapshot("host1")))
+    reader.follows(STEPS[3])
+
+
+def test_the_manual_lists_exactly_what_changed_on_a_cluster_member() -> None:
+    sections = (*host_changes.FIRST_HOST, "Cluster member", "Physical interface")
+    # The lab itself moves eth0 into a bridge when Open vSwitch starts.
+    found = host_changes.differences("host1", json.loads(BARE_HOST.read_text()), sections, ignored=["net.*.eth0.*"])
+    assert not found, "\n".join(["Update guide_host_changes.rst:", *found])
+
+
+def ping_gets_replies() -> bool:
+    """Wait for further replies to the tutorial's running ping."""
+
+    def replies() -> int:
+        return host("host1").file(PING_LOG).content_string.count("bytes from")
+
+    before = replies()
+    return comes_true(lambda: replies() >= before + 3, 120)
+
+
+def test_the_tutorial_gateway_fails_over_and_returns(reader: Reader) -> None:
+    reader.follows(STEPS[4])
+    (ping,), (status, evacuate) = commands(STEPS[5]), commands(STEPS[6])
+    reader.types(ping.replace("# ", f"# systemd-run --collect --unit=ping --service-type=exec -p StandardOutput=truncate:{PING_LOG} "))
+    try:
+        assert ping_gets_replies()
+        with powered_off("host2"):
+            assert ping_gets_replies() and "no answer yet" in host("host1").file(PING_LOG).content_string
+            code, report = reader.runs(status)
+            assert_printed(STEPS[6], report)
+            advice = re.search(r"If it stays down, run overlay\.ovn\.(\w+) with (-e \w+=\w+)", report)
+            assert code == 2 and "probably offline" not in report and advice, report[-4000:]
+            assert evacuate == f"{PLAY}{advice[1]} {advice[2]}"
+            reader.types(evacuate)
+            assert ping_gets_replies()
+        reader.types("host2# ip netns exec c2 ping -c 1 -w 120 198.18.1.1")
+        reader.follows(STEPS[7])
+        assert ping_gets_replies()
+    finally:
+        reader.types("host1# systemctl stop ping")
+
+
+def test_the_tutorial_adds_an_instance(reader: Reader) -> None:
+    (instance,) = blocks(STEPS[8], "yaml")
     inventory = reader.folder / "inventory.yml"
-    inventory.write_text(inventory.read_text().replace(LAST_INSTANCE, f"{LAST_INSTANCE}\n      {LAST_INSTANCE.replace('c2', 'c3')}"))
-    reader.follows(STEPS[5])
-    reader.types("host2# ip netns exec c3 ping -c 1 -w 30 10.10.1.2")
+    inventory.write_text(f"{inventory.read_text()}\n      {instance}")
+    reader.follows(STEPS[8])
 
 
 def test_the_host_commands_of_the_guides_succeed(reader: Reader) -> None:
@@ -160,17 +207,21 @@ def test_the_host_commands_of_the_guides_succeed(reader: Reader) -> None:
             assert reader.types(f"host1{command}".replace("ADDRESS", "10.10.1.1").replace("lxd-net5", "overlay-net1")).strip(), command
 
 
-@LONG
-def test_the_playbooks_of_all_other_guides_run(reader: Reader) -> None:
-    """They run on the tutorial's site. After a rollback or a host removal, the site playbook restores it."""
+def other_playbook_commands() -> list[str]:
     others = [PLAY + each for each in FIRST] + [each for each in commands_of_all() if each.startswith(PLAY)]
-    for command in dict.fromkeys(each for each in others if "NAME" not in each and each not in commands("".join(STEPS))):
-        words, (status, said) = REFUSED.get(command.removeprefix(PLAY), ""), reader.runs(command)
-        assert bool(status) == bool(words) and words in " ".join(said.split()), f"{command}\n{said[-3000:]}"
-        if "confirm=true" in command:
-            reader.types(f"{PLAY}site")
+    return list(dict.fromkeys(each.removeprefix(PLAY) for each in others if "NAME" not in each and each not in commands("".join(STEPS))))
+
+
+@LONG
+@pytest.mark.parametrize("command", other_playbook_commands())
+def test_the_playbooks_of_all_other_guides_run(reader: Reader, command: str) -> None:
+    """They run on the tutorial's site. After a rollback or a host removal, the site playbook restores it."""
+    words, (status, said) = REFUSED.get(command, ""), reader.runs(PLAY + command)
+    assert bool(status) == bool(words) and words in " ".join(said.split()), said[-3000:]
+    if "confirm=true" in command or "central_remove" in command:
+        reader.types(f"{PLAY}site")
 
 
 def test_the_tutorial_teardown_removes_the_site(reader: Reader) -> None:
-    reader.follows(STEPS[6])
+    reader.follows(STEPS[9])
     assert reader.runs("host1# ip -n c1 link show eth0 || ls /var/lib/ovn/ovnnb_db.db")[0] != 0
