@@ -187,7 +187,7 @@ def test_the_tutorial_gateway_fails_over_and_returns(reader: Reader) -> None:
             assert evacuate == f"{PLAY}{advice[1]} {advice[2]}"
             reader.types(evacuate)
             assert ping_gets_replies()
-        reader.types("host2# ip netns exec c2 ping -c 1 -w 120 198.18.1.1")
+        assert comes_true(lambda: reader.runs("host2# ip netns exec c2 ping -c 1 -W 2 198.18.1.1")[0] == 0, 120)
         reader.follows(STEPS[7])
         assert ping_gets_replies()
     finally:
