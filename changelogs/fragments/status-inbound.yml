@@ -14,3 +14,4 @@ bugfixes:
     ``ovn_status_outside`` on sites without namespaces, and a single instance without outside access.
   - status playbook - report the loss of all outside traffic as ``router-path`` instead of a DNS fault, name a host route that overlaps a
     managed bridge, and do not attribute one network's lost pings to the path of another.
+  - drift playbook - a stopped instance whose network namespace no longer exists is no drift.

@@ -14,14 +14,14 @@ from typing import Any
 
 from ..firewall.bridge.br_netfilter import blockages
 from ..host.links.names import uplink_pair
-from ..host.nic.instances import Instances
+from ..host.nic.instances import NOT_RUNNING, Instances
 from ..host.ovs.bridges import mapping_warnings
 from ..model.marks import NIC_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.session import Session
 from ..ovsdb.transport import RpcError
-from ..system.commands import CommandError, command_output
+from ..system.commands import command_output
 from .daemons import Daemon, awaits_flow_restore, find_daemon
 from .openflow import open_bridge
 from .probes import answers_arp, is_local, probe_mac
@@ -125,7 +125,7 @@ class Switch:
             try:
                 instances.find(str(namespaces[port]))
             except ValueError as exc:
-                if not isinstance(exc.__cause__, CommandError):
+                if NOT_RUNNING.search(str(exc)):
                     yield port
 
     def logical_ports(self) -> dict[str, list[Row]]:

@@ -11,6 +11,7 @@ from typing import Any
 from ...module_utils.drift import database_drift
 from ...module_utils.errors import first_few
 from ...module_utils.host.links.names import NIC_LINK, nic_traces
+from ...module_utils.host.nic.instances import NOT_RUNNING
 from ...module_utils.network.base.names import PREFIX
 from ...module_utils.network.base.pool_names import pooled_labels
 from .status import missing_chassis, unknown_chassis
@@ -34,6 +35,8 @@ def drift(info: dict, compared: dict, hostvars: Mapping[str, Mapping], system_id
     chassis, found = list(system_ids.values()), database_drift(info, compared)
     kept = (compared or {}).get("kept", ())
     foreign = {trace for each in kept if "lsp" in each and each["status"] not in REMEDIES for trace in nic_traces(each["lsp"])}
+    stopped = sorted(lsp for host in system_ids for lsp in _stopped(hostvars[host].get("__instance_nic_compared") or {}))
+    notes = [f"Not compared: the ports of stopped instances, {first_few(stopped, MAX_NAMES)}."] if stopped else []
     return {
         "differences": [
             *found["differences"],
@@ -48,7 +51,7 @@ def drift(info: dict, compared: dict, hostvars: Mapping[str, Mapping], system_id
             *(f"{host}: {line}" for host in system_ids for line in hostvars[host].get("__common_feature_drift", {}).get("differences", ())),
             *(line for host in system_ids for line in _links(host, hostvars[host].get("__instance_nic_compared"), info, foreign)),
         ],
-        "others": [*found["others"], *_other_origins(kept)],
+        "others": [*found["others"], *_other_origins(kept), *notes],
     }
 
 
@@ -85,6 +88,12 @@ def _uplinks(host: str, said: Mapping) -> Iterator[str]:
             yield f"{host}: uplink {each['item']['name']} cannot be configured: {each['msg']}"
 
 
+def _stopped(result: Mapping[str, Any]) -> set[str]:
+    """Return the ports that were attached on a host, and whose namespace or container has since stopped."""
+    absent = [each["iface_id"] for each in result.get("left_out", ()) if NOT_RUNNING.search(each["message"])]
+    return {lsp for lsp in absent if any(trace in result["others"] for trace in nic_traces(lsp))}
+
+
 def _links(host: str, said: Mapping | None, info: dict, foreign: Collection[str]) -> Iterator[str]:
     """Yield the differences in the check mode result of the nics module, which is None for an evacuated host.
 
@@ -96,12 +105,14 @@ def _links(host: str, said: Mapping | None, info: dict, foreign: Collection[str]
         yield f"{host} could not be inspected: {said.get('msg', 'unknown error')}"
         return
     ports = {each["lsp"] for each in info["nics"]}
-    missing = {each["iface_id"]: f": {each['message']}" for each in said["left_out"]}
+    stopped = _stopped(said)
+    missing = {each["iface_id"]: f": {each['message']}" for each in said["left_out"] if each["iface_id"] not in stopped}
     missing.update(dict.fromkeys(set(said["down"]) - missing.keys(), ", but it is not attached or is down."))
     yield from (f"{host} should have an interface for port {lsp}{why}" for lsp, why in sorted(missing.items()) if lsp in ports)
     if _would_change(said):
         yield from _altered(host, said, bool(missing))
-    unlisted = [trace for trace in said["others"] if trace not in foreign]
+    skipped = {trace for each in said["left_out"] for trace in nic_traces(each["iface_id"])}
+    unlisted = [trace for trace in said["others"] if trace not in foreign and trace not in skipped]
     yield from _orphans(host, unlisted, ports, (PREFIX, "#", *(f"{each['base_name']}-" for each in info["networks"])))
 
 

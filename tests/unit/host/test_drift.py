@@ -48,3 +48,10 @@ def test_interfaces_without_a_port_and_ports_without_an_interface_are_reported(h
         "h1 has interfaces that differ from the inventory. Plan: 0 to add, 1 to change"
         in told(host, [nics["c1"], nics["c3"], nics["c9"]], *PORTS.values())[0]
     )
+
+
+def test_a_missing_namespace_is_drift_only_if_its_nic_was_never_attached(host, namespaces):
+    host.run("bridge", name="br-int", datapath_type="netdev")
+    host.run("nics", nics=[container(PORTS["c1"], namespaces.add(), 0)])
+    (difference,) = told(host, [entry(PORTS[name], netns=f"t-gone-{name}") for name in ("c1", "c2")], *PORTS.values())
+    assert PORTS["c2"] in difference

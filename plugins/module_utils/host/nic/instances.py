@@ -25,6 +25,8 @@ AROUND = re.compile(r"(?:libpod-(?:payload-)?|docker-|cri-containerd-|crio-|lxc\
 ENGINES, PATIENCE = ("podman", "docker"), 10
 # How systemd writes what cannot stand in the name of a unit (systemd.unit(5)).
 ESCAPED = re.compile(r"\\x([0-9a-f]{2})")
+# Matches the errors of Instances.find() for an instance that is not running.
+NOT_RUNNING = re.compile(r"Start the (instance|container) first")
 ID = re.compile(r"[0-9a-f]{12,64}")
 
 
