@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import ROOT, entry_points
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import DECLARED_BY, ROOT, entry_points
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.catalog import CHECKS
 
 from ..docsite_navigation import is_internal
@@ -114,6 +114,7 @@ def _variable_index() -> Iterator[str]:
         links.update({name: f":ref:`{name} <{LABEL}{name}>`" for name in variables})
     for name, declarations in _declarations().items():
         shown = [each for each in declarations if not is_internal(each.role, each.entry)]
+        shown = [each for each in shown if each.role == DECLARED_BY.get(name)] or shown
         if shown and name not in links:
             links[name] = f":ansoptref:`{name} <overlay.ovn.{shown[0].role}#role:{shown[0].entry}:{name}>`"
     yield "\n".join(f"* {links[name]}" for name in sorted(links))
