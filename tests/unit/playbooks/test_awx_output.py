@@ -48,7 +48,7 @@ def words(text):
 
 def test_summary_drift_and_status_are_complete(cloud):
     assert cloud.play("site.yml", "--tags", "networks").status == 0
-    output, artifacts = job(cloud, "status", "playbooks/status.yml")
+    output, artifacts = job(cloud, "status", "playbooks/status.yml", "-v")
     assert all(f" c{number} eth0 net0 " in output for number in range(30)) and "ERROR gateway-missing" in output, output
 
     cloud.variables["ovn_instances"][0]["state"] = "absent"
