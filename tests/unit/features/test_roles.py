@@ -39,12 +39,12 @@ def play(cloud: Cloud, hosts: str, tasks: list[dict[str, Any]], answers: dict[st
     return playbook(cloud, [{"hosts": hosts, "gather_facts": False, "tasks": tasks}], answers, **variables)
 
 
-def playbook(cloud: Cloud, book: str | list[dict[str, Any]], answers: dict[str, Any], **variables: Any) -> Run:
+def playbook(cloud: Cloud, book: str | list[dict[str, Any]], answers: dict[str, Any], *options: str, **variables: Any) -> Run:
     """Run a playbook on hosts whose modules all give the same `answers`."""
     by_host = {
         name if "." in name else f"overlay.ovn.{name}": dict.fromkeys(["central", "h0", "h1"], result) for name, result in answers.items()
     }
-    return cloud.play(book, "-e", json.dumps({"scale_answers": by_host, **variables}))
+    return cloud.play(book, *options, "-e", json.dumps({"scale_answers": by_host, **variables}))
 
 
 def calls(run: Run, module: str, *keys: str) -> list[list[Any]]:
@@ -167,7 +167,7 @@ def test_status_reports_ipsec_and_the_interconnection_despite_a_failed_task(clou
         "interconnect_database_info": {**state(1), "databases": [], "findings": []},
         "ipsec_info": {"counters": {"sa": 7}, "address": "198.18.4.9", "lines": ["encrypted"], "findings": []},
     }
-    run = playbook(cloud, "status.yml", answers, **INTERCONNECT, ovn_ipsec=True, scale_failing="overlay.ovn.interconnect_info")
+    run = playbook(cloud, "status.yml", answers, "-v", **INTERCONNECT, ovn_ipsec=True, scale_failing="overlay.ovn.interconnect_info")
     assert all(text in run.text for text in ("h1: encrypted", "central: ovn-ic: active", "interconnect-peering")), run.text
     assert calls(run, "ipsec_info", "since", "peers")[-1] == [{"sa": 7}, ["198.18.4.9"] * 2]
 
