@@ -12,9 +12,10 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.health.packets import solicitation
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl import splitting
+from ansible_collections.overlay.ovn.plugins.module_utils.picture.views import logical
 
 from ...support.fabric import OUTSIDE, PCAP_HEADER, PCAP_RECORD, wait_for_chassis
-from ...support.frames import ACK, RST, SYN
+from ...support.frames import ACK, RST, SYN, Segment
 from ...support.guest import Guest
 from ...support.long import rounds, seeds
 from ...support.recompute import recompute_differences
@@ -85,6 +86,19 @@ def test_ovn_answers_neither_broadcasts_nor_neighbor_requests(site, fabric):
     assert [frame[23] for frame in frames(fabric, OUTSIDE) if frame[12:14] != b"\x80\x35"] == [6] * 4
 
 
+def test_dhcp_clients_need_no_rules_and_only_an_unsecured_nic_can_serve(site, fabric):
+    client, rogue, server = nic("a1", 10, "web"), nic("a1", 11, "dhcp", port_security=True), nic("a1", 13, "dhcp")
+    rules = {side: [{**ALLOW, "protocol": "udp", "destination_port": [port]}] for side, port in (("ingress", "67"), ("egress", "68"))}
+    site.document(uplinks=[LAN], networks=[NETWORK], network_acls=[WEB, {"name": "dhcp", **rules}], network_nics=[client, rogue, server])
+    fabric.attach([client, rogue, server])
+    cases = [(client, 68, 67, {OUTSIDE, "a1h11", "a1h13"}), (rogue, 67, 68, set()), (server, 67, 68, {OUTSIDE, "a1h10", "a1h11"})]
+    for number, (sender, source_port, port, _receivers) in enumerate(cases):
+        source = "0.0.0.0" if sender is client else sender["ipv4_address"]
+        broadcast = Segment(sender["hwaddr"], "ff:ff:ff:ff:ff:ff", source, "255.255.255.255", source_port, port, number, protocol="udp")
+        fabric.send(sender["instance"], broadcast)
+    assert fabric.wait(lambda: all({name for name, _frame in fabric.seen(number, SYN)} == case[3] for number, case in enumerate(cases)))
+
+
 @pytest.mark.root
 @pytest.mark.each_release
 def test_linux_guests_exchange_full_size_packets_beside_a_nat_network(site, fabric):
@@ -134,6 +148,12 @@ def test_expectations_cover_the_physical_network_and_a_lost_uplink(site, fabric)
     fabric.chassis_of("a1h11").vsctl("remove Open_vSwitch . external_ids ovn-bridge-mappings")
     wait_for_chassis(fabric.northbound)
     assert are_met(fabric, met[0], ("10.0.1.2", "a1h10", works)) == [False, True]
+
+
+def test_the_graph_shows_an_empty_network_on_its_uplink(site, fabric):
+    site.document(uplinks=[LAN], networks=[NETWORK])
+    view = logical(snapshot(fabric))
+    assert (view.sections[0].title, [box.title for box in view.boxes]) == (LAN["name"], ["a1"])
 
 
 @pytest.mark.long

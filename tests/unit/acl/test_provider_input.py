@@ -109,6 +109,15 @@ def test_deletion_and_undo_leave_the_other_rows_unchanged(site, tmp_path):
     assert not create(site)["changed"]
 
 
+@pytest.mark.parametrize("cleanup", [{"purge": True}, {"prune": {"delete": True}}], ids=["purge", "prune"])
+def test_cleanup_keeps_the_uplink_as_long_as_the_network(site, cleanup):
+    scope = {"owner": "test", "origin": "inventory", "allow_empty": True}
+    site.document(uplinks=[LAN], networks=[PROVIDER], **scope)
+    assert not site.document(uplinks=[], networks=[PROVIDER], **scope, **cleanup)["changed"]
+    site.document(uplinks=[], networks=[], **scope, **cleanup)
+    assert not any(site.dump().values()) and not site.rows("Copp")
+
+
 def test_nics_follow_the_uplink_and_the_export_is_valid_input(site):
     result = network_task.run_network(site._params(network_task.ARGUMENTS, {**PROVIDER, "uplinks": [LAN], "encap_mtu": 1400}), False)
     assert (result["network"]["provider"], result["network"]["mtu"]) == ("UPLINK", 1500)

@@ -1,0 +1,286 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Provider networks, from the manual's example. host3 is the LAN's router. Each test continues where the previous one ended."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import subprocess
+from pathlib import Path
+from shlex import quote
+from statistics import median
+
+import pytest
+import stored_data
+import yaml
+from conftest import HERE, address, comes_true, run
+from guides import GUIDES, blocks
+from test_containers import DOCKER_CONFIG, INSTALL
+from test_home import lab
+
+FILES, STATE = Path(os.environ["KERNEL_FILES"]), Path(os.environ["KERNEL_STATE"])
+EXAMPLE, POOLS, COMPOSE = map(yaml.safe_load, blocks((GUIDES / "guide_lan.rst").read_text(encoding="utf-8"), "yaml"))
+PACKAGES = {
+    "host1": "busybox-static crun docker-cli docker-compose docker.io iptables nftables podman runc",
+    "host2": "avahi-daemon busybox-static iperf3 nftables qemu-system-x86",
+    "host3": "avahi-daemon avahi-utils busybox-static dbus dnsmasq-base iperf3",
+}
+# These commands also run at each boot. eth2 is the LAN, eth3 a trunk, and eth4 an office network.
+WIRING = {
+    "host1": """ip link add br0 type bridge; ip link set eth2 master br0 up; ip link set br0 up
+ip address add 198.18.1.11/24 dev br0; sysctl net.bridge.bridge-nf-call-iptables=1 net.bridge.bridge-nf-call-ip6tables=1""",
+    "host2": "ip link set eth4 up",
+    "host3": """ip link add link eth3 name iot type vlan id 20; for link in eth2 eth3 eth4 iot; do ip link set $link up; done
+ip address add 198.18.1.1/24 dev eth2; ip address add fd42:18:1::1/64 dev eth2
+ip address add 198.18.2.1/24 dev iot; ip address add 198.18.3.1/24 dev eth4""",
+}
+MEDIA_UNIT = """[Unit]
+After=network.target
+[Service]
+ExecStart=ip netns exec media unshare --uts sh -ec 'hostname media; busybox httpd -p 80 -h /srv/image/www; \\
+    busybox httpd -p 6379 -h /srv/image/www; exec avahi-daemon --no-chroot --no-rlimits'
+[Install]
+WantedBy=multi-user.target"""
+
+
+def uplink(name, number, **options):
+    return {
+        "name": name,
+        "ipv4_gateway": f"198.18.{number}.1/24",
+        "ipv4_ovn_ranges": [f"198.18.{number}.240-198.18.{number}.249"],
+        **options,
+    }
+
+
+def namespace(name, host, network, ipv4_address=None, **options):
+    addressing = {"ipv4_address": ipv4_address, "configure_netns": True} if ipv4_address else {"persistent": True}
+    return {"name": name, "host": host, "nics": [{"network": network, "netns": name, **addressing, **options}]}
+
+
+def container(name, runtime, ipv4_address):
+    return {
+        "name": name,
+        "host": "host1",
+        "nics": [{"network": "lan", "type": runtime, "ipv4_address": ipv4_address, "security_acls": ["web"]}],
+    }
+
+
+VARIABLES = {
+    **EXAMPLE,
+    "ovn_uplinks": [*EXAMPLE["ovn_uplinks"], uplink("IOT", 2, parent="eth3", vlan=20), uplink("OFFICE", 3, parent="br-office")],
+    "ovn_networks": [
+        *EXAMPLE["ovn_networks"],
+        {"name": "iot", "provider": "IOT"},
+        {"name": "office", "provider": "OFFICE"},
+        {
+            "name": "nat",
+            "network": "LAN",
+            "ipv4_address": "10.1.0.1/24",
+            "ipv4_nat": True,
+            "ipv6_address": "none",
+            "chassis_order": ["host2"],
+        },
+    ],
+    "ovn_instances": [
+        *EXAMPLE["ovn_instances"],
+        namespace("media", "host2", "lan", security_acls=["web"]),
+        namespace("client", "host2", "lan", "198.18.1.16", security_acls=["web"]),
+        namespace("hub", "host1", "iot", "198.18.2.11"),
+        namespace("sensor", "host2", "iot", "198.18.2.12"),
+        namespace("desk", "host2", "office", "198.18.3.12"),
+        namespace("private", "host2", "nat", "10.1.0.12"),
+        container("blog", "docker", "198.18.1.21"),
+        container("shop", "podman", "198.18.1.22"),
+    ],
+    "ovn_container_pools": [
+        *POOLS["ovn_container_pools"],
+        {
+            "name": "pods",
+            "type": "podman",
+            "host": "host1",
+            "network": "lan",
+            "ipv4_range": "198.18.1.48/28",
+            "size": 1,
+            "security_acls": ["web"],
+        },
+    ],
+    "ovn_expectations": [{"from": "198.18.1.1", "to": "dashboard", "port": port, "reachable": port == 80} for port in (80, 6379)],
+}
+
+
+def sh(host, command):
+    done = run(host, command, 900)
+    assert done.returncode == 0, done.stdout[-2000:] + done.stderr
+    return done.stdout.strip()
+
+
+def play(name, fails=False, **variables):
+    command = ["ansible-playbook", f"--inventory={HERE}/lan", f"overlay.ovn.{name}", "-e", json.dumps(VARIABLES | variables)]
+    done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=1500, check=False)
+    (STATE / f"{name}.log").write_text(done.stdout + done.stderr, encoding="utf-8")
+    assert bool(done.returncode) == fails, done.stdout[-5000:] + done.stderr
+    return " ".join(done.stdout.split())
+
+
+def assert_only_port_80(target, host="host3", prefix=""):
+    assert comes_true(lambda: "client" in run(host, f"{prefix} curl -sgm 5 http://{target}").stdout, 120), target
+    assert "(7)" in run(host, f"{prefix} curl -sSgm 10 http://{target}:6379").stderr
+
+
+def assert_full_size_pings(host, netns, target):
+    report = sh(host, f"ip netns exec {netns} ping -c3 -i0.3 -w60 -Mdo -s1472 {target}")
+    assert "DUP" not in report
+
+
+def assert_site_works():
+    lease = comes_true(lambda: address("host2", "media", "inet"), 120)
+    assert f"{lease} media" in sh("host3", "cat /run/leases")
+    sh("host3", "systemctl restart avahi-daemon")  # empties its cache
+    assert comes_true(lambda: lease in run("host3", "avahi-resolve -4 --name media.local").stdout)
+    assert_only_port_80(f"[{comes_true(lambda: address('host2', 'media', 'inet6'))}]")
+    for target in (lease, "198.18.1.20"):
+        assert_only_port_80(target)
+        assert_only_port_80(target, "host1")
+        for host, netns in (("host1", "wiki"), ("host2", "client"), ("host2", "private")):
+            assert_only_port_80(target, host, f"ip netns exec {netns}")
+    assert_full_size_pings("host1", "wiki", "198.18.1.1")
+    assert_full_size_pings("host1", "hub", "198.18.2.12")
+    assert_full_size_pings("host2", "sensor", "198.18.2.1")
+    assert_full_size_pings("host2", "desk", "198.18.3.1")
+
+
+def test_install():
+    sh("host1", f"mkdir -p /etc/docker && echo {quote(DOCKER_CONFIG)} > /etc/docker/daemon.json")
+    sh("host2", "systemctl mask avahi-daemon.service avahi-daemon.socket")
+    for host, packages in PACKAGES.items():
+        lab("packages", host[-1], FILES.name, *packages.split())
+        sh(host, f"sh -c {quote(INSTALL.read_text(encoding='utf-8'))} install {packages}")
+        sh(host, f"echo {quote(WIRING[host])} | tee -a /usr/local/lib/lab/kernel-network | sh -e")
+    sh("host2", "systemctl start openvswitch-switch && ovs-vsctl add-br br-office -- add-port br-office eth4")
+    sh("host2", r"printf '[server]\nenable-dbus=no\n' > /etc/avahi/avahi-daemon.conf")
+    sh("host2", f"echo {quote(MEDIA_UNIT)} > /etc/systemd/system/media.service")
+    sh(
+        "host3",
+        "systemctl start dbus && systemd-run iperf3 --server && systemd-run dnsmasq --keep-in-foreground --no-resolv --local=/#/ "
+        "--dhcp-leasefile=/run/leases --dhcp-range=198.18.1.100,198.18.1.199 --dhcp-range=fd42:18:1::,ra-only",
+    )
+
+
+def test_deploy():
+    play("site")
+    assert "system@ovs-system" in sh("host2", "ovs-appctl dpctl/dump-dps")
+    sh("host2", "mkdir -p /etc/systemd/system/instance@.service.d")
+    sh("host2", r"printf '[Unit]\nAfter=network.target\n' > /etc/systemd/system/instance@.service.d/persistent.conf")
+    sh("host2", "systemctl daemon-reload && systemctl enable --now instance@media media")
+
+
+def test_containers():
+    sh("host1", f"echo {quote(json.dumps(COMPOSE))} > compose.yml && docker compose up --detach")
+    sh("host1", "docker run --detach --restart always --name blog --network lan app")
+    for name, network in (("shop", "lan"), ("pooled", "0-pods")):
+        sh("host1", f"podman run --detach --runtime crun --cgroups disabled --name {name} --network {network} app")
+    for number in (20, 21, 22, 49):
+        assert_only_port_80(f"198.18.1.{number}")
+    assert "Received 1 response" in sh("host3", "busybox arping -c1 -w3 -I eth2 198.18.1.20")
+    assert "Received 0 response" in run("host3", "busybox arping -c1 -w3 -I eth2 198.18.1.33").stdout
+
+
+def test_dhcp_mdns_and_acls():
+    assert_site_works()
+    stored_data.record("lan", ["host1", "host2"])
+
+
+def test_virtual_machine():
+    for name in ("vmlinuz", "guest.cpio.gz"):
+        command = [HERE.parent / "tools/kernel-lab", "exec", "2", "dd", f"of=/srv/{name}", "status=none"]
+        subprocess.run(command, input=(FILES / name).read_bytes(), check=True)
+    sh(
+        "host2",
+        "systemd-run --collect --unit vm1 qemu-system-x86_64 -machine q35 -cpu qemu64,-cx16 -m 192 -nodefaults -display none "
+        "-serial file:/run/vm1 -kernel /srv/vmlinuz -initrd /srv/guest.cpio.gz "
+        "-append 'console=ttyS0 quiet nokaslr no_timer_check mitigations=off LAB_PEERS=198.18.1.11' "
+        "-nic tap,ifname=tap-vm1,script=no,downscript=no,model=virtio-net-pci,mac=02:42:0e:00:00:21",
+    )
+    comes_true(lambda: "lab: ready" in run("host2", "sleep 4; cat /run/vm1").stdout, 480)
+    console = sh("host2", "systemctl stop vm1; cat /run/vm1")
+    assert all(each in console for each in ("address 198.18.1.1", "address fd42:18:1:", "large ping 198.18.1.11 answered")), console
+
+
+@pytest.mark.parametrize("gateway", ["host1", "host2"])
+def test_throughput(gateway):
+    """Print the benchmark of the manual. All senders are on host2, and `gateway` is that of the NAT network."""
+    (member,) = sh("host1", "ovn-nbctl --bare --columns=_uuid find HA_Chassis chassis_name=host2").split()
+    priority = sh("host1", f"ovn-nbctl get HA_Chassis {member} priority")
+    sh("host1", f"ovn-nbctl --wait=hv set HA_Chassis {member} priority={priority if gateway == 'host2' else 0}")
+    chassis = sh("host1", f"ovn-sbctl get Chassis {gateway} _uuid")
+    sh("host1", f"ovn-sbctl --timeout=60 wait-until Port_Binding cr-overlay-nat-lr-lrp-ext chassis={chassis}")
+    sh("host3", "ip address replace 198.18.4.1/24 dev eth5 && ip link set eth5 up")
+    sh(
+        "host2",
+        """set -e; ip netns add plain; ip link add br5 up type bridge; ip link set eth5 master br5 up
+        ip link add plain up master br5 type veth peer eth0 netns plain
+        ip -n plain link set eth0 up; ip -n plain address add 198.18.4.12/24 dev eth0""",
+    )
+    paths = {
+        "Linux bridge": ("plain", 4),
+        "provider": ("desk", 3),
+        "provider with ACLs": ("client", 1),
+        f"NAT on {gateway}": ("private", 1),
+    }
+    rates = {name: [] for name in paths}
+    for name, (netns, number) in 7 * list(paths.items()):
+        report = json.loads(sh("host2", f"sleep 0.5; ip netns exec {netns} iperf3 --json --time 2 --client 198.18.{number}.1"))
+        rates[name].append(round(report["end"]["sum_received"]["bits_per_second"] / 1e6))
+    sh("host2", "ip link delete plain && ip netns delete plain && ip link delete br5")
+    sh("host1", f"ovn-nbctl --wait=hv set HA_Chassis {member} priority={priority}")
+    for name, values in rates.items():
+        print(f"{name}: {median(values)} Mbit/s ({min(values)} to {max(values)})")
+        assert median(values) > 0
+
+
+def test_crash_of_the_other_host_loses_no_packet():
+    sh("host1", "sync")
+    sh("host2", "systemd-run -G -u ping -p StandardOutput=truncate:/run/ping ip netns exec client ping -q -c100 -i0.2 198.18.1.1")
+    lab("crash", "1")
+    assert " 100 received" in comes_true(lambda: run("host2", "grep received /run/ping").stdout)
+
+
+def test_reboot():
+    # The shared SSH connections to the crashed host would hang.
+    for path in (*STATE.glob("*.ssh"), *STATE.glob("ssh/*")):
+        path.unlink(missing_ok=True)
+    lab("boot", "1")
+    lab("reboot", "2")
+    assert comes_true(lambda: run("host2", "systemctl is-system-running --wait", 600).stdout.strip() == "running", 600)
+    assert_site_works()
+    play("drift")
+    play("status")
+
+
+def test_status_reports_a_lost_uplink():
+    sh("host2", "ovs-vsctl del-port eth4")
+    report = play("status", fails=True)
+    sh("host2", "ovs-vsctl add-port br-office eth4")
+    assert set(re.findall(r"ERROR ([a-z-]+):", report)) == {"uplink-down"} and "host2: uplink OFFICE" in report, report[-5000:]
+
+
+def test_uplink_of_an_unlisted_instance_is_kept():
+    uplinks = [*VARIABLES["ovn_uplinks"][:2], uplink("OFFICE", 3, parent="none")]
+    instances = [each for each in VARIABLES["ovn_instances"] if each["name"] != "desk"]
+    assert "Removing the uplink OFFICE from host2" in play("site", fails=True, ovn_uplinks=uplinks, ovn_instances=instances)
+
+
+def test_evacuation_keeps_the_instances_connected():
+    play("evacuate", ovn_hosts="host2")
+    assert_site_works()
+
+
+def test_teardown():
+    play("teardown")
+    assert not sh("host1", "ovn-nbctl show")
+    sh("host1", "ping -c1 -w30 198.18.1.1")
+    for host in ("host1", "host2"):
+        assert not re.search(r"patch-|eth3|tap-vm1", sh(host, "ovs-vsctl show"))
