@@ -158,7 +158,8 @@ class Comparison:
                 each.number = fabric.connect(each.probe.sender["instance"], _segment(each.probe))
         fabric.wait(lambda: all("drop" in each.accepted or self._outcome(each) != "drop" for each in batch), seconds)
         for each in batch:
-            for interface, request in fabric.seen(each.number, SYN)[:1] if each.has_reply else ():
+            received = [found for found in fabric.seen(each.number, SYN) if found[0] == each.probe.receiver["instance"]]
+            for interface, request in received[:1] if each.has_reply else ():
                 fabric.send(interface, request.accepted())
         fabric.wait(lambda: all(self._outcome(each) != "allow" for each in batch if "answered" in each.accepted), seconds)
 
