@@ -9,11 +9,11 @@ import json
 import os
 import re
 import subprocess
+from contextlib import contextmanager, nullcontext
 from pathlib import Path
 from shlex import quote
 from statistics import median
 
-import pytest
 import stored_data
 import yaml
 from conftest import HERE, address, comes_true, run
@@ -209,33 +209,47 @@ def test_virtual_machine():
     assert all(each in console for each in ("address 198.18.1.1", "address fd42:18:1:", "large ping 198.18.1.11 answered")), console
 
 
-@pytest.mark.parametrize("gateway", ["host1", "host2"])
-def test_throughput(gateway):
-    """Print the benchmark of the manual. All senders are on host2, and `gateway` is that of the NAT network."""
-    (member,) = sh("host1", "ovn-nbctl --bare --columns=_uuid find HA_Chassis chassis_name=host2").split()
+@contextmanager
+def remote_gateway():
+    def activate(host, number):
+        sh("host1", f"ovn-nbctl --wait=hv set HA_Chassis {member} priority={number}")
+        chassis = sh("host1", f"ovn-sbctl get Chassis {host} _uuid")
+        sh("host1", f"ovn-sbctl --timeout=60 wait-until Port_Binding cr-overlay-nat-lr-lrp-ext chassis={chassis}")
+
+    member = sh("host1", "ovn-nbctl --bare --columns=_uuid find HA_Chassis chassis_name=host2")
     priority = sh("host1", f"ovn-nbctl get HA_Chassis {member} priority")
-    sh("host1", f"ovn-nbctl --wait=hv set HA_Chassis {member} priority={priority if gateway == 'host2' else 0}")
-    chassis = sh("host1", f"ovn-sbctl get Chassis {gateway} _uuid")
-    sh("host1", f"ovn-sbctl --timeout=60 wait-until Port_Binding cr-overlay-nat-lr-lrp-ext chassis={chassis}")
-    sh("host3", "ip address replace 198.18.4.1/24 dev eth5 && ip link set eth5 up")
+    activate("host1", 0)
+    yield
+    activate("host2", priority)
+
+
+@contextmanager
+def linux_bridge():
+    """Borrow the uplink's interface, because the lab's wires differ in speed. Open vSwitch releases it while it has another type."""
     sh(
         "host2",
-        """set -e; ip netns add plain; ip link add br5 up type bridge; ip link set eth5 master br5 up
-        ip link add plain up master br5 type veth peer eth0 netns plain
-        ip -n plain link set eth0 up; ip -n plain address add 198.18.4.12/24 dev eth0""",
+        """set -e; ovs-vsctl set Interface eth2 type=patch; ip netns add plain; ip link add br2 up type bridge; ip link set eth2 master br2
+        ip link add plain up master br2 type veth peer eth0 netns plain
+        ip -n plain link set eth0 up; ip -n plain address add 198.18.1.12/24 dev eth0""",
     )
+    yield
+    sh("host2", """ip link delete plain && ip netns delete plain && ip link delete br2 && ovs-vsctl set Interface eth2 'type=""'""")
+
+
+def test_throughput():
+    """Print the benchmark of the manual. All senders are on host2."""
     paths = {
-        "Linux bridge": ("plain", 4),
-        "provider": ("desk", 3),
-        "provider with ACLs": ("client", 1),
-        f"NAT on {gateway}": ("private", 1),
+        "Linux bridge": ("plain", linux_bridge),
+        "provider with ACLs": ("client", nullcontext),
+        "NAT, local gateway": ("private", nullcontext),
+        "NAT, remote gateway": ("private", remote_gateway),
     }
     rates = {name: [] for name in paths}
-    for name, (netns, number) in 7 * list(paths.items()):
-        report = json.loads(sh("host2", f"sleep 0.5; ip netns exec {netns} iperf3 --json --time 2 --client 198.18.{number}.1"))
+    for name, (netns, setup) in 7 * list(paths.items()):
+        with setup():
+            sh("host2", f"ip netns exec {netns} ping -c2 -i0.3 -w60 198.18.1.1")
+            report = json.loads(sh("host2", f"ip netns exec {netns} iperf3 --json --time 2 --client 198.18.1.1"))
         rates[name].append(round(report["end"]["sum_received"]["bits_per_second"] / 1e6))
-    sh("host2", "ip link delete plain && ip netns delete plain && ip link delete br5")
-    sh("host1", f"ovn-nbctl --wait=hv set HA_Chassis {member} priority={priority}")
     for name, values in rates.items():
         print(f"{name}: {median(values)} Mbit/s ({min(values)} to {max(values)})")
         assert median(values) > 0

@@ -103,6 +103,8 @@ class Services:
         }
         reasons: dict[tuple[str, str], dict[str, None]] = {}
         for network, host in sorted(places - {each[:2] for each in self._clients}) if site.diagnostics else ():
+            if "provider" in site.networks.get(network, {}):  # OVN provides no services there
+                continue
             is_sampled = len(site.health.get(host, {}).get("services", ())) >= MAX_NETWORKS
             why = (
                 f"each run tests a random sample of {MAX_NETWORKS} networks per host"
