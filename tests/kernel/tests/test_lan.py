@@ -165,7 +165,7 @@ def test_install():
     sh(
         "host3",
         "systemctl start dbus && systemd-run iperf3 --server && systemd-run dnsmasq --keep-in-foreground --no-resolv --local=/#/ "
-        "--dhcp-leasefile=/run/leases --dhcp-range=198.18.1.100,198.18.1.199 --dhcp-range=fd42:18:1::,ra-only",
+        "--dhcp-leasefile=/run/leases --dhcp-range=198.18.1.100,198.18.1.199 --dhcp-range=fd42:18:1::,ra-only --ra-param=eth2,10",
     )
 
 
