@@ -58,12 +58,12 @@ def read(context: Context, role: str) -> None:
             if hosts.system_ids_of([host])[host] in state["evacuated"]:
                 evacuated.add(host)
     only_evacuated = evacuated.issuperset(hosts.selected) and not evacuated.issuperset(hosts.chassis)
-    pending = sorted(evacuated - set(run_state.items(MAINTAINED)))
+    pending = sorted(evacuated - _maintained())
     if role == "chassis" and only_evacuated:
         _maintain(hosts.selected, "This play selects only evacuated hosts")
     elif pending and (reason := maintenance_reason(playbook_tasks.calls())):
         _maintain(pending, reason)
-    skipped = evacuated - set(run_state.items(MAINTAINED))
+    skipped = evacuated - _maintained()
     run_state.save(SKIPPED.of(hosts.site_id), sorted(skipped))
     for host in sorted(skipped.intersection(hosts.batch)) if _skips(site, role) else ():
         journal.warn(EVACUATED.format(host))
@@ -84,6 +84,10 @@ def _ends_evacuation(module: str, arguments: dict[str, Any]) -> bool:
     if module == "import_playbook":
         return str(arguments.get("_raw_params")).startswith("overlay.ovn.return_to_service")
     return module == "chassis_membership" and arguments.get("state") not in ("evacuated", "absent")
+
+
+def _maintained() -> set[str]:
+    return set(run_state.items(MAINTAINED))
 
 
 def _maintain(hosts: list[str], reason: str) -> None:
