@@ -323,14 +323,14 @@ def test_status() -> None:
     sh(f"docker {RUN} --detach --name intruder --network-alias db --network proxy app", "host2")
     inside = start_vpn("0-data", "host1")
     sh(f"{inside} ip route add 0.0.0.0/1 dev tun0 && {inside} ip route add 128.0.0.0/1 dev tun0")
-    # With -v, the other tasks print their raw results, which name every NIC.
-    output = play("status", "-v", **variables(3)).text
-    report = " ".join(output.partition("Show the status of chassis")[2].partition("TASK [")[0].split())
+    report = " ".join(play("status", "-v", **variables(3)).text.split())
     sh("docker rm --force intruder", "host2")
     sh("docker rm --force vpn")
     assert "container-nic" not in report
     assert "resolve db to intruder" in report and "queries of intruder from" in report
-    assert "2 of 3 addresses in use" in report and "apps-10-173" not in report
+    # With -v, the other tasks print their raw results, which name every NIC.
+    tables = report.partition("Show the status of chassis")[2].partition("TASK [")[0]
+    assert "2 of 3 addresses in use" in tables and "apps-10-173" not in tables
 
 
 def test_shrink_and_delete() -> None:
