@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Archive what a deployed site has stored, for tests/unit/compat/test_live_sites.py. The archive contains no private key."""
+"""Archive what a deployed site has stored, for the compatibility tests of a release. The archive contains no private key."""
 
 import subprocess
 import tarfile
