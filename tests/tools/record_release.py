@@ -97,22 +97,25 @@ class Recorder:
         (self.output / "units").mkdir(parents=True)
         subprocess.run(["tar", "-xC", self.source], input=subprocess.check_output(["git", "-C", ROOT, "archive", commit]), check=True)
         self.format_4 = self.facts["format_4"] if (self.source / "roles/containers").exists() else {}
-        for kind, resources in self.format_4.get("document", {}).items():
-            self.facts["document"][kind] += resources
+        self._add_resources(self.format_4.get("document", {}))
         if (self.source / "plugins/modules/udp_flush.py").exists():
             self._add_format_5(self.facts["format_5"])
         self.has_format_6 = (self.source / "roles/host_firewall").exists()
         if self.has_format_6:
-            for kind, resources in self.facts["format_6"]["document"].items():
-                self.facts["document"][kind] += resources
+            self._add_resources(self.facts["format_6"]["document"])
             self.format_4["host_tasks"] += self.facts["format_6"]["host_tasks"]
+        if (self.source / "plugins/module_utils/network/network/provider.py").exists():
+            self._add_resources(self.facts["format_7"]["document"])
+
+    def _add_resources(self, document: dict) -> None:
+        for kind, resources in document.items():
+            self.facts["document"][kind] += resources
 
     def _add_format_5(self, added: dict) -> None:
         nics = [
             {**added["pool_nic"], "instance": f"apps-10-10-0-{number}", "ipv4_address": f"10.10.0.{number}"} for number in range(65, 115)
         ]
-        for kind, resources in {**added["document"], "network_nics": nics}.items():
-            self.facts["document"][kind] += resources
+        self._add_resources({**added["document"], "network_nics": nics})
         dict(self.format_4["host_tasks"])["uplink"].update(added["uplink_options"])
         self.format_4["host_tasks"] += added["host_tasks"]
 

@@ -223,6 +223,17 @@ format_6:
   host_tasks:
     - [_underlay_firewall, {hosts: [198.18.0.11, 198.18.0.12], clients: [198.18.0.20], ports: [6081/udp, 6642/tcp]}]
 
+# Since 0.5.0: provider networks.
+format_7:
+  document:
+    networks:
+      - {name: lan, provider: UPLINK, port_security: true}
+    network_acls:
+      - {name: media, ingress: [{action: allow, source: [media]}], egress: [{action: allow}]}
+    network_nics:
+      - {network: lan, instance: tv, ipv4_address: 198.18.1.15, security_acls: [media]}
+      - {network: lan, instance: radio, ipv4_address: 198.18.1.16, security_acls: [media]}
+
 # Only 7779d40 accepted all of these.
 questionable:
   uplinks:
