@@ -2,12 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # When each check of plugins/plugin_utils/reports/health/catalog.py reports a finding, in reStructuredText.
+# A dictionary also replaces the severity or remedy of the catalog, where the findings always print their own.
 core:
   disk-full: The disk has no room to compact a database.
   certificate-expired: A host or CA certificate has expired.
   certificate-missing: A TLS file is missing, so a daemon would fail at its next start.
   raft-quorum: No reachable member of a RAFT cluster has a leader.
-  host-unreachable: Ansible cannot connect to a host or run a module on it.
+  host-unreachable:
+    when: Ansible cannot connect to a host or run a module on it.
+    remedy: Check that the host is running and that Ansible can log in and become root. If it stays down, follow the recovery guide.
   database-storage: A database file is corrupt, missing or cannot be written.
   database-down: A database server is stopped or does not respond.
   ovsdb-down: The database server of Open vSwitch is stopped or unresponsive.
@@ -32,18 +35,24 @@ core:
     Role-based access control (RBAC) is rejecting the transactions of a chassis. If the rejections stopped within the last five minutes, the
     finding is a warning.
   transaction-rejected: A database is rejecting the transactions of a daemon for a reason other than RBAC.
-  rbac-blocks-feature: A configured feature needs a permission that RBAC does not grant.
+  rbac-blocks-feature:
+    when: BFD for routes, or dynamic routing, needs a permission that role-based access control (RBAC) does not grant.
+    remedy: Apply the setting or OVN upgrade that the finding names, or remove the blocked feature from the configuration.
   northd-stalled: No ovn-northd is active, or the latest change has not reached the southbound database.
   chassis-unregistered: A chassis of the inventory is missing from the southbound database.
   flows-missing: The integration bridge lacks the default or tunnel flows of ovn-controller.
-  conntrack-full: The connection tracking table is at least 98% full.
+  conntrack-full:
+    when: The connection tracking table is at least 98% full.
+    remedy: Raise the limit with the command in the finding. On the kernel datapath, it is the sysctl 'net.netfilter.nf_conntrack_max'.
   chassis-lag: A chassis has not applied the latest change.
   uplink-down: On a gateway, an uplink has no bridge mapping, no flows or no working interface, or its port has left the Linux bridge.
   uplink-firewall: >-
     The host's firewall drops the packets on an uplink's Linux bridge. If a rule might accept some of them, the finding is a warning.
   uplink-gateway: The uplink's IPv4 router answers the ARP probes of other gateways, but not of this one.
   uplink-mtu: The MTU of the uplink's interface is below that of a network, and below the uplink's ``mtu`` or 1500.
-  feature-status: The state of an optional feature cannot be read. This finding has the severity ``unknown``.
+  feature-status:
+    when: The state of an optional feature cannot be read.
+    severity: unknown
   tunnel-bridge: With the userspace datapath, the tunnel address is not on a bridge.
   tunnel-down: A tunnel interface has an error, its BFD session is down or, without BFD, test frames do not arrive.
   tunnel-mtu: >-
@@ -56,11 +65,16 @@ core:
     <ansible_collections.overlay.ovn.docsite.guide_failover>`.
   unmanaged-drop: An ACL or router policy that the collection did not create blocks a test packet.
   address-conflict: Another device answers for a listen address, or for the uplink address of a router that gets no reply.
-  gateway-mac: A router uses a wrong MAC address for the uplink's gateway.
+  gateway-mac:
+    when: A router uses a wrong MAC address for the uplink's gateway.
+    remedy: >-
+      Correct ipv4_gateway_hwaddr or ipv6_gateway_hwaddr if the uplink sets it. Otherwise, delete the stale MAC binding with the
+      'ovn-sbctl' command in the finding.
   router-address: A router or listen address does not answer ARP or NDP from the uplink.
   router-path: >-
     OVN or the host loses the test packet, or the uplink's gateway is down, answers only other networks or is silent although it must
-    answer. Also if a NIC gets no reply of any kind, or the host of a managed bridge lacks a default route that the site needs.
+    answer. The check also fails if a NIC gets no reply of any kind, or if the host of a managed bridge lacks a default route that
+    the site needs.
   port-duplicate: Several interfaces of a host have the ``iface-id`` of one NIC.
   port-binding: A NIC is bound to the wrong host. If the right one has no interface for it, the finding is a warning.
   nic-down: An enabled NIC is not up on any chassis, or its host interface is down. For a stopped instance, the finding is a warning.
@@ -68,8 +82,8 @@ core:
   dhcp-failed: OVN does not answer a NIC's DHCP request.
   name-failed: An instance's own name does not resolve.
   resolver-down: >-
-    No server in ``dns_nameservers`` answers a NIC, or the DNS service of a managed bridge does not. Also if the latter resolves no outside
-    names, although another server does or ``ovn_status_outside`` has a public address.
+    No server in ``dns_nameservers`` answers a NIC, or the DNS service of a managed bridge does not. The check also fails if that
+    service resolves no outside names, although another server does or ``ovn_status_outside`` has a public address.
   packet-size: A target answers small pings, but full-size ones are lost.
   inbound-path: A test connection from the uplink does not reach a target of a forward or load balancer, and no declared rule denies it.
   backend-offline: >-
@@ -88,8 +102,8 @@ core:
     A gateway ignores the test packets, the host's firewall may drop them, the host of a managed bridge has no default route,
     or the OVN pipeline is not recognized.
   resolver-unconfirmed: >-
-    A DNS server resolves no outside names, or one of several is silent. Silence is also only a warning for a gateway that is announced by
-    default, and for a server that the network may reach without its uplink or through anycast.
+    A DNS server resolves no outside names, or one of several is silent. A single silent server is also only a warning in two cases: it is
+    the uplink's gateway, used because ``dns_nameservers`` is not set, or the network may reach it through anycast or without its uplink.
   gateway-demoted: :ref:`Uplink failover <ansible_collections.overlay.ovn.docsite.guide_failure_detection>` ranks a gateway last.
   uplink-capacity: An uplink is near its :ref:`limit <ansible_collections.overlay.ovn.docsite.guide_large_sites>`.
   unmanaged-rule: A managed network has an unmanaged ACL, policy, route, NAT or QoS rule.
@@ -121,7 +135,7 @@ features:
     when: >-
       A managed bridge is down, or has lost its NAT rules, IP forwarding or DNS service. Other differences from the inventory are warnings.
       So is a host route that overlaps its subnet, unless it diverts the test packets.
-      On a host that is no active or standby gateway of the bridge's networks, all ``bridge-*`` findings are warnings.
+      On a host that is not an active or standby gateway of the bridge's networks, all ``bridge-*`` findings are warnings.
     remedy: Run the overlay.ovn.site playbook.
   external-port-drift:
     when: An external interface or tunnel is missing or differs from the inventory.

@@ -54,9 +54,10 @@ def _paragraph(text: str, indent: str = "") -> str:
 
 
 def _remedy(text: str) -> str:
-    """Format the commands, options, paths and identifiers in a plain-text remedy."""
+    """Format the commands, options, paths and identifiers in a plain-text remedy, and link the guides that it names."""
     literal = r"(?<!\w)'([^']+)'(?!\w)|(?<!\S)((?:-e |--|/|overlay\.ovn\.|\w+_)[\w./*=-]*\w(?:: (?:true|false))?)"
-    return re.sub(literal, lambda match: f"``{match[1] or match[2]}``", text.replace("{host}", "the host"))
+    text = re.sub(literal, lambda match: f"``{match[1] or match[2]}``", text.replace("{host}", "the host"))
+    return re.sub(r"(?:RAFT )?(cluster|recovery|troubleshooting) guide", rf":ref:`\g<0> <{LABEL}guide_\1>`", text)
 
 
 def _health_checks() -> Iterator[str]:
@@ -65,7 +66,8 @@ def _health_checks() -> Iterator[str]:
         "remedy. If a finding prints another remedy, follow that one, because it is specific to the cause."
     )
     texts = load("health_checks")
-    core = {name: {"when": texts["core"][name], **check._asdict()} for name, check in CHECKS.items()}
+    own = {name: {"when": text} if isinstance(text, str) else text for name, text in texts["core"].items()}
+    core = {name: {**check._asdict(), **own[name]} for name, check in CHECKS.items()}
     for title, checks in (("Checks of every site", core), ("Checks of optional features", texts["features"])):
         yield _heading(title)
         for name, check in sorted(checks.items()):
@@ -102,7 +104,7 @@ def _playbook_variables() -> Iterator[str]:
         f"For the variables that describe a site, see the :ref:`{LABEL}guide_variable_index`."
     )
     yield ".. contents::\n   :local:"
-    for title, variables in load("playbook_variables").items():
+    for title, variables in load("variable_sections").items():
         yield _heading(title)
         yield from (_variable(name, text) for name, text in variables.items())
 
@@ -110,7 +112,7 @@ def _playbook_variables() -> Iterator[str]:
 def _variable_index() -> Iterator[str]:
     yield f"Each variable links to its description. For a list by subject, see :ref:`{LABEL}guide_variables`."
     links = {}
-    for variables in load("playbook_variables").values():
+    for variables in load("variable_sections").values():
         links.update({name: f":ref:`{name} <{LABEL}{name}>`" for name in variables})
     for name, declarations in _declarations().items():
         shown = [each for each in declarations if not is_internal(each.role, each.entry)]

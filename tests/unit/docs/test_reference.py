@@ -40,7 +40,7 @@ def test_exactly_the_existing_checks_are_described():
 
 
 def test_each_playbook_variable_override_and_confirmation_is_listed_once():
-    listed = [name for section in load("playbook_variables").values() for name in section]
+    listed = [name for section in load("variable_sections").values() for name in section]
     overrides = {name for name in known_names() if re.search("_force$|_confirm$|_allow_", name)}
     assert PLAYBOOK_VARIABLES | overrides <= set(listed) <= known_names()
     assert len(listed) == len(set(listed))
