@@ -24,7 +24,7 @@ def read_listeners(northbound: Database) -> dict[str, dict[str, list[Any]]]:
     routers, balancers, nats = northbound.read(
         [
             op.select("Logical_Router", [], ["external_ids", "load_balancer", "nat"]),
-            op.select("Load_Balancer", [], ["_uuid", "external_ids", "vips", "protocol"]),
+            op.select("Load_Balancer", [], ["_uuid", "external_ids", "vips", "protocol", "health_check"]),
             op.select("NAT", [["type", "==", "dnat"]], ["_uuid", "external_ids", "external_ip", "logical_ip"]),
         ]
     )
@@ -44,7 +44,7 @@ def read_listeners(northbound: Database) -> dict[str, dict[str, list[Any]]]:
 
 
 def _samples(rows: Sequence[Row]) -> Iterator[Row]:
-    """Yield a random port of each row, with the addresses and ports of its `backends`."""
+    """Yield a random port of each row, with the addresses and ports of its `backends`, and whether their health is `checked`."""
     mapped = {_endpoint(vip) for row in rows if row["protocol"] != "udp" for vip in row["vips"]}
     for row in rows:
         served = [vip for vip, targets in row["vips"].items() if targets]
@@ -54,7 +54,13 @@ def _samples(rows: Sequence[Row]) -> Iterator[Row]:
             port = port or next((each for each in DEFAULT_PORTS if (address, each) not in mapped), 0)
             backends = [[target, number or port] for target, number in map(_endpoint, row["vips"][vip].split(",")) if target]
             if address and port and backends and protocol in ("tcp", "udp"):
-                yield {"target": address, "protocol": protocol, "port": port, "backends": backends}
+                yield {
+                    "target": address,
+                    "protocol": protocol,
+                    "port": port,
+                    "backends": backends,
+                    "checked": bool(row.get("health_check")),
+                }
 
 
 def read_checked_vips(northbound: Database) -> list[dict[str, Any]]:

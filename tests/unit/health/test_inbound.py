@@ -143,3 +143,10 @@ def test_an_offline_backend_is_no_broken_path(cloud):
     start(cloud, [checked])
     assert cloud.fabric.wait(lambda: [each["status"] for each in cloud.plan().info["health"]] == ["offline"], 60)
     assert delivered(cloud.check("error backend-offline")) == 1
+
+
+@pytest.mark.once
+def test_a_disabled_backend_with_a_health_check_is_no_broken_path(cloud):
+    start(cloud, [{**BALANCERS[0], "healthcheck": True}])
+    run("networks", network_nics=[{**WEB, "enabled": False}], **cloud.north)
+    assert delivered(cloud.check()) == 1

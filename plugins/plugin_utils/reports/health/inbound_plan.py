@@ -46,6 +46,8 @@ def connections(site: Site, skip: Collection[str]) -> dict[tuple[str, int], Row]
             site.stored["networks"].get(name, {}).get(f"ipv{ip_address(each['target']).version}_l3only"),
         )
         online = [address for address, port in each["backends"] if (name, each["protocol"], address, port) not in offline]
+        if each["checked"]:  # OVN neither monitors nor uses a backend without an enabled NIC
+            online = [address for address in online if (name, address) in enabled]
         # The router has no route to other targets while their NIC is disabled.
         is_routed = all((name, address) in enabled or not is_l3only and _is_inside(network, address) for address in online)
         if name not in skip and online and is_routed:
