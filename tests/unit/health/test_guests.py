@@ -9,6 +9,8 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import status
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import pings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
 
 from ...support.status import InspectedSite
 from .conftest import summary
@@ -69,3 +71,12 @@ def test_details_need_verbosity():
         status.report(context := Context(site.site("h0"), None))
         counts.append(len(context.lines))
     assert counts[0] < 20 and counts[1] > 200
+
+
+@pytest.mark.parametrize("acls, severity", [(["closed"], "warning"), ([], "")])
+def test_an_untraced_ping_to_the_gateway(acls, severity):
+    network = {"name": "net0", "base_name": "overlay-net0", "active_chassis": "h0", "chassis": [], "security_acls": acls}
+    nic = {"network": "net0", "instance": "guest", "lsp": PORT, "chassis": "h0"}
+    site = Site({"networks": [network], "document": {"networks": [network]}}, {}, {}, {}, {"ping_traces": {"failed": True}})
+    ping = {**LOST, "from": "guest", "to": "the gateway", "address": "198.18.1.1", "nics": [nic], "optional": True}
+    assert [each.severity for each in pings.failures(site, [ping], {("net0", "198.18.1.1")})] == [severity]

@@ -150,3 +150,31 @@ def test_a_disabled_backend_with_a_health_check_is_no_broken_path(cloud):
     start(cloud, [{**BALANCERS[0], "healthcheck": True}])
     run("networks", network_nics=[{**WEB, "enabled": False}], **cloud.north)
     assert delivered(cloud.check()) == 1
+
+
+@pytest.mark.once
+def test_an_acl_that_the_trace_misses_is_no_error(cloud):
+    """The ACL of net1 depends on the source port. The trace for net2 enters net1, which has the same anycast address."""
+    ephemeral = {"action": "allow", "protocol": "tcp", "source_port": ["32768-65535"]}
+    cloud.serve(*SERVERS)
+    cloud.start(
+        uplinks=[{**UPLINK, "dns_nameservers": SERVERS, "ipv4_routes_anycast": True, "ovn_ingress_mode": "routed"}],
+        networks=[network(1, ipv6_dhcp_stateful=True), network(2, **CLOSED)],
+        nics=[{**WEB, "security_acls": ["ephemeral"]}, {**FAR, "network": "net2", "instance": "twin", "ipv4_address": "10.10.2.5"}],
+        network_acls=[{"name": "closed"}, {"name": "ephemeral", "ingress": [ephemeral]}],
+        network_forwards=[FORWARD, {**FORWARD, "network": "net2", "target_address": "10.10.2.5"}],
+        network_load_balancers=BALANCERS[:1],
+    )
+    cloud.check("warning inbound-path hv1", "warning inbound-path hv1", predict=True)
+
+
+@pytest.mark.once
+def test_an_acl_is_no_error_if_tracing_fails(cloud):
+    cloud.serve(*SERVERS)
+    cloud.start(
+        network(1, ipv6_address="none", security_acls=["dns"]),
+        network_acls=[{"name": "dns", "egress": [{"action": "allow", "protocol": "udp"}]}],
+        network_forwards=[FORWARD],
+    )
+    cloud.trace = lambda _expectations: {"failed": True, "msg": "ovn-trace is not installed"}
+    cloud.check("warning inbound-path hv0", "warning ping-failed", outside=SERVERS[:1], skip=["far"], predict=True)

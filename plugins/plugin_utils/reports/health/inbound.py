@@ -17,7 +17,7 @@ from . import inbound_plan, rules
 from .locations import family, path_location
 from .routers import Routers
 from .services import DENIED, MAX_TRACES, nic_results
-from .site import Result, Site
+from .site import Result, Site, reason
 
 BRIDGE, ROUTER, SWITCH = "the uplink's bridge", "the router", "the target's switch"
 Row = dict[str, Any]
@@ -30,7 +30,12 @@ class Inbound:
         self._site = site
         self.legs = [*_gateway_legs(routers), *_switch_legs(site)]
         self._lost = [each for each in self.legs if each["works"] is False and each["place"] != BRIDGE]
-        for leg, trace in zip(self._lost, site.shared.get("inbound_traces", {}).get("expectations", ())):
+        traces = site.shared.get("inbound_traces", {})
+        filtered = rules.filtered_networks(site) if self._lost else set()
+        for leg in (each for each in self._lost if each["place"] == SWITCH and each["network"] in filtered):
+            if gap := _trace_gap(site, leg, traces):
+                leg["doubt"] = f"an ACL may apply, but {gap}"
+        for leg, trace in zip(self._lost, traces.get("expectations", ())):
             for connection in trace["connections"]:
                 self._apply_trace(leg, connection)
         for leg in self._lost[MAX_TRACES:]:
@@ -97,6 +102,21 @@ class Inbound:
             leg.update({"rule": rule} if rule and not rule["declared"] else {"works": None})
         elif leg["place"] == SWITCH and not connection["reached"]:
             leg["doubt"] = connection["reason"]
+
+
+def _trace_gap(site: Site, leg: Result, traces: Result) -> str:
+    """Return why the trace cannot show whether a target's ACLs deny the test packet, or an empty string."""
+    if traces.get("failed"):
+        return f"the trace failed: {reason(traces)}"
+    if sum(leg["listener"]["target"] in each for each in site.diagnostics["listen_addresses"].values()) > 1:
+        return "the trace can enter another network with the same listen address"
+    owners = (site.stored["networks"][leg["network"]], site.nic_options(leg["nic"]))
+    assigned = {name for each in owners for name in each.get("security_acls") or ()}
+    acls = [each for each in site.info["document"].get("network_acls", ()) if each["name"] in assigned]
+    ingress = [rule for each in acls for rule in each.get("ingress") or ()]
+    if any(rule.get("source_port") and rule.get("protocol") == leg["protocol"] for rule in ingress):
+        return "the trace uses another source port than the test packet"
+    return ""
 
 
 def _gateway_legs(routers: Routers) -> Iterator[Row]:

@@ -55,6 +55,7 @@ def failures(site: Site, pings: Sequence[Result], answering: Collection[tuple[st
     counts = Counter(nic["lsp"] for each in failed for nic in each["nics"])
     connected = {name for each in pings if each["answered"] and len(_chassis(each)) > 1 for name in _chassis(each)}
     yield from _isolated_hosts(site, [each for each in failed if not (each["error"] or each.get("reason") or guest_cause(each))], connected)
+    untraced = rules.filtered_networks(site) if site.shared.get("ping_traces", {}).get("failed") else set()
     for ping in failed:
         why = ping["error"] or ping.get("reason")
         message = f"{ping['from']} gets no ping reply from {ping['to']} ({ping['address']}){f': {why}' if why else ''}"
@@ -70,6 +71,8 @@ def failures(site: Site, pings: Sequence[Result], answering: Collection[tuple[st
         elif not ping.get("reason") and (cause := guest_cause(ping)):
             remedy = "If that is intended, add the instance to ovn_status_skip. Otherwise, check its firewall, addresses and routes."
             yield Finding("ping-failed", f"{message.rstrip('.')}; {cause}", remedy, WARNING, related=related)
+        elif ping.get("optional") and ends[0]["network"] in untraced:
+            yield Finding("ping-failed", f"{message}. An ACL may apply", _trace_remedy(ping), WARNING, related=related)
         elif why:
             yield Finding("ping-failed", message, "" if ping["error"] else _trace_remedy(ping), related=related)
         elif len(ends) == 2 and all((nic["lsp"], ":" in ping["address"]) in working for nic in ends) and hosts_work:

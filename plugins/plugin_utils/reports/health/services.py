@@ -237,8 +237,11 @@ class Services:
             for connection in (each for each in trace["connections"] if each["blocked_by_policy"]):
                 rule = rules.behind_flow(site, test["nic"]["network"], connection.get("blocking_flow"))
                 test.update({"rule": rule} if rule and not rule["declared"] else {"works": None, "excuse": DENIED})
-        filtered = rules.filtered_networks(site) if self._lost[MAX_TRACES:] else set()
-        for test in self._lost[MAX_TRACES:]:
+        untraced = self._lost[MAX_TRACES:]
+        if site.shared.get("resolver_traces", {}).get("failed"):
+            untraced += _of(self._lost, "size")
+        filtered = rules.filtered_networks(site) if untraced else set()
+        for test in untraced:
             test["untraced"] = test["nic"]["network"] in filtered
 
     def _locations(self, test: Result) -> tuple[str, ...]:
