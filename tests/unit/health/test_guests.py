@@ -9,7 +9,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import status
-from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import pings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import hosts, pings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
 
 from ...support.status import InspectedSite
@@ -80,3 +80,9 @@ def test_an_untraced_ping_to_the_gateway(acls, severity):
     site = Site({"networks": [network], "document": {"networks": [network]}}, {}, {}, {}, {"ping_traces": {"failed": True}})
     ping = {**LOST, "from": "guest", "to": "the gateway", "address": "198.18.1.1", "nics": [nic], "optional": True}
     assert [each.severity for each in pings.failures(site, [ping], {("net0", "198.18.1.1")})] == [severity]
+
+
+@pytest.mark.parametrize("planned, expected", [([{"optional": True}], []), ([{"optional": True}, {}], ["unknown"])])
+def test_only_required_pings_need_the_program(planned, expected):
+    observed = {"tests": {"pings": planned}, "health": {"errors": {"pings": "The program ping is not installed."}}}
+    assert [each.severity for each in hosts.access(Site({}, {"h0": observed}, {}, {}))] == expected

@@ -46,7 +46,14 @@ def access(site: Site) -> Iterator[Finding]:
         elif result.get("failed"):
             yield not_evaluated("host-unreachable", "the daemons, tunnels and disks", reason(result), host)
         for subset, why in result.get("errors", {}).items():
-            yield not_evaluated(*SUBSETS[subset], why, host)
+            if subset != "pings" or not only_optional_pings(site, host):
+                yield not_evaluated(*SUBSETS[subset], why, host)
+
+
+def only_optional_pings(site: Site, host: str) -> bool:
+    """Return whether a host's namespaces ping nothing but the uplink's gateway. Such a host does not need the program ping."""
+    planned = (site.observed[host].get("tests") or {}).get("pings", ())
+    return bool(planned) and all(each.get("optional") for each in planned)
 
 
 def certificates(site: Site) -> Iterator[Finding]:

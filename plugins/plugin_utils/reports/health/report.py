@@ -163,6 +163,9 @@ def _not_checked(site: Site) -> Iterator[str]:
         "flows, interfaces and tunnels without BFD of {}: ovn_ovs_connection has no local socket": [
             host for host, subsets in inspected.items() if "switch" in subsets and "forwarding" not in subsets
         ],
+        "pings to the uplink's gateway from the namespaces of {}: the program ping cannot be run": [
+            host for host in inspected if "pings" in site.health[host]["errors"] and hosts.only_optional_pings(site, host)
+        ],
         "chassis daemons and tunnels of {}: evacuated": [host for host, name in site.system_ids.items() if name not in site.in_service],
         "certificates of {}: not issued by this collection": [
             host for host, switch in site.subsets("switch").items() if switch["tls"] and not certificates.get(host, {}).get("ends")
