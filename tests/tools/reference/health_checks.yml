@@ -85,7 +85,9 @@ core:
     No server in ``dns_nameservers`` answers a NIC, or the DNS service of a managed bridge does not. The check also fails if that
     service resolves no outside names, although another server does or ``ovn_status_outside`` has a public address.
   packet-size: A target answers small pings, but full-size ones are lost.
-  inbound-path: A test connection from the uplink does not reach a target of a forward or load balancer, and no declared rule denies it.
+  inbound-path: >-
+    A test connection from the uplink does not reach a target of a forward or load balancer, and no declared rule denies it.
+    If an ACL may apply and the trace cannot decide, the finding is a warning.
   backend-offline: >-
     A backend fails its health check. The finding names its load balancers, and how many backends each has left. It is a warning if the
     instance is stopped and other backends work.

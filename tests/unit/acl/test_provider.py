@@ -150,6 +150,15 @@ def test_expectations_cover_the_physical_network_and_a_lost_uplink(site, fabric)
     assert are_met(fabric, met[0], ("10.0.1.2", "a1h10", works)) == [False, True]
 
 
+def test_isolation_is_not_confirmed_for_a_network_with_a_dhcp_client(site, fabric):
+    static, dynamic = nic("a1", 11, "web"), {**nic("a1", 12), "ipv4_address": None, "ipv6_address": None}
+    isolated = ("10.0.1.2", "network a1", {"port": 81, "reachable": False})
+    for added, is_met in ((static, True), (dynamic, False)):
+        site.document(uplinks=[LAN], networks=[NETWORK], network_acls=[WEB], network_nics=[added])
+        fabric.attach([added])
+        assert are_met(fabric, isolated) == [is_met]
+
+
 def test_the_graph_shows_an_empty_network_on_its_uplink(site, fabric):
     site.document(uplinks=[LAN], networks=[NETWORK])
     view = logical(snapshot(fabric))
