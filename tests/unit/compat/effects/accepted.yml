@@ -43,3 +43,5 @@
       An older release would revert the corrections above, so site raises the stored format. Until site has run, ovn_plan_verify reports
       that change like any other.
     differences: ['^verify: exit status 0 became 2$']
+  - corrects: A healthy report of status filled several screens. Its JSON file keeps all keys, and gains the tables under details.
+    differences: ['^when-status: host localhost copy\[DIRECTORY/status\.json\] (lost|gained) checksum=']
