@@ -119,7 +119,7 @@ OUTAGES = {
 HARMLESS = [
     # This breaks TCP on the userspace datapath, but only the instance could tell.
     ("host3", "ip netns exec a3 ethtool -K eth0 tx on", "ip netns exec a3 ethtool -K eth0 tx off", set()),
-    # Only a ping can test the path through the host of a managed bridge.
+    # On the userspace datapath, the host of a managed bridge does not forward the reset that answers the TCP probe.
     ("outside", "sysctl net.ipv4.icmp_echo_ignore_all=1", "sysctl net.ipv4.icmp_echo_ignore_all=0", {"router-path-unconfirmed"}),
     ("outside", "ip rule add ipproto tcp sport 9 blackhole", "ip rule delete ipproto tcp sport 9", {"router-path-unconfirmed"}),
 ]
