@@ -529,9 +529,8 @@ releases:
         and, on OVN 23.03, breaks inbound TCP. If you route such a prefix yourself,
         first set ``ipv4_nat_routes`` or ``ipv6_nat_routes`` to false on the network.
       - network - the next run updates the rows of existing networks without closing
-        connections, except those of newly translated routes.
-        Update the collection on all controllers, because an earlier
-        release does not know the new rows.
+        connections, except those of newly translated routes. Update the collection
+        on all controllers, because an earlier release does not know the new rows.
       - network - with multicast snooping, OVN now sends IGMP and MLD queries. To
         rely on another querier, set ``other_config:mcast_querier=false`` on the network's
         switch.
@@ -540,9 +539,9 @@ releases:
         traffic, and ``site`` warns about it.
       - network role - in an IPv4-only network with Docker or Podman NICs or pools,
         names also have an IPv4-mapped address. Connections still use IPv4, but pings
-        by name and servers that bind to their own name can fail. In scripts,
-        use ``getent ahostsv4`` and ``ping -4``, or set ``dns_ipv4_mapped`` to false
-        on the network.
+        by name and servers that bind to their own name can fail. In scripts, use
+        ``getent ahostsv4`` and ``ping -4``, or set ``dns_ipv4_mapped`` to false on
+        the network.
       - network role - the next run adds a witness to existing networks with exactly
         two gateways, so a third chassis loads their flows. To prevent this, set ``ovn_gateway_witness``
         to ``false``.
@@ -886,3 +885,209 @@ releases:
         name: uplink_failover
         namespace: null
     release_date: '2026-12-31'
+  0.5.0:
+    changes:
+      breaking_changes:
+      - 'reachability - because of two security fixes, an expectation of isolation
+        fails the module and ``status`` if UDP from source port 53 breaks it, or if
+        it depends on a path that cannot be traced. Apply the printed remedy. Traffic
+        does not change. ``site`` only warns, as does the module with the new option
+        ``fail_on_advisory: false``.'
+      bugfixes:
+      - A NIC or port that is added together with an ACL no longer misses broadcasts
+        and multicasts on OVN 25.03 to 26.03. The ``site`` playbook repairs existing
+        ports, and so do the ``networks`` and ``topology`` modules with ``sb_connection``
+        (``repaired_ports``).
+      - A RAFT leader change no longer fails a waiting task with a false certificate
+        error, and a task that reads continues on the new leader if the old one stops
+        responding.
+      - Errors suggest ``netns`` for a NIC's ``namespace``, and ``$NAME`` for an ACL
+        rule that names an address set without the dollar sign.
+      - Firewall warnings - iptables 1.8.7 no longer causes a false warning. The printed
+        commands neither add native nftables rules to a table of iptables, nor reload
+        firewalld, which discards runtime rules.
+      - On OVN 23.09 and later, a router keeps answering ARP and neighbor solicitations
+        for a forward with a default target whose last TCP port is removed, and for
+        any address that leaves one of several load balancers. To repair an affected
+        address, run ``ovn-appctl -t ovn-northd inc-engine/recompute`` on the central
+        hosts.
+      - The network modules warn if an instance with several hosts can miss a gateway
+        failover, as on Debian 12.
+      - The northbound modules also avoid the bugs of ovn-northd that affect a port
+        whose ``enabled`` or multicast options change, and a parent that is created
+        after its virtual port.
+      - The services for uplink failover, metrics, backups, IPsec, BGP, DNS zones
+        and the Docker driver no longer miss a restart or reload when a run fails
+        after it has written their files.
+      - The underlay firewall, ``status`` and the container drivers work where ``ip
+        -details`` crashes, as on Ubuntu 24.04 with a VXLAN device.
+      - acl - reject a ``name`` or ``meter`` whose backslash or double quote would
+        make OVN ignore a logged ACL.
+      - central role - report that a host is not in the central group, instead of
+        claiming that it has no address.
+      - chassis_membership, networks - do not leave a working network to gateways
+        that are dead, isolated or without their uplink, unless forced. This protects
+        ``evacuate``, ``decommission``, ``upgrade``, ``return_to_service``, ``site``
+        and ``undo``.
+      - drift playbook - a stopped instance whose network namespace no longer exists
+        is no drift.
+      - host_firewall role - admit the address from which a host really connects to
+        the databases. A second address on a chassis could delete its rule, and a
+        changed route could delete a rule from its firewalld zone.
+      - instance_nic role - apply the ``ovn_instances`` of every host that runs the
+        role, and reject conflicting definitions. The role used only the list of the
+        first host.
+      - instance_nic role - no longer return ``skipped`` from an action, which ansible-core
+        is going to reject.
+      - network - DNS replies also arrive if no rule and no default action is ``allow``.
+        Such a network now uses connection tracking, like all others with ACLs. That
+        can drop TCP which passes a NIC in only one direction, unless an ``allow-stateless``
+        rule matches it.
+      - network - an update from 0.3.0 or earlier, or a takeover from LXD or Incus,
+        no longer adds NAT to the routes of NICs, which closed their connections.
+        Networks that 0.4.0 has updated keep that NAT. Set ``ipv4_nat_routes`` and
+        ``ipv6_nat_routes`` to change or pin it.
+      - network - default actions no longer block a DNS server inside the network.
+        The network's own instances can now reach port 53 of each address in ``dns_nameservers``,
+        unless an explicit rule blocks it.
+      - network and instance_nic roles - warn about unmet ``ovn_expectations`` in
+        real runs of your own plays.
+      - network role - a new network gets the gateways that already serve its uplink
+        if the run attaches none, as with ``site --tags networks``. Networks that
+        such a run left without gateways are repaired, and ``site`` does not move
+        a working network to an unattached uplink.
+      - network role - the default of ``dns_ipv4_mapped`` applies only to new networks.
+        An existing network keeps its DNS answers until the inventory sets the option.
+        The mapped addresses could break a server that binds to its own name.
+      - network, dhcp_options - an address in ``tftp_server`` is sent as text instead
+        of four binary bytes.
+      - network, dhcp_options, logical_switch_port - a backslash in a DHCP string,
+        as in a Windows boot path, no longer stops DHCP or corrupts the value. Doubled
+        backslashes are still sent as one.
+      - network_acl - ``@internal`` works if the name of an external interface, its
+        chassis or a tunnel contains a backslash or double quote.
+      - networks - the rollback data is correct if a RAFT leader change interrupts
+        the reply to the transaction.
+      - ovs_bond, ovs_patch, ovs_port, ovs_ssl - check mode warns instead of failing
+        if a bridge or the TLS configuration does not exist yet, because an earlier
+        task may create it. With the new option ``require_bridge``, ``ovs_bond`` and
+        ``ovs_patch`` still fail.
+      - playbooks - a configured Mitogen or ``debug`` strategy applies again, so hosts
+        behind ``mitogen_via`` are reachable. ``mitogen_free`` and ``mitogen_host_pinned``
+        run as ``mitogen_linear``.
+      - roles - no longer start ovn-controller or attach NICs and uplinks on an evacuated
+        host, unless the playbook itself evacuates the host, returns it to service,
+        or has a play for only evacuated hosts.
+      - site and instances playbooks - a ``when`` on the import can exclude single
+        hosts again. The summary names them.
+      - site and teardown playbooks - a role variable of the wrong type causes a short
+        error instead of one that contains the role's whole argument specification.
+        The ``site`` playbook reports it before any change.
+      - site playbook - reject a new ``ovn_system_id`` for a working network's only
+        gateway if ``--tags`` would leave it without one.
+      - status playbook - ``bridge-drift`` on an evacuated host now advises ``return_to_service``
+        instead of ``site``, which skips that host.
+      - status playbook - a stopped instance, or one whose own firewall drops pings,
+        is a warning instead of an error.
+      - status playbook - report a managed bridge whose host has no default route
+        or resolves no outside names, a silent address in ``ovn_status_outside`` on
+        sites without namespaces, and a single instance without outside access.
+      - status playbook - report the loss of all outside traffic as ``router-path``
+        instead of a DNS fault, name a host route that overlaps a managed bridge,
+        and do not attribute one network's lost pings to the path of another.
+      - underlay_firewall role - a host that cannot install nftables or load the new
+        rules gets a warning instead of failing, unless ``ovn_underlay_firewall``
+        is explicitly true. ``status`` still fails if that host forwards packets.
+      - underlay_firewall role - an address that OVN does not use, such as that of
+        a VPN, no longer fails ``status`` or ``drift``. The rules omit IPv6 addresses
+        if OVN uses only IPv4.
+      - validate playbook - AWX shows every error of a long report.
+      - validate playbook - an instance on an unknown host no longer causes false
+        errors in the forwards and load balancers that name it.
+      minor_changes:
+      - The first run of ``site`` updates the format of the database rows, so ``ovn_plan_verify``
+        reports changes until then. Afterwards, release 0.4.0 changes the site only
+        with ``ovn_allow_downgrade``.
+      - The manual has new pages about layouts, untrusted guests, the vulnerabilities
+        of Debian's OVN packages, and removed variables. Its reference lists every
+        health check with its remedy, every playbook variable, and the porting notes.
+      - The services for uplink failover, metrics, backups and the Docker driver run
+        in a systemd sandbox. The next run of ``site`` restarts them, which interrupts
+        no traffic.
+      - The summary of a playbook shows the addresses of new NICs. It names added
+        and changed files, units and interfaces with generated names only with ``--diff``.
+      - acl, topology - warn when a port group's ACL also applies to ports outside
+        the group. The option ``strict`` accepts this warning.
+      - chassis_membership_info - return ``attached_uplinks``, and the ``uplink``
+        of each gateway.
+      - decommission playbook - select new witnesses, through the new option ``witnesses``
+        of ``chassis_membership``.
+      - health_info - add the option ``namespaces`` to detect stopped instances.
+      - instance_nic role - the variable ``ovn_attached_nics`` gives later tasks the
+        addresses, MAC address and interface of each NIC.
+      - logical_switch_port, topology - warn about a ``localnet`` or ``l2gateway``
+        port that has no addresses, or that keeps its VLAN although ``tag_request``
+        is 0. The option ``strict`` accepts these warnings.
+      - network role - warn about the resource lists of other hosts of the play, which
+        the role ignores.
+      - network, networks, ``ovn_networks`` - the new option ``provider`` attaches
+        instances directly to the physical network of an uplink, with ACLs. They use
+        its DHCP server or static addresses, and receive its broadcasts and multicasts.
+      - ovs_bond - add ``mtu_request``, also for the items of ``ovn_ovs_bonds``.
+      - ovs_bond, ovs_bridge, ovs_port - warn when one setting disables another, such
+        as ``trunks`` on an access port or ``balance-tcp`` without LACP.
+      - ovs_bond, ovs_port - ``trunks`` accepts ranges such as ``128-138``.
+      - roles - add an example to the reference of each role, and a guide with a complete
+        playbook.
+      - roles - in your own plays, warn about misspelt variables, instances on unknown
+        hosts, and settings that need the ``site`` playbook or a role that did not
+        run.
+      - site playbook - the summary names the evacuated hosts that were skipped.
+      - site playbook - the task names no longer list roles. The loop labels show
+        which roles run.
+      - status playbook - ``host-unreachable`` names the networks that are probably
+        offline and the next step for the site's layout. ``site`` and ``evacuate``
+        refer to ``status`` when they cannot reach a host.
+      - status playbook - do not send test packets that a declared ACL denies, so
+        that they write no ACL log entries.
+      - status playbook - print a short report. All tables are available with ``-v``,
+        and under ``details`` in the JSON file.
+      - status playbook - the new check ``inbound-path`` follows a test connection
+        from the uplink to a target of each forward and load balancer. Instances do
+        not receive it.
+      - support playbook - include the firewall rules and routing rules of each host.
+      release_summary: Instances can have their own addresses on the physical LAN,
+        with ACLs. The roles work better in your own playbooks, and ``status`` tests
+        inbound connections and guides the recovery from a dead host. This release
+        also repairs several setups that the update to 0.4.0 broke.
+      security_fixes:
+      - Managed bridges - restarting a bridge's unit after the nftables rules were
+        flushed restored NAT without the underlay firewall. Both are now loaded together.
+      - 'The network modules warn if UDP from source port 53 bypasses a network''s
+        ACLs, as on Debian 12 (CVE-2025-0650 in OVN), and ``reachability`` finds that
+        path. Upgrade OVN, or set ``dns_mode: none``.'
+      - reachability - no longer confirm isolation that depends on an external interface,
+        a tunnel, another gateway or an unknown address.
+      - 'roles - warn that the tunnels are not encrypted if a playbook sets ``ovn_ipsec:
+        true`` but omits the ``ipsec`` role.'
+    fragments:
+    - dead-hosts.yml
+    - firewall.yml
+    - host-instances.yml
+    - imports-and-strategies.yml
+    - kept-defaults.yml
+    - leader-change.yml
+    - low-level-modules.yml
+    - manual.yml
+    - northd-incremental.yml
+    - ovn-strings.yml
+    - provider-networks.yml
+    - resolvers.yml
+    - role-examples.yml
+    - role-warnings.yml
+    - status-inbound.yml
+    - summary-results.yml
+    - summary.yml
+    - unconfirmed-isolation.yml
+    - working-gateways.yml
+    release_date: '2027-01-01'
