@@ -137,6 +137,14 @@ def test_a_failed_installation_stops_only_a_host_that_asks_for_the_firewall(tmp_
     )
 
 
+def test_a_limited_run_applies_the_role_for_a_new_address():
+    site = Protected()
+    site.active.remove("h2")
+    assert site.work() == []
+    site.reports["h1"]["addresses"] = [ALL[1], "10.8.0.2"]
+    assert site.work()
+
+
 def test_a_limited_run_forgets_no_address():
     site = Protected()
     site.active.remove("h2")

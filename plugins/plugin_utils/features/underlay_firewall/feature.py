@@ -156,10 +156,13 @@ class UnderlayFirewall(Feature):
         reports = {host: each[self.name] for host, each in results.items()}
         observed = {host: report["addresses"] for host, report in reports.items()}
         protected, exact = self.layout.protected(observed), self.layout.is_complete(observed)
+        # In a partial run, a host's own new address needs the role, which warns that the other hosts do not protect it.
+        is_partial = not reports.keys() >= set(self.layout.members)
         for host, report in reports.items():
             wanted = {*protected, *UnderlayFirewall(Site(self.site.hostvars[host])).lists()["hosts"]}
             installed = set(report.get("hosts", wanted))
-            if wanted - installed - self._local(report) or exact and installed - wanted:
+            implied = set() if is_partial else self._local(report)
+            if wanted - installed - implied or exact and installed - wanted:
                 return False
         return True
 
