@@ -38,7 +38,7 @@ try:
     from ansible_collections.overlay.ovn.plugins.module_utils.input.normalize import normalize
     from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.pool import Pool
     from ansible_collections.overlay.ovn.plugins.module_utils.run import OWN_WARNINGS, Task, failure, perform
-    from ansible_collections.overlay.ovn.plugins.module_utils.runtime.progress import PROGRESS
+    from ansible_collections.overlay.ovn.plugins.module_utils.system.progress import PROGRESS
 except ImportError:
     # These stand in other places in an ansible-core yet to come.
     HAS_ALL = False

@@ -47,8 +47,8 @@ running:
   type: bool
 """
 
-from ansible_collections.overlay.ovn.plugins.module_utils.features.dns_zones import ARGUMENTS, run_dns_zones
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.dns_zones import ARGUMENTS, run_dns_zones
 
 TASK = Task(ARGUMENTS, run_dns_zones)
 

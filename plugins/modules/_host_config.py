@@ -14,7 +14,7 @@ description:
 options:
   config:
     description:
-      - C(files) and C(units) are lists with the fields of the classes C(File) and C(Unit) in C(plugins/module_utils/services/host_config.py).
+      - C(files) and C(units) are lists with the fields of the classes C(File) and C(Unit) in C(plugins/module_utils/tasks/host/host_config.py).
       - C(firewall) is a list of files, starting with the nftables rules for the cluster ports.
       - C(ports) lists the C(address), C(port) and C(unit) of each TCP port to wait for.
       - C(component) and C(removed_component) name a component of M(overlay.ovn.host_integration) that is present or absent.
@@ -49,7 +49,7 @@ files:
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
-from ansible_collections.overlay.ovn.plugins.module_utils.services.host_config import ARGUMENTS, run_host_config
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.host_config import ARGUMENTS, run_host_config
 
 TASK = Task(ARGUMENTS, run_host_config)
 

@@ -67,8 +67,8 @@ diff:
   elements: dict
 """
 
+from ansible_collections.overlay.ovn.plugins.module_utils.features.host_integration import ARGUMENTS, run_host_integration
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module
-from ansible_collections.overlay.ovn.plugins.module_utils.services.host_integration import ARGUMENTS, run_host_integration
 
 TASK = Task(ARGUMENTS, run_host_integration)
 

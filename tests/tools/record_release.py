@@ -42,6 +42,7 @@ prefix, root, name = "ansible_collections.overlay.ovn.plugins.", pathlib.Path(sy
 module = importlib.import_module(f"{prefix}modules.{name}")
 for file, constant, value in (("host.links.boot", "UNITS", str(root / "units")), ("host.links.config_files", "ETC", root / "etc"),
                               ("containers.records", "RECORDS", root / "etc/containers"),
+                              ("host.containers.records", "RECORDS", root / "etc/containers"),
                               ("features.containers.records", "RECORDS", root / "etc/containers"), ("system.units", "SYSTEMCTL", "true")):
     if loaded := sys.modules.get(f"{prefix}module_utils.{file}"):
         setattr(loaded, constant, value)

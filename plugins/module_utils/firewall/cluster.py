@@ -10,8 +10,8 @@ from ipaddress import collapse_addresses, ip_network, summarize_address_range
 from pathlib import Path
 from typing import Any
 
-from ..services.host_changes import File, Host, update_file
 from ..system.commands import find_program, run
+from ..system.host_changes import File, Host, update_file
 from .nftables import OwnTable
 
 TABLE = OwnTable("overlay_ovn_central", Path("/etc/overlay-ovn/central-firewall.nft"), "overlay-ovn-central")

@@ -13,8 +13,8 @@ from functools import cached_property
 from ipaddress import ip_address
 from typing import Any, NamedTuple
 
-from ..firewall.bridge.drops import nft_chains
 from ..firewall.rules import read_iptables
+from ..host.bridge.firewall.drops import nft_chains
 from ..host.bridge.interfaces import links_of_kind
 from ..host.links.names import uplink_pair
 from ..system.commands import command_output

@@ -12,7 +12,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ..firewall.bridge.br_netfilter import blockages
+from ..host.bridge.firewall.br_netfilter import blockages
 from ..host.links.names import uplink_pair
 from ..host.nic.instances import NOT_RUNNING, Instances
 from ..host.ovs.bridges import mapping_warnings

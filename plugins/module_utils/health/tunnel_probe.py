@@ -18,12 +18,12 @@ from typing import Any
 from ..arguments import OPEN_VSWITCH_CONNECTION
 from ..connect import Connection
 from ..errors import Refused
-from ..features.ipsec import xfrm
 from ..firewall.firewalld import firewalld_warnings
 from ..firewall.ports import IKE_PORTS, TUNNEL_PORTS
 from ..firewall.ufw import ufw_warnings
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
+from ..system import xfrm
 from .openflow import Bridge, open_bridge
 from .path_mtu import SMALL, Probe, answered
 from .tunnels import tunnel_interfaces

@@ -20,8 +20,8 @@ from typing import Any
 from ansible.module_utils.common.validation import check_type_bool, check_type_dict, check_type_int
 
 from ..errors import Fault, InvalidInput, path_to
+from ..model.spelling import canonical_choice, canonical_mac, fold, similar_options
 from .lxd_keys import convert_values, is_read_only, unsupported_error
-from .spelling import canonical_choice, canonical_mac, fold, similar_options
 
 Spec = Mapping[str, Any]
 

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable
 
 from ..errors import Fault
-from ..features.containers.records import DOCKER, RUNTIMES
+from ..host.containers.records import DOCKER, RUNTIMES
 from ..host.links.names import NETNS_NAME
 from .nics import ABSENT, ETH0, uplink_name
 from .places import instance_hosts

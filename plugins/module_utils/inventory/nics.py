@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 
-from ..features.containers.records import RUNTIMES
+from ..host.containers.records import RUNTIMES
 from ..host.links.names import nic_traces
 from ..network.base.names import PREFIX, Names
 from .hosts import system_id

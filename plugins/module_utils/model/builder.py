@@ -8,13 +8,13 @@ from __future__ import annotations
 import difflib
 
 from ..errors import Fault, InvalidInput, path_to
-from ..input.spelling import canonical_choice
 from .coerce import is_nothing, items_of, key_value, kind, reference, values_of
 from .edits import Members, Merge, Replace
 from .entry_schema import EntrySchema, entry_schema, is_named, preserved
 from .marks import ID_MARK
 from .northbound import TABLES
 from .rows import EXISTING, UNSET, UUID, Link, Ref, Row, Want
+from .spelling import canonical_choice
 from .table import Option, Table
 
 ROOTS = {table.plural: table for table in TABLES.values() if table.plural}

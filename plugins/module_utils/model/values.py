@@ -10,7 +10,7 @@ import re
 import socket
 from collections.abc import Callable, Iterator
 
-from ..input.spelling import canonical_mac
+from .spelling import canonical_mac
 
 MAC = re.compile(r"[0-9a-f]{2}(:[0-9a-f]{2}){5}")
 BYTE = r"(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])"

@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable
 
 from ..errors import MissingLibrary, NotReached, OvnError
-from ..runtime.progress import PROGRESS
+from ..system.progress import PROGRESS
 from . import operations as op
 from .session import Session
 

@@ -15,7 +15,7 @@ from threading import Lock
 from ..connect import Connection, current_endpoints
 from ..ovsdb import operations as op
 from ..ovsdb.session import Session
-from ..runtime.progress import PROGRESS
+from ..system.progress import PROGRESS
 from .endpoints import EndpointResolver
 from .equivalence import COLUMNS as FLOWS
 from .equivalence import Equivalence

@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from ..runtime.progress import PROGRESS
+from ..system.progress import PROGRESS
 from .detours import Detour, unknown_sender
 from .endpoints import ANYWHERE, Spot
 from .packet import ICMP, Packet, Service, Unsendable, packet, resolved_packets

@@ -20,7 +20,7 @@ from ..model.table import Table, Tables
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.session import Session
-from ..runtime.progress import PROGRESS
+from ..system.progress import PROGRESS
 from .apply import emptying, operations
 from .checking.check import check_plan
 from .checking.names import Names

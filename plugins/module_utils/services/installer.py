@@ -11,8 +11,8 @@ from pathlib import Path
 from typing import Any
 
 from ..system.files import remove_empty_directories
+from ..system.host_changes import Host, has_content
 from ..system.units import UNITS, restart_marker
-from .host_changes import Host, has_content
 from .program import interpreter
 
 PROGRAMS = Path("/usr/local/lib/overlay-ovn")

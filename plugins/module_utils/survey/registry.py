@@ -126,7 +126,7 @@ def _lxd() -> dict[str, Task]:
 
 
 def _dns_zones() -> dict[str, Task]:
-    from ..features import dns_zones
+    from ..tasks import dns_zones
 
     return {"dns_zones": Task(dns_zones.CHECK_ARGUMENTS, dns_zones.run_check)}
 

@@ -10,10 +10,11 @@ import stat
 from pathlib import Path
 from typing import Any
 
+from ..features import host_integration
 from ..run import Task
-from ..services import host_config, host_integration
 from ..system.commands import CommandError
 from ..system.units import Systemd
+from ..tasks.host import host_config
 from ..tasks.packages import ARGUMENTS as PACKAGE_ARGUMENTS
 from ..tasks.packages import run_package_facts
 from .addresses import run_addresses

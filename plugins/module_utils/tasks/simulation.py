@@ -18,7 +18,7 @@ from ..picture.views import logical
 from ..reach.database_copies import DatabaseCopies
 from ..reach.evaluation import Finding
 from ..reach.survey import Survey
-from ..runtime.progress import PROGRESS
+from ..system.progress import PROGRESS
 from .reachability import advisory_warning, sentences, told
 
 FAIL, WARN = "fail", "warn"

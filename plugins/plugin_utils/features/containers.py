@@ -9,8 +9,8 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records import DOCKER, PODMAN, RUNTIMES
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
+from ansible_collections.overlay.ovn.plugins.module_utils.host.containers.records import DOCKER, PODMAN, RUNTIMES
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ABSENT
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
 

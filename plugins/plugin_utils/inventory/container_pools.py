@@ -13,7 +13,7 @@ from ipaddress import IPv4Address, IPv4Interface, IPv4Network
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
-from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records import DOCKER, PODMAN
+from ansible_collections.overlay.ovn.plugins.module_utils.host.containers.records import DOCKER, PODMAN
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import DEVICE_PREFIX, dynamic_instance
 

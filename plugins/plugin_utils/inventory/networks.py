@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from pathlib import PurePath
 
-from ...module_utils.features.containers.records import RUNTIMES
+from ...module_utils.host.containers.records import RUNTIMES
 from ...module_utils.inventory.hosts import facts_of
 from .addresses import tunnel_addresses
 

@@ -13,7 +13,7 @@ from typing import Any
 import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
-from ansible_collections.overlay.ovn.plugins.module_utils.input.spelling import fold
+from ansible_collections.overlay.ovn.plugins.module_utils.model.spelling import fold
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import DEVICE_PREFIX
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.container_pools import VARIABLE as POOLS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.inventory_sources import inventory_problem

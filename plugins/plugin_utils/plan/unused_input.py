@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
-from ansible_collections.overlay.ovn.plugins.module_utils.input.spelling import fold, similar_options
+from ansible_collections.overlay.ovn.plugins.module_utils.model.spelling import fold, similar_options
 
 from ..contract.step import Context
 from ..inventory.lists import LISTS

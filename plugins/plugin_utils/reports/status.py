@@ -10,8 +10,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from shlex import quote
 
 from ...module_utils.errors import first_few
-from ...module_utils.features.containers.records import RUNTIMES
 from ...module_utils.finding import WARNING, Finding
+from ...module_utils.host.containers.records import RUNTIMES
 from ...module_utils.inventory.nics import PRESENT
 from ...module_utils.inventory.places import instance_hosts
 from ...module_utils.network.base.pool_names import address_count, by_pool

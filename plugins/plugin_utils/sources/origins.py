@@ -12,7 +12,7 @@ from typing import Any
 
 from jinja2 import Undefined
 
-from ansible_collections.overlay.ovn.plugins.module_utils.input.spelling import fold
+from ansible_collections.overlay.ovn.plugins.module_utils.model.spelling import fold
 
 from ..inventory.lists import LISTS
 from ..settings.templates import Templates

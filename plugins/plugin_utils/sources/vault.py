@@ -14,7 +14,7 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.overlay.ovn.plugins.module_utils.input.spelling import canonical_mac
+from ansible_collections.overlay.ovn.plugins.module_utils.model.spelling import canonical_mac
 
 from ..inventory.role_input import PREFIX, known_names
 from ..settings.templates import Templates

@@ -11,9 +11,9 @@ from unittest.mock import Mock
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.features import dns_zones
-from ansible_collections.overlay.ovn.plugins.module_utils.features.containers import records
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall import firewalld, firewalld_config
+from ansible_collections.overlay.ovn.plugins.module_utils.host.containers import records
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks import dns_zones
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import holds
 
 from ...support.commands import mock_run

@@ -11,7 +11,7 @@ import shutil
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.containers import docker_driver, podman_plugin
-from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records import find_nic
+from ansible_collections.overlay.ovn.plugins.module_utils.host.containers.records import find_nic
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.splitting import is_split
 
 from ...support.chassis import Vswitchd

@@ -8,8 +8,8 @@ from unittest.mock import Mock
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.features import dns_zones
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks import dns_zones
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.hooks import Hooks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.registry import feature
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError

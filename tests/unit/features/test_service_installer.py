@@ -8,9 +8,9 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.features.timers import timer
 from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover import monitor, task
 from ansible_collections.overlay.ovn.plugins.module_utils.services import installer
-from ansible_collections.overlay.ovn.plugins.module_utils.services.host_changes import Host
 from ansible_collections.overlay.ovn.plugins.module_utils.system import units
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import CommandError
+from ansible_collections.overlay.ovn.plugins.module_utils.system.host_changes import Host
 
 from ...support.commands import mock_run
 from ..cluster.conftest import params

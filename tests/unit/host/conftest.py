@@ -171,7 +171,7 @@ def host(tmp_path, schema_root, namespaces, monkeypatch):
     monkeypatch.setattr(boot, "DEVICE_MANAGERS", [tmp_path / "no udev"])
     monkeypatch.setattr(config_files, "ETC", tmp_path / "etc")
     monkeypatch.setattr("ansible_collections.overlay.ovn.plugins.module_utils.system.units.SYSTEMCTL", "true")
-    monkeypatch.setattr("ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records.RECORDS", tmp_path / "etc" / "containers")
+    monkeypatch.setattr("ansible_collections.overlay.ovn.plugins.module_utils.host.containers.records.RECORDS", tmp_path / "etc" / "containers")
     monkeypatch.setattr(network_managers, "RUN", tmp_path / "run")
     monkeypatch.setattr(firewalld, "RUN_DIRECTORY", tmp_path / "run" / "firewalld")
     with ExitStack() as stack:

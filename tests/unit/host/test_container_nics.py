@@ -14,9 +14,10 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.features.containers import docker_driver, interfaces, podman_plugin
-from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.records import DriverError, holding_namespace, read_nics
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers import docker_driver, podman_plugin
 from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.routing import outgoing_interface, skip_unless_connected
+from ansible_collections.overlay.ovn.plugins.module_utils.host.containers import interfaces
+from ansible_collections.overlay.ovn.plugins.module_utils.host.containers.records import DriverError, holding_namespace, read_nics
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link
 from ansible_collections.overlay.ovn.plugins.module_utils.host.nic.spec import OPTIONS
 

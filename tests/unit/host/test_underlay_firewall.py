@@ -14,8 +14,8 @@ import pytest
 from pyroute2 import netns
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Refused
-from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.interfaces import own_namespace, read_interfaces
-from ansible_collections.overlay.ovn.plugins.module_utils.firewall.bridge.underlay import bridge_steps
+from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge.firewall.underlay import bridge_steps
+from ansible_collections.overlay.ovn.plugins.module_utils.host.containers.interfaces import own_namespace, read_interfaces
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.executor import carry_out
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import underlay_firewall
 

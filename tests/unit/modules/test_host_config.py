@@ -14,9 +14,9 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall.cluster import rules_are_loaded
-from ansible_collections.overlay.ovn.plugins.module_utils.services.host_config import run_host_config
 from ansible_collections.overlay.ovn.plugins.module_utils.system import units
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import CommandError, find_program, run
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.host_config import run_host_config
 
 from ...support.central import central_settings
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.services import host_integration
+from ansible_collections.overlay.ovn.plugins.module_utils.features import host_integration
 
 pytestmark = pytest.mark.once
 

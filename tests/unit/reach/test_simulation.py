@@ -17,7 +17,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.reach import tracer
-from ansible_collections.overlay.ovn.plugins.module_utils.runtime.progress import PROGRESS
+from ansible_collections.overlay.ovn.plugins.module_utils.system.progress import PROGRESS
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import simulation
 
 from .changes import CLOSED, MIXED

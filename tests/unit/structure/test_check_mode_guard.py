@@ -8,7 +8,7 @@ import re
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, perform
-from ansible_collections.overlay.ovn.plugins.module_utils.services import host_changes
+from ansible_collections.overlay.ovn.plugins.module_utils.system import host_changes
 from ansible_collections.overlay.ovn.plugins.module_utils.system.files import write_file
 
 from ...conftest import CHECKOUT

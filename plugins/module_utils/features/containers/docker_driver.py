@@ -25,11 +25,11 @@ from socketserver import ThreadingUnixStreamServer
 from typing import Any, NamedTuple
 
 from ...errors import OvnError
+from ...host.containers.interfaces import create_interface, delete_interface, is_in_use, own_namespace
+from ...host.containers.records import DOCKER, NO_PORTS, ContainerNic, DriverError, NicInUse, find_nic, find_pool_nic, read_nics
 from ...system.files import create_directory, write_file
 from .docker_endpoint import Attachment, log, sandbox_path
 from .docker_state import Container, container_name, read_containers
-from .interfaces import create_interface, delete_interface, is_in_use, own_namespace
-from .records import DOCKER, NO_PORTS, ContainerNic, DriverError, NicInUse, find_nic, find_pool_nic, read_nics
 from .routing import default_nic, is_outranked
 
 Message = dict[str, Any]

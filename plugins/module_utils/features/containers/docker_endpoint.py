@@ -18,9 +18,9 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 
 from ...errors import OvnError
+from ...host.containers.interfaces import configure_interface, read_interfaces, restore_hwaddr
+from ...host.containers.records import ContainerNic
 from .docker_state import Container
-from .interfaces import configure_interface, read_interfaces, restore_hwaddr
-from .records import ContainerNic
 from .routing import Routing
 
 START_SECONDS, POLL_SECONDS = 300, 0.002

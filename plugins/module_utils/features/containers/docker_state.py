@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from .records import ContainerNic
+from ...host.containers.records import ContainerNic
 from .routing import MAX_RESOLVERS, resolvers
 
 EMBEDDED_DNS = "127.0.0.11"

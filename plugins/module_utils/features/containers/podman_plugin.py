@@ -12,8 +12,18 @@ from contextlib import suppress
 from typing import Any
 
 from ...errors import OvnError
-from .interfaces import configure_interface, create_interface, delete_interface, read_interfaces, read_parents
-from .records import NO_PORTS, PODMAN, ContainerNic, DriverError, NicInUse, find_nic, find_pool_nic, pool_is_full, read_nics
+from ...host.containers.interfaces import configure_interface, create_interface, delete_interface, read_interfaces, read_parents
+from ...host.containers.records import (
+    NO_PORTS,
+    PODMAN,
+    ContainerNic,
+    DriverError,
+    NicInUse,
+    find_nic,
+    find_pool_nic,
+    pool_is_full,
+    read_nics,
+)
 from .routing import Routing, attached_nics, resolvers, skip_unless_connected
 
 INFO = {"version": "1.0.0", "api_version": "1.0.0"}

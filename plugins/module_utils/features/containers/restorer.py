@@ -10,10 +10,10 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from ...services.host_changes import Host, read
 from ...services.installer import HEADER, PROGRAMS
 from ...system.commands import find_program
 from ...system.files import remove_empty_directories
+from ...system.host_changes import Host, read
 from ...system.units import UNITS
 
 SYSTEMD = Path("/run/systemd/system")

@@ -15,9 +15,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from ...host.containers.interfaces import RUNTIME_KINDS, ip, read_interfaces
+from ...host.containers.records import ContainerNic, read_nics
 from ...system.commands import CommandError
-from .interfaces import RUNTIME_KINDS, ip, read_interfaces
-from .records import ContainerNic, read_nics
 
 # Rule priorities. The kernel looks up the main table at 32766.
 SPECIFIC, REPLIES, OWN_DEFAULT, PREFERRED, LAST_RESORT = 30000, 30001, 30050, 30100, 40000

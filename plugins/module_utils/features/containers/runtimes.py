@@ -13,15 +13,15 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
+from ...host.containers.records import DOCKER, DRIVER, PODMAN
 from ...services import installer
-from ...services.host_changes import Host
 from ...services.installer import HEADER, PROGRAMS, SYSTEM_CALLS, is_running
 from ...services.program import build_program, interpreter
 from ...system.commands import run
 from ...system.files import remove_empty_directories
+from ...system.host_changes import Host
 from ...system.units import UNITS
 from . import docker_driver, podman_plugin
-from .records import DOCKER, DRIVER, PODMAN
 from .restorer import Restorer
 
 # An item of the option pools of the container_driver module.

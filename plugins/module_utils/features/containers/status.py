@@ -15,11 +15,11 @@ from typing import Any
 
 from ...errors import first_few
 from ...finding import ERROR, WARNING, Finding
-from ...services.host_changes import read
+from ...host.containers.interfaces import read_interfaces, read_parents
+from ...host.containers.records import DOCKER, DRIVER, ContainerNic, read_nics
 from ...system.commands import CommandError
+from ...system.host_changes import read
 from .docker_state import EMBEDDED_DNS, compose_project
-from .interfaces import read_interfaces, read_parents
-from .records import DOCKER, DRIVER, ContainerNic, read_nics
 from .routing import default_interface, default_nic, is_outranked, outgoing_interface, runtime_interfaces
 from .runtimes import Runtime
 

@@ -11,11 +11,11 @@ from typing import Any, Optional
 
 from ...errors import Fault, InvalidInput, first_few
 from ...finding import UNKNOWN, Finding
+from ...host.containers.interfaces import read_parents
+from ...host.containers.records import DOCKER, DRIVER, PODMAN, RUNTIMES, holding_namespace, read_nics
 from ...host.links.names import nic_link
-from ...services.host_changes import Host
 from ...system.commands import CommandError, find_program
-from .interfaces import read_parents
-from .records import DOCKER, DRIVER, PODMAN, RUNTIMES, holding_namespace, read_nics
+from ...system.host_changes import Host
 from .runtimes import Docker, Podman, Pool, Runtime
 from .status import Inspection, driver_findings
 

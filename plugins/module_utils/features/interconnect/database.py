@@ -32,8 +32,8 @@ from ...ovsdb.session import Session
 from ...pki import authority, identity
 from ...pki.generations import CERTIFICATE, CURRENT, KEY, TRUSTED
 from ...pki.openssl import certificates, own_files, read_certificate
-from ...services.host_integration import clean_up, exempt_from_needrestart
 from ...system.files import SELINUX, remove_empty_directories
+from ..host_integration import clean_up, exempt_from_needrestart
 from .service import FOLDER, Host, Service, read, reject_unmanaged
 from .state import read_gateways, read_switches
 

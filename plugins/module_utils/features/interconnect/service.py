@@ -14,7 +14,7 @@ from pathlib import Path
 
 from ...errors import Fault, InvalidInput
 from ...services import installer
-from ...services.host_changes import Host, read
+from ...system.host_changes import Host, read
 from ...system.processes import uses_replaced_library
 from ...system.units import UNITS
 

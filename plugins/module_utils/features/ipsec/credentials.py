@@ -17,8 +17,8 @@ from pathlib import Path
 from ...errors import Refused
 from ...pki.generations import CERTIFICATE, CURRENT, KEY, TRUSTED, read_files
 from ...pki.openssl import certificates, openssl
-from ...services.host_changes import Host, read
 from ...system.files import write_file
+from ...system.host_changes import Host, read
 
 SOURCE, TARGET = Path("/etc/ovn/pki/ipsec"), Path("/etc/ipsec.d")
 PREFIX = "overlay-ovn-"

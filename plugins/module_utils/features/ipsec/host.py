@@ -20,8 +20,9 @@ from ...model import open_vswitch as model
 from ...model.edits import Merge
 from ...model.rows import Want
 from ...pki.openssl import own_files
-from ...services.host_changes import Host, read
-from . import credentials, services, xfrm
+from ...system import xfrm
+from ...system.host_changes import Host, read
+from . import credentials, services
 
 ARGUMENTS = {
     **OPEN_VSWITCH,

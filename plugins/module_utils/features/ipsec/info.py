@@ -20,8 +20,9 @@ from ...firewall.ufw import ufw_warnings
 from ...ovsdb import operations as op
 from ...pki.info import FINDING, WARNING
 from ...pki.openssl import read_certificate, spelt
-from ...services.host_changes import read
-from . import credentials, services, strongswan, xfrm
+from ...system import xfrm
+from ...system.host_changes import read
+from . import credentials, services, strongswan
 
 ARGUMENTS = {
     **OPEN_VSWITCH_CONNECTION,

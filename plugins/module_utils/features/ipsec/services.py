@@ -8,11 +8,12 @@ from __future__ import annotations
 from pathlib import Path
 
 from ...services import installer
-from ...services.host_changes import Host
+from ...system import xfrm
 from ...system.commands import command_output
 from ...system.files import remove_empty_directories
+from ...system.host_changes import Host
 from ...system.units import UNITS, unit_state
-from . import strongswan, xfrm
+from . import strongswan
 from .unit import IPSEC_MONITOR
 
 IKE, MONITOR, BLOCK = "strongswan-starter.service", IPSEC_MONITOR.unit, "overlay-ovn-ipsec-required.service"

@@ -12,8 +12,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from ...errors import Fault
-from ...services.host_changes import Host
 from ...system.files import move_into_place, write_file
+from ...system.host_changes import Host
 
 ETC = Path("/etc")
 # ovs-monitor-ipsec overwrites these files, and begins them with GENERATED.

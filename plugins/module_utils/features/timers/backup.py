@@ -12,7 +12,7 @@ from ...cluster.backup import BACKUP
 from ...errors import Fault, InvalidInput
 from ...finding import ERROR, Finding
 from ...health.storage import backup_deadline, next_elapse
-from ...services.host_changes import Host
+from ...system.host_changes import Host
 from .backup_job import create_backup
 from .timer import Timer, folder_faults
 

@@ -12,8 +12,8 @@ from typing import Any
 from ...cluster.places import ARGUMENTS as PLACES
 from ...errors import Fault, InvalidInput
 from ...finding import ERROR, Finding
-from ...services.host_changes import Host
 from ...system.files import create_directory
+from ...system.host_changes import Host
 from ..metrics.collect import TEXTFILE, write_metrics
 from .timer import Timer, folder_faults
 

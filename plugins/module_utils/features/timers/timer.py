@@ -13,9 +13,9 @@ from typing import Any
 from ...errors import Fault, Refused
 from ...finding import ERROR, Finding
 from ...services import installer
-from ...services.host_changes import Host, read
 from ...services.installer import HEADER, is_running
 from ...services.program import build_program
+from ...system.host_changes import Host, read
 
 SERVICE = """\
 [Unit]

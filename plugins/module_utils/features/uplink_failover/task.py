@@ -17,8 +17,8 @@ from ...finding import ERROR, Finding
 from ...ovsdb.endpoint import parse_endpoints
 from ...ovsdb.watch import require_library
 from ...services import installer
-from ...services.host_changes import Host
 from ...services.program import build_program
+from ...system.host_changes import Host
 from ...system.interpreter import PRIVATE_LIBRARIES
 from ...system.units import systemctl_command
 from . import central, monitor

@@ -9,12 +9,12 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
-from ...firewall.bridge.drops import certain_drops
 from ...system.units import unit_state
 from ..links import boot
 from ..links.config_files import read_record
 from ..links.files import read_text
 from ..links.links import Links, read_sysctl
+from .firewall.drops import certain_drops
 from .forwarding import enabled_versions
 from .spec import Bridge
 

@@ -13,9 +13,6 @@ import shlex
 from dataclasses import dataclass, field, replace
 
 from ...errors import Fault, InvalidInput
-from ...firewall.bridge.docker import docker_steps
-from ...firewall.bridge.tables import nftables_steps, ruleset
-from ...firewall.bridge.underlay import bridge_steps
 from ...model import open_vswitch as model
 from ...model.edits import Merge
 from ...model.marks import UPLINK_MARK
@@ -31,6 +28,9 @@ from ..links.programs import Run, disable_checksum_offload
 from ..links.steps import delete_step, set_steps, sysctl_steps
 from .conflicts import name_in_use
 from .dnsmasq import configuration, dnsmasq_steps
+from .firewall.docker import docker_steps
+from .firewall.tables import nftables_steps, ruleset
+from .firewall.underlay import bridge_steps
 from .forwarding import DOCKER_WILL_DROP, forwarding_steps
 from .spec import Bridge, Names
 from .systemd import unit_removal_steps

@@ -11,9 +11,9 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
-from ...features.containers.records import POOL_NAMESPACE, RUNTIMES, ContainerNic, boot_file, holding_namespace, read_nics, record_files
 from ...network.base.pool_names import DEVICE_PREFIX, address_count
 from ...reconcile.summary import summary
+from ..containers.records import POOL_NAMESPACE, RUNTIMES, ContainerNic, boot_file, holding_namespace, read_nics, record_files
 from ..links.actions import DeleteNetns, Step
 from ..links.boot import Unit, unit_steps
 from ..links.config_files import file_steps

@@ -9,8 +9,8 @@ from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
-from ...features.containers.interfaces import read_parents
-from ...features.containers.records import RUNTIMES, boot_file, read_nics
+from ..containers.interfaces import read_parents
+from ..containers.records import RUNTIMES, boot_file, read_nics
 from ..links.actions import Netns
 from ..links.boot import has_unit
 from ..links.links import Link, Links, named_netns

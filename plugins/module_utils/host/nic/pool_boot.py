@@ -13,7 +13,7 @@ import shlex
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from ...features.containers.records import DOCKER, ContainerNic, boot_file
+from ..containers.records import DOCKER, ContainerNic, boot_file
 from ..links.actions import AddNetns, AddPair, SetLink, SetSysctl
 from ..links.boot import Unit
 from ..links.links import named_netns

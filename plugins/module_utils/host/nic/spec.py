@@ -11,8 +11,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from ...errors import Fault, InvalidInput
-from ...features.containers.records import POOL_NAMESPACE, RUNTIMES, ContainerNic, holding_namespace
 from ...model.values import unicast_mac
+from ..containers.records import POOL_NAMESPACE, RUNTIMES, ContainerNic, holding_namespace
 from ..links.boot import Unit
 from ..links.names import NETNS_NAME, link_faults, nic_alias, nic_link, short
 from .guest_spec import GUEST_CONFIG, GuestConfig, read_guest_config

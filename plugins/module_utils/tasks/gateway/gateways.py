@@ -21,7 +21,7 @@ from ...network.state.evacuation import evacuated
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...ovsdb.watch import watch_until
-from ...runtime.progress import PROGRESS
+from ...system.progress import PROGRESS
 from ..options.network import OPTIONS
 from ..options.uplink import OPTIONS as UPLINK_OPTIONS
 

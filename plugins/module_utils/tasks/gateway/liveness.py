@@ -23,7 +23,7 @@ from ...network.gateway.succession import Health, Succession
 from ...network.state.document import Document
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
-from ...runtime.progress import PROGRESS
+from ...system.progress import PROGRESS
 from .gateways import mapped_uplinks, read_gateways, read_southbound
 
 # Seconds between two reads, and for which a working chassis may lag behind another.

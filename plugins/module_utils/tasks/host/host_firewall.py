@@ -14,8 +14,8 @@ from typing import Any
 
 from ...errors import Fault, InvalidInput, first_few
 from ...firewall import firewalld_config, ufw_config
-from ...firewall.bridge.drops import ufw_rules
 from ...firewall.ports import TUNNEL_PORTS
+from ...host.bridge.firewall.drops import ufw_rules
 from ...host.bridge.spec import Bridge
 from .managed_bridge import read_bridge
 

@@ -10,9 +10,9 @@ from dataclasses import replace
 from typing import Any
 
 from ...errors import Fault, InvalidInput, Refused, sure
-from ...firewall.bridge.drops import firewall_warnings
-from ...firewall.bridge.tables import ruleset
 from ...host.bridge.conflicts import host_conflicts, mutual_conflicts, name_in_use, route_conflicts
+from ...host.bridge.firewall.drops import firewall_warnings
+from ...host.bridge.firewall.tables import ruleset
 from ...host.bridge.forwarding import advertisement_warnings
 from ...host.bridge.outages import outages
 from ...host.bridge.plan import BridgePlan, expected_link, ovs_rows, plan_bridge

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from typing import Any
 
 from ...errors import InvalidInput
-from ...firewall.bridge.drops import published_port_warnings
-from ...firewall.bridge.published import Publication, port_changes, port_conflicts, publication_steps
+from ...host.bridge.firewall.drops import published_port_warnings
+from ...host.bridge.firewall.published import Publication, port_changes, port_conflicts, publication_steps
 from ...host.links.executor import carry_out
 from ...network.base import forms
 from ...network.base.ports import read_listen

@@ -12,7 +12,7 @@ from typing import Any
 
 from ...arguments import STATE
 from ...errors import Refused, first_few
-from ...firewall.bridge.underlay import Policy, install_steps, removal_steps
+from ...host.bridge.firewall.underlay import Policy, install_steps, removal_steps
 from ...host.bridge.interfaces import host_addresses, managed_bridges, read_interfaces
 from ...host.links.actions import Step
 from ...host.links.executor import carry_out

@@ -10,8 +10,8 @@ from functools import partial
 
 from ...arguments import OPEN_VSWITCH, STATE, merge
 from ...errors import InvalidInput
-from ...firewall.bridge.br_netfilter import blockages
-from ...firewall.bridge.docker import bridged_docker_steps
+from ...host.bridge.firewall.br_netfilter import blockages
+from ...host.bridge.firewall.docker import bridged_docker_steps
 from ...host.bridge.plan import plan_removal
 from ...host.links.boot import unit_steps
 from ...host.links.links import Link, Links

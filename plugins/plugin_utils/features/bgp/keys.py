@@ -12,8 +12,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.input.spelling import fold
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import FAILURE
+from ansible_collections.overlay.ovn.plugins.module_utils.model.spelling import fold
 
 OPTION = "bgp_peers"
 NEXT_HOPS = {4: "bgp_ipv4_nexthop", 6: "bgp_ipv6_nexthop"}

@@ -14,7 +14,7 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.features.bgp.settings import Parser, Speaker
 from ansible_collections.overlay.ovn.plugins.module_utils.input.normalize import OMIT, PLAIN
-from ansible_collections.overlay.ovn.plugins.module_utils.input.spelling import fold
+from ansible_collections.overlay.ovn.plugins.module_utils.model.spelling import fold
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import host_uplinks
 

@@ -9,8 +9,8 @@ from collections.abc import Sequence
 
 from jinja2 import Template
 
-from ansible_collections.overlay.ovn.plugins.module_utils.features.dns_zones import configuration_digest
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.dns_zones import configuration_digest
 
 from ...contract.feature import ROLES, Event, Feature
 from ...contract.step import Context, Result

@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.features.dns_zones import MANIFEST
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.dns_zones import MANIFEST
 
 from ...settings.exports import exported
 from ...settings.site import RoleSettings

@@ -9,8 +9,9 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.features.ipsec import host, info, services, xfrm
-from ansible_collections.overlay.ovn.plugins.module_utils.services.host_changes import Host
+from ansible_collections.overlay.ovn.plugins.module_utils.features.ipsec import host, info, services
+from ansible_collections.overlay.ovn.plugins.module_utils.system import xfrm
+from ansible_collections.overlay.ovn.plugins.module_utils.system.host_changes import Host
 
 pytestmark = pytest.mark.once
 PEER = "198.18.0.2"

@@ -14,7 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.features.ipsec import 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.ipsec.info import Switch, switch_faults
 from ansible_collections.overlay.ovn.plugins.module_utils.pki import authority, identity
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import openssl
-from ansible_collections.overlay.ovn.plugins.module_utils.services.host_changes import Host
+from ansible_collections.overlay.ovn.plugins.module_utils.system.host_changes import Host
 
 pytestmark = pytest.mark.once
 

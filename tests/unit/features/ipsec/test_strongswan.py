@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.ipsec import strongswan
-from ansible_collections.overlay.ovn.plugins.module_utils.services.host_changes import Host
+from ansible_collections.overlay.ovn.plugins.module_utils.system.host_changes import Host
 
 pytestmark = pytest.mark.once
 # Debian's files, with the include lines of older releases.

@@ -12,9 +12,9 @@ from pathlib import Path
 from typing import Any
 
 from ..errors import REST
-from ..system.commands import run
-from ..system.files import create_directory, write_file
-from ..system.units import Systemd
+from .commands import run
+from .files import create_directory, write_file
+from .units import Systemd
 
 MODE = 0o644
 

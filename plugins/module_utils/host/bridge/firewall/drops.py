@@ -15,13 +15,13 @@ import socket
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any, NamedTuple
 
-from ...host.bridge.forwarding import default_interfaces
-from ...host.bridge.interfaces import read_interfaces
-from ...host.bridge.spec import Bridge
-from ...system.commands import CommandError, command_output
-from .. import firewalld
-from ..ports import firewalld_change
-from ..rules import IPTABLES, Packet, Rule, Table, parse_iptables, read_iptables
+from ....firewall import firewalld
+from ....firewall.ports import firewalld_change
+from ....firewall.rules import IPTABLES, Packet, Rule, Table, parse_iptables, read_iptables
+from ....system.commands import CommandError, command_output
+from ..forwarding import default_interfaces
+from ..interfaces import read_interfaces
+from ..spec import Bridge
 from .published import Publication
 
 NFT_FAMILIES = {4: "ip", 6: "ip6"}

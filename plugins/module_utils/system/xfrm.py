@@ -14,7 +14,7 @@ from collections import Counter
 from collections.abc import Mapping
 from contextlib import suppress
 
-from ...system.commands import command_output
+from .commands import command_output
 
 GENEVE = 6081
 # The lowest number wins, so strongSwan's policies take precedence for as long as they exist.

@@ -12,9 +12,9 @@ import shlex
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from ...host.links.files import read_text
-from ...host.links.links import SYSCTLS
-from ..rules import IPTABLES, Table, read_iptables
+from ....firewall.rules import IPTABLES, Table, read_iptables
+from ...links.files import read_text
+from ...links.links import SYSCTLS
 from .drops import NFT_FAMILIES, chain_remedy, nft_chains
 
 

@@ -12,17 +12,17 @@ import shlex
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from ...host.bridge.forwarding import DOCKER_UNITS
-from ...host.bridge.spec import Bridge, Names
-from ...host.bridge.systemd import drop_in_steps
-from ...host.links import boot
-from ...host.links.actions import Step
-from ...host.links.config_files import HEADER
-from ...host.links.links import read_sysctl
-from ...host.links.programs import TIMEOUT, Run
-from ...system.commands import find_program, run
-from ...system.units import unit_state
-from ..rules import IPTABLES
+from ....firewall.rules import IPTABLES
+from ....system.commands import find_program, run
+from ....system.units import unit_state
+from ...links import boot
+from ...links.actions import Step
+from ...links.config_files import HEADER
+from ...links.links import read_sysctl
+from ...links.programs import TIMEOUT, Run
+from ..forwarding import DOCKER_UNITS
+from ..spec import Bridge, Names
+from ..systemd import drop_in_steps
 
 Rule = tuple[str, ...]
 

@@ -8,10 +8,10 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from ..features.units import CHASSIS_SERVICES
 from ..system import flow_restore
 from ..system.files import remove_empty_directories
-from .host_changes import Host, read
+from ..system.host_changes import Host, read
+from .units import CHASSIS_SERVICES
 
 ROOT = Path("/")
 # Perl regular expressions for the units of each component. Each component has its own file, because a host can have several.

@@ -14,7 +14,7 @@ from ..arguments import TIMEOUT
 from ..errors import Refused
 from ..run import Task
 from ..runtime.nested import perform_nested
-from ..services.host_changes import read
+from ..system.host_changes import read
 from ..system.units import Systemd, restart_marker
 
 # A list with the options of the network_zone module for each zone.
@@ -31,7 +31,7 @@ def configuration_digest(text: str) -> str:
 
 def run_dns_zones(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
     """Return the module's result. The import is local, because every playbook loads this file on the controller."""
-    from ..tasks import network_zone
+    from . import network_zone
 
     task, systemd, zones = Task(network_zone.ARGUMENTS, network_zone.run_network_zone), Systemd(params["timeout"]), _zones()
     (service,) = systemd.states(SERVICE)

@@ -10,13 +10,13 @@ import re
 from collections.abc import Mapping
 from pathlib import Path
 
-from ...host.bridge.spec import Bridge
-from ...host.bridge.systemd import drop_in_steps
-from ...host.links import boot
-from ...host.links.actions import Step
-from ...host.links.config_files import HEADER, etc, file_steps
-from ...host.links.programs import Run
-from ..nftables import OwnTable
+from ....firewall.nftables import OwnTable
+from ...links import boot
+from ...links.actions import Step
+from ...links.config_files import HEADER, etc, file_steps
+from ...links.programs import Run
+from ..spec import Bridge
+from ..systemd import drop_in_steps
 
 UNDERLAY_DIRECTORY = "overlay-ovn/underlay-firewall"
 HOOKS = {

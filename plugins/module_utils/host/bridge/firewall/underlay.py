@@ -15,14 +15,14 @@ from dataclasses import asdict, dataclass, fields
 from ipaddress import collapse_addresses, ip_network
 from typing import Any
 
-from ...host.bridge.interfaces import PREFIXES, Interface, managed_bridges, read_interfaces
-from ...host.bridge.systemd import unit_removal_steps
-from ...host.links.actions import Step
-from ...host.links.boot import Unit, unit_steps
-from ...host.links.config_files import etc, read_record, record_steps
-from ...host.links.programs import Run
-from ..nftables import OwnTable
-from ..ports import TUNNEL_PORTS
+from ....firewall.nftables import OwnTable
+from ....firewall.ports import TUNNEL_PORTS
+from ...links.actions import Step
+from ...links.boot import Unit, unit_steps
+from ...links.config_files import etc, read_record, record_steps
+from ...links.programs import Run
+from ..interfaces import PREFIXES, Interface, managed_bridges, read_interfaces
+from ..systemd import unit_removal_steps
 from .tables import UNDERLAY_DIRECTORY, nftables_steps, table_script
 
 # Both chains follow the NAT of their hook.

@@ -12,16 +12,16 @@ from dataclasses import dataclass, replace
 from ipaddress import ip_address
 from itertools import groupby
 
-from ...errors import Fault
-from ...host.bridge.sockets import listening_sockets
-from ...host.bridge.spec import Names
-from ...host.bridge.systemd import unit_removal_steps
-from ...host.links.actions import Step
-from ...host.links.boot import Unit, unit_steps
-from ...host.links.config_files import read_record, record_steps
-from ...host.links.programs import Run
-from ...network.base.addresses import Address
-from ...system.commands import run
+from ....errors import Fault
+from ....network.base.addresses import Address
+from ....system.commands import run
+from ...links.actions import Step
+from ...links.boot import Unit, unit_steps
+from ...links.config_files import read_record, record_steps
+from ...links.programs import Run
+from ..sockets import listening_sockets
+from ..spec import Names
+from ..systemd import unit_removal_steps
 from .conntrack import DeleteStaleUdp
 from .tables import nftables_steps, table_script
 

@@ -12,9 +12,9 @@ from dataclasses import dataclass
 from ipaddress import ip_address
 from typing import Any
 
-from ...host.links.library import NLM_F_ACK, NLM_F_REQUEST, pyroute2
-from ...host.links.links import HostError, Links
-from ...network.base.addresses import Address
+from ....network.base.addresses import Address
+from ...links.library import NLM_F_ACK, NLM_F_REQUEST, pyroute2
+from ...links.links import HostError, Links
 
 # From linux/netfilter/nfnetlink_conntrack.h.
 IPCTNL_MSG_CT_DELETE = 2

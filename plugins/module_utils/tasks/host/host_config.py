@@ -11,11 +11,11 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ..errors import REST, NotReached, Refused
-from ..firewall.cluster import update_firewall
-from ..system.units import UNITS, UnitState
-from .host_changes import File, Host, update_file
-from .host_integration import clean_up, exempt_from_needrestart
+from ...errors import REST, NotReached, Refused
+from ...features.host_integration import clean_up, exempt_from_needrestart
+from ...firewall.cluster import update_firewall
+from ...system.host_changes import File, Host, update_file
+from ...system.units import UNITS, UnitState
 
 ARGUMENTS = {"config": {"type": "dict", "required": True}, "timeout": {"type": "int", "default": 300}}
 PORT_TIMEOUT = 60
