@@ -11,7 +11,7 @@ import time
 from ipaddress import ip_address, ip_network
 from pathlib import Path
 
-from lab import LAB, PROJECT, Instance, Run, comes_true, host, rows, run_playbook_command, underlay
+from lab import LAB, PROGRAMS, PROJECT, Instance, Run, comes_true, host, install_programs, rows, run_playbook_command, underlay
 from loss import pinging
 
 SCENARIO = Path(__file__).parents[1]
@@ -107,7 +107,8 @@ def test_the_underlay_firewalls_protect_the_gateways_of_the_other_site() -> None
 
 
 def test_acls_apply_to_untranslated_addresses() -> None:
-    host(WEST.host).run("systemd-run --unit=listen ip netns exec c2 python3 /usr/local/lib/lab/listen.py c2 80 81")
+    install_programs(WEST.host)
+    host(WEST.host).run(f"systemd-run --unit=listen ip netns exec c2 python3 {PROGRAMS}/listen.py c2 80 81")
     assert comes_true(lambda: ":81 " in WEST.output("ss -ltn"))
     for family, address in targets().items():
         allowed, denied = (EAST.run(f"timeout 5 bash -c 'cat < /dev/tcp/{address}/{port}'").stdout for port in (80, 81))

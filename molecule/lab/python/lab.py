@@ -9,6 +9,7 @@ import csv
 import json
 import os
 import re
+import shutil
 import signal
 import subprocess
 import time
@@ -26,6 +27,7 @@ from testinfra.host import Host
 PROJECT = Path(__file__).parents[3]
 INVENTORY = PROJECT / "molecule" / "inventory"
 CHASSIS = ("host1", "host2", "host3")
+PROGRAMS = "/usr/local/lib/lab-programs"
 LAB = os.environ.get("LAB_NAME", "ovnlab")
 STATE = Path(os.environ.get("LAB_STATE", f"/var/lib/overlay-ovn-lab/{LAB}"))
 
@@ -62,6 +64,12 @@ class Namespaces(BaseBackend):
 def host(name: str) -> Host:
     """One host of the lab."""
     return Host(Namespaces(name))
+
+
+def install_programs(*names: str) -> None:
+    """Copy the test programs of molecule/lab/programs to PROGRAMS on these hosts."""
+    for name in names:
+        shutil.copytree(PROJECT / "molecule/lab/programs", f"/proc/{first_process(name)}/root{PROGRAMS}", dirs_exist_ok=True)
 
 
 def rows(tool: str, table: str, *columns: str, where: str = "", on: str = "host1") -> list[dict[str, str]]:

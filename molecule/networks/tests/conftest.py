@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from lab import Instance, comes_true, host, rows, variables
+from lab import CHASSIS, PROGRAMS, Instance, comes_true, host, install_programs, rows, variables
 
 FOLDER = Path(__file__).parents[1]
 VARIABLES = variables(FOLDER / "inventory")
@@ -30,8 +30,12 @@ INSTANCES = {
 }
 OUTSIDE = "outside"
 OUTSIDE_ADDRESSES = {4: "198.18.1.1", 6: "fd42:18:1::1"}
-PROGRAMS = "/usr/local/lib/lab"
 FAMILIES = pytest.mark.parametrize("version", [4, 6], ids=["IPv4", "IPv6"])
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _programs():
+    install_programs(*CHASSIS, OUTSIDE)
 
 
 def in_place(who: str, command: str) -> str:
