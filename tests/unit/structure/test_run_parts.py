@@ -27,6 +27,7 @@ class Project:
         self.tree.mkdir()
         (path / "program").write_text(PROGRAM)
         (path / "program").chmod(0o755)
+        (self.tree / "parts.txt").write_text("other:a never\ntarget:a never\ntarget:b never\ntarget:c never\n")
         self.git("init")
         self.first = self.commit()
 
@@ -35,14 +36,17 @@ class Project:
         return subprocess.check_output(["git", *settings, *arguments], cwd=self.tree, text=True)
 
     def commit(self):
-        self.git("commit", "--allow-empty", "--message=change")
+        with (self.tree / "source").open("a") as source:
+            source.write("change")
+        self.git("add", "--all")
+        self.git("commit", "--message=change")
         return self.git("rev-parse", "HEAD")[:8]
 
     def run(self, *options, **scripts):
         """Return the exit status and the parts that ran, and keep the commit and result of each part."""
         for name in ("ran", *"abc"):
             (self.path / name).write_text(scripts.get(name, ""))
-        command = [sys.executable, CHECKOUT / "tests/tools/run_parts.py", "../target.jsonl", "../program", *"abc", *options]
+        command = [sys.executable, CHECKOUT / "tests/tools/run_parts.py", "parts.txt", "../target.jsonl", "../program", *options]
         done = subprocess.run(command, cwd=self.tree, capture_output=True, text=True, check=False, timeout=60)
         rows = [line.split(maxsplit=3) for line in done.stdout.splitlines()[-3:]]
         self.table = [(commit, result) for _part, commit, _minutes, result in rows]
@@ -75,6 +79,18 @@ def test_a_new_commit_begins_with_the_parts_that_passed_longest_ago(project):
     assert project.run() == (0, "cba")
 
 
+def test_a_new_clone_continues_from_the_committed_passes(project):
+    project.run("--only=a,b", b="exit 1")
+    project.git("commit", "--all", "--message=passes")
+    lines = [line.split()[:2] for line in (project.tree / "parts.txt").read_text().splitlines()]
+    assert lines == [["other:a", "never"], ["target:a", project.first], ["target:b", "never"], ["target:c", "never"]]
+    (project.path / "target.jsonl").unlink()
+    assert project.run(b="exit 1") == (1, "bc")
+    project.commit()
+    (project.path / "target.jsonl").unlink()
+    assert project.run() == (0, "bac")
+
+
 def test_the_table_shows_which_parts_ran_before_a_late_fix(project):
     project.run()
     second = project.commit()
@@ -94,5 +110,6 @@ def test_an_unknown_part_is_rejected_before_any_runs(project):
 
 def test_every_scenario_runs_in_ci_or_in_the_long_tests():
     runner = (CHECKOUT / "tests/tools/run-tests").read_text()
-    listed = re.search(r'\[long\]="([^"]+)"', runner)[1].split() + re.search(r"\nscenarios=\((.+?)\)", runner)[1].split()
+    listed = re.findall(r"\nlong:(\S+)", (CHECKOUT / "tests/tools/parts.txt").read_text())
+    listed += re.search(r"\nscenarios=\((.+?)\)", runner)[1].split()
     assert {path.parent.name for path in CHECKOUT.glob("molecule/*/molecule.yml")} <= set(listed)
