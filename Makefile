@@ -18,7 +18,7 @@ endif
 T := tests/tools
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-down test test-integration test-release test-long lint format docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel test-stock bench bench-bgp bench-containers bench-engine bench-failover bench-scale clean setup
+.PHONY: help demo demo-down test test-integration test-release test-long lint format docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel test-stock bench bench-engine bench-failover bench-scale clean setup
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-17s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -90,13 +90,7 @@ bench: ## benchmark the modules, and the playbooks on lab hosts
 	@$(T)/bench-engine
 	@$(T)/bench
 
-bench-bgp: ## time the announcement of 10 and 1,000 BGP prefixes on lab hosts (not part of make bench)
-	@$(T)/bench-bgp
-
-bench-containers: ## compare container start times on OVN and on the runtime's bridge (not part of make bench)
-	@$(T)/bench-containers
-
-bench-engine: ## benchmark the modules against ovn-nbctl and raw transactions, without containers
+bench-engine: ## compare the modules with ovn-nbctl, without containers
 	@$(T)/bench-engine
 
 bench-failover: ## measure gateway failovers, and count false ones under CPU load (not part of make bench)
@@ -105,7 +99,7 @@ bench-failover: ## measure gateway failovers, and count false ones under CPU loa
 bench-scale: ## measure controller time and memory for 100 simulated hosts and 1,000 instances (not part of make bench)
 	@$(T)/bench-scale
 
-bench bench-bgp bench-containers bench-failover: setup-lab
+bench bench-failover: setup-lab
 bench-engine bench-scale table unit: setup-unit
 release: setup-lint
 

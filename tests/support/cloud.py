@@ -32,18 +32,14 @@ DOWN = {"ansible_connection": "ssh"}
 
 @dataclass(frozen=True)
 class Run:
-    """What a run of ansible-playbook did. C(tasks) have a name (task), the hosts it ran for, and what it took of time (wall) and computing (cpu),
-    in seconds; C(modules) are those that hosts would have run, with the host, the task (within) and the names of their options."""
+    """What a run of ansible-playbook did. C(tasks) have a name (task) and the hosts it ran for;
+    C(modules) are those that hosts would have run, with the host, the task (within) and the names of their options."""
 
     text: str
     status: int
     wall: float
     tasks: list[dict]
     modules: list[dict]
-
-    @property
-    def cpu(self) -> float:
-        return sum(task["cpu"] for task in self.tasks)
 
     @property
     def turns(self) -> int:

@@ -29,7 +29,7 @@ from .servers import Server
 
 # The uplink and the host on it are attached to the first chassis.
 GATEWAY, UPLINK, OUTSIDE = "hv0", "UPLINK", "outside"
-# Long enough for the benchmark of 250 networks on a busy machine.
+# Long enough for hundreds of networks on a busy machine.
 TIMEOUT = 300
 PCAP_HEADER, PCAP_RECORD = 24, 16
 

@@ -1,14 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A cloud in one document: networks of 20 NICs, dual stack, with an uplink, ACLs and NAT; and a database that holds it."""
+"""A cloud in one document: networks of 20 NICs, dual stack, with an uplink, ACLs and NAT."""
 
 from __future__ import annotations
 
 import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager
-from pathlib import Path
 
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.report import DEFAULT_LIMIT
@@ -53,23 +52,14 @@ def params(private: Server, entries: dict) -> dict:
     return {**defaults, "report_rows": DEFAULT_LIMIT, "nb_connection": [private.endpoint], "timeout": kit.TIMEOUT, **entries}
 
 
-def apply(private: Server, entries: dict, *, changed: bool = True) -> None:
-    assert run_networks(params(private, entries), False)["changed"] is changed
+def apply(private: Server, entries: dict) -> None:
+    assert run_networks(params(private, entries), False)["changed"]
 
 
 @contextmanager
 def server() -> Iterator[Server]:
     """A private server with the row that ovn-northd and ovn-nbctl make first in a new database, and no other."""
     with kit.server() as private:
-        kit.raw(private, [op.insert("NB_Global", str(uuid.uuid4()), {})])
+        with private.session() as session:
+            session.commit([op.insert("NB_Global", str(uuid.uuid4()), {})])
         yield private
-
-
-@contextmanager
-def built(*documents: dict) -> Iterator[Path]:
-    """The file of a database that these were written to, once: servers begin with copies of it."""
-    with server() as private:
-        for entries in documents:
-            kit.in_fork(lambda entries=entries: apply(private, entries))
-        private.stop()
-        yield private.file

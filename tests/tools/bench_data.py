@@ -143,14 +143,12 @@ def one_command(lines: list[list[str]]) -> list[str]:
     return [word for line in lines for word in ("--", *line)]
 
 
-def fill(session: Session, ports: int, on_a_switch: int = PORTS_ON_A_SWITCH) -> None:
+def fill(session: Session, ports: int) -> None:
     """A database in use: per switch a port group with rules, an address set and a translation, some ports with addresses."""
     for first in range(0, ports, 5000):
         last = min(ports, first + 5000)
-        steps = [step for start in range(first, last, on_a_switch) for step in _in_use(start, min(start + on_a_switch, last))]
+        steps = [step for start in range(first, last, PORTS_ON_A_SWITCH) for step in _in_use(start, min(start + PORTS_ON_A_SWITCH, last))]
         session.commit(steps)
-    if on_a_switch > 5000:  # the parts of one large switch
-        _unite(session)
 
 
 def _in_use(start: int, end: int) -> list[dict]:
@@ -175,30 +173,7 @@ def _in_use(start: int, end: int) -> list[dict]:
     ]
 
 
-def _unite(session: Session) -> None:
-    """Put all ports on one switch."""
-    rows = session.read([op.select("Logical_Switch", [], ["_uuid", "name", "ports"])])[0]
-    rows.sort(key=lambda row: row["name"] != "used0")
-    keeper, *others = [row["_uuid"] for row in rows]
-    ports = ["set", [["uuid", each] for row in rows for each in row["ports"]]]
-    session.commit([op.update("Logical_Switch", [op.by_uuid(keeper)], {"ports": ports}),
-                    *(op.delete("Logical_Switch", [op.by_uuid(other)]) for other in others)])
-
-
 def _insert(table: str, held: list, columns: dict) -> dict:
     name = str(uuid.uuid4())
     held.append(["uuid", name])
     return op.insert(table, name, columns)
-
-
-def inserts(session: Session, tables: tuple[str, ...], known: set[str]) -> list[dict]:
-    """What a database holds beyond the rows C(known), as the shortest transaction that makes it."""
-    steps = []
-    for table in tables:
-        schema = session.schema[table]
-        for row in session.read([op.select(table, [], ["_uuid", *schema.columns])])[0]:
-            columns = {name: schema[name].wire(value) for name, value in row.items()
-                       if name != "_uuid" and value != schema[name].default}
-            if row["_uuid"] not in known:
-                steps.append(op.insert(table, row["_uuid"], columns))
-    return steps

@@ -14,10 +14,10 @@ from ..support.northd import Northd
 from ..support.servers import Server, schema_roots
 from . import bench_cloud as cloud
 from . import bench_kit as kit
-from .bench_acl_flows import NAMED
 
 NICS = 5
 NODES = ("northd", "lflow")
+NAMED = {**cloud.WEB, "ingress": [*cloud.WEB["ingress"], {"action": "allow", "source": ["web"]}], "egress": [{"action": "allow"}]}
 NO_DNS = {"dns_mode": "none"}
 # The options of the network and of the new NICs, and the most recomputes on OVN 26.03.
 CASES: dict[str, tuple[dict[str, object], dict[str, str], int]] = {
@@ -30,9 +30,9 @@ CASES: dict[str, tuple[dict[str, object], dict[str, str], int]] = {
 }
 
 
-def run(report: kit.Report) -> None:
+def run() -> None:
     """Report the recomputes for each case, by default in a dual-stack network with NAT and an ACL whose rules list the NICs."""
-    report.head(f"Recomputes per new NIC with allocated addresses (most of {NICS})", *NODES)
+    kit.print_head(f"Recomputes per new NIC with allocated addresses (most of {NICS})", *NODES, "target")
     with cloud.server() as northbound, TemporaryDirectory(prefix="b") as folder, ExitStack() as stack:
         stack.callback(Northd(northbound, Path(folder), schema_roots()[0]).stop)
         networks = [{**cloud.network(number), **options} for number, (options, _nic, _limit) in enumerate(CASES.values())]
@@ -41,9 +41,7 @@ def run(report: kit.Report) -> None:
             counts = [
                 _add_nic(northbound, folder, {"network": network["name"], "instance": f"new{number}", **nic}) for number in range(NICS)
             ]
-            most = [max(each) for each in zip(*counts)]
-            report.line(title, *most)
-            report.target(f"new NIC with {title} (OVN 26.03)", max(most), limit, "recomputes")
+            kit.print_row(title, *map(max, zip(*counts)), limit)
 
 
 def _add_nic(northbound: Server, folder: str, nic: dict[str, str]) -> list[int]:

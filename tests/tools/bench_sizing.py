@@ -1,10 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Measure the cost of a site in ovn-northd, the databases, and one chassis with NICs in many networks. Each figure is from one run.
-
-It takes 50 minutes on one core, and 13 GB.
-"""
+"""Measure the cost of a site in ovn-northd, the databases, and one chassis with NICs in many networks. Each figure is from one run."""
 
 from __future__ import annotations
 
@@ -32,7 +29,7 @@ from . import bench_kit as kit
 
 # Networks added per task. Adding all at once would multiply the southbound database's memory use.
 STEP = 250
-NETWORKS = (250, 1000, 2500)
+NETWORKS = (250, 1000)
 # The number of networks that share an ACL.
 TENANT = 10
 # The number of networks in which the chassis has a NIC.
@@ -41,32 +38,24 @@ PATIENCE = 900
 PAUSE = 0.02
 
 
-def run(report: kit.Report) -> None:
+def run() -> None:
     with _central() as central:
         for first in range(0, NETWORKS[-1], STEP):
-            seconds = central.write(_networks(first, TENANT), "sb_cfg")
+            central.write(_networks(first))
             if first + STEP in NETWORKS:
-                _head(report, f"{first + STEP:,} networks of {cloud.EACH} NICs, an ACL for every {TENANT}")
-                report.line(f"the last {STEP} networks, until sb_cfg", seconds)
-                _servers(report, central)
-                for monitor_all in (False,) if first else (False, True):
-                    _chassis(report, central, monitor_all)
-    with _central() as central:
-        _head(report, f"{STEP} networks of {cloud.EACH} NICs, one ACL for all")
-        central.write(_networks(0, STEP), "sb_cfg")
-        _chassis(report, central, monitor_all=False, changed=False)
+                kit.print_head(f"{first + STEP:,} networks of {cloud.EACH} NICs, an ACL for every {TENANT} (once)", "seconds", "peak MB")
+                _servers(central)
+            if not first:
+                _chassis(central, monitor_all=False)
+                _chassis(central, monitor_all=True)
 
 
-def _head(report: kit.Report, what: str) -> None:
-    report.head(f"OVN with {what} (once)", "seconds", "peak MB")
-
-
-def _networks(first: int, tenant: int) -> dict:
+def _networks(first: int) -> dict:
     numbers = range(first, first + STEP)
     return {
         "uplinks": [cloud.UPLINK],
-        "network_acls": [{**cloud.WEB, "name": f"web{number // tenant}"} for number in numbers[::tenant]],
-        "networks": [cloud.network(number, (f"web{number // tenant}",)) for number in numbers],
+        "network_acls": [{**cloud.WEB, "name": f"web{number // TENANT}"} for number in numbers[::TENANT]],
+        "networks": [cloud.network(number, (f"web{number // TENANT}",)) for number in numbers],
         "network_nics": [cloud.nic(number, place) for number in numbers for place in range(cloud.EACH)],
     }
 
@@ -79,13 +68,13 @@ class Central:
         self.northd = northd
         self._places = count(cloud.EACH)
 
-    def write(self, entries: dict, column: str) -> float:
-        """Return the seconds from the end of a task until a column of NB_Global confirms the change."""
+    def write(self, entries: dict) -> float:
+        """Return the seconds from the end of a task until the southbound database has the change."""
         kit.in_fork(partial(cloud.apply, self.northbound, entries))
-        return _caught_up(self.northbound, column)
+        return _caught_up(self.northbound)
 
-    def add_nic(self, column: str) -> float:
-        return self.write({"network_nics": [cloud.nic(0, next(self._places))]}, column)
+    def add_nic(self) -> float:
+        return self.write({"network_nics": [cloud.nic(0, next(self._places))]})
 
 
 @contextmanager
@@ -98,29 +87,22 @@ def _central() -> Iterator[Central]:
             northd.stop()
 
 
-def _servers(report: kit.Report, central: Central) -> None:
-    report.line("one NIC more, until sb_cfg", central.add_nic("sb_cfg"))
+def _servers(central: Central) -> None:
+    kit.print_row("one NIC more, until sb_cfg", central.add_nic())
     for name, pid in (
         ("ovn-northd", central.northd.process.pid),
         ("northbound database", central.northbound.pid),
         ("southbound database", central.northd.southbound.pid),
     ):
-        report.line(name, "", _megabytes(pid))
+        kit.print_row(name, "", _megabytes(pid))
 
 
-def _chassis(report: kit.Report, central: Central, monitor_all: bool, changed: bool = True) -> None:
-    """With C(changed), also apply a change. A chassis with an ACL of all networks may need over 15 minutes to catch up."""
+def _chassis(central: Central, monitor_all: bool) -> None:
     with _host(central.northd.southbound, monitor_all) as (server, folder):
         controller = Controller(server.endpoint, folder)
         try:
-            seconds = kit.clock(partial(_until, partial(_is_installed, server), "the chassis"))
-            report.line(
-                f"ovn-controller, {LOCAL} NICs{', monitor_all' if monitor_all else ''}", seconds, _megabytes(controller.process.pid)
-            )
-            report.line("  its ovs-vswitchd", "", _megabytes(int((folder / "vswitchd.pid").read_text())))
-            if changed:
-                _caught_up(central.northbound, "hv_cfg")
-                report.line("  one NIC more, until hv_cfg", central.add_nic("hv_cfg"))
+            _until(partial(_is_installed, server), "the chassis")
+            kit.print_row(f"ovn-controller, {LOCAL} NICs{', monitor_all' if monitor_all else ''}", "", _megabytes(controller.process.pid))
         finally:
             controller.stop()
 
@@ -173,17 +155,17 @@ def _is_installed(server: Server) -> bool:
         )
 
 
-def _caught_up(northbound: Server, column: str) -> float:
-    """Return the seconds until a column of NB_Global confirms all earlier changes."""
+def _caught_up(northbound: Server) -> float:
+    """Return the seconds until sb_cfg confirms all earlier changes."""
     with northbound.session(PATIENCE) as session:
 
         def is_done() -> bool:
-            (row,) = session.read([op.select("NB_Global", [], ["nb_cfg", column])])[0]
-            return row[column] >= row["nb_cfg"]
+            (row,) = session.read([op.select("NB_Global", [], ["nb_cfg", "sb_cfg"])])[0]
+            return row["sb_cfg"] >= row["nb_cfg"]
 
         started = time.perf_counter()
         session.commit([op.mutate("NB_Global", [], [["nb_cfg", "+=", 1]])])
-        _until(is_done, column)
+        _until(is_done, "ovn-northd")
         return time.perf_counter() - started
 
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# A network without ACLs, for the tests after the example and for the benchmark.
+# A network without ACLs, for the tests after the example.
 ovn_networks:
   - {name: net2, network: none, ipv4_address: 10.173.2.1/24, ipv6_address: "fd42:173:2::1/64", ipv6_dhcp_stateful: true, bridge_mtu: 1400,
      ipv4_dhcp_routes: ["10.99.0.0/16,10.173.2.2"]}

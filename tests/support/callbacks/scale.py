@@ -2,14 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""What a run of a playbook costs the controller, task by task. Modules for hosts are counted, and answered here instead of there."""
+"""Log the tasks of a playbook. Modules for hosts are counted, and answered here instead of there."""
 
 from __future__ import annotations
 
 DOCUMENTATION = """
 name: scale
 type: aggregate
-short_description: What each task of a playbook costs
+short_description: Log tasks and simulate the modules of hosts
 description:
   - Writes a line of JSON for each task into the file C(SCALE_LOG), and a line for each module that a host would run.
   - No module reaches a host. The answers are those of hosts where all is as it should be. What is left to the controller is done.
@@ -20,10 +20,7 @@ author: overlay.ovn contributors
 """
 
 import json
-import multiprocessing
 import os
-import resource
-import time
 from pathlib import Path
 
 from ansible.errors import AnsibleConnectionFailure
@@ -109,17 +106,16 @@ def host_survey(checks: list[dict], task_vars: dict) -> dict:
 _execute = ActionBase._execute_module
 
 
-def send(action, **call) -> int:
-    """Let Ansible pack a module and send it with pipelining, and return the number of bytes."""
-    sizes = []
+def send(action, **call) -> None:
+    """Let Ansible pack a module and send it with pipelining, if the variable scale_send is set."""
+    if not (call["task_vars"] or {}).get("scale_send"):
+        return
 
     def discard(_command, in_data=None, **_options):
-        sizes.append(len(in_data or b""))
         return ActionBase._low_level_execute_command(action, "cat >/dev/null; echo {}", in_data=in_data)
 
     action._low_level_execute_command, action._is_pipelining_enabled = discard, lambda *_arguments: True
     _execute(action, **call)
-    return sum(sizes)
 
 
 def _execute_module(self, module_name=None, module_args=None, task_vars=None, **more) -> dict:
@@ -129,9 +125,9 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
         raise AnsibleConnectionFailure("no such host")
     name = module_name or self._task.action
     given = module_args if module_args is not None else self._task.args
-    sent = send(self, module_name=name, module_args=dict(given), task_vars=task_vars) if (task_vars or {}).get("scale_send") else 0
+    send(self, module_name=name, module_args=dict(given), task_vars=task_vars)
     write(module=name, host=(task_vars or {}).get("inventory_hostname"), within=self._task.get_name(), options=sorted(given),
-          args=given if name.startswith("overlay.ovn.") else {}, sent=sent)
+          args=given if name.startswith("overlay.ovn.") else {})
     if self._task.delegate_to == "localhost":
         return _execute(self, module_name=module_name, module_args=module_args, task_vars=task_vars, **more)
     if (task_vars or {}).get("scale_tls"):
@@ -161,13 +157,6 @@ def override(module: str, variables: dict) -> dict:
 ActionBase._execute_module = _execute_module
 
 
-def processor() -> float:
-    """The seconds that this process and its children have computed. A worker counts only after it has exited."""
-    for worker in multiprocessing.active_children():
-        worker.join(1)
-    return sum(each.ru_utime + each.ru_stime for each in map(resource.getrusage, (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)))
-
-
 class CallbackModule(CallbackBase):
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "aggregate"
@@ -176,14 +165,12 @@ class CallbackModule(CallbackBase):
     def __init__(self):
         super().__init__()
         self._task: str | None = None
-        self._began = (0.0, 0.0)
         self._hosts = 0
 
     def _begin(self, name: str | None) -> None:
-        now = (time.monotonic(), processor())
         if self._task:
-            write(task=self._task, hosts=self._hosts, wall=now[0] - self._began[0], cpu=now[1] - self._began[1])
-        self._task, self._began, self._hosts = name, now, 0
+            write(task=self._task, hosts=self._hosts)
+        self._task, self._hosts = name, 0
 
     def v2_playbook_on_task_start(self, task, is_conditional) -> None:
         self._begin(task.get_name())
