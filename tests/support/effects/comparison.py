@@ -7,14 +7,12 @@ from __future__ import annotations
 
 import json
 import lzma
-import re
 from collections.abc import Iterator
 from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 
-import yaml
-
 from . import inputs
+from .differences import changed_lines, changed_status
 from .site import Deployment, Outcome, deploy, run_case
 
 RECORDING = inputs.DIRECTORY.with_name("data") / "effects.json.xz"
@@ -33,8 +31,7 @@ class Baseline:
 
     @classmethod
     def of(cls, commit: str, tree: Path) -> Baseline:
-        version = yaml.safe_load((tree / "galaxy.yml").read_text())["version"]
-        return cls(commit, version)
+        return cls(commit, inputs.version_of(tree))
 
     def record(self, tree: Path, case: inputs.Case) -> Outcome:
         if case.inventory not in self.deployments:
@@ -55,25 +52,12 @@ class Baseline:
 
     def unaccepted(self, case: inputs.Case, outcome: Outcome) -> list[str]:
         """Return the differences from this release that accepted.yml does not list for a later one."""
-        later = [entries for release, entries in inputs.load("accepted").items() if not inputs.includes(self.version, release)]
-        patterns = [pattern for entries in later for entry in entries for pattern in entry["differences"]]
-        lines = (f"{case.name}: {line}" for line in differences(self.outcomes[case.name], outcome, case.status))
-        return [line for line in lines if not any(re.search(pattern, line) for pattern in patterns)]
+        lines = differences(self.outcomes[case.name], outcome, case.status)
+        return inputs.unaccepted(self.version, (f"{case.name}: {line}" for line in lines))
 
 
 def differences(old: Outcome, new: Outcome, expected_status: int = 0) -> Iterator[str]:
-    """Yield one line for each difference. Two runs that both fail unexpectedly prove nothing, so that counts too."""
-    if old.status != new.status:
-        yield f"exit status {old.status} became {new.status}"
-        return
-    if new.status != expected_status:
-        yield f"exit status {new.status} with both releases, instead of {expected_status}"
-    for subject in sorted({*old.observations, *new.observations}):
-        before, after = old.observations.get(subject, []), new.observations.get(subject, [])
-        if subject not in old.observations:
-            yield f"added {subject}: {', '.join(after)}"
-        elif subject not in new.observations:
-            yield f"removed {subject}: {', '.join(before)}"
-        else:
-            yield from (f"{subject} lost {each}" for each in before if each not in after)
-            yield from (f"{subject} gained {each}" for each in after if each not in before)
+    """Yield one line for each difference. The effects of runs with different exit statuses are not comparable."""
+    yield from changed_status(old.status, new.status, expected_status)
+    if old.status == new.status:
+        yield from changed_lines(old.observations, new.observations)

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from functools import reduce
 from pathlib import Path
@@ -38,6 +40,17 @@ def load(name: str) -> Any:
 def includes(release: str | None, other: str) -> bool:
     """Return whether `release` is at least `other`. None stands for the checkout."""
     return release is None or list(map(int, release.split("."))) >= list(map(int, other.split(".")))
+
+
+def version_of(tree: Path) -> str:
+    return yaml.safe_load((tree / "galaxy.yml").read_text(encoding="utf-8"))["version"]
+
+
+def unaccepted(release: str, differences: Iterable[str]) -> list[str]:
+    """Return the differences from a release that accepted.yml does not list for a later one."""
+    later = [entries for version, entries in load("accepted").items() if not includes(release, version)]
+    patterns = [pattern for entries in later for entry in entries for pattern in entry["differences"]]
+    return [line for line in differences if not any(re.search(pattern, line) for pattern in patterns)]
 
 
 def cases(release: str | None = None) -> list[Case]:

@@ -14,6 +14,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.feature_classe
 from ...support.cloud import PLACE
 from ...support.effects import inputs
 from ...support.effects.comparison import SUITE, Baseline, differences
+from ...support.effects.differences import changed_lines
 from ...support.effects.observations import describe_calls, describe_rows
 from ...support.effects.site import Outcome, run_case
 from ...support.planning import Inventory
@@ -119,6 +120,11 @@ def test_a_difference_is_accepted_only_until_its_release(monkeypatch):
 
 def test_two_failures_are_no_agreement():
     assert list(differences(Outcome(2, {}), Outcome(2, {})))
+
+
+def test_moved_and_repeated_lines_of_a_file_differ():
+    assert list(changed_lines({"f": ["a", "drop", "b", "drop"]}, {"f": ["a", "drop", "b"]})) == ["f lost drop"]
+    assert list(changed_lines({"f": ["a", "b", "drop"]}, {"f": ["drop", "a", "b"]})) == ["f lost drop", "f gained drop"]
 
 
 def test_changed_and_recreated_rows_differ():

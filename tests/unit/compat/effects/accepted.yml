@@ -3,7 +3,7 @@
 ---
 # The accepted differences, by the release that introduces them. An entry applies only to comparisons with an earlier release.
 #   corrects      the wrong result of the earlier releases. A better default is no reason.
-#   differences   regular expressions for the lines that compare-effects prints
+#   differences   regular expressions for the lines that compare-effects, the update part and test_returned_keys.py print
 
 0.4.0:
   - corrects: Masqueraded traffic of instances and containers could reach the tunnel and database ports of OVN.
