@@ -4,4 +4,5 @@
 - name: Change and damage the running site
   ansible.builtin.import_playbook: ../lab/pytest.yml
   vars:
-    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/test_lifecycle.py"
+    lab_selection: "{{ lookup('ansible.builtin.env', 'LIFECYCLE_TESTS', default='lifecycle') }}"
+    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/test_{{ lab_selection }}.py"

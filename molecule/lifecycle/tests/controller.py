@@ -72,7 +72,7 @@ def _start(playbook: str, *options: str, checkout: str = "") -> subprocess.Popen
     }
     environment.pop("PYTHONPATH", None)
     return subprocess.Popen(
-        ["ansible-playbook", "--inventory", str(INVENTORY), f"overlay.ovn.{playbook}", *options],
+        ["ansible-playbook", "--inventory", str(INVENTORY), playbook if "/" in playbook else f"overlay.ovn.{playbook}", *options],
         env=environment,
         text=True,
         stdin=subprocess.DEVNULL,

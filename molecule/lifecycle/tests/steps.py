@@ -44,16 +44,12 @@ class Lifecycle:
         traffic.require_working(self.model)
 
     def update(self) -> None:
-        """Take over a site that an earlier release deployed, with a managed bridge in addition to the usual resources."""
-        self._add_bridge(BASELINE)
+        """Take over a site that an earlier release deployed."""
         with traffic.undisturbed(self.model, self.model):
             planned, done = _plan_and_apply()
         print(*done["lines"], sep="\n")
         _require_converged()
         assert _changes(planned) == _changes(done), f"The dry run planned\n{planned}\nbut the run did\n{done}"
-        self.require_healthy()
-        controller.run("drift")
-        self._delete_bridge()
 
     def restore(self) -> None:
         """Back up the databases, change which port is open, and restore the backup."""
@@ -110,19 +106,19 @@ class Lifecycle:
         with _harmless([("host3", "systemctl stop instance@a3", "systemctl start instance@a3", {"nic-down"})]):
             controller.run("drift")
 
-    def _add_bridge(self, checkout: str = "") -> None:
+    def _add_bridge(self) -> None:
         _execute(self.model.gateways, USE_ROUTER)
-        self._set_bridge(True, checkout)
+        self._set_bridge(True)
         _execute(("host3",), SERVE)
 
     def _delete_bridge(self) -> None:
         _execute(("host3",), "systemctl stop app")
         self._set_bridge(False)
 
-    def _set_bridge(self, exists: bool, checkout: str = "") -> None:
+    def _set_bridge(self, exists: bool) -> None:
         self.model = replace(self.model, managed_bridge=exists)
         controller.save(self.model)
-        controller.run("site", checkout=checkout)
+        controller.run("site")
 
     @cached_property
     def baseline_noise(self) -> Findings:

@@ -1,0 +1,102 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What administrators add to a site, and the jobs that they run on it. Every release must keep them working."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import dataclass
+from typing import Any
+
+import controller
+from lab import STATE, comes_true, host
+from site_model import ROUTER, Model
+
+COPIES = "/home/deploy/backups"
+DROP_IN = "/etc/systemd/system/overlay-ovn-backup.service.d/copy.conf"
+ADD_DROP_IN = (
+    f"mkdir -p {COPIES} $(dirname {DROP_IN}) && "
+    f"printf '[Service]\\nExecStartPost=cp -a /var/backups/ovn/. {COPIES}/\\n' > {DROP_IN} && systemctl daemon-reload"
+)
+# The instance "client" sends its outside traffic to a3, which stands for a VPN gateway that does not forward pings.
+VPN_ROUTE = "128.0.0.0/1 via 10.10.1.13"
+EVACUATED = "host1"
+
+
+def _instance(name: str, place: str, number: int, **options: Any) -> dict[str, Any]:
+    return {"name": name, "host": place, "nics": [{"network": "net1", "netns": name, "ipv4_address": f"10.10.1.{number}", **options}]}
+
+
+CLIENT, WORKER = _instance("client", "host3", 31), _instance("worker", EVACUATED, 32)
+SHOP, DATABASE = _instance("shop", "host3", 33, user={"requested_by": "{{ inventory_hostname }}"}), _instance("db", "host3", 34)
+# Each play, with the instances that it must attach after their restart.
+PLAYS = {
+    "evacuated-play": ({"hosts": EVACUATED}, [WORKER]),
+    "templated-play": (
+        {"hosts": "host2:host3", "vars": {"shops": [SHOP], "databases": [DATABASE], "ovn_instances": "{{ shops + databases }}"}},
+        [SHOP, DATABASE],
+    ),
+}
+
+
+@dataclass(frozen=True)
+class AdaptedModel(Model):
+    """A site with two more instances, which the model's traffic does not use."""
+
+    def inventory(self) -> dict[str, Any]:
+        inventory = super().inventory()
+        inventory["all"]["vars"]["ovn_instances"] += [CLIENT, WORKER]
+        return inventory
+
+
+def restart_instances(*instances: dict[str, Any]) -> None:
+    """Start the instances with new network namespaces, which have no interface."""
+    for each in instances:
+        host(each["host"]).check_output(f"systemctl restart instance@{each['name']}")
+
+
+def _pings_outside(instance: dict[str, Any]) -> bool:
+    return host(instance["host"]).run(f"ip netns exec {instance['name']} ping -nq -c1 -w2 {ROUTER}").rc == 0
+
+
+def adapt(checkout: str) -> None:
+    """Add a backup drop-in, restrict the outside traffic of an instance, and evacuate the standby gateway."""
+    host("host2").check_output(ADD_DROP_IN)
+    assert comes_true(lambda: _pings_outside(CLIENT), 60)
+    host(CLIENT["host"]).check_output(f"ip -n client route add {VPN_ROUTE}")
+    assert not _pings_outside(CLIENT)
+    controller.run("evacuate", "-e", f"ovn_hosts={EVACUATED}", checkout=checkout)
+
+
+def lift_restriction() -> None:
+    host(CLIENT["host"]).check_output(f"ip -n client route delete {VPN_ROUTE}")
+
+
+def run_jobs(checkout: str = "") -> dict[str, int]:
+    """Run the scheduled backup and the users' plays. Return the exit status of each, and of the pings that follow a play."""
+    statuses = {"backup": _back_up()}
+    for name, (play, instances) in PLAYS.items():
+        file = STATE / f"{name}.yml"
+        file.write_text(json.dumps([{**play, "roles": ["overlay.ovn.instance_nic"]}]))
+        restart_instances(*instances)
+        output = controller.run(str(file), may_fail=True, checkout=checkout)
+        statuses[name], statuses[f"{name}-ping"] = output.rc, _ping_status(instances)
+        if statuses[name] or statuses[f"{name}-ping"]:
+            print(output.text[-2000:])
+    return statuses
+
+
+def _back_up() -> int:
+    """Leave no failed unit and no pending retry behind, because they would fail the later checks too."""
+    central = host("host2")
+    result = central.run(f"rm -rf {COPIES}/* && timeout 120 systemctl start overlay-ovn-backup.service && ls {COPIES} | grep .")
+    if result.rc:
+        print(central.run("journalctl --unit=overlay-ovn-backup --lines=8 --output=cat").stdout)
+        central.run("systemctl stop overlay-ovn-backup.service; systemctl reset-failed overlay-ovn-backup.service")
+    return result.rc
+
+
+def _ping_status(instances: list[dict[str, Any]]) -> int:
+    attached = all(host(each["host"]).run(f"ip -n {each['name']} link show eth0").rc == 0 for each in instances)
+    return 0 if attached and comes_true(lambda: all(map(_pings_outside, instances)), 60) else 1
