@@ -14,7 +14,8 @@ author:
 description:
   - Installs the systemd timer C(overlay-ovn-backup.timer), which creates the same verified backups as M(overlay.ovn.database_backup)
     without an Ansible controller.
-  - The module also creates a backup immediately if the timer was not running, its last run failed, or a backup is overdue.
+  - The module also runs the service immediately if the timer was not running, its last run failed, or a backup is overdue.
+  - If the service fails after its backup, for example in a command of a drop-in, its restarts reuse that backup until the next one is due.
 extends_documentation_fragment:
   - overlay.ovn.attributes
   - overlay.ovn.attributes.central_group

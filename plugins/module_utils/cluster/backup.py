@@ -84,6 +84,13 @@ def run_database_backup(params: dict, check_mode: bool) -> dict:
     return {"changed": True, "diff": [{"prepared": told}], "path": str(backup), "removed": [each.name for each in old]}
 
 
+def rotate_backups(params: dict, backup: Path) -> None:
+    """Delete the backups that an existing one displaces."""
+    with locked(Path(params["database_folder"]), f"The backup {backup} was created."):
+        for each in _outdated(backup, params["keep"]):
+            shutil.rmtree(each)
+
+
 def _compact(place: Places, left: str) -> None:
     """Compact a database, ignoring the error that a member with an empty log reports (ovsdb/raft.c of Open vSwitch)."""
     try:
@@ -113,7 +120,7 @@ def _require_current(place: Places) -> None:
 
 
 def _outdated(backup: Path, keep: int) -> list[Path]:
-    others = sorted((each for each in backup.parent.glob("*") if STAMPED.fullmatch(each.name)), reverse=True)
+    others = sorted((each for each in backup.parent.glob("*") if STAMPED.fullmatch(each.name) and each != backup), reverse=True)
     return others[keep - 1 :] if STAMPED.fullmatch(backup.name) else []
 
 

@@ -10,14 +10,18 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from ..errors import first_few
+from ..system.drop_ins import added_commands
 from ..system.files import remove_empty_directories
-from ..system.host_changes import Host, has_content
+from ..system.host_changes import Host, has_content, read
 from ..system.units import UNITS, restart_marker
 from .program import interpreter
 
 PROGRAMS = Path("/usr/local/lib/overlay-ovn")
 HEADER = "# Written by the Ansible collection overlay.ovn.\n"
-SYSTEM_CALLS = "NoNewPrivileges=yes\nSystemCallFilter=@system-service\nSystemCallErrorNumber=EPERM"
+NO_NEW_PRIVILEGES = "NoNewPrivileges=yes"
+SYSTEM_CALLS = f"{NO_NEW_PRIVILEGES}\nSystemCallFilter=@system-service\nSystemCallErrorNumber=EPERM"
+NO_SANDBOX = "# This service has no sandbox, because a drop-in adds a command."
 
 
 def install(
@@ -63,9 +67,24 @@ class PythonService:
 
     def files(self, program: bytes, settings: Mapping[str, Any], template: str, *options: str) -> dict[Path, str | bytes]:
         """Return the content of the files. The service can write only if it has the setting `folder`."""
-        lines = "\n".join([confinement(settings.get("folder", "")), *options])
+        lines = "\n".join([sandbox(self.host, self.service, confinement(settings.get("folder", ""))), *options])
         unit = HEADER + template.format(**vars(self), python=interpreter(), options=lines)
         return {self.settings: json.dumps(settings, indent=2, sort_keys=True) + "\n", self.program: program, self.service: unit}
+
+
+def sandbox(host: Host, service: Path, settings: str) -> str:
+    """Return those of the sandbox settings that cannot break a command from a drop-in. Warn when the service loses its sandbox."""
+    commands = added_commands(service.name)
+    confined = dict.fromkeys(str(each.file) for each in commands if not each.privileged)
+    if not confined:
+        # PrivateDevices also sets a device policy for the whole control group, which the prefix + does not lift.
+        return settings.replace("PrivateDevices=yes\n", "") if commands else settings
+    if NO_SANDBOX not in read(service):
+        host.warnings.append(
+            f"{service.name} gets no sandbox, because it could break the commands in {first_few(confined)}. "
+            "To keep the sandbox, give these commands systemd's prefix +."
+        )
+    return f"{NO_SANDBOX}\n{NO_NEW_PRIVILEGES}"
 
 
 def confinement(directory: str) -> str:

@@ -26,6 +26,7 @@ class Host:
     check_mode: bool
     timeout: int
     diff: list[dict[str, str]] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)
 
     @property
     def systemd(self) -> Systemd:
@@ -56,7 +57,7 @@ class Host:
 
     def result(self) -> dict[str, Any]:
         """Return the module result."""
-        return {"changed": bool(self.diff), "diff": self.diff}
+        return {"changed": bool(self.diff), "diff": self.diff, **({"warnings": self.warnings} if self.warnings else {})}
 
 
 @dataclass(frozen=True)

@@ -5,10 +5,11 @@
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.runtimes import Docker
 from ansible_collections.overlay.ovn.plugins.module_utils.features.timers import timer
 from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover import monitor, task
 from ansible_collections.overlay.ovn.plugins.module_utils.services import installer
-from ansible_collections.overlay.ovn.plugins.module_utils.system import units
+from ansible_collections.overlay.ovn.plugins.module_utils.system import drop_ins, units
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import CommandError
 from ansible_collections.overlay.ovn.plugins.module_utils.system.host_changes import Host
 
@@ -62,3 +63,80 @@ def test_the_directory_of_a_timer_stays_writable(directory, system, home, tmp_pa
     (tmp_path / "link").symlink_to(directory)
     for path in (directory, str(tmp_path / "link")):
         assert f"ProtectSystem={system}\nProtectHome={home}\n" in installer.confinement(path)
+
+
+COPY = "[Service]\nExecStartPost=cp -a /var/backups/ovn/. /home/ops/\n"
+OWN = "etc/overlay-ovn-uplink-monitor.service.d"
+
+
+@pytest.fixture
+def drop_in(tmp_path, monkeypatch):
+    """Return a function that writes a file below a private unit search path."""
+    monkeypatch.setattr(drop_ins, "SEARCH_PATH", [tmp_path / "etc", tmp_path / "lib"])
+
+    def write(name, text):
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(text)
+
+    return write
+
+
+@pytest.mark.parametrize(
+    ("files", "confined"),
+    [
+        ({}, True),
+        ({f"{OWN}/a.conf": COPY}, False),
+        ({"lib/overlay-ovn-.service.d/a.conf": COPY}, False),
+        ({"etc/overlay-ovn-uplink-.service.d/a.conf": "[Service]\r\n  ExecCondition = \\\r\n# why\r\n  -true\r\n"}, False),
+        ({"lib/service.d/a.conf": "[Service]\nExecStart=\nExecStart=wrapper"}, False),
+        ({f"{OWN}/a.conf": f"{COPY}ExecStopPost=+true"}, False),
+        (
+            {f"{OWN}/a.conf": "[Service]\nNice=5\nExecPaths=/usr\n#ExecStop=true\nEnvironment=A=b \\\nExecStop=c\n[X-Old]\nExecStop=true"},
+            True,
+        ),
+        ({f"{OWN}/a.conf": "[Service]\nExecStartPost=-+true"}, True),
+        ({f"{OWN}/a.conf.off": COPY, "etc/overlay-ovn-uplink-monitor.timer.d/a.conf": COPY, "etc/ovn-.service.d/a.conf": COPY}, True),
+        ({f"{OWN}/a.conf": "", "lib/overlay-.service.d/a.conf": COPY, "etc/service.d/a.conf": COPY}, True),
+        ({f"{OWN}/a.conf": COPY, "lib/service.d/b.conf": "[Service]\nExecStartPost="}, True),
+    ],
+)
+def test_only_a_command_in_a_drop_in_removes_the_sandbox(files, confined, drop_in, tmp_path):
+    for name, text in files.items():
+        drop_in(name, text)
+    host = Host(True, 1)
+    settings = installer.sandbox(host, tmp_path / "overlay-ovn-uplink-monitor.service", installer.confinement(""))
+    assert ("ProtectSystem" in settings, "SystemCallFilter" in settings, not host.warnings) == (confined,) * 3
+    assert "NoNewPrivileges=yes" in settings
+
+
+def test_a_privileged_command_can_use_devices(drop_in, tmp_path):
+    drop_in("etc/job.service.d/a.conf", "[Service]\nExecStartPre=+mount /dev/sdb1 /mnt")
+    settings = installer.confinement("")
+    kept = installer.sandbox(Host(True, 1), tmp_path / "job.service", settings)
+    assert set(settings.split()) - set(kept.split()) == {"PrivateDevices=yes"}
+
+
+def test_every_sandboxed_service_warns_once_about_a_drop_in(drop_in, tmp_path, monkeypatch):
+    for owner, name in ((installer, "UNITS"), (installer, "PROGRAMS"), (units, "RUN")):
+        monkeypatch.setattr(owner, name, tmp_path)
+    for name in ("socket", "service", "program"):
+        monkeypatch.setattr(Docker, name, tmp_path / getattr(Docker, name).name)
+    monkeypatch.setattr(Docker, "info", {"DockerRootDir": "/var/lib/docker"})
+    monkeypatch.setattr(Docker, "_own_networks", [])
+    mock_run(monkeypatch, units, "ActiveState=active\nUnitFileState=enabled")
+
+    def install():
+        """Return the number of sandboxes and of warnings."""
+        host = Host(False, 1)
+        timer.Timer("job", "", host).install(monitor.serve, {"folder": "/srv"}, [], [])
+        Docker(host).install_driver()
+        result = task.run_uplink_failover(params(task.ARGUMENTS, {"central": True}), False)
+        sandboxes = sum("SystemCallFilter" in each.read_text() for each in tmp_path.glob("*.service"))
+        return sandboxes, len([*host.result().get("warnings", ()), *result["warnings"]])
+
+    monkeypatch.setattr(task, "_findings", lambda _host, _unit: [])
+    assert install() == (3, 0)
+    drop_in("etc/overlay-ovn-.service.d/a.conf", COPY)
+    assert [install(), install()] == [(0, 3), (0, 0)]
+    drop_in("etc/overlay-ovn-.service.d/a.conf", "[Service]\nNice=5")
+    assert install() == (3, 0)

@@ -11,6 +11,7 @@ import subprocess
 import sys
 import time
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -18,8 +19,8 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.configuration import RESTORE_MARKER
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.features.metrics.exposition import render, sample
-from ansible_collections.overlay.ovn.plugins.module_utils.features.timers import backup, metrics
-from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.backup_job import create_backup
+from ansible_collections.overlay.ovn.plugins.module_utils.features.timers import backup, backup_job, metrics
+from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.backup_job import RUNTIME_DIRECTORY, create_backup
 from ansible_collections.overlay.ovn.plugins.module_utils.health.storage import next_elapse
 from ansible_collections.overlay.ovn.plugins.module_utils.services import installer
 
@@ -119,6 +120,35 @@ def test_scheduled_backups_rotate_only_after_success(site: Deployment, schema_ro
         schema_folder=schema_root,
     )
     assert '"saved"' in (folder / "ovnnb_db.db").read_text()
+
+
+@needs_systemd
+@pytest.mark.once
+@pytest.mark.root
+def test_a_failing_unit_creates_one_backup_per_day(site: Deployment, monkeypatch: pytest.MonkeyPatch) -> None:
+    folder, runtime = site.folder / "backups", site.folder / RUNTIME_DIRECTORY
+    options = {"folder": folder, "keep": 4, "database_folder": site.folder, "run_folder": site.folder}
+    for path in (runtime, *(folder / f"2026010{day}T000000Z" for day in (1, 2, 3, 4))):
+        path.mkdir(parents=True)
+    monkeypatch.setenv("RUNTIME_DIRECTORY", f"/run/other:{runtime}")
+    monkeypatch.setenv("TZ", "UTC")
+
+    def attempt(day: int, hour: int) -> list[str]:
+        """Return the day and hour of each backup after an attempt at that time."""
+        now = calendar.timegm((2026, 1, day, hour, 0, 0))
+        with monkeypatch.context() as patch:
+            patch.setattr(backup_job, "time", SimpleNamespace(**vars(time) | {"time": lambda: now, "gmtime": lambda: time.gmtime(now)}))
+            create_backup({**params(backup.SETTINGS, options), "schedule": "daily"})
+        return sorted(each.name[6:11] for each in folder.iterdir())
+
+    assert attempt(5, 1) == attempt(5, 2) == attempt(5, 23) == ["02T00", "03T00", "04T00", "05T01"]
+    assert attempt(6, 0) == attempt(6, 1) == ["03T00", "04T00", "05T01", "06T00"]
+    (folder / "20260101T000000Z").mkdir()  # as after an interrupted rotation
+    assert attempt(6, 2) == ["03T00", "04T00", "05T01", "06T00"]
+    shutil.rmtree(folder / "20260106T000000Z")  # as after a failed backup
+    assert attempt(6, 3) == ["03T00", "04T00", "05T01", "06T03"]
+    (runtime / "backup").unlink()  # as after a successful run
+    assert attempt(6, 4) == ["04T00", "05T01", "06T03", "06T04"]
 
 
 @needs_systemd

@@ -52,9 +52,9 @@ Before=docker.service
 
 [Service]
 ExecStart="{python}" -I -S {program} {root}
-{system_calls}
-RestrictNamespaces=net
+{sandbox}
 """
+SANDBOX = f"{SYSTEM_CALLS}\nRestrictNamespaces=net"
 
 
 class Runtime(ABC):
@@ -188,7 +188,8 @@ class Docker(Runtime):
 
     def install_driver(self) -> None:
         root = json.dumps(self.info["DockerRootDir"], ensure_ascii=False).replace("%", "%%").replace("$", "$$")
-        service = SERVICE.format(socket=self.socket.name, python=interpreter(), program=self.program, root=root, system_calls=SYSTEM_CALLS)
+        sandbox = installer.sandbox(self.host, self.service, SANDBOX)
+        service = SERVICE.format(socket=self.socket.name, python=interpreter(), program=self.program, root=root, sandbox=sandbox)
         units = {self.socket: HEADER + SOCKET, self.service: HEADER + service}
         # The service requires the socket, so systemd restarts it too.
         installer.install(self.host, [self.socket.name], {self.program: _executable(docker_driver.main), **units})

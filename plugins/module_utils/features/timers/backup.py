@@ -13,7 +13,7 @@ from ...errors import Fault, InvalidInput
 from ...finding import ERROR, Finding
 from ...health.storage import backup_deadline, next_elapse
 from ...system.host_changes import Host
-from .backup_job import create_backup
+from .backup_job import RUNTIME_DIRECTORY, create_backup
 from .timer import Timer, folder_faults
 
 SETTINGS = {name: spec for name, spec in BACKUP.items() if name not in ("name", "compact", "interconnect")}
@@ -26,6 +26,7 @@ ARGUMENTS = {
 SPREAD_SECONDS = 60
 # A failed backup is repeated, because a missed backup runs at boot, when the cluster may not have a leader yet.
 RETRY_SECONDS = 300
+RETRIES = ["Restart=on-failure", f"RestartSec={RETRY_SECONDS}", f"RuntimeDirectory={RUNTIME_DIRECTORY}", "RuntimeDirectoryPreserve=restart"]
 
 
 def run_backup_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
@@ -46,9 +47,9 @@ def run_backup_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
             )
         timer.install(
             create_backup,
-            {name: params[name] for name in SETTINGS},
+            {**{name: params[name] for name in SETTINGS}, "schedule": schedule},
             [f"OnCalendar={schedule}", "Persistent=yes", f"RandomizedDelaySec={SPREAD_SECONDS}"],
-            [f"TimeoutStartSec={run_limit}", "Restart=on-failure", f"RestartSec={RETRY_SECONDS}"],
+            [f"TimeoutStartSec={run_limit}", *RETRIES],
         )
         if findings:
             timer.run_now()

@@ -5,18 +5,54 @@
 
 from __future__ import annotations
 
+import calendar
+import os
+import time
 from pathlib import Path
 from typing import Any
 
-from ...cluster.backup import NONE_MADE, run_database_backup
+from ...cluster.backup import NONE_MADE, STAMP, STAMPED, rotate_backups, run_database_backup
 from ...cluster.configuration import RESTORE_MARKER
 from ...errors import Refused
+from ...health.storage import next_elapse
+
+# systemd keeps this directory while it restarts the unit, and deletes it after a successful run.
+RUNTIME_DIRECTORY = "overlay-ovn-backup"
 
 
 def create_backup(settings: dict[str, Any]) -> None:
-    """Create a timestamped backup, unless a restore is under way: half-restored data must not displace the backup being restored."""
+    """Create a timestamped backup, unless it would displace a better one.
+
+    Half-restored data must not displace the backup being restored. And the unit can fail after its backup, for example in a command of a
+    drop-in. Its next attempts then reuse that backup until another one is scheduled, so that they do not displace the earlier days.
+    """
     if Path(settings["database_folder"], RESTORE_MARKER).exists():
         raise Refused(
             "A database restore is in progress or was interrupted. Complete it with the overlay.ovn.central_restore playbook.", NONE_MADE
         )
-    run_database_backup({**settings, "name": None, "compact": False}, False)
+    record = _attempt_record()
+    earlier = Path(settings["folder"], record.read_text(encoding="utf-8")) if record and record.exists() else None
+    if earlier and _is_current(earlier, settings["schedule"]):
+        print(f"The unit failed after it had created {earlier}. This attempt reuses that backup.")
+        rotate_backups(settings, earlier)
+        return
+    name = time.strftime(STAMP, time.gmtime())
+    if record:
+        record.write_text(name, encoding="utf-8")
+    run_database_backup({**settings, "name": name, "compact": False}, False)
+
+
+def _attempt_record() -> Path | None:
+    """Return the file that names the backup of the last attempt, or None outside the unit. A drop-in can add other directories."""
+    directories = map(Path, os.environ.get("RUNTIME_DIRECTORY", "").split(":"))
+    return next((each / "backup" for each in directories if each.name == RUNTIME_DIRECTORY), None)
+
+
+def _is_current(backup: Path, schedule: str) -> bool:
+    """Return whether a backup exists and the next one is not yet due."""
+    if not (STAMPED.fullmatch(backup.name) and backup.is_dir()):
+        return False
+    try:
+        return time.time() < next_elapse(schedule, calendar.timegm(time.strptime(backup.name, STAMP)))
+    except ValueError:  # the schedule has ended
+        return True

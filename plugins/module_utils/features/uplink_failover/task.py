@@ -99,13 +99,13 @@ def run_uplink_failover(params: dict[str, Any], check_mode: bool) -> dict[str, A
         elif params[option] is not None:
             installer.remove(host, [job.service], job.program, job.settings)
     uplinks = _watched(Connection.of(params)) if params["gateway"] else {}
-    warnings = [
+    host.warnings += [
         f"The uplink {name} does not fail over when it loses its carrier, because its parent hides the physical interface. "
         "Use an interface, a bond or a VLAN as the parent, or carry the tunnels on the same cable."
         for name, interfaces in uplinks.items()
         if host.diff and not interfaces
     ]
-    return {**host.result(), "uplinks": uplinks, "findings": [each._asdict() for each in findings], "warnings": warnings}
+    return {**host.result(), "uplinks": uplinks, "findings": [each._asdict() for each in findings], "warnings": host.warnings}
 
 
 def _findings(host: Host, unit: Path) -> Iterator[Finding]:
