@@ -46,6 +46,7 @@ class ActionModule(ActionBase):
             tags=list(self._task.tags),
             with_defaults=lambda name, arguments: self._subtask(name, arguments).args,
             play_variables=self._task.get_play().vars,
+            play_patterns=self._task.get_play().hosts,
             concurrent_strategy=self._concurrent_strategy(),
             user_play=Recorder(self._task, task_vars).user_play,
             extra_variables=list(load_extra_vars(self._loader)),

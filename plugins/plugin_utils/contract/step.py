@@ -54,6 +54,8 @@ class Context:
     with_defaults: Callable[[str, Mapping[str, Any]], Result] = field(default=lambda _module, arguments: dict(arguments))
     # The `vars` of the play and of its import, before templating.
     play_variables: Mapping[str, Any] = field(default_factory=dict)
+    # The `hosts` of the play.
+    play_patterns: Sequence[str] = ()
     # The name of the play's strategy if it lets hosts run different tasks at the same time, and otherwise an empty string.
     concurrent_strategy: str = ""
     # Identifies a play that the user wrote. It is empty in the collection's playbooks.

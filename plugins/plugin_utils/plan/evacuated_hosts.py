@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any
@@ -57,9 +58,10 @@ def read(context: Context, role: str) -> None:
         with suppress(UndefinedError):  # the system ID of another host may need facts
             if hosts.system_ids_of([host])[host] in state["evacuated"]:
                 evacuated.add(host)
-    only_evacuated = evacuated.issuperset(hosts.selected) and not evacuated.issuperset(hosts.chassis)
+    # If all chassis are evacuated, a routine play for their group also selects only such hosts.
+    only_evacuated = evacuated.issuperset(hosts.selected) and (not evacuated.issuperset(hosts.chassis) or _names_its_hosts(context))
     pending = sorted(evacuated - _maintained())
-    if role == "chassis" and only_evacuated:
+    if only_evacuated and _skips(site, role):
         _maintain(hosts.selected, "This play selects only evacuated hosts")
     elif pending and (reason := maintenance_reason(playbook_tasks.calls())):
         _maintain(pending, reason)
@@ -84,6 +86,12 @@ def _ends_evacuation(module: str, arguments: dict[str, Any]) -> bool:
     if module == "import_playbook":
         return str(arguments.get("_raw_params")).startswith("overlay.ovn.return_to_service")
     return module == "chassis_membership" and arguments.get("state") not in ("evacuated", "absent")
+
+
+def _names_its_hosts(context: Context) -> bool:
+    """Return whether `hosts` or --limit lists the hosts of the play by name."""
+    patterns = [*context.play_patterns, context.site.variables.value("ansible_limit") or ""]
+    return {name for each in patterns for name in re.split(r"[,:\s]", str(each))}.issuperset(context.site.hosts.selected)
 
 
 def _maintained() -> set[str]:

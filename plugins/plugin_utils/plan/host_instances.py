@@ -40,7 +40,7 @@ class Declaration:
     """Digests of one host's input."""
 
     content: str
-    # The list before templating. It is unique if a single template produces the whole list.
+    # The list before templating, or the template that produces it.
     source: str
     # The settings that apply to a whole transaction.
     settings: str
@@ -53,7 +53,7 @@ def declare(context: Context) -> None:
         return
     given, written = require_resolved(site.resources.given(VARIABLE)), as_written(site.variables.raw.get(VARIABLE))
     settings = [site.run.removing, site.run.only, site.hosts.site_id]
-    own = Declaration(digest(repr(given)), digest(repr(written)) if isinstance(written, list) else site.host.name, digest(settings))
+    own = Declaration(digest(repr(given)), digest(repr(written)), digest(settings))
     run_state.save(CONTENT.of(own.content), given)
     run_state.save(DECLARED.of(context.user_play, site.host.name), asdict(own))
 
@@ -137,19 +137,22 @@ def _combine(lists: Mapping[str, list[Resource]], declared: Mapping[str, Declara
     for host, items in lists.items():
         for item in items:
             instances.setdefault(_id(item), {}).setdefault(host, []).append(item)
+    # Hosts share a list if they have the same text. set_fact keeps no text, so the same instances in the same places also count.
+    layouts = {host: [(_id(item), item["host"], _is_present(item)) for item in items] for host, items in lists.items()}
     chosen, conflicts, varying = {}, {}, []
     for name, definitions in instances.items():
         (first, used), *others = _without_former_hosts(definitions).items()
         chosen[name] = first
         differing = {host: items for host, items in others if _comparable(items) != _comparable(used)}
-        if any(declared[host].source != declared[first].source or items[0]["host"] != used[0]["host"] for host, items in differing.items()):
+        is_shared = all(declared[host].source == declared[first].source or layouts[host] == layouts[first] for host in differing)
+        if not is_shared or any(items[0]["host"] != used[0]["host"] for items in differing.values()):
             conflicts[name] = [first, *differing]
         elif differing:
             varying.append(name)
     _reject(conflicts)
     if varying:
         journal.warn(
-            f"{VARIABLE}: the templates in {first_few(varying)} have different values on different hosts, and only those of "
+            f"{VARIABLE}: the options of {first_few(varying)} have different values on different hosts, and only those of "
             f"{chosen[varying[0]]} are used. Use hostvars to select the host that provides a value."
         )
     return [item for host, items in lists.items() for item in items if chosen[_id(item)] == host]

@@ -67,11 +67,16 @@ def test_the_playbooks_use_one_list():
 
 @pytest.mark.parametrize(
     ("other", "batch"),
-    [(item("a", "h1"), None), (item("a", "h1"), ["h0"]), (item("a", "h0", netns="b"), None), (item("a", "h0", state="absent"), None)],
+    [
+        ([item("a", "h1")], None),
+        ([item("a", "h1")], ["h0"]),
+        ([item("a", "h0", netns="b"), item("b", "h1")], None),
+        ([item("a", "h0", state="absent")], None),
+    ],
 )
 def test_a_conflict_is_one_error(other, batch):
     with pytest.raises(InvalidInput, match=r"a \(h0, h1\)") as raised:
-        call(hosts([item("a", "h0")], [other]), batch=batch)
+        call(hosts([item("a", "h0")], other), batch=batch)
     assert [each.path for each in raised.value.faults] == ["ovn_instances"]
 
 
@@ -91,10 +96,21 @@ def test_a_shared_list_can_move_an_instance_in_every_batch():
             assert call(inventory, batch=[batch], stored=[("a", "h0")]) == [("a", target)]
 
 
-def test_a_shared_list_with_a_varying_value_keeps_that_of_the_first_host():
-    inventory = hosts(None, None, ovn_instances=[item("a", "h1", netns=HOST)])
-    assert call(inventory) == [("a", "h1")] and len(journal.read().notices) == 1
+@pytest.mark.parametrize("form", ["inline", "parts", "fact"])
+def test_a_shared_list_with_a_varying_value_keeps_that_of_the_first_host(form):
+    web, db = [item("a", "h1", netns=HOST)], [item(HOST, HOST)]
+    if form == "fact":
+        inventory, own = hosts(*([item("a", "h1", netns=host)] for host in ("h0", "h1"))), []
+    else:
+        inventory = hosts(None, None, web=web, db=db, ovn_instances=web + db if form == "inline" else trusted("{{ web + db }}"))
+        own = [("h0", "h0"), ("h1", "h1")]
+    assert call(inventory) == [("a", "h1"), *own] and len(journal.read().notices) == 1
     assert inventory.site("h1").resources.instances[0]["nics"][0]["netns"] == "h0"
+
+
+def test_a_list_from_parts_cannot_put_one_instance_on_two_hosts():
+    with pytest.raises(InvalidInput, match=r"a \(h0, h1\)"):
+        call(hosts(None, None, web=[item("a", HOST)], ovn_instances=trusted("{{ web + [] }}")))
 
 
 def test_the_removal_of_one_host_deletes_no_instance_of_another():

@@ -34,7 +34,7 @@ class Play(Inventory):
         super().__init__({f"h{number}": {"ansible_host": f"198.18.0.1{number}"} for number in range(2)}, **{**lists, **variables})
         self.membership, self.reads = membership or {"evacuated": []}, 0
 
-    def run(self, *roles, user_play="play"):
+    def run(self, *roles, user_play="play", patterns=()):
         """Return the warnings during the run, and those at its end."""
         for role in roles:
             self.variables.update({**role_defaults(role), **self.variables})
@@ -42,7 +42,7 @@ class Play(Inventory):
             for host in self.hosts:
                 self.play[role_review.ENTERED] = role_review.enter(Context(self.site(host), None, user_play=user_play))
             if role != "central" and role_review.Preparation(self.site()).reads_state:
-                role_review.read_site_state(Context(self.site(), self._read))
+                role_review.read_site_state(Context(self.site(), self._read, play_patterns=patterns))
             if role in ("network", "instance_nic"):
                 role_review.warn_references(self.site())
         return journal.read().notices, missing_roles.warnings()
@@ -146,7 +146,11 @@ def test_a_host_is_skipped_until_its_evacuation_ends():
     [
         (["h1"], "chassis", {}, False),
         (["h1"], "chassis", {"ansible_limit": "h1"}, False),
-        (["h1"], "instance_nic", {}, True),
+        (["h1"], "instance_nic", {}, False),
+        (["h1"], "uplink", {}, False),
+        (["h1"], "containers", {}, False),
+        (["h1"], "metrics", {}, True),
+        (["h0", "h1"], "instance_nic", {}, True),
         (["h0", "h1"], "chassis", {"ovn_state": "absent"}, False),
         (["h0", "h1"], "chassis", {"__network_result": {"gateways": []}}, False),
         (["h0", "h1"], "chassis", {"__network_result": {"skipped": True}}, True),
@@ -157,6 +161,16 @@ def test_maintenance_plays_reach_an_evacuated_host(hosts, role, variables, skipp
     play.hosts = play.active = hosts
     play.play.update(variables)
     play.run(role)
+    assert play.site("h1").host.skipped == skipped
+
+
+@pytest.mark.parametrize(
+    ("pattern", "limit", "skipped"), [("ovn_chassis", None, True), ("h0,h1", None, False), ("ovn_chassis", "h0:h1", False)]
+)
+def test_a_play_must_name_the_hosts_if_all_are_evacuated(pattern, limit, skipped):
+    play = Play({"evacuated": ["h0", "h1"]})
+    play.play["ansible_limit"] = limit
+    play.run("instance_nic", patterns=[pattern])
     assert play.site("h1").host.skipped == skipped
 
 
