@@ -98,18 +98,7 @@ OUTAGES = {
         Outage("outside", "ip rule add from 198.18.0.1 ipproto udp blackhole", "resolver-down", BRIDGE_DNS, "ip rule delete ipproto udp"),
         Outage("outside", "ip link set eth0 mtu 1300", "packet-size", _ping("app", MTU), "ip link set eth0 mtu 1500"),
     ],
-    "inbound": [
-        Outage(
-            "host2",
-            f": > /etc/resolv.conf; systemctl restart {DNSMASQ}",
-            "resolver-down",
-            BRIDGE_DNS,
-            f"{USE_ROUTER}; systemctl restart {DNSMASQ}",
-        ),
-        Outage("host2", "ovs-ofctl -O OpenFlow15 del-groups br-int", "inbound-path", INBOUND),
-        # A neighbor's router advertisement has this effect on IPv6.
-        Outage("host3", f"ip -n a3 route add {ROUTER} via 10.10.1.99", "ping-failed", _ping("a3"), f"ip -n a3 route delete {ROUTER}"),
-    ],
+    "inbound": [Outage("host2", "ovs-ofctl -O OpenFlow15 del-groups br-int", "inbound-path", INBOUND)],
     "routes": [
         Outage("host2", f"{VPN}; ip route add 10.173.0.0/16 dev vpn0 table 52", "bridge-drift", _ping("app"), NO_VPN),
         Outage("outside", "ip rule add to 198.18.1.100 blackhole", "router-path", _ping("a3"), "ip rule delete to 198.18.1.100"),
@@ -125,6 +114,7 @@ HARMLESS = [
 ]
 # The same for events that are no drift either. They happen while the site has a virtual machine, which is stopped at first.
 ROUTINE = [
+    ("host3", f"ip -n a3 route add {ROUTER} via 10.10.1.99", f"ip -n a3 route delete {ROUTER}", {"nic-down", "ping-failed"}),
     ("host3", f"ip netns exec a3 nft '{NO_PINGS}'", "ip netns exec a3 nft delete table inet own", {"nic-down", "ping-failed"}),
     ("host1", START_VM, "systemctl stop vm", {"ping-failed"}),
     (
@@ -132,5 +122,11 @@ ROUTINE = [
         f"{VPN}; ip route add 10.201.0.0/16 dev vpn0 table 52; ip route delete default",
         f"{NO_VPN}; {USE_ROUTER}",
         {"ping-failed", "underlay-firewall", "router-path-unconfirmed"},
+    ),
+    (
+        "host2",
+        f": > /etc/resolv.conf; systemctl restart {DNSMASQ}",
+        f"{USE_ROUTER}; systemctl restart {DNSMASQ}",
+        {"ping-failed", "underlay-firewall", "router-path-unconfirmed", "resolver-unconfirmed"},
     ),
 ]

@@ -63,7 +63,7 @@ core:
   gateway-missing: >-
     A network with an uplink has no active gateway, or its last running gateway has :ref:`stopped serving it
     <ansible_collections.overlay.ovn.docsite.guide_failover>`.
-  unmanaged-drop: An ACL or router policy that the collection did not create blocks a test packet.
+  unmanaged-drop: An ACL or router policy that the collection did not create blocks a test that must pass.
   address-conflict: Another device answers for a listen address, or for the uplink address of a router that gets no reply.
   gateway-mac:
     when: A router uses a wrong MAC address for the uplink's gateway.
@@ -73,8 +73,7 @@ core:
   router-address: A router or listen address does not answer ARP or NDP from the uplink.
   router-path: >-
     OVN or the host loses the test packet, or the uplink's gateway is down, answers only other networks or is silent although it must
-    answer. The check also fails if a NIC gets no reply of any kind, or if the host of a managed bridge lacks a default route that
-    the site needs.
+    answer. If a NIC gets no reply of any kind, the finding is a warning, unless ``ovn_status_outside`` or the network's DNS servers fail.
   port-duplicate: Several interfaces of a host have the ``iface-id`` of one NIC.
   port-binding: A NIC is bound to the wrong host. If the right one has no interface for it, the finding is a warning.
   nic-down: An enabled NIC is not up on any chassis, or its host interface is down. For a stopped instance, the finding is a warning.
@@ -83,17 +82,19 @@ core:
   name-failed: An instance's own name does not resolve.
   resolver-down: >-
     No server in ``dns_nameservers`` answers a NIC, or the DNS service of a managed bridge does not. The check also fails if that
-    service resolves no outside names, although another server does or ``ovn_status_outside`` has a public address.
+    service resolves no outside names, although ``ovn_status_outside`` has a public address. For the additional tests of NICs with an
+    external address, it is a warning.
   packet-size: A target answers small pings, but full-size ones are lost.
   inbound-path: >-
     A test connection from the uplink does not reach a target of a forward or load balancer, and no declared rule denies it.
-    If an ACL may apply and the trace cannot decide, the finding is a warning.
+    It is a warning if an unmanaged rule blocks the test client, or if a rule may apply and the trace cannot decide.
   backend-offline: >-
     A backend fails its health check. The finding names its load balancers, and how many backends each has left. It is a warning if the
     instance is stopped and other backends work.
   expectation-unmet: A test in ``ovn_expectations`` fails.
   ping-failed: >-
-    A test ping gets no reply, although no declared rule blocks it. If a guest's own settings can be the cause, it is a warning.
+    A test ping gets no reply, although no declared rule blocks it. It is a warning if a guest's own settings can be the cause, or if
+    the target is the uplink's gateway and neither ``ovn_status_outside`` nor an expectation has its address.
   firewall-missing: The firewall rules that protect the southbound database are missing or modified.
   underlay-firewall: >-
     The :ref:`underlay firewall <ansible_collections.overlay.ovn.docsite.guide_underlay_firewall>` is missing or outdated. This is only a

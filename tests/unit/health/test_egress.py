@@ -112,6 +112,6 @@ def test_the_path_through_a_managed_bridge(gateway):
     assert (check(), check(answering=["UPLINK"])) == (UNCONFIRMED, DEAD)
     site = gateway.plan()
     site.networks["net1"]["services"]["dns_nameservers"] = ["9.9.9.9"]  # only evaluated: this test sends no queries
-    assert summary(gateway.status(site)) == DEAD
+    assert summary(gateway.status(site)) == UNCONFIRMED
     sh("ip route add default dev eth0 table 52")
     assert check() == []

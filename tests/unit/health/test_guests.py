@@ -9,7 +9,8 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import status
-from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import hosts, pings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import data_plane, hosts, pings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.routers import Routers
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
 
 from ...support.status import InspectedSite
@@ -73,16 +74,56 @@ def test_details_need_verbosity():
     assert counts[0] < 20 and counts[1] > 200
 
 
-@pytest.mark.parametrize("acls, severity", [(["closed"], "warning"), ([], "")])
-def test_an_untraced_ping_to_the_gateway(acls, severity):
-    network = {"name": "net0", "base_name": "overlay-net0", "active_chassis": "h0", "chassis": [], "security_acls": acls}
-    nic = {"network": "net0", "instance": "guest", "lsp": PORT, "chassis": "h0"}
-    site = Site({"networks": [network], "document": {"networks": [network]}}, {}, {}, {}, {"ping_traces": {"failed": True}})
-    ping = {**LOST, "from": "guest", "to": "the gateway", "address": "198.18.1.1", "nics": [nic], "optional": True}
-    assert [each.severity for each in pings.failures(site, [ping], {("net0", "198.18.1.1")})] == [severity]
+RULE = {"table": "ACL", "uuid": "1", "parent": "net0", "parent_table": "Logical_Switch", "column": "acls", "columns": {}}
+
+
+@pytest.mark.parametrize("diagnosis", [{}, {"reason": "no route"}, {"rule": RULE}], ids=["unknown", "traced", "unmanaged"])
+@pytest.mark.parametrize(
+    "optional, expectation, is_error",
+    [
+        (True, (), False),
+        (False, (), True),
+        (True, ("icmp", "guest", "198.18.1.1"), True),
+        (True, ("tcp port 22", "guest", "198.18.1.1"), False),
+        (True, ("icmp", "other", "198.18.1.1"), False),
+        (True, ("icmp", "guest", "outside"), False),
+    ],
+)
+def test_a_lost_ping_to_the_gateway_is_an_error_only_if_it_is_declared(optional, expectation, is_error, diagnosis):
+    network = {"name": "net0", "base_name": "overlay-net0", "active_chassis": "h0", "chassis": []}
+    nic = {"network": "net0", "instance": "guest", "name": "eth0", "lsp": PORT, "chassis": "h0"}
+    expectations = [
+        {"met": True, "expectation": f"a reaches b ({service})", "connections": [{"reached": True, "from": f"{name} eth0 (a)", "to": to}]}
+        for service, name, to in filter(None, [expectation])
+    ]
+    site = Site({"networks": [network], "document": {"networks": [network]}}, {}, {}, {}, {"reached": {"expectations": expectations}})
+    ping = {**LOST, "from": "guest", "to": "the gateway", "address": "198.18.1.1", "nics": [nic], "optional": optional, **diagnosis}
+    assert {each.severity for each in pings.failures(site, [ping], {("net0", "198.18.1.1")})} == {"" if is_error else "warning"}
+
+
+@pytest.mark.parametrize("optional, expected", [(True, []), (False, ["unknown"])])
+def test_only_required_pings_need_a_trace(optional, expected):
+    observed = {"tests": {"pings": [{"optional": optional, "expectation": {}}]}, "health": {"pings": [LOST]}}
+    site = Site({}, {"h0": observed}, {}, {}, {"ping_traces": {"failed": True, "msg": "ovn-trace is not installed"}})
+    assert [each.severity for each in data_plane.reachability(site)] == expected
 
 
 @pytest.mark.parametrize("planned, expected", [([{"optional": True}], []), ([{"optional": True}, {}], ["unknown"])])
 def test_only_required_pings_need_the_program(planned, expected):
     observed = {"tests": {"pings": planned}, "health": {"errors": {"pings": "The program ping is not installed."}}}
     assert [each.severity for each in hosts.access(Site({}, {"h0": observed}, {}, {}))] == expected
+
+
+@pytest.mark.parametrize("family", ["IPv4", "IPv6"])
+@pytest.mark.parametrize("other", [{"default_route": False}, {"onward": {"stage": "SENT"}}], ids=["no route", "silent router"])
+def test_one_online_gateway_does_not_declare_the_others_online(family, other):
+    path = {"uplink": "br0", "gateway": "10.173.0.1", "beyond": "", "ping_source": "10.1.0.0", "tcp_source": "10.1.0.0"}
+    results = {"h0": {"onward": {"stage": "ANSWERED"}}, "h1": other}
+    options = {"family": family, "must_answer": False, "nat": True, "host_nat": True, "expects_reply": True, "path": path}
+    probes = [{"host": host, "network": host, **options} for host in results]
+    observed = {host: {"health": {"routers": [{"stage": "ANSWERED", **result}]}} for host, result in results.items()}
+    shared = {"probes": probes, "sync": {"diagnostics": {"policy_flows": {}, "mac_bindings": {}}}}
+    site = Site(
+        {"networks": [{"name": host, "base_name": host} for host in results]}, observed, {}, {host: host for host in results}, shared
+    )
+    assert [(each.id, each.host) for each in Routers(site).findings()] == [("router-path-unconfirmed", "h1")]

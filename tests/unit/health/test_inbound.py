@@ -104,12 +104,13 @@ def test_the_acl_of_a_target_does_not_excuse_the_gateway(cloud):
 
 
 @pytest.mark.long
-def test_only_declared_rules_excuse_a_loss(cloud):
+def test_a_hand_made_rule_that_blocks_the_test_client_is_a_warning(cloud):
     start(cloud)
     run("router_policy", router="overlay-net1-lr", priority=900, match="ip4.dst == 10.10.1.5 && tcp", action="drop", **cloud.north)
     cloud.ctl("ovn-nbctl lr-policy-add overlay-net1-lr 901 'ip6.dst == fd42:10:1::80 && tcp' drop")
     cloud.ctl("ovn-nbctl acl-add overlay-net1-ls-int to-lport 900 'ip4.dst == 10.10.1.80 && tcp' reject")
-    cloud.follow(cloud.check("error unmanaged-drop", "error unmanaged-drop", predict=True))
+    warnings = ["warning inbound-path hv0", "warning inbound-path hv1", *["warning unmanaged-rule"] * 2]
+    cloud.follow({"findings": cloud.check(*warnings, predict=True)["findings"][2:]})
     assert delivered(cloud.check(predict=True)) == 4
     require_no_traces(cloud)
 

@@ -15,6 +15,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.health.packets import Endpoints, parse_reply
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import denials, router_plan, service_plan
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.catalog import CHECKS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.inbound import Inbound
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.report import build_report
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.routers import Routers
@@ -60,10 +61,12 @@ class Cloud(Gateway):
     def trace(self, expectations):
         return run("reachability", expectations=expectations, details=True, sb_connection=[self.fabric.southbound.endpoint], **self.north)
 
-    def check(self, *findings, outside=(), skip=(), predict=False):
+    def check(self, *findings, outside=(), skip=(), predict=False, expectations=()):
         """Return the report, with whether the tests of each host `work`."""
         known = self.plan()
         plan = service_plan.plan_services(Site(known.info, {}, known.central, HOSTS, known.shared), skip, outside)
+        if expectations:
+            known.shared["reached"] = self.trace(list(expectations))
         if predict:
             denials.withhold(known, {}, plan, self.trace)
         observed = {}
@@ -87,6 +90,16 @@ class Cloud(Gateway):
 def _cloud(fabric):
     with ExitStack() as stack:
         yield Cloud(fabric, stack)
+
+
+def start_with_external_address(cloud):
+    cloud.serve(SERVERS[0])
+    cloud.start(
+        network(1, ipv6_address="none"),
+        nics=[{**FAR, "instance": "floating", "ipv4_address": "10.10.1.7", "ipv4_address_external": "198.18.1.50"}],
+        uplinks=[{**UPLINK, "dns_nameservers": SERVERS, "ipv4_routes": ["198.18.1.48/28"]}],
+        network_forwards=[{"network": "net1", "listen_address": "198.18.1.50", "target_address": "10.10.1.7"}],
+    )
 
 
 def works(report):
@@ -217,19 +230,51 @@ def test_samples_are_reported_and_an_arp_proxy_is_no_duplicate(cloud, monkeypatc
 
 @pytest.mark.long
 def test_total_loss_is_no_dns_fault(cloud):
-    cloud.serve(SERVERS[0])
-    cloud.start(
-        network(1, ipv6_address="none"),
-        nics=[{**FAR, "instance": "floating", "ipv4_address": "10.10.1.7", "ipv4_address_external": "198.18.1.50"}],
-        uplinks=[{**UPLINK, "dns_nameservers": SERVERS, "ipv4_routes": ["198.18.1.48/28"]}],
-        network_forwards=[{"network": "net1", "listen_address": "198.18.1.50", "target_address": "10.10.1.7"}],
-    )
+    start_with_external_address(cloud)
     cloud.check()
     cloud.upstream.run("ip neighbor replace 198.18.1.50 lladdr 02:00:00:00:00:77 dev eth0")
-    assert "floating" in cloud.check("error router-path", skip=["vm"])["findings"][0]["message"]
+    assert "floating" in cloud.check("error router-path", outside=SERVERS[:1], skip=["vm"])["findings"][0]["message"]
     cloud.upstream.run("ip rule add from 198.18.1.1 blackhole")
     site = cloud.check("error router-path", "warning router-path-unconfirmed hv0", skip=["vm"])["site"]
     assert build_report(site, ["resolver-down"])["health"]["status"] == "warning"
+
+
+@pytest.mark.once
+def test_one_instance_can_be_restricted_on_purpose(cloud):
+    start_with_external_address(cloud)
+    cloud.upstream.run("ip rule add to 198.18.1.50 blackhole")
+    report = cloud.check("error router-path", skip=["vm"], expectations=[{"from": ["floating"], "to": SERVERS[:1]}])
+    del report["site"].shared["reached"]
+    assert build_report(report["site"])["health"]["status"] == "warning"
+
+
+@pytest.mark.long
+def test_a_hand_made_rule_can_restrict_one_instance(cloud):
+    start_with_external_address(cloud)
+    cloud.ctl("ovn-nbctl lr-policy-add overlay-net1-lr 900 'ip4.src == 10.10.1.7' drop")
+    cloud.check("warning router-path", "warning resolver-down", "warning unmanaged-rule", skip=["vm"])
+    cloud.check("error unmanaged-drop", outside=SERVERS[:1], skip=["vm"])
+
+
+@pytest.mark.once
+@pytest.mark.parametrize("target, severity", [("10.9.9.9", "warning"), ("9.9.9.9", "error")])
+def test_only_a_public_outside_address_declares_a_site_online(monkeypatch, target, severity):
+    """The DNS service of the managed bridge refuses all names, and another network's internal server resolves them."""
+    networks = [
+        {"name": name, "base_name": name, "network": name, "active_chassis": "hv0", "ipv4_address": None, "ipv6_address": None}
+        | {"chassis": [], "services": {"dns_nameservers": []}}
+        for name in ("bridged", "other")
+    ]
+    uplinks = [{"name": "bridged", "managed": True, "ipv4_address": "10.173.0.1/24"}]
+    results = {
+        "bridged": [{"service": "resolver", "target": "10.173.0.1", "rcode": 5}, {"service": "size", "target": target, "essential": True}],
+        "other": [{"service": "resolver", "target": "10.1.0.53", "rcode": 3}],
+    }
+    nics = [{"network": name, "instance": name, "lsp": name, "chassis": "hv0", "addresses": []} for name in results]
+    clients = [("hv0", nic, [{**each, "works": True, "nic": nic} for each in results[nic["network"]]]) for nic in nics]
+    monkeypatch.setattr(sys.modules[Services.__module__], "nic_results", lambda _site: clients)
+    site = Site({"networks": networks, "document": {"networks": networks, "uplinks": uplinks}}, {}, {}, HOSTS)
+    assert [each.severity or CHECKS[each.id].severity for each in Services(site).findings()] == [severity]
 
 
 def test_truncated_frames_are_ignored():

@@ -12,6 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import WARNING, Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.host.ovs import underlay
 
+from ..status import failed_ping_expectations
 from .site import Result, Site, not_evaluated, reason
 
 # An address range is reported when no more than this share of it is free.
@@ -145,5 +146,5 @@ def reachability(site: Site) -> Iterator[Finding]:
             if "expectations" in reached
             else not_evaluated("expectation-unmet", "ovn_expectations", reason(reached))
         )
-    if traces and "expectations" not in traces:
+    if traces and "expectations" not in traces and failed_ping_expectations(each for each in site.pings if not each.get("optional")):
         yield not_evaluated("ping-failed", "whether an ACL or a router policy blocks the pings that got no reply", reason(traces))

@@ -32,9 +32,10 @@ class Inbound:
         self._lost = [each for each in self.legs if each["works"] is False and each["place"] != BRIDGE]
         traces = site.shared.get("inbound_traces", {})
         filtered = rules.filtered_networks(site) if self._lost else set()
-        for leg in (each for each in self._lost if each["place"] == SWITCH and each["network"] in filtered):
-            if gap := _trace_gap(site, leg, traces):
-                leg["doubt"] = f"an ACL may apply, but {gap}"
+        for leg in self._lost:
+            has_acls = leg["place"] == SWITCH and leg["network"] in filtered
+            if (has_acls or rules.can_block(site, leg["network"])) and (gap := _trace_gap(site, leg, traces)):
+                leg["doubt"] = f"a rule may apply, but {gap}"
         for leg, trace in zip(self._lost, traces.get("expectations", ())):
             for connection in trace["connections"]:
                 self._apply_trace(leg, connection)
@@ -78,15 +79,16 @@ class Inbound:
     def findings(self) -> Iterator[Finding]:
         groups: dict[tuple[str, str, str, str], list[Row]] = {}
         for leg in (each for each in self.legs if each["works"] is False):
-            if rule := leg.get("rule"):
-                yield rules.blocking(self._site, rule)
-            groups.setdefault((leg["host"], leg["place"], rules.location(rule) if rule else "", leg.get("doubt", "")), []).append(leg)
+            # A hand-made rule can admit only known clients, and the test client is not one of them.
+            rule = leg.get("rule")
+            doubt = f"the unmanaged {rules.describe(rule)} blocks the test client" if rule else leg.get("doubt", "")
+            groups.setdefault((leg["host"], leg["place"], rules.location(rule) if rule else "", doubt), []).append(leg)
         for (host, place, blocker, doubt), legs in groups.items():
             labels = sorted({_label(each["network"], each["listener"]) for each in legs})
             yield Finding(
                 "inbound-path",
                 f"host {host}: connections from the uplink to {first_few(labels)} do not pass {place}{f': {doubt}' if doubt else ''}",
-                _remedy(place, bool(blocker or doubt)),
+                _remedy(place, bool(doubt)),
                 WARNING if doubt else ERROR,
                 host,
                 (blocker,) if blocker else tuple(dict.fromkeys(name for each in legs for name in _locations(each))),
@@ -105,11 +107,13 @@ class Inbound:
 
 
 def _trace_gap(site: Site, leg: Result, traces: Result) -> str:
-    """Return why the trace cannot show whether a target's ACLs deny the test packet, or an empty string."""
+    """Return why the trace cannot show whether a rule denies the test packet, or an empty string."""
     if traces.get("failed"):
         return f"the trace failed: {reason(traces)}"
     if sum(leg["listener"]["target"] in each for each in site.diagnostics["listen_addresses"].values()) > 1:
         return "the trace can enter another network with the same listen address"
+    if leg["place"] != SWITCH:
+        return ""
     owners = (site.stored["networks"][leg["network"]], site.nic_options(leg["nic"]))
     assigned = {name for each in owners for name in each.get("security_acls") or ()}
     acls = [each for each in site.info["document"].get("network_acls", ()) if each["name"] in assigned]

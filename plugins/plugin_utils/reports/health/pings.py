@@ -21,7 +21,8 @@ from .site import Result, Site
 
 ONE_NIC = (
     "Check the addresses and routes in the instance, its limit of tracked connections, "
-    "and the upstream router's route and neighbor entry for its outside address."
+    "and the upstream router's firewall, route and neighbor entry for its outside address. "
+    "If the restriction is intended, add the instance to ovn_status_skip."
 )
 
 
@@ -55,7 +56,6 @@ def failures(site: Site, pings: Sequence[Result], answering: Collection[tuple[st
     counts = Counter(nic["lsp"] for each in failed for nic in each["nics"])
     connected = {name for each in pings if each["answered"] and len(_chassis(each)) > 1 for name in _chassis(each)}
     yield from _isolated_hosts(site, [each for each in failed if not (each["error"] or each.get("reason") or guest_cause(each))], connected)
-    untraced = rules.filtered_networks(site) if site.shared.get("ping_traces", {}).get("failed") else set()
     for ping in failed:
         why = ping["error"] or ping.get("reason")
         message = f"{ping['from']} gets no ping reply from {ping['to']} ({ping['address']}){f': {why}' if why else ''}"
@@ -65,16 +65,18 @@ def failures(site: Site, pings: Sequence[Result], answering: Collection[tuple[st
         if len(ends) == 1 and not ping["error"]:
             related = (*outbound_locations(site, ends[0]["network"], ping["address"]), *related)
         hosts_work = len(_chassis(ping)) == 1 or _chassis(ping) <= connected
+        # An upstream firewall or a route in the guest can restrict an instance on purpose.
+        is_required = not ping.get("optional") or site.expects_ping(ends[0], ping["address"])
+        severity = "" if is_required else WARNING
         if rule := ping.get("rule"):
-            yield rules.blocking(site, rule)
-            yield Finding("ping-failed", message, _trace_remedy(ping), related=(rules.location(rule),))
+            if is_required:
+                yield rules.blocking(site, rule)
+            yield Finding("ping-failed", message, _trace_remedy(ping), severity, related=(rules.location(rule),))
         elif not ping.get("reason") and (cause := guest_cause(ping)):
             remedy = "If that is intended, add the instance to ovn_status_skip. Otherwise, check its firewall, addresses and routes."
             yield Finding("ping-failed", f"{message.rstrip('.')}; {cause}", remedy, WARNING, related=related)
-        elif ping.get("optional") and ends[0]["network"] in untraced:
-            yield Finding("ping-failed", f"{message}. An ACL may apply", _trace_remedy(ping), WARNING, related=related)
         elif why:
-            yield Finding("ping-failed", message, "" if ping["error"] else _trace_remedy(ping), related=related)
+            yield Finding("ping-failed", message, "" if ping["error"] else _trace_remedy(ping), severity, related=related)
         elif len(ends) == 2 and all((nic["lsp"], ":" in ping["address"]) in working for nic in ends) and hosts_work:
             yield Finding(
                 "ping-failed",
@@ -84,7 +86,9 @@ def failures(site: Site, pings: Sequence[Result], answering: Collection[tuple[st
                 related=related,
             )
         elif len(ends) == 1 and (ends[0]["network"], ping["address"]) in answering:
-            yield Finding("ping-failed", f"{message}, although it answers other pings from that network", ONE_NIC, related=related)
+            yield Finding(
+                "ping-failed", f"{message}, although it answers other pings from that network", ONE_NIC, severity, related=related
+            )
         else:
             yield Finding("ping-failed", message, f"The cause is unknown. {_trace_remedy(ping)}", related=related)
 

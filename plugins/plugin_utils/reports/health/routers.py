@@ -18,7 +18,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import 
 from . import rules
 from .catalog import SITE
 from .data_plane import broken_tunnels
-from .locations import egress_location, ignored_with, path_location, size_location
+from .locations import egress_location, path_location, size_location
 from .site import Result, Site
 
 DEAD, UNCONFIRMED = "router-path", "router-path-unconfirmed"
@@ -84,7 +84,6 @@ class Routers:
             for each, verdict in self._verdicts
             if "onward" in each and each["stage"] >= Stage.SENT and verdict.check in ("", UNCONFIRMED)
         ]
-        self._answering |= {(each["uplink"], each["gateway"]) for each in onward if each["stage"] > Stage.SENT}
         self._verdicts += [(each, self._verdict(each)) for each in onward]
 
     @property
@@ -159,24 +158,19 @@ class Routers:
         return ""
 
     def _missing_routes(self) -> Iterator[Finding]:
-        """A site can be offline on purpose, unless its gateway must answer, its DNS servers are public, or another gateway has the route."""
-        online = {(each["uplink"], each["family"]) for each in self._probes if "onward" in each or each.get("default_route")}
-        groups: dict[tuple[str, str, bool, bool], list[Result]] = {}
+        """A host can be offline on purpose, unless its gateway must answer. An address in ovn_status_outside is tested instead."""
+        groups: dict[tuple[str, str, bool], list[Result]] = {}
         for each in self._probes:
             if each.get("default_route") is False:
-                is_needed = each["must_answer"] and each["family"] == "IPv4" or (each["uplink"], each["family"]) in online
-                servers = self._site.networks[each["network"]]["services"]["dns_nameservers"]
-                for_dns = bool(servers) and all(ip_address(one).is_global for one in servers) and each["family"] == "IPv4" and not is_needed
-                groups.setdefault((each["host"], each["family"], is_needed or for_dns, for_dns), []).append(each)
-        for (host, family, is_needed, for_dns), probes in groups.items():
-            marks = [ignored_with("resolver-down")] if for_dns else []
+                groups.setdefault((each["host"], each["family"], each["must_answer"] and each["family"] == "IPv4"), []).append(each)
+        for (host, family, is_needed), probes in groups.items():
             yield Finding(
                 DEAD if is_needed else UNCONFIRMED,
                 f"host {host} has no {family} default route, so {first_few(each['network'] for each in probes)} cannot reach "
                 f"{family} addresses beyond the host's own networks",
                 "Restore the route." + ("" if is_needed else f" If the host has none on purpose, add {UNCONFIRMED} to ovn_status_ignore."),
                 host=host,
-                related=(*(path_location(each["network"], each["family"]) for each in probes), *marks),
+                related=tuple(path_location(each["network"], each["family"]) for each in probes),
             )
 
     def _duplicates(self) -> Iterator[Finding]:
@@ -300,7 +294,7 @@ class Routers:
             return Verdict(
                 DEAD, "The target is in ovn_status_outside", f"Check {probe['gateway']} and the network between it and {{host}}."
             )
-        if "is_onward" in probe and (probe["uplink"], probe["gateway"]) not in self._answering:
+        if "is_onward" in probe:
             return Verdict(
                 UNCONFIRMED,
                 "The host's gateway ignores pings, or the network has no outside access",

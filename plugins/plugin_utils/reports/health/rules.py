@@ -19,6 +19,11 @@ def of_network(site: Site, network: str) -> list[Result]:
     return [each for each in site.diagnostics.get("rules", ()) if site.networks[network]["base_name"] in each["networks"]]
 
 
+def can_block(site: Site, network: str) -> bool:
+    """Return whether a network has a rule besides the generated ones that drops or reroutes packets."""
+    return any(each["columns"].get("action") in ("drop", "reject", "reroute") for each in of_network(site, network))
+
+
 def filtered_networks(site: Site) -> set[str]:
     """Return the networks in which a declared rule can deny packets."""
     denying = [

@@ -32,7 +32,8 @@ Row = dict[str, Any]
 def plan_services(site: Site, skip: Collection[str] = (), outside: Sequence[str] = ()) -> dict[str, list[Row]]:
     """Return the option `services` of health_info for each host: one NIC of each network, or of a random sample of the networks.
 
-    Further items test the NICs with an outside address of their own, and the targets of forwards and load balancers.
+    Further items have `optional` tests for the NICs with an outside address of their own, and test the targets of forwards and load
+    balancers.
     """
     ports, disabled = site.diagnostics.get("nic_ports", {}), disabled_nics(site.info)
     candidates: dict[str, dict[str, list[Result]]] = {}
@@ -65,7 +66,7 @@ def plan_services(site: Site, skip: Collection[str] = (), outside: Sequence[str]
         local, sampled = [nic for nics in networks.values() for nic in nics], {each["port"] for each in plan[host]}
         exposed = [nic for nic in local if nic["lsp"] not in sampled and any(map(site.nic_options(nic).get, EXTERNAL))]
         for nic in random.sample(exposed, min(len(exposed), MAX_NETWORKS)):
-            add(nic, list(Client(site, nic, owners).tests(label, outside)))
+            add(nic, [{**each, "optional": True} for each in Client(site, nic, owners).tests(label, outside)])
         testable.update({(nic["network"], address): nic for nic in local for address in nic["addresses"]})
     for nic, test in inbound_plan.deliveries(site, testable):
         add(nic, [test])

@@ -65,10 +65,7 @@ class Services:
             (each["nic"]["network"], each["target"]) for each in self.tests if each.get("answered")
         }
         self._silent_paths = routers.silent_paths()
-        self._is_online = any(
-            each.get("rcode") in RESOLVED or each["service"] == "size" and each.get("essential") and ip_address(each["target"]).is_global
-            for each in self.tests
-        )
+        self._is_online = any(_is_declared(each) and ip_address(each["target"]).is_global for each in self.tests)
         self._lost = [*(each for each in _of(self.tests, "resolver") if each["works"] is False), *filter(self._is_lost_ping, self.tests)]
         self._find_rules()
 
@@ -126,11 +123,28 @@ class Services:
         for network, host, tests in self._clients:
             for test in tests:
                 if finding := self._problem(test, tests, f"{test['nic']['instance']} ({network} on {host})"):
-                    if rule := test.get("rule"):
+                    rule = test.get("rule")
+                    if self._may_be_intended(test):
+                        cause = f". The unmanaged {rules.describe(rule)} applies" if rule else ""
+                        finding = finding._replace(message=finding.message + cause, severity=WARNING)
+                    elif rule:
                         yield rules.blocking(self._site, rule)
                     if test.get("untraced"):
                         finding = finding._replace(message=f"{finding.message}. An ACL may apply", severity=WARNING)
                     yield finding._replace(related=(rules.location(rule),) if rule else (*self._locations(test), *finding.related))
+
+    def _may_be_intended(self, test: Result) -> bool:
+        """Return whether a hand-made rule or a machine outside OVN may restrict an instance on purpose."""
+        if _is_declared(test) or self._is_expected(test):
+            return False
+        if test.get("rule"):
+            return bool(test.get("optional")) or self._is_lost_ping(test)
+        return bool(test.get("optional")) and test["service"] in ("resolver", "size")
+
+    def _is_expected(self, test: Result) -> bool:
+        """Return whether an expectation lists a test's ping. A target that answers nobody may ignore all pings."""
+        is_answering = (test["nic"]["network"], test["target"]) in self.answering
+        return test["service"] == "size" and is_answering and self._site.expects_ping(test["nic"], test["target"])
 
     def _is_lost_ping(self, test: Result) -> bool:
         """A gateway that answers TCP but nobody's pings only ignores them. A router may be unable to resolve a stopped instance."""
@@ -140,7 +154,10 @@ class Services:
         return test["essential"] or (network, target) in self.answering or (network, family(target)) in self._silent_paths
 
     def _lost_ping(self, test: Result, siblings: Sequence[Result], client: str) -> Finding | None:
-        """Evaluate a lost ping together with everything else that the NIC sent through the uplink in that address family."""
+        """Evaluate a lost ping together with everything else that the NIC sent through the uplink in that address family.
+
+        The loss is an error only if the target is declared, or if it explains why the declared DNS servers fail.
+        """
         network, target = test["nic"]["network"], test["target"]
         outbound = [
             each for each in _of(siblings, "resolver", "size") if family(each["target"]) == family(target) and not self._owner(each)
@@ -148,6 +165,7 @@ class Services:
         has_replies = any(each["works"] or each.get("answered") for each in outbound)
         silent = [each for each in _of(outbound, "resolver") if each["works"] is False]
         is_isolated_case = (network, target) in self.answering
+        is_required = test["essential"] or not has_replies and self._is_expected(test)
         message = f"{client} gets no ping reply from {target}" + (", although other pings from its network do" if is_isolated_case else "")
         remedy = ONE_NIC if is_isolated_case else f"Check the routes and firewalls between the network and {target}, in both directions."
         if (
@@ -156,15 +174,18 @@ class Services:
             and (is_isolated_case or any(each["essential"] for each in silent))
             and self._is_attached(test["nic"])
         ):
+            if not test["essential"] and any(_is_declared(each) and self._is_lost_ping(each) for each in outbound):
+                return None  # the declared target has the same finding
+            breaks_dns = any(self._silent_resolver(each, siblings, client).id == "resolver-down" for each in silent)
             return Finding(
                 DEAD,
                 f"{client} gets no {family(target)} reply of any kind through its uplink, neither to pings nor to DNS queries",
                 remedy,
-                related=() if is_isolated_case else (ignored_with("resolver-down"),),
+                "" if is_required or breaks_dns else WARNING,
+                related=() if is_isolated_case and is_required else (ignored_with("resolver-down"),),
             )
         if test["essential"] or is_isolated_case:
-            # A gateway can limit the rate of its own replies.
-            return Finding("ping-failed", message, remedy, WARNING if has_replies and not test["essential"] else "")
+            return Finding("ping-failed", message, remedy, "" if is_required else WARNING)
         if has_replies or self._silent_paths[network, family(target)]:
             return None
         return Finding(UNCONFIRMED, f"{message}. The gateway ignores pings, or the network has no outside access")
@@ -177,7 +198,7 @@ class Services:
         return len(states) == 1 and nic["lsp"] not in states[0]["nics_down"]
 
     def _failed_lookup(self, test: Result, siblings: Sequence[Result], client: str) -> Finding:
-        """A declared server may serve only internal names. A managed bridge must resolve all, unless the site is offline."""
+        """A declared server may serve only internal names. A managed bridge must resolve all if the site is declared to be online."""
         message = (
             f"the DNS server {test['target']} runs, but resolves no outside name for {client}: {RCODES.get(test['rcode'], 'error reply')}"
         )
@@ -269,6 +290,11 @@ class Services:
         return bool(uplink.get("managed")) and any(
             str(uplink.get(f"ipv{version}_address")).startswith(f"{test['target']}/") for version in (4, 6)
         )
+
+
+def _is_declared(test: Result) -> bool:
+    """Return whether a test pings an address in ovn_status_outside."""
+    return test["service"] == "size" and bool(test.get("essential"))
 
 
 def _of(tests: Sequence[Result], *services: str) -> list[Any]:

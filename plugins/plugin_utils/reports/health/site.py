@@ -56,6 +56,16 @@ class Site:
         """Return the stored options of a network's uplink, which are empty if it has none."""
         return self.stored["uplinks"].get(self.stored["networks"].get(network, {}).get("network", ""), {})
 
+    def expects_ping(self, nic: Result, address: str) -> bool:
+        """Return whether ovn_expectations lists a ping from a NIC to this very address. The trace alone cannot see a loss outside OVN."""
+        source = f"{nic['instance']} {nic['name']} ("
+        return any(
+            connection["reached"] and connection["from"].startswith(source) and connection["to"] == address
+            for each in self.shared.get("reached", {}).get("expectations", ())
+            if each["met"] and each["expectation"].endswith("(icmp)")
+            for connection in each["connections"]
+        )
+
     def nic_options(self, nic: Result) -> Result:
         return self._stored_nics.get((nic["network"], nic["instance"], nic["name"]), {})
 
