@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 import math
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from pathlib import PurePosixPath
@@ -72,12 +72,7 @@ def read_databases(context: Context) -> None:
         )
         if expectations := site.resources.given("ovn_expectations"):
             shared["reached"] = attempt(context, "reachability", {**site.db.connections, "expectations": expectations})
-    homes = {each["name"]: instance_hosts(each) for each in instances}
-    declared = {(nic["network"], each["name"], nic.get("name", "eth0")): nic for each in instances for nic in each.get("nics") or ()}
-    for nic in info.get("nics", ()):
-        nic.update(_provided_by_instance(declared.get((nic["network"], nic["instance"], nic["name"]), {})))
-        hosts = homes.get(nic["instance"], [])
-        nic.update({"host": None, "hosts": hosts} if len(hosts) > 1 else {"host": next(iter(hosts), None)})
+    _add_inventory_details(info.get("nics", ()), instances)
     site.stored.save_networks(info)
     known, skip = Observed(info, {}, {}, site.hosts.system_ids, shared), settings.names("ovn_status_skip")
     unprobed, outside = (
@@ -110,6 +105,16 @@ def read_databases(context: Context) -> None:
             },
         )
     feature_inspection.select_for_status(site, _hosts(site), shared.get("sync", {}))
+
+
+def _add_inventory_details(nics: Iterable[dict[str, Any]], instances: Sequence[dict[str, Any]]) -> None:
+    """Add the `host` or `hosts` of each NIC, and what its instance provides. A NIC that the inventory lacks goes by its instance's name."""
+    by_name, declared = {each["name"]: each for each in instances}, service_plan.declared_nics(instances)
+    for nic in nics:
+        instance, options = declared.get((nic["network"], nic["instance"], nic["name"]), (by_name.get(nic["instance"]), {}))
+        hosts = instance_hosts(instance) if instance else []
+        nic.update(_provided_by_instance(options))
+        nic.update({"host": None, "hosts": hosts} if len(hosts) > 1 else {"host": next(iter(hosts), None)})
 
 
 def _provided_by_instance(nic: Mapping[str, Any]) -> dict[str, Any]:

@@ -73,17 +73,29 @@ def plan_services(site: Site, skip: Collection[str] = (), outside: Sequence[str]
     return plan
 
 
+def declared_nics(instances: Sequence[Row]) -> dict[tuple[str, str, str], tuple[Row, Row]]:
+    """Return each NIC of the inventory with its instance, by network, instance name and NIC name.
+
+    Several items can have the same name. If they also list the same NIC, an absent one describes where it was.
+    """
+    pairs = [(instance, nic) for instance in instances for nic in instance.get("nics") or ()]
+    pairs.sort(key=lambda pair: pair[1].get("state", pair[0].get("state")) != "absent")
+    return {(nic["network"], instance["name"], nic.get("name", "eth0")): (instance, nic) for instance, nic in pairs}
+
+
 def plan_pings(site: Site, instances: Sequence[Row], skip: Collection[str], outside: Sequence[str]) -> dict[str, list[Row]]:
     """Return the pings of each host's namespaces. Those to the uplink's gateway are `optional`, because it may ignore all pings."""
     nics = [nic for nic in site.info.get("nics", ()) if nic["instance"] not in skip and nic["network"] not in skip]
     pings = with_sizes(site, status_pings({**site.info, "nics": nics}, instances, outside))
     probed = {each["network"] for each in site.probes if "path" in each}
-    by_name, disabled = {each["name"]: each for each in instances}, disabled_nics(site.info)
+    declared, disabled = declared_nics(instances), disabled_nics(site.info)
     optional: dict[str, list[Row]] = {}
     for nic in nics:
-        if nic["network"] in probed and nic["instance"] in by_name and (nic["network"], nic["instance"], nic["name"]) not in disabled:
+        key = nic["network"], nic["instance"], nic["name"]
+        if nic["network"] in probed and key in declared and key not in disabled:
+            instance, _options = declared[key]
             gateways = [each["target"] for each in Client(site, nic, {}).pings(()) if not (each["target"] in outside or each["anycast"])]
-            for host, planned in status_pings({"nics": [nic]}, [by_name[nic["instance"]]], gateways).items():
+            for host, planned in status_pings({"nics": [nic]}, [instance], gateways).items():
                 optional.setdefault(host, []).extend(
                     {**each, "to": "the uplink's gateway", "size": None, "optional": True} for each in planned
                 )
