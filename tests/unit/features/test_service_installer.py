@@ -55,6 +55,21 @@ def test_changed_settings_restart_the_service_even_after_a_failed_run(install, t
         assert [apply(value, True), apply(value), apply(value)] == [(True, False), (True, True), (False, False)]
 
 
+@pytest.mark.parametrize(("state", "started"), [("active", False), ("inactive", True), ("failed", True)])
+def test_an_unchanged_service_is_started_unless_it_runs(state, started, tmp_path, monkeypatch):
+    verbs = []
+
+    def systemctl(_program, verb, *_arguments, **_options):
+        verbs.append(verb)
+        return f"ActiveState={state}\nUnitFileState=enabled"
+
+    mock_run(monkeypatch, units, systemctl)
+    monkeypatch.setattr(units, "SYSTEMCTL", "true")
+    monkeypatch.setattr(units, "RUN", tmp_path)
+    installer.install(host := Host(False, 1), ["job.service"], {})
+    assert ("restart" in verbs, bool(host.diff)) == (started, started)
+
+
 @pytest.mark.parametrize(
     ("directory", "system", "home"),
     [("/var/backups", "full", "read-only"), ("/root", "full", "no"), ("/etc/a b", "yes", "read-only"), ("/usr/local/x", "no", "read-only")],

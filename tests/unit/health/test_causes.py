@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import subprocess
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -13,6 +14,8 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.health.listen_addresses import read_checked_vips
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.causes import root_causes
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.data_plane import tunnels as tunnel_findings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.inbound import ROUTER, Inbound
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.report import build_report
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.routers import Routers
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import status
@@ -66,6 +69,25 @@ def test_a_dead_standby_explains_a_path_that_the_last_gateway_gave_up(gateways, 
     site = Site({**INFO, "networks": [network]}, observed, {}, {name: name for name in HOSTS}, shared)
     findings = [*tunnel_findings(site), *Routers(site).findings()]
     assert (findings[-1].id, findings[root_causes(findings, site)[-1]].id) == expected
+
+
+@pytest.mark.parametrize(("destination", "lost"), [(["10.10.1.5", 80], []), (["10.10.1.6", 80], [ROUTER]), (["10.10.1.5", 81], [ROUTER])])
+def test_a_connection_passes_the_router_only_to_a_backend_of_its_listener(destination, lost) -> None:
+    listener = {"target": "198.18.1.9", "protocol": "tcp", "port": 80, "backends": [["10.10.1.5", 80]]}
+    probe = {"network": "net1", "host": "a", "inbound": [listener], "connections": [{"entered": True, "destination": destination}]}
+    legs = Inbound(Site(INFO, {}, {}, {}), SimpleNamespace(probes=[probe])).legs
+    assert [each["place"] for each in legs if not each["works"]] == lost
+
+
+def test_hosts_are_named_and_related_by_inventory_name_instead_of_system_id() -> None:
+    observed = {
+        "web1": {"health": tunnels(b="up", c="down")},
+        "web2": {"health": tunnels(a="up", c="down"), **ipsec("ipsec-peer-down", "no connection to 198.18.0.3")},
+        "web3": {"health": {"unreachable": True}},
+    }
+    report = build_report(Site(INFO, observed, {}, dict(zip(observed, HOSTS))))
+    assert summary(report["health"]) == ["error host-unreachable web3"]
+    assert {each["id"] for each in report["health"]["findings"] if each["caused_by"]} == {"ipsec-peer-down", "tunnel-down"}
 
 
 def test_the_cause_of_a_feature_finding_can_be_on_a_later_host() -> None:

@@ -127,6 +127,13 @@ def test_check_mode_uses_earlier_increments(site):
     site.refuses("host1", "evacuated", check=True)
 
 
+def test_a_dead_standby_that_is_ahead_of_a_restored_database_is_no_successor(site):
+    site.deploy(ovn_max_gateways=1)
+    site.damage("host2")
+    site.cluster.south.session().commit([op.update("Chassis_Private", [["name", "==", "host2"]], {"nb_cfg": 100})])
+    site.refuses("host1", "evacuated")
+
+
 def test_chassis_that_must_not_report_are_trusted(site):
     site.deploy()
     site.dead.update(HOSTS)

@@ -97,6 +97,14 @@ def test_interruption_after_any_step_leaves_exactly_the_remaining_steps(old: str
     assert planner(states, tasks="reboot.yml", rollback=new < old).plan("3")["hosts"] == []
 
 
+def test_a_plan_has_hosts_in_its_steps_and_system_ids_for_the_databases() -> None:
+    states = site("25.03.0", "26.03.1", "a", "de")
+    renamed = {f"host-{name}": state for name, state in states.items()}
+    expected, plan = (Planner(each, membership(states, "de", "", ""), Options(batch_size=1)).plan("1") for each in (states, renamed))
+    assert not plan["errors"] and steps_of(plan) == [(step, f"host-{name}") for step, name in steps_of(expected)]
+    assert plan["chassis"] == ["d", "e"] and plan["handovers"] == expected["handovers"] != []
+
+
 def test_batches_protect_the_quorum_and_the_gateways() -> None:
     phases = planner(site(chassis="abcdefgh"), gateways="ef", batch_size=3).phases("name")
     assert phases["databases"] == [["b"], ["c"], ["a"]]
