@@ -9,6 +9,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 
 from .ovsdb.endpoint import Endpoint, Tls, parse_endpoints
+from .ovsdb.local_cluster import member_tls
 from .ovsdb.pool import open_session
 from .ovsdb.session import Session
 
@@ -31,6 +32,11 @@ class Connection:
         nb, sb, ovs = (tuple(params.get(f"{name}_connection") or ()) for name in ("nb", "sb", "ovs"))
         tls = Tls(params.get("ca_cert"), params.get("certificate"), params.get("private_key"), params.get("verify_host") is not False)
         return cls(nb, sb, ovs, tls, params["timeout"])
+
+    @property
+    def program_tls(self) -> Tls:
+        """The TLS files for a program that connects to current_endpoints(), which may be another member of the local cluster."""
+        return member_tls(self.tls)
 
     def northbound(self) -> Session:
         return self._session("OVN_Northbound", self.nb, "nb_connection", "OVN_NB_DB")

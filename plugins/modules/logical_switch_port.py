@@ -202,7 +202,7 @@ options:
       - For V(router) ports, V(router-port) is the name of the connected logical router port.
       - V(arp_proxy) lists the addresses for proxy ARP.
       - V(enable_router_port_acl) enables connection tracking for ACLs on a port connected to a distributed gateway port (OVN 24.03 or
-        later).
+        later). Before OVN 24.03.8, 25.03.3 and 25.09.3, it can drop replies from a C(localnet) port.
       - For V(router) ports, V(nat-addresses) sets the addresses to announce with gratuitous ARP. Use V(router) for all external addresses
         of the router, or a MAC address followed by IPv4 addresses.
       - V(exclude-lb-vips-from-garp) omits load balancer addresses, and V(exclude-router-ips-from-garp) omits the router's own addresses

@@ -165,7 +165,7 @@ options:
       ipv4_ovn_ranges:
         description:
           - The IPv4 ranges, as V(FIRST-LAST), from which each network's router gets its address on the uplink. Required if the uplink has
-            an IPv4 gateway.
+            an IPv4 gateway, except on a physical uplink that only a provider network uses.
           - The ranges may include the gateway, network and broadcast addresses, which are never allocated.
         type: list
         elements: str

@@ -65,9 +65,10 @@ def _unlinked(networks: list[dict], uplinks: list[dict]) -> Iterable[Fault]:
                 "Move the networks to another uplink, or remove state: absent."
             ))
             continue
+        option = "provider" if any(each.get("provider") == uplink for each in networks) else "network"
         yield Fault("ovn_networks", (
             f"uplink {uplink}, used by {capped(names)}, is not defined in ovn_uplinks (defined: {capped(known)}). "
-            "Add the uplink, or correct the network option."
+            f"Add the uplink, or correct the {option} option."
         ))
 
 

@@ -94,7 +94,7 @@ class ReplyCheck:
                 return Obstacle(
                     f"it bypasses connection tracking at {port}, so the listen address is not restored", USE_ALLOW, is_policy=True
                 )
-            elif source.port == port:
+            elif source.port == port and not (source.port and source.port.is_unfiltered):
                 is_established = False
             if not is_established and blocked_at == index:
                 return self.reasons.of(unknown, source)._replace(remedy=USE_ALLOW)

@@ -13,6 +13,7 @@ from functools import partial
 from threading import Lock
 
 from ..connect import Connection, current_endpoints
+from ..model.marks import DERIVED_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.session import Session
 from ..system.progress import PROGRESS
@@ -30,6 +31,8 @@ from .tracer import STATES
 from .tracers import TraceLog, Tracers
 from .verdicts import Pair, Verdict, VerdictEvaluator
 
+# The derived rows only exempt NICs without ACLs, and so cannot block a reply.
+STATELESS_RULES = [["action", "==", "allow-stateless"], ["external_ids", "excludes", ["map", [[DERIVED_MARK, "true"]]]]]
 ACLS = {"ACL": ["priority", "match", "action", "name", "external_ids"]}
 # Each ovn-trace process loads all flows. The number of connections that justifies another process, and the process limit.
 SHARE, MOST_TRACERS = 2000, 4
@@ -108,12 +111,12 @@ class Survey:
     def verdicts(self, pairs: list[Pair], *, ignore_down: bool = False, log: TraceLog | None = None) -> dict[Pair, Verdict]:
         """Trace the connections, using several ovn-trace processes if there are many."""
         with READING, self.connection.northbound() as session:
-            (stateless,) = session.read([op.select("ACL", [["action", "==", "allow-stateless"]], ["action"])])
+            (stateless,) = session.read([op.select("ACL", STATELESS_RULES, ["action"])])
         reasons = Reasons(self.topology, lambda: _read(self.connection.northbound, ACLS)["ACL"])
         log = log or TraceLog()
         evaluator = VerdictEvaluator(self.topology, reasons, self.placement, ignore_down, bool(stateless), log)
         tracers = partial(
-            Tracers, current_endpoints(self.connection.southbound()), self.connection.tls, self.topology, log, self._lead(pairs)
+            Tracers, current_endpoints(self.connection.southbound()), self.connection.program_tls, self.topology, log, self._lead(pairs)
         )
         parts = min(1 + len(pairs) // SHARE, os.cpu_count() or 1, MOST_TRACERS)
         PROGRESS.begin("tracing connections", len(pairs))

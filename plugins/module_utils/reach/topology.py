@@ -97,6 +97,11 @@ class Port:
         """Whether addresses that OVN does not know can be in use behind the port."""
         return self.is_external or (self.kind == NORMAL and (self.accepts_unknown or not self.addresses))
 
+    @property
+    def is_unfiltered(self) -> bool:
+        """Whether the port is a NIC without ACLs in a provider network, which accepts every reply without tracking it."""
+        return bool(self.provider and self.instance and not self.acls)
+
     def permits(self, address: Address) -> bool:
         """Return whether port security lets the port use a unicast address (ovn-nb(5), Logical_Switch_Port:port_security)."""
         entries = [list(_read(ipaddress.ip_interface, entry.replace(",", " ").split())) for entry in self.security]

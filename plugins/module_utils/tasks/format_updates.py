@@ -47,6 +47,7 @@ from ..network.nic.resolvers import RESOLVER_PRIORITY
 from ..network.state.switch_port import DYNAMIC
 from ..reconcile.state.change import ColumnChange, Plan, RowChange
 from ..reconcile.state.have import Have
+from .provider_updates import admits_other_protocols, unfiltered_groups
 
 # Part of the name of each per-network member group of an ACL.
 MEMBER_GROUP = "__"
@@ -172,10 +173,11 @@ class _Formats:
             and self._ids(change.uuid).get(NIC_NETWORK_MARK) in self.networks
         }
         self.split_rules = self._split_rules(plan)
+        self.unfiltered_groups = unfiltered_groups(plan)
 
     def manual_part(self, change: RowChange) -> RowChange | None:
         """Return C(change) without its format updates, or None if nothing else remains."""
-        if change.uuid in self.split_rules or self._is_row_of_format_5(change):
+        if change.uuid in self.split_rules or change.uuid in self.unfiltered_groups or self._is_row_of_format_5(change):
             return None
         if change.action != "update":
             is_update = (
@@ -269,7 +271,7 @@ class _Formats:
             if change.table == "HA_Chassis" and column.new.get(NETWORK_MARK) in self.first_networks:
                 keys.add(NETWORK_MARK)
             return {**column.old, **{key: column.new[key] for key in keys & column.new.keys()}}
-        if name == "addresses" and _records_dynamic_addresses(change):
+        if name == "addresses" and _records_dynamic_addresses(change) or admits_other_protocols(name, column):
             return column.new
         if name == "dns_records":
             return column.old - self.empty_dns

@@ -21,6 +21,7 @@ from ..reconcile.engine import reconcile
 from ..reconcile.state.change import ColumnChange, Plan, RowChange
 from ..reconcile.summary import NOTHING
 from .document.recollection import OPTIONAL_KEYS, compiled
+from .provider_updates import admits_other_protocols, unfiltered_groups
 
 # The switch excludes the source address of health checks from allocation.
 KEYS = {"options": set(OPTIONAL_KEYS), "other_config": {"exclude_ips"}}
@@ -53,15 +54,16 @@ def refresh_rows(options: TaskOptions) -> dict[str, Any]:
 
 def _require_only_release_changes(plan: Plan) -> list[dict[str, Any]]:
     """Raise InvalidInput if a plan would revert a manual change. The transaction needs no additional operations."""
-    if others := [change.label for change in plan.changes if False in _causes(change)]:
+    updates = unfiltered_groups(plan)
+    if others := [change.label for change in plan.changes if change.uuid not in updates and False in _causes(change)]:
         raise InvalidInput([Fault(first_few(others), "the rows differ from the stored configuration for another reason.")])
     return []
 
 
 def _causes(change: RowChange) -> set[bool]:
-    """Return for each part of a change whether the release of OVN explains it. The update from format 5 may accompany it."""
+    """Return for each part of a change whether the release of OVN explains it. The updates from 0.4.0 and 0.5.0 may accompany it."""
     if change.action == "update":
-        columns = {name: column for name, column in change.columns.items() if not _only_leaves_format_5(name, column)}
+        columns = {name: column for name, column in change.columns.items() if not _is_format_update(name, column)}
         return {_depends_on_release(change.table, name, column) for name, column in columns.items()}
     if (
         (change.table, change.action) == ("ACL", "create")
@@ -74,8 +76,9 @@ def _causes(change: RowChange) -> set[bool]:
     return {is_probe_rule or change.table == "Load_Balancer_Health_Check"}
 
 
-def _only_leaves_format_5(name: str, column: ColumnChange) -> bool:
-    return name == "external_ids" and column.old == {**column.new, FORMAT[0]: "5"}
+def _is_format_update(name: str, column: ColumnChange) -> bool:
+    leaves_format_5 = name == "external_ids" and column.old == {**column.new, FORMAT[0]: "5"}
+    return leaves_format_5 or admits_other_protocols(name, column)
 
 
 def _depends_on_release(table: str, name: str, column: ColumnChange) -> bool:

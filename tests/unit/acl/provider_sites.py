@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from ipaddress import ip_address
+from itertools import permutations
 
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.endpoints import Spot
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.packet import Service
@@ -14,7 +15,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.reach.paths import Pat
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.verdicts import Pair
 
 from ...support.fabric import OUTSIDE, UPLINK
-from ...support.tenants import nic
+from ...support.frames import ACK, SYN
+from ...support.tenants import nic, syn
 from .comparison import GROUP_MACS, PORTS, Case, Comparison, _segment, own_addresses, plain
 from .model import DIRECT, FLOODED, STATELESS, Check, Model, Probe, owns
 from .random_sites import ACLS, RandomSite
@@ -51,7 +53,8 @@ class ProviderSite(RandomSite):
             "networks": [self._network("a1")],
             "network_peers": [],
             "network_acls": list(map(self._acl, ACLS)),
-            "network_nics": [self._nic("a1", host) for host in HOSTS[:6]],
+            # The first two NICs, one on each chassis, never have ACLs of their own.
+            "network_nics": [{**self._nic("a1", host), **({"security_acls": []} if host in HOSTS[:2] else {})} for host in HOSTS[:6]],
         }
 
     def change(self):
@@ -98,6 +101,25 @@ class ProviderComparison(Comparison):
         if verdict == "reject" and not (has_reply and probe.protocol == "tcp"):
             return Case(probe, {"reject", "drop"}, False)
         return Case(probe, {"answered" if verdict == "allow" and has_reply else verdict}, has_reply)
+
+    def wrong_one_way_segments(self):
+        """Send a SYN-ACK whose SYN took another path between all ends. Only the NICs with ACLs may drop it."""
+        pairs = list(permutations(self.model.nics("a1"), 2))
+        numbers = [
+            self.fabric.connect(sender["instance"], syn(sender, receiver, 6 if index % 2 else 4, 81)._replace(flags=SYN | ACK))
+            for index, (sender, receiver) in enumerate(pairs)
+        ]
+
+        def wrong():
+            return [
+                f"one-way segment from {sender['instance']} to {receiver['instance']}"
+                for number, (sender, receiver) in zip(numbers, pairs)
+                if (receiver["instance"] in dict(self.fabric.seen(number, SYN | ACK))) == any(map(self.model._acls, (sender, receiver)))
+            ]
+
+        self.fabric.wait(lambda: not wrong())
+        self.fabric.wait(lambda: False, 0.2)  # a segment that should have been dropped may still be under way
+        return wrong()
 
     def _audience(self, probe):
         """The physical network floods what a sender may send to a MAC address that it has not learned yet."""

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 from contextlib import ExitStack
 
 import pytest
@@ -18,6 +19,7 @@ from ...support.fabric import OUTSIDE, PCAP_HEADER, PCAP_RECORD, wait_for_chassi
 from ...support.frames import ACK, RST, SYN, Segment
 from ...support.guest import Guest
 from ...support.long import rounds, seeds
+from ...support.probes import link_local
 from ...support.recompute import recompute_differences
 from ...support.tenants import network, nic, syn, uplinked
 from .comparison import GROUP_MACS, snapshot
@@ -54,13 +56,17 @@ def test_random_sites_follow_the_model(site, fabric, monkeypatch, seed):
         if is_split:
             monkeypatch.setattr(splitting, "LONGEST_LIST", 1)
             monkeypatch.setattr(splitting, "BUCKET_SIZE", 1)
+            # With a stateless rule anywhere in the site, the reachability code checks where each reply is tracked.
+            stateless = {"name": "elsewhere", "ingress": [{"action": "allow-stateless"}]}
+            site.document(uplinks=[], networks=[network("a2", security_acls=["elsewhere"])], network_acls=[stateless])
         site.document(**config)
         fabric.attach(config["network_nics"])
         for _step in range(5):
             task = random_site.change()
             site.document(uplinks=[], **task)
             assert not site.document(check=True, **config)["changed"], task
-        found = ProviderComparison(fabric, ProviderModel(config)).disagreements([random_site.probe() for dummy in range(150)])
+        comparison = ProviderComparison(fabric, ProviderModel(config))
+        found = comparison.disagreements([random_site.probe() for dummy in range(150)]) + comparison.wrong_one_way_segments()
         found += recompute_differences(fabric.northbound, fabric.southbound)
         assert not found, "\n".join([*found, json.dumps(config)])
 
@@ -84,6 +90,56 @@ def test_ovn_answers_neither_broadcasts_nor_neighbor_requests(site, fabric):
         assert fabric.wait(lambda number=number: fabric.seen(number, RST | ACK))
     # OVN announces each port to the physical switches with RARP.
     assert [frame[23] for frame in frames(fabric, OUTSIDE) if frame[12:14] != b"\x80\x35"] == [6] * 4
+
+
+@pytest.mark.each_release
+def test_only_unsecured_nics_send_other_protocols_and_a_move_is_announced(site, fabric):
+    plain, allowed, secured = nic("a1", 10), nic("a1", 11, "open"), nic("a1", 12, port_security=True)
+    rejected, dropped = nic("a1", 13, "web"), nic("a1", 14, "web", security_acls_default_egress_action="drop")
+    nics = [secured, rejected, dropped, plain, allowed]
+    site.document(uplinks=[LAN], networks=[NETWORK], network_acls=[WEB, {"name": "open", "egress": [ALLOW]}], network_nics=nics)
+    fabric.attach(nics)
+
+    def sources(interface, protocol):
+        return [frame[6:12].hex(":") for frame in frames(fabric, interface) if frame[12:14].hex() == protocol]
+
+    for protocol in ("8863", "0842"):  # PPPoE discovery and Wake-on-LAN
+        # The permitted frames are the last ones of each chassis.
+        for sender, source in [(plain, "02:00:00:00:00:99"), *((each, each["hwaddr"]) for each in nics)]:
+            frame = "ff" * 6 + source.replace(":", "") + protocol + "00" * 46
+            fabric.chassis_of(sender["instance"]).appctl("netdev-dummy/receive", sender["instance"], frame)
+        assert fabric.wait(lambda protocol=protocol: {plain["hwaddr"], allowed["hwaddr"]} <= set(sources(OUTSIDE, protocol)))
+        assert sorted(sources(OUTSIDE, protocol)) == [plain["hwaddr"], allowed["hwaddr"]]
+        assert not sources(rejected["instance"], protocol) and not sources(dropped["instance"], protocol)
+
+    # A guest that sends nothing moves to the other chassis. The physical network has learned its former place.
+    for guest in (plain, dropped):
+        fabric.chassis_of(guest["instance"]).vsctl(f"del-port {guest['instance']}")
+        moved = {**guest, "requested_chassis": "hv1"}
+        site.document(network_nics=[moved])
+        fabric.attach([moved])
+        uplink = fabric.chassis_of(OUTSIDE)
+        cable = uplink.appctl("dpif/show").partition(" cable ")[2].partition("/")[0]
+        place = re.compile(rf"^ *{cable} +0 +{guest['hwaddr']}", re.MULTILINE)
+        assert fabric.wait(lambda uplink=uplink, place=place: place.search(uplink.appctl("fdb/show", "br-ext")), 30)
+
+
+@pytest.mark.each_release
+def test_an_ipv4_rule_closes_the_lan_only_without_ipv6(site, fabric):
+    acl = {"name": "no-lan", "egress": [ALLOW, {"action": "reject", "destination": ["10.0.1.0/24"]}]}
+    closed, leaking = (nic("a1", host, "no-lan", port_security=True) for host in (10, 12))
+    nics = [{**closed, "ipv6_address": "none"}, {**leaking, "ipv6_address": None}]
+    site.document(uplinks=[LAN], networks=[NETWORK], network_acls=[acl], network_nics=nics)
+    fabric.attach(nics)
+
+    def connect(sender, **addresses):
+        return fabric.connect(sender["instance"], syn(sender, MACHINE, 4, 80)._replace(**addresses))
+
+    blocked = [connect(closed), connect(closed, source=closed["ipv6_address"], destination=MACHINE["ipv6_address"])]
+    blocked.append(connect(closed, source=link_local(closed), destination=link_local(MACHINE)))
+    passing = [connect(closed, destination="198.18.7.7"), connect(leaking, source=link_local(leaking), destination=link_local(MACHINE))]
+    assert fabric.wait(lambda: all(fabric.seen(number, SYN) for number in passing))
+    assert not any(fabric.seen(number, SYN) for number in blocked)
 
 
 def test_dhcp_clients_need_no_rules_and_only_an_unsecured_nic_can_serve(site, fabric):

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import subprocess
+
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
@@ -17,6 +19,8 @@ from .conftest import ALLOW, UPLINK, network
 LAN = {**UPLINK, "ipv4_routes": ["198.18.1.192/28"], "ipv4_dhcp_ranges": ["198.18.1.50-198.18.1.59"], "mtu": 1500}
 PROVIDER = {"name": "lan", "provider": "UPLINK"}
 NIC = {"network": "lan", "instance": "media", "ipv4_address": "198.18.1.15", "configure_netns": True, "security_acls": ["media"]}
+OPEN = [{"network": "lan", "instance": name} for name in ("vpn", "tv")]
+GROUP = "unfiltered_overlay_lan"
 FORWARD = {"network": "net1", "listen_address": "198.18.1.16", "target_address": "10.10.1.5"}
 OTHERS = {
     "uplinks": [LAN],
@@ -73,8 +77,19 @@ INVALID = [
 ]
 
 
+@pytest.fixture
+def nbctl(site):
+    return lambda *words: subprocess.run(["ovn-nbctl", f"--db={site.server.endpoint}", *words], check=True)
+
+
 def create(site, **options):
     return site.document(uplinks=[], networks=[PROVIDER], network_nics=[NIC], **options)
+
+
+def pending(site):
+    """Return the tables of the rows that have drifted, and of those with a pending format update."""
+    info = networks_info.run_networks_info(site._params(networks_info.ARGUMENTS, {}), False)
+    return tuple(sorted(each["after_header"].split()[0] for each in info[key]) for key in ("drift", "format_updates"))
 
 
 def rejected(site, **task):
@@ -116,6 +131,58 @@ def test_cleanup_keeps_the_uplink_as_long_as_the_network(site, cleanup):
     assert not site.document(uplinks=[], networks=[PROVIDER], **scope, **cleanup)["changed"]
     site.document(uplinks=[], networks=[], **scope, **cleanup)
     assert not any(site.dump().values()) and not site.rows("Copp")
+
+
+def test_only_routers_need_ranges_on_the_uplink(site):
+    bare = {**UPLINK, "ipv4_ovn_ranges": None}
+    site.document(uplinks=[bare], networks=[PROVIDER])
+    assert rejected(site, networks=[network(), network("net2", 2)]) == ["uplink UPLINK (in the database).ipv4_ovn_ranges"]
+    site.document(networks=[network()])
+    assert rejected(site, uplinks=[bare]) == ["uplinks[0].ipv4_ovn_ranges"]
+
+
+def test_the_group_of_unfiltered_nics_follows_each_task(site):
+    def unfiltered(**task):
+        site.document(uplinks=[], **task)
+        assert pending(site) == ([], [])
+        return {port.split("-")[3] for port in site.group(GROUP)["ports"]} if GROUP in site.groups() else None
+
+    site.document(**OTHERS)
+    assert unfiltered(networks=[PROVIDER], network_nics=OPEN) is None
+    assert unfiltered(network_nics=[NIC]) == {"vpn", "tv"}
+    assert unfiltered(network_nics=[{**OPEN[0], "security_acls": ["media"]}]) == {"tv"}
+    assert unfiltered(networks=[{**PROVIDER, "security_acls": ["media"]}]) is None
+    assert unfiltered(networks=[PROVIDER]) == {"tv"}
+    assert unfiltered(network_nics=OPEN[1:], state="absent") is None
+    assert unfiltered(network_nics=OPEN[:1], owner="other") == {"vpn"}
+    assert unfiltered(network_nics=[NIC], state="absent") is None
+    assert unfiltered(network_nics=[NIC]) == {"vpn"}
+    assert unfiltered(networks=[PROVIDER], state="absent", force=True) is None
+
+
+def test_nics_with_rules_of_other_tools_stay_tracked(site, nbctl):
+    site.document(**OTHERS)
+    site.document(uplinks=[], networks=[PROVIDER], network_nics=[NIC, *OPEN])
+    nbctl("pg-add", "mine", "overlay-lan-instance-tv-eth0", "--", "acl-add", "mine", "to-lport", "50", "outport == @mine && ip", "drop")
+    site.document(network_nics=OPEN[:1])
+    assert site.group(GROUP)["ports"] == {"overlay-lan-instance-vpn-eth0"} and pending(site) == ([], [])
+    nbctl("acl-add", "overlay-lan-ls-int", "to-lport", "50", "tcp.dst > 1023", "reject")
+    create(site)
+    assert GROUP not in site.groups() and pending(site) == ([], [])
+
+
+def test_the_rows_of_0_5_0_are_pending_updates_and_manual_changes_are_drift(site, nbctl):
+    site.document(**OTHERS)
+    site.document(uplinks=[], networks=[PROVIDER], network_nics=[NIC, *OPEN])
+    ports = {row["name"]: max(row["port_security"]) for row in site.rows("Logical_Switch_Port") if row["port_security"]}
+    nbctl("pg-del", GROUP)
+    for port, entry in ports.items():
+        nbctl("lsp-set-port-security", port, entry)
+    assert pending(site) == ([], ["ACL", "ACL", *["Logical_Switch_Port"] * 3, "Port_Group"])
+    site.document(network_nics=OPEN[:1])
+    assert pending(site) == ([], ["Logical_Switch_Port"] * 2)
+    nbctl("clear", "Port_Group", GROUP, "ports", "--", "lsp-set-port-security", "overlay-lan-instance-tv-eth0")
+    assert pending(site) == (["Logical_Switch_Port", "Port_Group"], ["Logical_Switch_Port"])
 
 
 def test_nics_follow_the_uplink_and_the_export_is_valid_input(site):

@@ -54,6 +54,10 @@ def test_a_router_without_an_uplink_address_is_an_error(options, value):
     assert value in faults(uplink=options)["networks[0].network"]
 
 
+def test_an_invalid_gateway_is_one_error():
+    assert list(faults(uplink={"ipv4_gateway": "198.18.1.1", "ipv6_gateway": None, "ipv6_ovn_ranges": None})) == ["uplinks[0].ipv4_gateway"]
+
+
 def test_an_unusable_range_beside_a_usable_one_is_a_warning():
     want = compiled(uplink={"ipv4_ovn_ranges": ["198.18.1.5-198.18.1.9", "198.18.1.0-198.18.1.1"]}).want
     assert [each.path for each in want.warnings] == ["uplinks[0].ipv4_ovn_ranges[1]"]

@@ -31,6 +31,7 @@ from ..gateway.member_changes import undo_options
 from ..listener.rows import holders
 from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
+from ..network.check import check_router_ranges
 from ..network.options import ISOLATED, PASSING, read_network, uplink_of
 from ..nic.allocate import allocate_nics, released_addresses, report_abandoned
 from ..nic.mac_collisions import resolve_mac_collisions
@@ -275,6 +276,7 @@ class _Compiler:
         self._raise(self.given)
         resolve_mac_collisions(document, self.given, self.readings)
         touched = self._touched(document, former)
+        check_router_ranges(touched, self.readings, document)
         self._raise(touched)
         self._allocate(document, touched)
         self.address_guards = allocate_nics(document, touched, self.readings, self._restored_addresses(document), former)

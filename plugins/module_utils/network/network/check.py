@@ -6,12 +6,14 @@
 from __future__ import annotations
 
 import ipaddress
+from collections.abc import Iterable, Mapping
 
-from ...errors import sure
+from ...errors import Fault, sure
 from ..acl.acl import check_acls
 from ..acl.shadowing import warn_in_assignment
 from ..base.addresses import Prefix, is_host
 from ..base.reading import Reading
+from ..base.uses import Address
 from ..listener.uplink_use import uses
 from ..nic.allocate import check_kept
 from ..state.document import Document, Network
@@ -37,6 +39,20 @@ def check_network(settings: Settings, document: Document, reading: Reading) -> N
             _check_isolated(version, side, reading)
         else:
             _check_at_uplink(settings, version, side, document, reading)
+
+
+def check_router_ranges(touched: Iterable[Address], readings: Mapping[Address, Reading], document: Document) -> None:
+    """Record one error for each uplink that has no IPv4 ranges for the routers on it. A provider network needs none."""
+    lacking: dict[str, str] = {}
+    for kind, identity in touched:
+        uplink = document.networks[identity[0]].settings.uplink if kind == "networks" else None
+        if uplink and uplink.sides[4].gateway and not uplink.options.get("ipv4_ovn_ranges"):
+            lacking.setdefault(uplink.name, identity[0])
+    for name, network in lacking.items():
+        readings["networks", (network,)].faults.append(Fault(readings["uplinks", (name,)].where("ipv4_ovn_ranges"), (
+            f"this option is required with ipv4_gateway, because network {network} has a router on the uplink. "
+            "Set it to the uplink addresses that the networks' routers may use."
+        )))
 
 
 def _check_names(settings: Settings, document: Document, reading: Reading) -> None:

@@ -29,6 +29,7 @@ from ..nic.port_security import port_security_rows, port_security_scopes
 from ..nic.resolvers import resolver_rows
 from ..nic.route_nat import default_mark, route_nat_rows
 from ..nic.shared_addresses import shared_addresses
+from ..nic.unfiltered import unfiltered_rows
 from ..state.document import Document, Network, Observed
 from ..state.nic_addressing import addressing
 from ..state.settings import Settings
@@ -59,6 +60,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *resolver_rows(settings, document),
         Row(refs.internal_switch, {"external_ids": Merge({**layout_mark([network], document), **default_mark(settings, document)})}),
         *port_security_rows(settings, document),
+        *unfiltered_rows(network, document),
         *meter_rows(settings, network_marks(settings.names)),
         *binding_absent_rows(former, settings),
         *own_switch_absent(settings, former),

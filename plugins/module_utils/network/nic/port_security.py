@@ -53,7 +53,9 @@ def check_port_security(here: Addressing, reading: Reading) -> None:
 def port_security_columns(here: Addressing, before: Addressing | None) -> dict[str, list[str]]:
     """Return the port_security column of a NIC's port. The column is not managed unless the option is or was enabled."""
     if here.settings.provider:  # rules identify these NICs by MAC address, so that is always enforced
-        return {"port_security": [" ".join([here.nic.mac, *_allowed_on_provider(here, 4), *_allowed_on_provider(here, 6)])]}
+        entry = " ".join([here.nic.mac, *_allowed_on_provider(here, 4), *_allowed_on_provider(here, 6)])
+        # If every entry has IP addresses, OVN drops all protocols but IP and ARP, including its own RARP announcement of the port.
+        return {"port_security": [entry] if _is_secured(here) else [entry, here.nic.mac]}
     if _is_secured(here):
         return {"port_security": [" ".join([here.nic.mac, *_allowed(here)])]}
     return {"port_security": []} if _is_secured(before) else {}

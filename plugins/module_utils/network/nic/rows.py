@@ -30,6 +30,7 @@ from .neighbours import neighbours
 from .port_security import port_security_columns, secured_member_rows
 from .publish import may_be_translated, publication_rows, withdrawal_rows
 from .routes import route_rows, source_rows
+from .unfiltered import unfiltered_rows
 
 UNLIMITED = Bandwidth()
 
@@ -47,6 +48,7 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
         *group_rows(nic, port.ref, network, refs, document),
         *relisted_rows(nic, document),
         *secured_member_rows(here, before, port.ref, document),
+        *unfiltered_rows(network, document),
         *route_rows(here, refs),
         *source_rows(here.prefixes, _left(before, here.prefixes, document), refs),
         *publication_rows(here, before, refs),
@@ -129,4 +131,5 @@ def nic_absent(nic: Nic, document: Document) -> list[Row]:
     if before is None or (nic.network,) not in document.entries.get("networks", {}):
         return rows
     rows += source_rows((), _left(before, [], document), refs_of(nic.names))
+    rows += unfiltered_rows(document.networks[nic.network], document)
     return [*rows, *relisted_rows(nic, document), *withdrawal_rows(before, document.networks[nic.network].settings)]

@@ -109,8 +109,8 @@ def read_uplink(reading: Reading, entries: dict | None = None) -> Uplink:
         options=reading.options,
         bridge=read_managed_bridge(reading, {version: ip_interface(str(side.gateway)) if side.gateway else None for version, side in sides.items()}),
     )
-    if not uplink.sides[4].gateway and not uplink.sides[6].gateway:
-        one, two = (_gateway_option(reading, version) for version in (4, 6))
+    one, two = (_gateway_option(reading, version) for version in (4, 6))
+    if all((reading.get(option) or NONE) == NONE for option in (one, two)):
         reading.fault("", f"uplink {uplink.name} has neither {one} nor {two}. Set at least one of them.")
     return uplink
 
@@ -134,7 +134,8 @@ def _side(reading: Reading, version: int) -> UplinkSide:
     gateway = _gateway(reading, version)
     ranges = _ranges(reading, f"ipv{version}_ovn_ranges", version, gateway)
     leased = _ranges(reading, f"ipv{version}_dhcp_ranges", version, gateway)
-    if version == 4 and gateway and not reading.get("ipv4_ovn_ranges"):
+    # A physical uplink needs ranges only once it has a router (network/check.py).
+    if version == 4 and gateway and reading.get("type") == BRIDGE and not reading.get("ipv4_ovn_ranges"):
         reading.fault("ipv4_ovn_ranges", (
             f"this option is required with {option}. Set it to the uplink addresses that the networks' routers may use."
         ))
