@@ -14,6 +14,8 @@ options:
       - The endpoints of the OVN northbound database, each in the form V(unix:PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT).
       - List all members of a RAFT cluster, or both servers of an active-standby pair. The module connects to the leader or the active
         server. If that fails, the module uses an OVSDB relay from the list, provided that the relay is connected to its upstream server.
+      - The default works on every host that the P(overlay.ovn.central#role) role has configured. If the local server is a follower, a module
+        that writes connects to the leader, with that host's certificate unless O(ca_cert) is set.
       - If no leader is available, read-only modules use a follower and print a warning.
       - To accept only the servers of one RAFT cluster, add the item V(cid:UUID) with the full cluster ID.
       - If not set, the value of the E(OVN_NB_DB) environment variable is used, with endpoints separated by commas.

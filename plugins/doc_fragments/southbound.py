@@ -13,6 +13,8 @@ options:
   sb_connection:
     description:
       - The endpoints of the OVN southbound database, each in the form V(unix:PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT).
+      - The default works on every host that the P(overlay.ovn.central#role) role has configured. If the local server is a follower, a module
+        that writes connects to the leader, with that host's certificate unless C(ca_cert) is set.
       - If not set, the value of the E(OVN_SB_DB) environment variable is used, with endpoints separated by commas.
     type: list
     elements: str

@@ -10,6 +10,7 @@ import re
 from pathlib import Path
 from typing import Any
 
+from ..ovsdb.local_cluster import NORTHD_FILE
 from ..system.addresses import service_address
 
 TLS, TCP, CUSTOM = "tls", "tcp", "custom"
@@ -19,7 +20,6 @@ ROLE = "overlay.ovn.central"
 # roles/central/tasks/rebuild.yml writes both while it replaces the databases.
 RECORDED_TRANSPORT = re.compile(rf"^# transport: ({TLS}|{TCP})$", re.MULTILINE)
 RESTORE_MARKER = ".overlay-ovn-restore"
-NORTHD_FILE = "/etc/ovn/ovn-northd-db-params.conf"
 
 
 def read_configuration(params: dict[str, Any]) -> dict[str, Any]:

@@ -66,6 +66,14 @@ def server_role(transport: Transport, endpoint: Endpoint, database: str, deadlin
     return Role.LEADER if row["leader"] else Role.FOLLOWER
 
 
+def cluster_id(transport: Transport, database: str, deadline: float) -> str:
+    """Return the ID of a server's RAFT cluster, or an empty string if it has not joined one."""
+    query = op.select("Database", [["name", "==", database]], ["model", "leader", "cid"])
+    rows = database_rows(transport.call("transact", ["_Server", query], deadline))
+    found = rows[0].get("cid") if rows else None
+    return str(found[-1]) if isinstance(found, list) and found[:1] == ["uuid"] else ""
+
+
 def require_connected(transport: Transport, endpoint: Endpoint, database: str, deadline: float) -> None:
     """Raise NotReady unless the server receives updates to the database."""
     if server_role(transport, endpoint, database, deadline) is Role.PARTITIONED:

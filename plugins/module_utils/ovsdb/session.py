@@ -17,11 +17,12 @@ from contextlib import suppress
 from itertools import chain, islice, tee
 
 from ..errors import BrokenRule, Conflict, OutcomeUnknown, Refused, Unreachable, sure
+from . import local_cluster
 from .answers import MALFORMED, results_of, rows_of
 from .endpoint import Endpoint, Tls
 from .failures import Failure, firewall_advice, reason, remedy
 from .schema import Schema
-from .server_state import NotLeader, NotServed, Role, server_role
+from .server_state import NotLeader, NotServed, Role, cluster_id, server_role
 from .transport import TIMEOUTS, Garbled, NotSent, RpcError, Transport
 
 NO_FILES = Tls()
@@ -56,7 +57,7 @@ class Session:
 
     C(timeout) is in seconds and bounds each request, connecting and finding the leader included. What only reads C(may_follow):
     where no server leads, one that follows will do, which says so in C(warnings). A relay is used if no leader answers, and only while
-    it reaches its source.
+    it reaches its source. If the default socket has a follower, a session that needs the leader adds the other members of that cluster.
     """
 
     def __init__(self, database: str, endpoints: list[Endpoint], *, option: str, tls: Tls = NO_FILES, timeout: float = 30,
@@ -271,8 +272,11 @@ class Session:
             return self._transport
         started, share, retried = time.monotonic(), FIRST_WORD, False
         while self._transport is None:
-            hurried = len(self.endpoints) > 1 and 2 * share * len(self.endpoints) < deadline - time.monotonic()
+            known = len(self.endpoints)
+            hurried = known > 1 and 2 * share * known < deadline - time.monotonic()
             failures = self._try_each(deadline, share if hurried else None)
+            if len(self.endpoints) > known:
+                continue
             if hurried and _any_silent(failures):
                 share *= 2
             elif hurried and not retried and any(each.closed for each in failures):
@@ -332,6 +336,8 @@ class Session:
         try:
             transport = Transport(endpoint, self.tls, deadline)
             role = server_role(transport, endpoint, self.database, deadline)
+            if role in (Role.FOLLOWER, Role.PARTITIONED) and not self.may_follow and local_cluster.is_default(self.database, self.endpoints):
+                self._add_members(cluster_id(transport, self.database, deadline))
         except (OSError, RpcError) as exc:
             if transport:
                 transport.close()
@@ -346,9 +352,16 @@ class Session:
         error = NotLeader("the server is not the RAFT leader")
         return Failure(endpoint, error, remedy(endpoint, self.tls, error, connected=True))
 
+    def _add_members(self, cluster: str) -> None:
+        if members := local_cluster.members(self.database, cluster, self.tls):
+            self.endpoints, self.tls = [*self.endpoints, *members], local_cluster.member_tls(self.tls)
+
     def _unreachable(self, failures: list[Failure]) -> Unreachable:
         advice = "" if all(each.remedy for each in failures) else f" Check that the server is running, or correct {self._option}."
         advice = firewall_advice(failures) or advice
+        if _any_follows(failures) and all(each.scheme == "unix" for each in self.endpoints):
+            advice += (f" Set {self._option} to the endpoints of all members, as ssl:HOST:PORT or tcp:HOST:PORT. "
+                       "With ssl:, also set ca_cert, certificate and private_key.")
         # Open vSwitch's database is that of the task's own host.
         if self.database != "Open_vSwitch" and failures and all(isinstance(each.error, FileNotFoundError) for each in failures):
             advice += (f" This task runs on {os.uname().nodename}. If the database is elsewhere, delegate the task to that host, or run it with "

@@ -37,7 +37,7 @@ def simulate(options: TaskOptions, make: Callable[[TaskOptions], dict], planned:
         Survey.of(replace(here, sb=())).resolve(expectations)
         return {}
     if planned["changed"] or _is_northd_behind(here):
-        with DatabaseCopies(current_endpoints(here.northbound()), current_endpoints(here.southbound()), here.tls) as copies:
+        with DatabaseCopies(current_endpoints(here.northbound()), current_endpoints(here.southbound()), here.program_tls) as copies:
             there = Connection(nb=(copies.endpoint,), sb=(copies.endpoint,), timeout=here.timeout)
             now = Survey.of(here)
             _make(make, options, there)
