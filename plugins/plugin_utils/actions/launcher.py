@@ -14,10 +14,11 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.run import OWN_WARNINGS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
 
+from ..runtime import predicted_acls
 from ..runtime.awx_output import display_long_result
 from ..settings.inventory_paths import with_inventory_paths
 from ..settings.site import Site
-from ..settings.variables import Variables
+from ..settings.variables import Variables, plain
 from ..sources.messages import Messages
 from ..summary.recorder import Recorder, Result
 from .payload import PLUGINS, pack
@@ -35,6 +36,9 @@ class LauncherAction(normal.ActionModule):
         self._is_recorded = recorder.active
         result = recorder.run(lambda: self._annotated(self._perform(tmp, task_vars), task_vars or {}))
         recorder.module_finished(result, result.pop(OWN_WARNINGS, []))
+        module = self._task.action.rpartition(".")[2]
+        if self._task.check_mode and result.get("changed") and module in predicted_acls.KINDS:
+            predicted_acls.record(module, plain(self._task.args))
         # A user's playbook may read the diff of a registered result.
         display_long_result(self._task, recorder.host, result, keep_diff=not recorder.active and bool(self._task.register))
         return result

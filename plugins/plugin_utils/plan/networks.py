@@ -20,7 +20,7 @@ from ..contract import hooks
 from ..contract.step import Context, PlanError, Result, StepResult, succeeded
 from ..inventory.lists import LISTS
 from ..inventory.prune import IDENTITY
-from ..runtime import run_state
+from ..runtime import predicted_acls, run_state
 from ..runtime.survey import without_nulls
 from ..settings import contributions
 from ..settings.gateway_layout import GatewayLayout
@@ -192,6 +192,7 @@ class NetworkWork(StepResult):
 def prepare(context: Context) -> NetworkWork:
     """Return the `arguments` of the task that applies the networks. They are empty if the database does not exist."""
     site = context.site
+    site.db.require_host()
     networks = Networks(site)
     networks.work.expect(APPLIED)
     if context.user_play:
@@ -209,7 +210,7 @@ def prepare(context: Context) -> NetworkWork:
         stored.membership(context)
     arguments = {**_arguments(networks), **networks.write_arguments}
     _review_gateways(networks, arguments["networks"])
-    if context.user_play and site.run.check_mode and not site.run.removing:
+    if site.run.check_mode and not site.run.removing:
         run_state.save(PREDICTED_RESOURCES.of(site.hosts.site_id), {kind: arguments[kind] for kind in NIC_DEPENDENCIES})
     if site.run.check_mode and site.run.simulation != "never" or must_simulate(site):
         arguments.update(networks.simulation_arguments)
@@ -240,13 +241,19 @@ def has_applied_ports(networks: Networks) -> bool:
 
 
 def predicted_dependencies(site: Site, ports: list[Resource]) -> dict[str, list[Resource]]:
-    """Return the resources of the network role's dry run, if `ports` need a network or an ACL that does not exist yet."""
+    """Return the resources that earlier tasks of the dry run predicted, if `ports` need a network or an ACL that does not exist yet."""
     if not (ports and site.run.check_mode) or site.run.removing:
         return {}
     networks, acls = ({each["name"] for each in site.stored.document.get(kind, ())} for kind in ("networks", "network_acls"))
-    if all(each["network"] in networks and acls.issuperset(each.get("security_acls", ())) for each in ports):
+    missing_acls = {name for each in ports for name in each.get("security_acls", ())} - acls
+    if not missing_acls and all(each["network"] in networks for each in ports):
         return {}
-    return run_state.load(PREDICTED_RESOURCES.of(site.hosts.site_id), {})
+    predicted = run_state.load(PREDICTED_RESOURCES.of(site.hosts.site_id), {})
+    if missing_acls - {each["name"] for each in predicted.get("network_acls", ())}:
+        for kind in predicted_acls.KINDS.values():
+            of_role = {each["name"]: each for each in predicted.get(kind, ())}
+            predicted[kind] = list({**of_role, **predicted_acls.resources(kind)}.values())
+    return predicted
 
 
 def _input_digest(site: Site) -> str:

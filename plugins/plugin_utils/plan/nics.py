@@ -21,7 +21,7 @@ from ..settings.networks import Networks
 from ..settings.nics import SETTLED, SHARE, HostNics, Nics
 from ..settings.work import Play, SitePlan, Work
 from ..summary import journal, progress
-from . import host_instances, role_review, stored, unused_input, validation
+from . import host_instances, instance_moves, role_review, stored, unused_input, validation
 from .networks import has_applied_ports, must_simulate, predicted_dependencies
 
 APPLIED = "__instance_nic_made"
@@ -79,6 +79,7 @@ class NicWork(StepResult):
 def prepare(context: Context) -> NicWork:
     """Validate the change, and return the `tasks` files that apply it and the `arguments` for the logical ports."""
     site = context.site
+    site.db.require_host()
     earlier_owners = host_instances.merge(context)
     if context.user_play:
         unused_input.warn_host_lists(context, "instance_nic", ["ovn_container_pools"])
@@ -89,6 +90,8 @@ def prepare(context: Context) -> NicWork:
     if writes and not (networks.work.plan and networks.work.plan.stored_is_current):
         stored.networks(context)
     host_instances.require_unclaimed(site, earlier_owners)
+    if context.user_play:
+        instance_moves.warn_of_moves(context.user_play, networks.nics.entries)
     if context.user_play and writes:
         role_review.warn_unselected(networks.nics)
     if site.db.missing:

@@ -9,6 +9,7 @@ import os
 from functools import cached_property
 from typing import Any
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import ALLOW_DOWNGRADE
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import central_databases, northbound_hosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import manages
@@ -125,6 +126,15 @@ class Databases:
     def host(self) -> str:
         """The host that northbound tasks are delegated to."""
         return str(self._variables.value("ovn_northbound_host") or self.central_host)
+
+    def require_host(self) -> None:
+        """Raise InvalidInput if no host can run the northbound tasks."""
+        if not self.host:
+            problem = (
+                f"the inventory has no host in the group {self._hosts.central_group}. Add the central hosts to it, set this variable to the "
+                "name of their group, or set ovn_northbound_host and ovn_northbound_connection for external databases."
+            )
+            raise InvalidInput([Fault("ovn_central_group", problem)])
 
     @exported
     def missing(self) -> bool:

@@ -6,7 +6,7 @@
     step: plan.nics.prepare
   register: __instance_nic_planned
   run_once: true
-  delegate_to: "{{ __common_db.host }}"
+  delegate_to: "{{ __common_db.host or inventory_hostname }}"
   environment: "{{ __common_db.credentials }}"
 
 - name: Apply the NIC changes

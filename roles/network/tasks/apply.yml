@@ -6,7 +6,7 @@
     step: plan.networks.prepare
   register: __network_planned
   run_once: true
-  delegate_to: "{{ __common_db.host }}"
+  delegate_to: "{{ __common_db.host or inventory_hostname }}"
   environment: "{{ __common_db.credentials }}"
 
 - name: Create, update or delete networks, ACLs, forwards, load balancers, peerings and NIC ports

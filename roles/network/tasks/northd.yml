@@ -8,7 +8,7 @@
   when:
     - lookup('overlay.ovn._settings', 'settings.scale:Scale.northd_options') | length > 0
     - ovn_state | default('present') == 'present'
-    - not __common_db.missing
+    - __common_db.host | length > 0 and not __common_db.missing
   run_once: true
-  delegate_to: "{{ __common_db.host }}"
+  delegate_to: "{{ __common_db.host or inventory_hostname }}"
   environment: "{{ __common_db.credentials }}"

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
-from ...errors import never
+from ...errors import Lack, never
 from ...model import northbound as nb
 from ...model.rows import Row, Scope
 from ..base import forms
@@ -229,8 +229,9 @@ def _check_instances(balancer: LoadBalancer, document: Document, reading: Readin
     for pool in balancer.pools:
         for member in pool.members:
             if member.instance not in known and member.instance not in stored:
-                reading.fault(f"{member.where}.name", f"instance {member.instance!r} has no NIC in network {balancer.network}. Add the "
-                                                      "NIC first, or correct the name.")
+                reading.fault(f"{member.where}.name", Lack(
+                    f"instance {member.instance!r} has no NIC in network {balancer.network}. Add the NIC first, or correct the name."
+                ))
             elif member.instance not in known and not reading.is_remembered:
                 document.notices.append(f"A pool of {balancer.title} lists instance {member.instance!r}, which has no NIC in that network. "
                                         "Remove it from the pool, because a new site would reject it.")
