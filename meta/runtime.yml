@@ -181,6 +181,7 @@ plugin_routing:
     # The other modules only use the launcher: plugins/plugin_utils/actions/launcher.py
     _certificates: {action_plugin: overlay.ovn._launcher}
     _dns_zones: {action_plugin: overlay.ovn._launcher}
+    _drop_backends: {action_plugin: overlay.ovn._launcher}
     _host_config: {action_plugin: overlay.ovn._launcher}
     _package_holds: {action_plugin: overlay.ovn._launcher}
     _host_firewall: {action_plugin: overlay.ovn._launcher}

@@ -90,6 +90,14 @@
         tasks_from: leave
       run_once: true
 
+    - name: Take the load balancer backends of dead hosts out of service
+      ansible.builtin.import_role:
+        name: overlay.ovn.network
+        tasks_from: drop_backends
+      check_mode: "{{ __network_maintenance.dry_run }}"
+      diff: true
+      run_once: true
+
 - name: Remove the OVN configuration from reachable hosts
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false

@@ -8,6 +8,7 @@
 #   -e ovn_evacuate_force=true       continue even if a network loses its last gateway
 # The hosts leave HA chassis groups and router ports that this collection did not create only if you list those in
 # ovn_evacuate_ha_chassis_groups and ovn_evacuate_router_ports.
+# Health-checked pools drop the backends of a host that is down.
 # To move an instance, change its host in ovn_instances and run site.yml first.
 # site.yml skips evacuated hosts until you run return_to_service.yml.
 - name: Validate the command-line options and inventory groups
@@ -98,6 +99,12 @@
       ansible.builtin.import_role:
         name: overlay.ovn.network
         tasks_from: evacuate
+
+    - name: Take the load balancer backends of dead hosts out of service
+      ansible.builtin.import_role:
+        name: overlay.ovn.network
+        tasks_from: drop_backends
+      run_once: true
 
     - name: Update the optional features that depend on networks and gateways
       ansible.builtin.import_role:

@@ -43,6 +43,10 @@ class Liveness:
         self._wait(lambda health: not health.responding.isdisjoint(candidates), self._deadline)
         return self._wait(lambda health: health.responding.issuperset(candidates), min(self._deadline, time.monotonic() + LAG))
 
+    def confirmed(self, candidates: Collection[str]) -> frozenset[str]:
+        """Return the candidates that have responded. Without a sequence number, none can."""
+        return frozenset() if self._sequence is None else self.compare(candidates).responding.intersection(candidates)
+
     def require(self, succession: Succession, path: str, remedy: str, awaited: bool = False) -> None:
         """Raise InvalidInput if a working gateway has no working successor, or if an `awaited` failover cannot happen at all."""
         bound = read_southbound(self._connection)[1] if succession.changed else {}
