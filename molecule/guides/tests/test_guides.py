@@ -11,18 +11,20 @@ import re
 import shutil
 import subprocess
 import sys
+import textwrap
 from collections.abc import Iterator
 from pathlib import Path
 
 import host_changes
 import pytest
+from connections import background
 from guides import GUIDES, blocks
 from hardware import powered_off
 from lab import CHASSIS, INVENTORY, PROJECT, STATE, comes_true, host
 
 # The tutorial's steps, by their numbers.
-STEPS = re.split(r"^\d\. .*\n-+$", (GUIDES / "guide_tutorial.rst").read_text(), flags=re.MULTILINE)
-BARE_HOST, PING_LOG = STATE / "bare-host.json", "/run/ping.log"
+STEPS = re.split(r"^\d+\. .*\n-+$", (GUIDES / "guide_tutorial.rst").read_text(), flags=re.MULTILINE)
+BARE_HOST, PING_LOG, REQUEST_LOG = STATE / "bare-host.json", "/run/ping.log", "/run/requests.log"
 # The expected messages of commands that do not apply to the tutorial's site.
 REFUSED = {
     "import_lxd": "ovn_lxd",
@@ -156,7 +158,7 @@ def test_the_tutorial_deploys_three_hosts(reader: Reader) -> None:
 
 
 def test_the_manual_lists_exactly_what_changed_on_a_cluster_member() -> None:
-    sections = (*host_changes.FIRST_HOST, "Cluster member", "Physical interface")
+    sections = (*host_changes.FIRST_HOST, "Cluster member", "Physical interface", "Uplink failover")
     # The lab itself moves eth0 into a bridge when Open vSwitch starts.
     found = host_changes.differences("host1", json.loads(BARE_HOST.read_text()), sections, ignored=["net.*.eth0.*"])
     assert not found, "\n".join(["Update guide_host_changes.rst:", *found])
@@ -172,33 +174,45 @@ def ping_gets_replies() -> bool:
     return comes_true(lambda: replies() >= before + 3, 120)
 
 
-def test_the_tutorial_gateway_fails_over_and_returns(reader: Reader) -> None:
+def pool_is_served_by(*names: str) -> bool:
+    """Wait until twelve of the tutorial's requests in a row succeed, and exactly these hosts answer them."""
+
+    def answers() -> list[str]:
+        return host("host1").file(REQUEST_LOG).content_string.split()
+
+    before = len(answers())
+    return comes_true(lambda: len(latest := answers()[before:][-12:]) == 12 and set(latest) == set(names), 120)
+
+
+def test_the_tutorial_finds_the_gateway(reader: Reader) -> None:
     reader.follows(STEPS[4])
-    (ping,), (status, evacuate) = commands(STEPS[5]), commands(STEPS[6])
-    reader.types(ping.replace("# ", f"# systemd-run --collect --unit=ping --service-type=exec -p StandardOutput=truncate:{PING_LOG} "))
-    try:
-        assert ping_gets_replies()
+
+
+@pytest.mark.parametrize(("step", "indent"), [(5, 6), (6, 4)], ids=["an instance", "a load balancer"])
+def test_the_tutorial_adds(reader: Reader, step: int, indent: int) -> None:
+    (addition,) = blocks(STEPS[step], "yaml")
+    inventory = reader.folder / "inventory.yml"
+    inventory.write_text(f"{inventory.read_text()}\n{textwrap.indent(addition, ' ' * indent)}")
+    reader.follows(STEPS[step])
+
+
+def test_the_tutorial_gateway_and_pool_fail_over_and_return(reader: Reader) -> None:
+    (ping, requests), (status, evacuate) = (each.removeprefix("host1# ") for each in commands(STEPS[7])), commands(STEPS[8])
+    with background("host1", "ping.log", ping), background("host1", "requests.log", requests):
+        assert ping_gets_replies() and pool_is_served_by("host2", "host3")
         with powered_off("host2"):
             assert ping_gets_replies() and "no answer yet" in host("host1").file(PING_LOG).content_string
+            assert pool_is_served_by("host3")
             code, report = reader.runs(status)
-            assert_printed(STEPS[6], report)
+            assert_printed(STEPS[8], report)
             advice = re.search(r"If it stays down, run overlay\.ovn\.(\w+) with (-e \w+=\w+)", report)
             assert code == 2 and "probably offline" not in report and advice, report[-4000:]
             assert evacuate == f"{PLAY}{advice[1]} {advice[2]}"
             reader.types(evacuate)
             assert ping_gets_replies()
         assert comes_true(lambda: reader.runs("host2# ip netns exec c2 ping -c 1 -W 2 198.18.1.1")[0] == 0, 120)
-        reader.follows(STEPS[7])
-        assert ping_gets_replies()
-    finally:
-        reader.types("host1# systemctl stop ping")
-
-
-def test_the_tutorial_adds_an_instance(reader: Reader) -> None:
-    (instance,) = blocks(STEPS[8], "yaml")
-    inventory = reader.folder / "inventory.yml"
-    inventory.write_text(f"{inventory.read_text()}\n      {instance}")
-    reader.follows(STEPS[8])
+        reader.follows(STEPS[9])
+        assert ping_gets_replies() and pool_is_served_by("host2", "host3")
 
 
 def test_the_host_commands_of_the_guides_succeed(reader: Reader) -> None:
@@ -223,5 +237,5 @@ def test_the_playbooks_of_all_other_guides_run(reader: Reader, command: str) -> 
 
 
 def test_the_tutorial_teardown_removes_the_site(reader: Reader) -> None:
-    reader.follows(STEPS[9])
+    reader.follows(STEPS[10])
     assert reader.runs("host1# ip -n c1 link show eth0 || ls /var/lib/ovn/ovnnb_db.db")[0] != 0
