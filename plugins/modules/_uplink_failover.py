@@ -15,6 +15,7 @@ description:
   - This module is internal to the C(uplink_failover) role and can change in any release.
   - Installs or removes two systemd services. On a gateway, C(overlay-ovn-uplink-monitor) reports uplinks without carrier through
     ovn-controller. On a central host, C(overlay-ovn-uplink-failover) ranks those gateways last in the networks of the failed uplink.
+  - The first service also reports chassis that have stopped answering BFD, and the second takes their load balancer backends out of service.
   - Only the networks of M(overlay.ovn.network) and M(overlay.ovn.networks) move.
   - The services keep using the endpoints and certificate paths of the task. For a RAFT cluster, list all members.
 requirements:

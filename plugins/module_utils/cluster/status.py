@@ -93,6 +93,12 @@ def read_status(text: str) -> Status:
     )
 
 
+def read_silences(text: str) -> list[int]:
+    """Return the milliseconds since the last message of each other member, from the answer to cluster/status."""
+    own = _full(dict(FIELD.findall(text))["Server ID"])[:4]
+    return [int(heard) for name, _address, _matched, heard in SERVER.findall(text) if heard and name != own]
+
+
 def _leader(named: str, own: str) -> str:
     if named == UNKNOWN:
         return ""

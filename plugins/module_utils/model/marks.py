@@ -97,6 +97,8 @@ PORT_BEFORE_MARK = "overlay_before"
 MAPPED_MARK = "overlay_uplinks"
 # An item of ovn-cms-options: the uplinks without carrier, separated by colons.
 FAILED_UPLINKS = "overlay_failed_uplinks"
+# Another item: the chassis that have stopped answering BFD, percent-encoded and separated by colons.
+LOST_CHASSIS = "overlay_lost_chassis"
 # On the port of a temporarily closed interface: the interface type to restore.
 TYPE_MARK = "overlay_type"
 # On the port of an external interface or tunnel: the settings that the interface had before it was attached, as JSON.

@@ -8,6 +8,7 @@ argument_specs:
     description:
       - Installs or removes the systemd services C(overlay-ovn-uplink-monitor) on the gateways and C(overlay-ovn-uplink-failover) on the
         central hosts. Apply the role to both groups.
+      - The services also take the health-checked load balancer backends of a crashed host out of service.
     author:
       - overlay.ovn contributors
     examples: |

@@ -3,6 +3,8 @@
 
 """The service on a central host. It demotes the gateways that report a failed uplink, and restores their priorities afterwards.
 
+It also takes the load balancer backends of the chassis that gateways report as lost out of service.
+
 All instances are active, so the loss of one needs no election. They cannot contradict each other: the replicas only wake them, and each
 decision uses fresh rows from the RAFT leaders and commits only if the members are unchanged.
 """
@@ -24,6 +26,8 @@ from ...network.gateway.demotion import desired_overrides, failed_uplinks, norma
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 from .daemon import Watch, log, report_working, run_forever
+from .northd_lock import NorthdLock
+from .pools import BackendDropper, credible_reports
 
 MEMBER = ["chassis_name", "priority", "external_ids"]
 CHASSIS = ["name", "other_config"]
@@ -51,7 +55,7 @@ class Group:
 
 def serve(settings: dict[str, Any]) -> None:
     """Run the service."""
-    run_forever(partial(_watch, Connection.of(settings)))
+    run_forever(partial(_watch, Connection.of(settings), BackendDropper(), NorthdLock(settings)))
 
 
 def withdraw(settings: dict[str, Any]) -> None:
@@ -72,23 +76,29 @@ def update_priorities(northbound: Session, southbound: Session) -> bool:
     return _apply(northbound, groups, {(row["name"], uplink) for row in chassis for uplink in failed_uplinks(row["other_config"])})
 
 
-def _watch(connection: Connection) -> None:
+def _watch(connection: Connection, dropper: BackendDropper, northd_lock: NorthdLock) -> None:
     with (
         connection.northbound() as nb,
         closing(Watch(nb, NORTHBOUND)) as north,
         connection.southbound() as sb,
-        closing(Watch(sb, {"Chassis": CHASSIS})) as south,
+        closing(Watch(sb, {"Chassis": CHASSIS, "Service_Monitor": ["status"]})) as south,
     ):
         north.idl.set_lock(LOCK)
         failures = _failures(south)
+        dropper.notice(credible_reports(south.rows("Chassis")))
         due: float | None = 0
         while True:
             if due is not None and time.monotonic() >= due and update_priorities(nb, sb):
                 due = None
+            if dropper.run(nb, sb):
+                northd_lock.suspect()
+            northd_lock.release_if_stale(nb, sb)
             report_working()
-            if south.changed(POLL) and (current := _failures(south)) != failures:
-                due = time.monotonic() + (FAILURE_DELAY if current - failures else RECOVERY_DELAY)
-                failures = current
+            if south.changed(POLL):
+                dropper.notice(credible_reports(south.rows("Chassis")))
+                if (current := _failures(south)) != failures:
+                    due = time.monotonic() + (FAILURE_DELAY if current - failures else RECOVERY_DELAY)
+                    failures = current
             if (
                 north.changed(0)
                 and due is None

@@ -1,7 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The service on a gateway. It lists uplinks without carrier in ovn-cms-options, which ovn-controller copies to the southbound database."""
+"""The service on a gateway. It reports uplinks without carrier, and chassis that have stopped answering BFD.
+
+The report is in ovn-cms-options, which ovn-controller copies to the southbound database.
+"""
 
 from __future__ import annotations
 
@@ -15,18 +18,19 @@ from typing import Any
 from ...connect import Connection
 from ...host.links.names import uplink_pair
 from ...model.edits import Entries
-from ...model.marks import FAILED_UPLINKS
+from ...model.marks import FAILED_UPLINKS, LOST_CHASSIS
 from ...network.gateway.demotion import CMS_OPTIONS, failed_uplinks
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 from .daemon import TICK, Watch, log, report_working, run_forever
 from .damping import Damper
+from .peers import LostPeers, encoded, lost_chassis, read_peers
 
 COLUMNS = {
     "Open_vSwitch": ["external_ids"],
     "Bridge": ["name", "ports"],
     "Port": ["interfaces", "external_ids"],
-    "Interface": ["name", "type", "link_state", "error"],
+    "Interface": ["name", "type", "link_state", "error", "bfd", "bfd_status"],
 }
 # The types of Open vSwitch interfaces that have a carrier. The dummy datapath simulates one.
 PHYSICAL = ("", "system", "dpdk", "afxdp", "afxdp-nonpmd", "dummy")
@@ -40,7 +44,7 @@ def serve(settings: dict[str, Any]) -> None:
 def withdraw(settings: dict[str, Any]) -> None:
     """Delete the report, which nothing would keep current."""
     with Connection.of(settings).open_vswitch() as session:
-        _report(session, ())
+        _report(session, frozenset(), frozenset())
 
 
 def watched_interfaces(watch: Watch) -> dict[str, list[Any]]:
@@ -81,6 +85,7 @@ def _external_ids(watch: Watch) -> dict[str, str]:
 
 def _watch(connection: Connection, hold_time: int, dampers: dict[str, Damper]) -> None:
     with connection.open_vswitch() as session, closing(Watch(session, COLUMNS)) as watch:
+        lost_peers, peers = LostPeers(lost_chassis(_external_ids(watch))), read_peers(watch.rows("Port"))
         while True:
             reported, now = failed_uplinks(_external_ids(watch)), time.monotonic()
             carriers = {uplink: _carrier(interfaces) for uplink, interfaces in watched_interfaces(watch).items() if interfaces}
@@ -88,22 +93,25 @@ def _watch(connection: Connection, hold_time: int, dampers: dict[str, Damper]) -
                 del dampers[uplink]
             for uplink, carrier in carriers.items():
                 dampers.setdefault(uplink, Damper(hold_time, uplink in reported)).update(carrier, now)
-            if (failed := {uplink for uplink, damper in dampers.items() if damper.failed}) != reported:
-                _report(session, sorted(failed))
+            failed, lost = frozenset(uplink for uplink, damper in dampers.items() if damper.failed), lost_peers.update(peers, now)
+            if (failed, lost) != (reported, lost_chassis(_external_ids(watch))):
+                _report(session, failed, lost)
             report_working()
-            watch.changed(min([TICK, *(damper.deadline - now for damper in dampers.values())]))
+            if watch.changed(min([TICK, lost_peers.deadline(now) - now, *(damper.deadline - now for damper in dampers.values())])):
+                peers = read_peers(watch.rows("Port"))
 
 
-def _report(session: Session, uplinks: Sequence[str]) -> None:
-    """Replace this service's item of ovn-cms-options. Raise Conflict if another client changes external_ids at the same time."""
+def _report(session: Session, uplinks: frozenset[str], chassis: frozenset[str]) -> None:
+    """Replace this service's items of ovn-cms-options. Raise Conflict if another client changes external_ids at the same time."""
     for row in session.read([op.select("Open_vSwitch", [], ["external_ids"])])[0]:
         before = row["external_ids"]
-        if failed_uplinks(before) != set(uplinks):
-            options = Entries({FAILED_UPLINKS: ":".join(uplinks) or None}, pair="=").apply(before.get(CMS_OPTIONS))
+        if (failed_uplinks(before), lost_chassis(before)) != (uplinks, chassis):
+            items = {FAILED_UPLINKS: ":".join(sorted(uplinks)) or None, LOST_CHASSIS: ":".join(sorted(encoded(chassis))) or None}
+            options = Entries(items, pair="=").apply(before.get(CMS_OPTIONS))
             session.commit(
                 [
                     op.expect("Open_vSwitch", [], ["external_ids"], [{"external_ids": ["map", list(before.items())]}]),
                     op.set_external_id("Open_vSwitch", [], CMS_OPTIONS, options),
                 ]
             )
-            log(f"Failed uplinks: {', '.join(uplinks) or 'none'}.")
+            log(f"Failed uplinks: {', '.join(sorted(uplinks)) or 'none'}. Lost chassis: {', '.join(sorted(chassis)) or 'none'}.")

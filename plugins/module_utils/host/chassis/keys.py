@@ -16,7 +16,7 @@ from functools import cached_property
 
 from ...errors import Fault, InvalidInput, sure
 from ...model.edits import Entries
-from ...model.marks import FAILED_UPLINKS
+from ...model.marks import FAILED_UPLINKS, LOST_CHASSIS
 from ...model.open_vswitch import DATAPATHS
 from ...model.values import ip, mac
 from ...ovsdb.endpoint import parse_endpoint
@@ -67,7 +67,7 @@ class Key:
     def read(self, value, faults: list[Fault], *, exact: bool, append: bool):
         """What to write for an option's value: a text, None to remove the key, or an edit of a list or map."""
         if self.type == "dict":
-            return Entries(self._entries(value, faults), pair=self.pair, exact=exact, kept=(FAILED_UPLINKS,))
+            return Entries(self._entries(value, faults), pair=self.pair, exact=exact, kept=(FAILED_UPLINKS, LOST_CHASSIS))
         if self.type == "list":
             parts = [part.strip() for each in value for part in str(each).split(COMMA) if part.strip()]
             members = [self._checked(each, f"{self.option}[{index}]", self.check, faults) for index, each in enumerate(parts)]

@@ -20,8 +20,13 @@ CMS_OPTIONS = "ovn-cms-options"
 
 def failed_uplinks(settings: Mapping[str, str]) -> frozenset[str]:
     """Return the uplinks that are reported in Open_vSwitch:external_ids or Chassis:other_config."""
+    return reported(settings, FAILED_UPLINKS)
+
+
+def reported(settings: Mapping[str, str], option: str) -> frozenset[str]:
+    """Return the names in one item of ovn-cms-options."""
     items = (item.strip().partition("=") for item in settings.get(CMS_OPTIONS, "").split(","))
-    return frozenset(name for key, _equals, names in items if key == FAILED_UPLINKS for name in names.split(":") if name)
+    return frozenset(name for key, _equals, names in items if key == option for name in names.split(":") if name)
 
 
 def normal_priority(member: Mapping[str, Any]) -> int:
