@@ -45,7 +45,7 @@ def test_the_services_drop_the_backend_of_a_host_with_the_active_northd(follower
     assert served_by(CHASSIS, 120)
 
 
-def test_evacuate_and_decommission_drop_it_without_the_services(follower):
+def test_evacuate_drops_it_without_the_services(follower):
     options = (*VARIABLES, "-e", f"ovn_hosts={follower}")
     activate_northd(*leaders("sb"))
     with stopped("overlay-ovn-uplink-failover", set(CHASSIS) - {follower}), powered_off(follower):

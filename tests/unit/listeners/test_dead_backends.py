@@ -9,6 +9,7 @@ import subprocess
 from types import SimpleNamespace
 
 import pytest
+import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Conflict
 from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover.pools import BackendDropper
@@ -18,13 +19,14 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import d
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.dead_hosts import DeadHosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
 
+from ...support.cloud import PLACE
 from ...support.northd import Northd
 from ...support.pki import filled
 from ...support.planning import Inventory
 from ...support.tenants import WAN, network, nic, uplinked
 from ..acl.conftest import Site
+from ..membership import test_role_leave
 
-pytestmark = pytest.mark.each_release
 # The instances a1h10 and a1h12 are on hv0, and a1h11 is on hv1.
 HOSTS = (10, 11, 12)
 
@@ -71,11 +73,14 @@ def site(northbound, short_path, schema_root, monkeypatch):
         for each in nics:
             port = f"overlay-a1-instance-{each['instance']}-eth0"
             control("ovn-sbctl", northd.southbound, f"lsp-bind {port} {each['requested_chassis']} -- set Port_Binding {port} up=true")
-        yield SimpleNamespace(deploy=deploy, set_status=set_status, offline=offline, drop=drop, sessions=(north, south))
+        yield SimpleNamespace(
+            deploy=deploy, set_status=set_status, offline=offline, drop=drop, sessions=(north, south), southbound=northd.southbound
+        )
     finally:
         northd.stop()
 
 
+@pytest.mark.each_release
 def test_the_module_keeps_the_last_backends_and_those_of_other_owners(site, northbound):
     site.deploy({80: HOSTS, 81: (10, 12), 82: HOSTS})
     site.deploy({80: (10, 11)}, "fd42:10:1::100")
@@ -128,6 +133,19 @@ def test_the_service_sets_a_backend_offline_once_for_each_report(site):
     assert offline("g2") == {80, 81}, "nothing would ever check the new backend"
     site.set_status("online", 10)
     assert not offline() and offline("g2") == {80, 81}
+
+
+@pytest.mark.integration
+@pytest.mark.long
+def test_decommission_changes_the_backends_only_when_confirmed(site, northbound, tmp_path):
+    site.deploy({80: (10, 11)})
+    site.set_status("online", 10, 11)
+    tasks = [task for play in yaml.safe_load((PLACE / "playbooks/decommission.yml").read_text()) for task in play["tasks"]]
+    hook = tuple(task for task in tasks if "drop_backends" in str(task))
+    operator = test_role_leave.Site(SimpleNamespace(north=northbound, south=site.southbound), tmp_path)
+    for confirm, offline in ((False, set()), (True, {("10.0.1.11", 80)})):
+        output = operator.leave(then=hook, ovn_hosts="hv1", ovn_decommission_confirm=confirm)
+        assert "10.0.1.11 port 80/tcp on hv1 out of service" in output and site.offline() == offline, output
 
 
 def test_only_hosts_that_ansible_cannot_reach_may_be_dead():
