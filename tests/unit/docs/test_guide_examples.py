@@ -47,7 +47,7 @@ PAGES = (
     "pruning",
     "failure_detection",
 )
-SYSTEM_IDS = {"host1": "host1", "host2": "host2"}
+SYSTEM_IDS = {"host1": "host1", "host2": "host2", "host3": "host3"}
 
 
 @dataclass

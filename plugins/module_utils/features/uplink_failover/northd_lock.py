@@ -30,7 +30,8 @@ class NorthdLock:
     """Acts only on the southbound leader, and at most once after each call of suspect()."""
 
     def __init__(self, settings: Mapping[str, Any]) -> None:
-        self._server = places({name: settings.get(name, spec["default"]) for name, spec in ARGUMENTS.items()}, "OVN_Southbound")
+        options: Mapping[str, Any] = ARGUMENTS
+        self._server = places({name: settings.get(name, spec["default"]) for name, spec in options.items()}, "OVN_Southbound")
         self._until = 0.0
 
     def suspect(self) -> None:
