@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ansible.errors import AnsibleFilterError
+from ansible.errors import AnsibleError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import ETH0, base_names, port
 from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted import text_filters
@@ -15,7 +15,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted impo
 def instance_addresses(info: dict, instance: str, name: str | None = None) -> list[str]:
     nics = [each for each in info["nics"] if each["instance"] == str(instance) and (name is None or str(name) == each["name"])]
     if not nics:
-        raise AnsibleFilterError(f"Instance {instance} has no NIC {f'{name} ' if name else ''}in any network.")
+        raise AnsibleError(f"Instance {instance} has no NIC {f'{name} ' if name else ''}in any network.")
     return sorted((address for each in nics for address in each["addresses"]), key=lambda address: ":" in address)
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
+from ansible.errors import AnsibleError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.untrusted import text_filters
@@ -22,7 +22,7 @@ def _bool(value: Any, variable: str) -> bool:
     try:
         return to_bool(value, variable)
     except InvalidInput as exc:
-        raise AnsibleFilterError(exc.reason) from None
+        raise AnsibleError(exc.reason) from None
 
 
 def _review_variables(hostvars: Any, hosts: Iterable[str]) -> list[dict[str, Any]]:

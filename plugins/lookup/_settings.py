@@ -40,7 +40,7 @@ from functools import reduce
 from importlib import import_module
 from typing import Any
 
-from ansible.errors import AnsibleLookupError
+from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 from jinja2 import UndefinedError
 
@@ -60,7 +60,7 @@ class LookupModule(LookupBase):
         try:
             return [require_resolved(export(_read(site, term))) for term in terms]
         except (OvnError, UndefinedError) as exc:
-            raise AnsibleLookupError(getattr(exc, "reason", str(exc))) from None
+            raise AnsibleError(getattr(exc, "reason", str(exc))) from None
 
 
 def _read(site: Site, term: str) -> Any:

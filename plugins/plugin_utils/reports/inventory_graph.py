@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
-from ansible.errors import AnsibleFilterError
+from ansible.errors import AnsibleError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import FORMATS, HTML, drawn
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTS
@@ -27,14 +27,14 @@ def inventory_graph(
 ) -> str:
     for name, given, choices in (("form", form, FORMATS), ("view", view, ("logical", "physical"))):
         if given not in choices:
-            raise AnsibleFilterError(f"{name}: must be one of {', '.join(choices)}, got {given!r}.")
+            raise AnsibleError(f"{name}: must be one of {', '.join(choices)}, got {given!r}.")
     lists = {name: resource_list(variables.get(name), name)[0] for name in LISTS}
     try:
         pools = read_pools(lists[POOLS], lists["ovn_networks"], uplinks=lists["ovn_uplinks"])
         lists["ovn_instances"] += [each for pool in pools for each in pool.instances()]
         views = [logical(lists), physical(lists, chassis, gateways)]
     except KeyError as exc:
-        raise AnsibleFilterError(
+        raise AnsibleError(
             f"A resource in the inventory is missing the option {exc}. Run overlay.ovn.site with --check to find it."
         ) from None
     return drawn(form, "OVN topology from the inventory", views[1:] if view == "physical" else views, [])
