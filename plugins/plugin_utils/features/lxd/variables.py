@@ -181,6 +181,8 @@ class Converter(Mapper):
                 for entry in split(self.source.config_on(host, network).get("bridge.external_interfaces"))
             ],
         }
+        if given.pop("parent", None):
+            self._block(label, "parent", "the network shares the router of another network, but the collection gives each its own")
         options = self.options(label, item_options("ovn_networks"), given)
         # The daemon's logical ports and host interfaces for these options have other names than the collection's.
         if "tunnels" in options or "bridge_external_interfaces" in options:

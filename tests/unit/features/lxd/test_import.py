@@ -139,6 +139,7 @@ def test_unusual_valid_values_are_imported(info: Json, northbound: Any) -> None:
         (NETWORK, {"dns.domain": "not a domain"}, "ovn_networks[1].dns_domain"),
         (NETWORK, {"ipv4.address": "10.9.1.1/24"}, "ovn_instances[3].nics[0].ipv4_address"),
         (NETWORK, {"security.acls.default.egress.action": "allow-stateless"}, "security.acls.default.egress.action"),
+        (NETWORK, {"parent": "net1"}, "parent"),
         (UPLINK, {"vlan": "0"}, "ovn_uplinks[0].vlan"),
         (UPLINK, {"bgp.peers.r.address": "198.18.1.1", "bgp.peers.r.password": "top secret"}, "ovn_uplinks[0].bgp_peers[0].password"),
     ],
