@@ -24,6 +24,7 @@ from .ovsdb import operations as op
 from .ovsdb.session import Session
 from .ovsdb.watch import require_library, wait_for_northbound
 from .prerequisites.check import missing_prerequisites
+from .prerequisites.health_checks import health_check_warnings
 from .prerequisites.incremental import needs_recompute
 from .prerequisites.pinning import pinning_warnings, require_working_chassis
 from .reconcile.engine import Counter, Outcome, reconcile
@@ -129,9 +130,9 @@ def apply_northbound(
             most_rows=options.most_rows,
             review=lambda plan, compiled: missing_prerequisites(plan, session, options.connection, compiled),
         )
-        warnings = []
+        warnings = health_check_warnings(outcome.plan, session.schema)
         if options.check_pinning and not outcome.changed:
-            warnings = pinning_warnings(session, options.connection, options.waiting.timeout)
+            warnings += pinning_warnings(session, options.connection, options.waiting.timeout)
         elif options.check_pinning and options.check_mode:
             require_working_chassis(session, options.connection, options.waiting.timeout, probe=False)
         if landed and outcome.changed:

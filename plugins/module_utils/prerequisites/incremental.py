@@ -34,9 +34,9 @@ def needs_recompute(plan: Plan, northbound: Database) -> bool:
     """Return whether the southbound database could be wrong after this plan, unless ovn-northd recomputes it."""
     if not plan or is_older(northbound.schema, "23.09"):
         return False
-    if any(map(_withdraws_vip, plan.changes)):  # no release has a fix
+    if any(_withdraws_vip(change) or _changes_flooding(change) for change in plan.changes):  # no release has a complete fix
         return any("northd_internal_version" in row["options"] for row in northbound.read([op.select("NB_Global", [], ["options"])])[0])
-    checks = [_changes_flooding]
+    checks = []
     if not is_older(northbound.schema, "25.09"):
         checks += [_recomputes_only_flows]
     elif not is_older(northbound.schema, "25.03"):
@@ -60,7 +60,7 @@ def _vip_address(vip: str) -> str:
 
 
 def _changes_flooding(change: RowChange) -> bool:
-    """A new port joins the default multicast groups whatever its settings are, and an updated port stays in the groups that it has."""
+    """A new port joins the default multicast groups whatever its settings are, and an updated port keeps its groups and flows."""
     if change.table != PORT or change.action == "delete":
         return False
     enabled, options = change.columns.get("enabled"), change.columns.get("options")

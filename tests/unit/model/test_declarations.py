@@ -35,6 +35,9 @@ ANY_TEXT = {
 }
 # Columns that no task sets: one follows from the key, and nexthops has taken the place of the other.
 NO_OPTION = {"Gateway_Chassis.name", "Logical_Router_Policy.nexthop"}
+# The columns and values of OVN 26.09 that no module supports.
+OMITTED_COLUMNS = {"Address_Set.options"}
+OMITTED_CHOICES = {"vtap"}
 TYPES = {"string": "str", "integer": "int", "boolean": "bool", "uuid": "str"}
 
 
@@ -75,7 +78,8 @@ def test_every_option_is_a_column_of_the_right_type(schema, name):
         assert ("str" if option.type == "path" else option.type) == wanted, f"Give {name}.{option.name} the type {wanted}."
         assert option.refers == key.get("refTable", ""), f"Give {name}.{option.name} refers={key.get('refTable', '')!r}."
         if wanted != "dict":
-            assert set(key.get("enum", ["set", []])[1]) <= set(option.choices), f"Give {name}.{option.name} all choices: {key['enum'][1]}."
+            choices = set(key.get("enum", ["set", []])[1]) - OMITTED_CHOICES
+            assert choices <= set(option.choices), f"Give {name}.{option.name} all choices: {key['enum'][1]}."
 
 
 @pytest.mark.parametrize("name", nb.TABLES)
@@ -120,7 +124,7 @@ def test_every_text_is_checked(name):
 def test_no_column_is_forgotten(schema, name):
     table = nb.TABLES[name]
     known = {*table.by_column, *table.volatile, *children_of(table)}
-    left = {f"{name}.{column}" for column in described(schema, name)["columns"].keys() - known} - NO_OPTION
+    left = {f"{name}.{column}" for column in described(schema, name)["columns"].keys() - known} - NO_OPTION - OMITTED_COLUMNS
     assert not left, f"Make {', '.join(sorted(left))} an Option, or volatile where OVN writes it, or declare what hangs there."
 
 

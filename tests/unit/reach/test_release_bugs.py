@@ -85,3 +85,23 @@ def test_only_port_security_stops_the_mac_address_of_health_checks(northbound, f
     mac = northbound.session().read([op.select("NB_Global", [], ["options"])])[0][0]["options"]["svc_monitor_mac"]
     stopped, passed = (fabric.connect(each["instance"], syn(each, server, 4, 22)._replace(source_mac=mac)) for each in (secured, plain))
     assert fabric.wait(lambda: fabric.seen(passed, SYN)) and not fabric.seen(stopped, SYN)
+
+
+def test_new_health_checks_interrupt_a_load_balancer(site):
+    def apply(address, healthcheck):
+        balancer = {
+            "network": "a1",
+            "listen_address": address,
+            "healthcheck": healthcheck,
+            "backends": [{"name": "b", "target_address": server["ipv4_address"]}],
+            "ports": [{"protocol": "tcp", "listen_port": "80", "target_backend": ["b"]}],
+        }
+        return warns(site.networks(network_load_balancers=[balancer], strict=True, wait="sb"), f"interrupts {address}:80")
+
+    server = nic("a1", 10)
+    site.networks(networks=[network("a1")], network_nics=[server])
+    assert not apply("10.0.1.201", False)
+    warned = apply("10.0.1.201", True)
+    (monitors,) = site.southbound.session().read([op.select("Service_Monitor", [], ["status"])])
+    assert warned == (monitors[0]["status"] == "offline") == (not is_older(site.northbound.session().schema, "26.09"))
+    assert not apply("10.0.1.201", True) and not apply("10.0.1.202", True)

@@ -23,6 +23,8 @@ pytestmark = pytest.mark.each_release
 
 # What is complained about in every case: a chassis that there is not yet, and a word that OVN looks for only after the address.
 USUAL = r"(?!.*(unix:|Unknown chassis|bad ip router_ip))"
+# A busy machine, and from OVN 26.09 on a network function whose ports are bound to no chassis.
+EXPECTED = re.compile(r"\|timeval\||NetworkFunction: (chassis not set|No healthy)")
 COMPLAINT = re.compile(rf"\|(WARN|ERR|EMER)\|{USUAL}")
 # What a key needs beside it to be read.
 BESIDE = {
@@ -194,5 +196,5 @@ def test_ovn_reads_every_value_that_is_accepted(database, northd):
 
 def assert_content(log: str) -> None:
     """Nothing is complained about, but a busy machine."""
-    complaints = [line for line in log.splitlines() if COMPLAINT.search(line) and "|timeval|" not in line]
+    complaints = [line for line in log.splitlines() if COMPLAINT.search(line) and not EXPECTED.search(line)]
     assert not complaints, "\n".join(complaints)
