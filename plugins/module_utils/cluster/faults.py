@@ -9,7 +9,9 @@ from collections.abc import Iterable, Iterator
 
 from ..errors import Fault
 from .files import ABSENT, DAMAGED
-from .site import Site, place_of, scheme
+from .site import Site, is_working, place_of, scheme
+
+RECOVER = "run the overlay.ovn.central_recover playbook with -e ovn_central_confirm=true, and then the overlay.ovn.site playbook"
 
 
 def site_faults(site: Site) -> list[Fault]:
@@ -48,13 +50,48 @@ def _of_files(site: Site) -> Iterator[str]:
         )
     for host, look in site.seen.items():
         if look["model"] == DAMAGED:
-            yield f"the database file on {host} is corrupt. Move the file away and run the overlay.ovn.site playbook to rejoin the host."
-        elif host in site.members and site.host_of(look) != host:
-            yield (
-                f"the server on {host} is known as {look['address']} in its cluster, but the inventory gives {site.addresses[host]}. "
-                "A RAFT member cannot change its address. "
-                "Revert ovn_central_address, or move the database file away so that the host rejoins."
-            )
+            yield f"the database file on {host} is corrupt. {_damage_remedy(site)}"
+    if moved := _moved(site):
+        changes = "; ".join(
+            f"the server on {host} is known as {site.members[host]['address']} in its cluster, but the inventory gives {site.addresses[host]}"
+            for host in moved
+        )
+        yield f"{changes}. A RAFT member cannot change its address. {_move_remedy(site)}"
+
+
+def _moved(site: Site) -> list[str]:
+    """Return the members whose address differs from the inventory."""
+    return [host for host, look in site.members.items() if site.host_of(look) != host]
+
+
+def _can_rejoin(site: Site) -> bool:
+    """Return whether the working members that keep their addresses are a quorum. Only then may the others give up their files."""
+    intact = [host for host, look in site.members.items() if is_working(look) and site.host_of(look) == host]
+    return 2 * len(intact) > len(site.counted)
+
+
+def _damage_remedy(site: Site) -> str:
+    if _can_rejoin(site) or site.filled and not site.members:
+        return "Move the file away and run the overlay.ovn.site playbook to rejoin the host."
+    if site.members:
+        return f"Keep all database files. Start the members that are down. If that does not restore the quorum, {RECOVER}."
+    return (
+        "No reachable host has the data. Restore a backup with the overlay.ovn.central_restore playbook. "
+        "Only if you want empty databases, move the file away."
+    )
+
+
+def _move_remedy(site: Site) -> str:
+    if _can_rejoin(site):
+        return (
+            f"Revert ovn_central_address, or stop ovn-central on {_and(_moved(site))} and move the database file away so that it rejoins."
+        )
+    if site.has_quorum:
+        return (
+            "Keep all database files. Revert ovn_central_address, then change one member at a time: remove it with the "
+            "overlay.ovn.central_remove playbook, and add it with its new address."
+        )
+    return f"Keep all database files. Restore the previous addresses or, to use the new ones, {RECOVER}."
 
 
 def _of_clusters(site: Site) -> Iterator[str]:
@@ -81,8 +118,9 @@ def _of_clusters(site: Site) -> Iterator[str]:
             f"{_and(site.filled)} has a standalone database with data, which would be lost by joining the cluster of "
             f"{_and(site.members)}. If you do not need the data, stop ovn-central on that host and move the database file away."
         )
+    needed = [] if _can_rejoin(site) else [site.members[host]["address"] for host in _moved(site)]
     for each in site.counted:
-        if not site.host_of(each):
+        if not site.host_of(each) and each["address"] not in needed:
             yield (
                 f"the cluster lists the server {each['id']} at {each['address']}, which is not a host of the group ovn_central. "
                 f"Add the host to the group, or remove it permanently: run {_removal([each['address']])}."

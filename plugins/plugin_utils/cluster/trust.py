@@ -37,7 +37,7 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
                 "",
                 (
                     f"The CAs stored on {ca_host} were retired by a CA rotation and must not be trusted again. "
-                    "Delete the CA directory (ovn_pki_folder) on that host."
+                    "Rename the CA directory (ovn_pki_folder) on that host."
                 ),
             )
         )
@@ -98,7 +98,7 @@ def _faults(trusted: dict[str, list[str]], dead: list[str]) -> Iterator[Fault]:
             "ovn_pki_folder",
             (
                 "the central CA and the chassis CA are identical or share a root, so any chassis could modify the northbound database. "
-                "The two CAs must be independent. Delete the directory of one CA, and the next run generates a new CA to replace it."
+                "The two CAs must be independent. Rename the directory of one CA, and the next run generates a new CA to replace it."
             ),
         )
 

@@ -142,6 +142,34 @@ def test_dangerous_states_are_refused(looks, said):
     assert said in plan(*looks)[0]
 
 
+def moved(host: str, **others) -> dict:
+    """A member that the cluster knows at an address in another subnet."""
+    servers = [{**each, "address": each["address"].replace(".0.", ".9."), "connected": not others} for each in counted(*HOSTS)]
+    return member(host, servers, address=address(host).replace(".0.", ".9."), **others)
+
+
+DAMAGED = {**NOTHING, "model": "damaged"}
+
+
+@pytest.mark.parametrize(("looks", "remedy"), [
+    ([moved(host, leader="") for host in HOSTS], "central_recover"),
+    ([member("host1", leader=""), moved("host2", leader=""), moved("host3", leader="")], "central_recover"),
+    ([moved("host1", leader=""), None, None], "central_recover"),
+    ([moved(host) for host in HOSTS], "one member at a time"),
+    ([stopped("host1"), DAMAGED, DAMAGED], "central_recover"),
+    ([DAMAGED] * 3, "central_restore"),
+])
+def test_a_member_keeps_its_file_unless_the_others_have_a_quorum(looks, remedy):
+    message = plan(*looks)[0]
+    assert remedy in message
+    assert "rejoin" not in message and "-e ovn_hosts" not in message
+
+
+@pytest.mark.parametrize("third", [moved("host3", leader=""), DAMAGED])
+def test_a_minority_may_give_up_its_file(third):
+    assert "file away" in plan(member("host1"), member("host2"), third)[0]
+
+
 def test_one_host_stands_alone_unless_its_cluster_has_others():
     def alone(look: dict) -> tuple[list, dict]:
         south = {"name": "OVN_Southbound", **FRESH}
