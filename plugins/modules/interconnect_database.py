@@ -46,9 +46,15 @@ options:
     default: []
   renew:
     description:
-      - Whether to replace the server's key and certificate even if the certificate is valid for more than 60 days.
+      - Whether to replace the server's key and certificate even if no renewal is due. A certificate is renewed in its last year, or in the
+        last third of a validity period shorter than three years, and at the latest 60 days before it expires.
     type: bool
     default: false
+  certificate_days:
+    description:
+      - The validity period of a new server certificate, in days. By default, the certificate expires together with the host's CA.
+    type: int
+    version_added: 0.6.0
   convert:
     description:
       - Whether to convert the databases to the installed schemas if those are newer.

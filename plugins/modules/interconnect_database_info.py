@@ -93,6 +93,12 @@ outdated:
     - Whether a service must be started or restarted, or the server certificate must be renewed.
   type: bool
   returned: success
+renewal_due:
+  description:
+    - Whether the only pending change is the renewal of a server certificate that is still valid for more than 60 days.
+  type: bool
+  returned: success
+  version_added: 0.6.0
 installed:
   description:
     - Whether the database schemas and openssl are installed.

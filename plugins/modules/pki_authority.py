@@ -81,6 +81,18 @@ options:
       - The validity period of the signed certificates, in days.
     type: int
     default: 730
+  until_ca_expires:
+    description:
+      - Whether the signed certificates expire together with the CA, instead of after the default of O(certificate_days).
+      - Any other value of O(certificate_days) still limits their validity period.
+    type: bool
+    default: false
+    version_added: 0.6.0
+  max_days:
+    description:
+      - An upper limit for the validity period of the signed certificates, in days.
+    type: int
+    version_added: 0.6.0
 attributes:
   diff_mode:
     details:

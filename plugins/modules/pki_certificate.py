@@ -12,6 +12,7 @@ version_added: 0.1.0
 description:
   - Checks whether the host has a valid certificate. If it does not, the module generates a private key, which never leaves the host, and
     returns a certificate signing request (CSR).
+  - A certificate whose CA has expired is replaced as soon as O(authority) contains a valid CA.
   - Sign the CSR with M(overlay.ovn.pki_authority), then run this module again with O(certificate) to install the key and certificate.
   - The symbolic link C(current) in O(folder) points to a directory with C(key.pem), C(cert.pem), C(authority.pem) (the issuing CAs) and
     C(ca.pem) (the trusted CAs). Each change switches the link to a new directory, so that daemons never see a mismatched key and
@@ -83,6 +84,18 @@ options:
       - Renew the certificate if it expires within this number of days.
     type: int
     default: 60
+  renew_early:
+    description:
+      - Whether to also renew the certificate in its last year, or in the last third of a validity period shorter than three years.
+    type: bool
+    default: false
+    version_added: 0.6.0
+  ca_expires:
+    description:
+      - The Unix time at which the CA that would sign the next certificate expires, as M(overlay.ovn.pki_info) returns it.
+      - An expiring certificate is kept if that CA cannot give it a later date.
+    type: int
+    version_added: 0.6.0
 attributes:
   diff_mode:
     details:

@@ -12,7 +12,8 @@ version_added: 0.1.0
 description:
   - Returns the certificate authorities (CAs) stored on a host, the CAs that its central daemons trust, and the expiry dates of its
     certificates and trusted CAs.
-  - A certificate that expires within 60 days causes a warning. If it expires within 30 days, it is also listed in RV(findings).
+  - A certificate that expires within 60 days, or a CA that expires within a year, causes a warning. In the last 30 days, it is also listed
+    in RV(findings).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -61,8 +62,8 @@ EXAMPLES = r"""
 RETURN = r"""
 authorities:
   description:
-    - The CAs stored on the host, by name. Each has C(certificate) (PEM), C(written) (the modification time) and C(given) (whether the user
-      provided the CA).
+    - The CAs stored on the host, by name. Each has C(certificate) (PEM), C(written) (the modification time), C(given) (whether the user
+      provided the CA), C(expires) (Unix time) and C(can_sign) (whether its key is present and not encrypted).
   returned: success
   type: dict
 trusted:

@@ -5,18 +5,20 @@
 
 from __future__ import annotations
 
+import math
 import secrets
-import ssl
 import tempfile
 import time
 from pathlib import Path
+from typing import Any
 
 from ..errors import InvalidInput, Refused
 from ..system.files import create_directory
 from .generations import CERTIFICATE, CURRENT, KEY, put
-from .openssl import TIMEOUT, alternative, name_faults, openssl, own_files
+from .openssl import TIMEOUT, alternative, name_faults, openssl, own_files, read_certificate
 
 DEFAULT_DAYS = 3650
+DEFAULT_CERTIFICATE_DAYS = 730
 REQUEST = {
     "common_name": {"type": "str", "required": True},
     "names": {"type": "list", "elements": "str", "default": []},
@@ -30,10 +32,13 @@ ARGUMENTS = {
     "valid_days": {"type": "int", "default": DEFAULT_DAYS},
     "renew": {"type": "bool", "default": False},
     "requests": {"type": "list", "elements": "dict", "options": REQUEST, "default": []},
-    "certificate_days": {"type": "int", "default": 730},
+    "certificate_days": {"type": "int", "default": DEFAULT_CERTIFICATE_DAYS},
+    "until_ca_expires": {"type": "bool", "default": False},
+    "max_days": {"type": "int"},
 }
 # Certificates are valid from this many seconds before signing, so that hosts with slow clocks accept them.
 BACKDATE = 86400
+DATE_FORMAT = "%Y%m%d%H%M%SZ"
 REQUEST_SETTINGS = "[req]\ndistinguished_name = name\nprompt = no\n[name]\nCN = CA\n"
 SIGNING_SETTINGS = """\
 [ca]
@@ -100,8 +105,11 @@ def _run(authority: Path, params: dict, check_mode: bool) -> dict:
         )
     if new and not check_mode:
         _make(authority, params["name"], params["valid_days"])
-    signed = {} if check_mode else {each["common_name"]: _sign(files, each, params["certificate_days"]) for each in params["requests"]}
     certificate = "" if new and check_mode else (files / CERTIFICATE).read_text()
+    signed = {}
+    if params["requests"] and not check_mode:
+        expiry = _expiry(certificate, params)
+        signed = {each["common_name"]: _sign(files, each, expiry) for each in params["requests"]}
     result = {"changed": new or bool(params["requests"]), "certificate": certificate, "signed": signed}
     if (
         not new
@@ -118,10 +126,21 @@ def _run(authority: Path, params: dict, check_mode: bool) -> dict:
 
 def _valid_days(certificate: str) -> int:
     """Return the validity period with which a certificate was issued."""
-    start, end = (
-        ssl.cert_time_to_seconds(line.partition("=")[2]) for line in openssl("x509", "-noout", "-dates", given=certificate).splitlines()
-    )
-    return round((end - start - BACKDATE) / 86400)
+    issued = read_certificate(certificate)
+    return round((issued.ends - issued.starts - BACKDATE) / 86400)
+
+
+def _expiry(ca_certificate: str, params: dict[str, Any]) -> list[str]:
+    """Return the options of openssl-ca(1) that set the expiry of a host certificate."""
+    days, limits = params["certificate_days"], [params["max_days"]] if params["max_days"] else []
+    if params["until_ca_expires"]:
+        # A play can set certificate_days for the pki role through module_defaults.
+        limits += [] if days == DEFAULT_CERTIFICATE_DAYS else [days]
+        ends = read_certificate(ca_certificate).ends
+        if 0 < (ends - time.time()) / 86400 < min(limits, default=math.inf):
+            return ["-enddate", time.strftime(DATE_FORMAT, time.gmtime(ends))]
+        return ["-days", str(min(limits, default=days))]
+    return ["-days", str(min([days, *limits]))]
 
 
 def _make(authority: Path, name: str, days: int) -> None:
@@ -134,22 +153,22 @@ def _make(authority: Path, name: str, days: int) -> None:
             "req", "-new", "-config", str(settings), "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-384", "-nodes", "-keyout", str(key)
         )
         subject = f"/OU={time.strftime('%Y-%m-%d')} {secrets.token_hex(4)}/CN={name}"
-        certificate = _issue(request, subject, OF_AUTHORITY, days, ["-selfsign", "-keyfile", str(key)])
+        certificate = _issue(request, subject, OF_AUTHORITY, ["-days", str(days)], ["-selfsign", "-keyfile", str(key)])
         put(authority, {KEY: key.read_text(), CERTIFICATE: certificate})
 
 
-def _sign(authority: Path, request: dict, days: int) -> str:
+def _sign(authority: Path, request: dict, expiry: list[str]) -> str:
     """Return a certificate with the names given in the task. Names in the signing request are ignored."""
     names = ",".join(map(alternative, request["names"]))
     extensions = OF_CERTIFICATE + (f"subjectAltName = {names}\n" if names else "")
     signer = ["-cert", str(authority.absolute() / CERTIFICATE), "-keyfile", str(authority.absolute() / KEY)]
     unit = f"/OU={request['unit']}" if request.get("unit") else ""
-    return _issue(request["pem"], f"{unit}/CN={request['common_name']}", extensions, days, signer)
+    return _issue(request["pem"], f"{unit}/CN={request['common_name']}", extensions, expiry, signer)
 
 
-def _issue(request: str, subject: str, extensions: str, days: int, signer: list[str]) -> str:
+def _issue(request: str, subject: str, extensions: str, expiry: list[str], signer: list[str]) -> str:
     """Sign a request with openssl-ca(1), which can set the start date and the subject in OpenSSL 1.1.1 and later."""
-    start = time.strftime("%Y%m%d%H%M%SZ", time.gmtime(time.time() - BACKDATE))
+    start = time.strftime(DATE_FORMAT, time.gmtime(time.time() - BACKDATE))
     with tempfile.TemporaryDirectory() as folder:
         for name, text in {"settings": SIGNING_SETTINGS + extensions, "index": "", "request": request}.items():
             Path(folder, name).write_text(text, encoding="utf-8")
@@ -168,7 +187,6 @@ def _issue(request: str, subject: str, extensions: str, days: int, signer: list[
             subject,
             "-startdate",
             start,
-            "-days",
-            str(days),
+            *expiry,
             cwd=folder,
         )

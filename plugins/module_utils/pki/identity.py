@@ -5,9 +5,11 @@
 
 from __future__ import annotations
 
+import math
 import shutil
 import time
 from pathlib import Path
+from typing import Any
 
 from ..errors import InvalidInput, Refused
 from ..system.files import create_directory, write_file
@@ -27,9 +29,12 @@ ARGUMENTS = {
     "key_type": {"type": "str", "choices": ["ec", "rsa"], "default": "ec"},
     "renew": {"type": "bool", "default": False},
     "renew_days": {"type": "int", "default": 60},
+    "renew_early": {"type": "bool", "default": False},
+    "ca_expires": {"type": "int"},
 }
 RULES = {"required_together": [("certificate_file", "private_key_file")], "mutually_exclusive": [("certificate", "certificate_file")]}
 DAY = 86400
+YEAR = 365 * DAY
 NEXT = "next"
 # The file that lists retired CAs. A daemon started before this file was written still trusts them.
 RETIRED = "retired"
@@ -87,15 +92,31 @@ def _lack(has: Certificate | None, files: dict[str, str], params: dict) -> tuple
     """Return whether the certificate is unusable, and the reason to replace it (empty if there is none)."""
     if not has:
         return True, "the host has no certificate"
-    if objection(files[CERTIFICATE], files[AUTHORITY]):
-        return True, "the certificate was not issued by a trusted CA"
+    now, ca_expires = time.time(), params["ca_expires"] or math.inf
+    if objection(files[CERTIFICATE], files[AUTHORITY], check_dates=True):
+        if objection(files[CERTIFICATE], files[AUTHORITY]):
+            return True, "the certificate was not issued by a trusted CA"
+        if ca_expires > now and _has_expired_issuer(files):
+            return True, "the CA that issued the certificate has expired"
     if has.common_name != params["common_name"] and not (params["certificate_file"] and params["names"]):
         return True, f"the certificate has the common name {has.common_name}"
     if has.names != {spelt(name) for name in params["names"]}:
         return False, f"the certificate is valid for {', '.join(sorted(has.names)) or 'no host'}"
-    if has.ends < time.time() + params["renew_days"] * DAY:
-        return has.ends < time.time(), f"the certificate expires on {time.strftime('%Y-%m-%d', time.gmtime(has.ends))}"
-    return False, "renewal was requested" if params["renew"] else ""
+    if has.ends < now + _renewal_period(has, params) and ca_expires > max(has.ends, now):
+        return has.ends < now, f"the certificate expires on {time.strftime('%Y-%m-%d', time.gmtime(has.ends))}"
+    return has.ends < now, "renewal was requested" if params["renew"] else ""
+
+
+def _renewal_period(certificate: Certificate, params: dict[str, Any]) -> float:
+    """Return how many seconds before its expiry a certificate is renewed."""
+    early = min(YEAR, (certificate.ends - certificate.starts) / 3) if params["renew_early"] else -math.inf
+    return max(early, float(params["renew_days"] * DAY))
+
+
+def _has_expired_issuer(files: dict[str, str]) -> bool:
+    """Return whether the certificate depends on an expired CA, although a valid CA is trusted too."""
+    valid = [pem for pem in certificates(files[AUTHORITY]) if read_certificate(pem).ends > time.time()]
+    return bool(valid and objection(files[CERTIFICATE], "".join(valid)))
 
 
 def _given(files: dict[str, str], params: dict) -> dict[str, str]:

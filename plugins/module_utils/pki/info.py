@@ -7,10 +7,12 @@ from __future__ import annotations
 
 import ssl
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from pathlib import Path
+from typing import Any
 
-from ..errors import NotReached
+from ..errors import NotReached, Refused
 from ..ovsdb.endpoint import Tls, parse_endpoint
 from ..ovsdb.transport import open_socket
 from .authority import in_use
@@ -28,6 +30,13 @@ ARGUMENTS = {
 NAMES = ("central", "chassis")
 # The number of days before expiry at which a certificate is reported as a warning, and as a problem.
 WARNING, FINDING = 60, 30
+# A CA is reported earlier, because the site playbook does not replace it.
+CA_WARNING = 365
+# The rotate playbook needs a running cluster, which cannot restart with expired CAs.
+CA_RECOVERY = (
+    "Unless new CAs exist already, rename the CA directory (ovn_pki_folder) on the CA host or replace your own CAs in it, and run the "
+    "overlay.ovn.site playbook. Then run the overlay.ovn.rotate playbook with -e ovn_rotate=authorities."
+)
 
 
 def run_pki_info(params: dict, _check_mode: bool) -> dict:
@@ -46,14 +55,32 @@ def run_pki_info(params: dict, _check_mode: bool) -> dict:
         "trusted": trusted,
         "retired": retired(Path(params["folder"], "central")),
         "ends": ends,
-        "warnings": [_told(each) for each in ends if each["days"] < WARNING],
-        "findings": [_told(each) for each in ends if each["days"] < FINDING],
+        "warnings": [_told(each, ends) for each in ends if each["days"] < (CA_WARNING if each["kind"] == "authority" else WARNING)],
+        "findings": [_told(each, ends) for each in ends if each["days"] < FINDING],
     }
 
 
 def _authority(folder: Path) -> dict | None:
     file = in_use(folder) / CERTIFICATE
-    return {"certificate": file.read_text(), "written": file.stat().st_mtime, "given": file.parent == folder} if file.exists() else None
+    if not file.exists():
+        return None
+    pem, expires = file.read_text(), None
+    with suppress(Refused):  # a former CA host may keep an invalid file
+        expires = int(read_certificate(pem).ends)
+    return {
+        "certificate": pem,
+        "written": file.stat().st_mtime,
+        "given": file.parent == folder,
+        "expires": expires,
+        "can_sign": _is_usable_key(file.with_name(KEY)),
+    }
+
+
+def _is_usable_key(file: Path) -> bool:
+    """Users may remove or encrypt a CA's key between renewals."""
+    with suppress(OSError):
+        return file.is_file() and b"ENCRYPTED" not in file.read_bytes()
+    return False
 
 
 def _ends(kind: str, found: dict[str, list[str]]) -> Iterator[dict]:
@@ -68,12 +95,17 @@ def _ends(kind: str, found: dict[str, list[str]]) -> Iterator[dict]:
             }
 
 
-def _told(end: dict) -> str:
-    kind = "certificate" if end["kind"] == "certificate" else "CA certificate"
-    remedy = "site (on a DNS server: dns)" if end["kind"] == "certificate" else "rotate with -e ovn_rotate=authorities"
-    return (
-        f"the {end['name']} {kind} {'expired' if end['days'] < 0 else 'expires'} on {end['date']}: to renew it, run the playbook {remedy}"
-    )
+def needs_new_ca(end: dict[str, Any], ends: Iterable[dict[str, Any]]) -> bool:
+    """Return whether an item of `ends` is a CA, or a certificate that expires together with its CA."""
+    return any((each["kind"], each["name"], each["date"]) == ("authority", end["name"], end["date"]) for each in ends)
+
+
+def _told(end: dict, ends: list[dict]) -> str:
+    subject = f"the {end['name']} {'certificate' if end['kind'] == 'certificate' else 'CA certificate'}"
+    if end["days"] < 0 and needs_new_ca(end, ends):
+        return f"{subject} expired on {end['date']}. {CA_RECOVERY}"
+    remedy = "rotate with -e ovn_rotate=authorities" if needs_new_ca(end, ends) else "site (on a DNS server: dns)"
+    return f"{subject} {'expired' if end['days'] < 0 else 'expires'} on {end['date']}: to renew it, run the playbook {remedy}"
 
 
 def _await_shown(endpoint: str, folder: Path, seconds: int) -> None:

@@ -21,6 +21,7 @@ COMMON_NAME = re.compile(r"[\w.:-]{1,64}", re.ASCII)
 HOST_NAME = re.compile(r"[\w.-]{1,253}", re.ASCII)
 SUBJECT = re.compile(r"^subject=.*?CN ?= ?([^\s,]+)", re.MULTILINE)
 PEM = re.compile(r"-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----", re.DOTALL)
+STARTS = re.compile(r"^notBefore=(.+)$", re.MULTILINE)
 ENDS = re.compile(r"^notAfter=(.+)$", re.MULTILINE)
 NAME = re.compile(r"\b(?:IP Address|DNS):([^,\s]+)")
 TIMEOUT = {"timeout": {"type": "int", "default": 30}}
@@ -30,11 +31,12 @@ _timeout: ContextVar[int | None] = ContextVar("timeout", default=None)
 
 @dataclass(frozen=True)
 class Certificate:
-    """A certificate's common name, subject alternative names and expiry (Unix time)."""
+    """A certificate's common name, subject alternative names and validity period (Unix time)."""
 
     common_name: str
     names: frozenset[str]
     ends: float
+    starts: float
 
 
 def openssl(*arguments: str, given: str = "", cwd: str | None = None) -> str:
@@ -64,10 +66,11 @@ def own_files(timeout: int) -> Iterator[None]:
 
 
 def read_certificate(pem: str) -> Certificate:
-    text = openssl("x509", "-noout", "-subject", "-enddate", "-ext", "subjectAltName", given=pem)
-    subject, ends = SUBJECT.search(text), ENDS.search(text)
+    text = openssl("x509", "-noout", "-subject", "-dates", "-ext", "subjectAltName", given=pem)
+    subject = SUBJECT.search(text)
+    starts, ends = (ssl.cert_time_to_seconds(found[1]) if found else 0 for found in (STARTS.search(text), ENDS.search(text)))
     names = frozenset(spelt(name) for name in NAME.findall(text))
-    return Certificate(subject[1] if subject else "", names, ssl.cert_time_to_seconds(ends[1]) if ends else 0)
+    return Certificate(subject[1] if subject else "", names, ends, starts)
 
 
 def certificates(*bundles: str) -> list[str]:
@@ -75,14 +78,15 @@ def certificates(*bundles: str) -> list[str]:
     return sorted({f"{found}\n" for bundle in bundles for found in PEM.findall(bundle)})
 
 
-def objection(pem: str, authorities: str, purposes: tuple[str, ...] = ("sslclient",)) -> str:
-    """Verify a certificate against these CAs, ignoring dates. Return the error, or an empty string."""
+def objection(pem: str, authorities: str, purposes: tuple[str, ...] = ("sslclient",), check_dates: bool = False) -> str:
+    """Verify a certificate against these CAs. Return the error, or an empty string."""
+    options = [] if check_dates else ["-no_check_time"]
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as trusted:
         trusted.write(authorities)
         trusted.flush()
         try:
             for purpose in purposes:
-                openssl("verify", "-no_check_time", "-trusted", trusted.name, "-purpose", purpose, given=pem)
+                openssl("verify", *options, "-trusted", trusted.name, "-purpose", purpose, given=pem)
         except Refused as exc:
             return exc.reason
     return ""

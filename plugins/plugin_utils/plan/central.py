@@ -231,7 +231,10 @@ def allow_rotation(context: Context) -> None:
     if not context.site.db.tls:
         raise PlanError(f"TLS is not enabled (ovn_tls), so there is nothing to rotate. {UNTOUCHED}")
     if planned["failing"]:
-        raise PlanError(f"These RAFT members are down: {', '.join(planned['failing'])}. Start them first. {UNTOUCHED}")
+        raise PlanError(
+            f"These RAFT members are down: {', '.join(planned['failing'])}. Start them first. If certificates or CAs have expired, the "
+            f"status playbook prints the steps. {UNTOUCHED}"
+        )
     if not planned["serving"] or planned["moves"] or planned["rejoins"]:
         raise PlanError(f"The databases do not match the inventory. Run the site playbook first. {UNTOUCHED}")
 

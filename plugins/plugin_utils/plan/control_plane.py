@@ -49,6 +49,7 @@ def read(context: Context) -> None:
     central, pki = Central(site), Pki(site)
     if site.host.name not in pki.ca_hosts:
         return
+    pki.certificate_days()  # validate it before any change
     wanted = [
         *checks([{"authorities_folder": site.run.ca_dir}] if site.db.tls else [], "pki_info"),
         *checks([central.info_arguments] if site.host.is_central and site.host.manages_services else [], "cluster_info"),

@@ -23,6 +23,7 @@ from ..summary.recorder import with_unreachable
 def select_ca_host(context: Context) -> None:
     """Plan from the `results` of pki_info. The option `rotation` is the value of ovn_rotate if the certificates will be rotated."""
     pki, rotation = Pki(context.site), context.options.get("rotation")
+    pki.certificate_days()  # validate it before any change
     if rotation == "authorities" and pki.missed and not context.site.run.central_force:
         raise PlanError(
             f"Cannot reach {', '.join(pki.missed)}. The rotation would invalidate the certificates of these hosts without replacing them. "
@@ -42,6 +43,8 @@ def select_ca_host(context: Context) -> None:
             f"The {' and '.join(plan['given'])} CA is user-provided and cannot be replaced automatically, so the certificates that it issued "
             f"would remain valid after the rotation. Put a new CA into {context.site.run.ca_dir} on {plan['keeper']} first. {UNTOUCHED}"
         )
+    if rotation == "authorities" and not context.site.run.check_mode:
+        journal.retract(r"the \w+ (CA )?certificate expire[sd] on ")
 
 
 def read_new_cas(context: Context) -> None:
@@ -105,6 +108,7 @@ def _require_replaceable(pki: Pki, results: Mapping[str, Result]) -> None:
     former = results.get("chassis", {}).get("common_name")
     if former and former != host.system_id and not pki.variables.flag("ovn_chassis_force"):
         raise PlanError(
-            f"ovn_system_id: this host already has a certificate for the chassis {former}. Revert to that system ID, or remove the chassis "
-            f"with the decommission playbook. To replace that chassis with {host.system_id}, add -e ovn_chassis_force=true. {UNTOUCHED}"
+            f"ovn_system_id: this host already has a certificate for the chassis {former}. To keep it, as after renaming the host, "
+            f"set ovn_system_id: {former}. Otherwise, remove the chassis with the decommission playbook. "
+            f"To replace that chassis with {host.system_id}, add -e ovn_chassis_force=true. {UNTOUCHED}"
         )

@@ -10,6 +10,8 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+
 from ..runtime import run_state
 from ..runtime.survey import Check, checks, without_nulls
 from . import contributions
@@ -20,6 +22,7 @@ CA_PLAN: run_state.Key[dict[str, Any]] = run_state.Key("run/ca-plan")
 SURVEYED: run_state.Key[list[str]] = run_state.Key("run/pki-surveyed")
 # By host: the subject and state of each certificate when the role inspected the host.
 INSPECTED: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/certificates")
+MIN_DAYS = 90
 
 
 @dataclass(frozen=True)
@@ -42,6 +45,22 @@ class Pki(RoleSettings):
     def plan(self) -> dict[str, Any]:
         """The latest result of pki_plan()."""
         return run_state.load(CA_PLAN, {})
+
+    @cached_property
+    def _signing_cas(self) -> dict[str, dict[str, Any]]:
+        """The CAs on the CA host, as pki_info returned them."""
+        results = run_state.load(CA_RESULTS, {}).get("results", ())
+        return next((each["authorities"] for each in results if each["item"] == self.plan["keeper"]), {})
+
+    def certificate_days(self) -> int | None:
+        """Return the validity period of new certificates, or None if they last as long as their CA. Raise InvalidInput."""
+        days = self.variables.value("ovn_pki_certificate_days")
+        if days in (None, ""):
+            return None
+        if not str(days).isdecimal() or int(days) < MIN_DAYS:
+            rule = f"must be a whole number of at least {MIN_DAYS}, because a certificate is renewed and reported in its last 60 days"
+            raise InvalidInput([Fault("ovn_pki_certificate_days", f"{days!r} {rule}. Correct or remove the variable.")])
+        return int(days)
 
     @property
     def named_host(self) -> str:
@@ -90,6 +109,7 @@ class Pki(RoleSettings):
     def arguments(self, identity: Identity, trusted: Mapping[str, str]) -> dict[str, Any]:
         """Return the arguments of pki_certificate. Without a CA host, a certificate is used until it expires."""
         own = self.variables.value("ovn_pki_files", {}).get(identity.name) or {}
+        ca = self._signing_cas.get(identity.issuer, {})
         return without_nulls(
             {
                 "folder": f"{self.site.run.pki_dir}/{identity.name}",
@@ -101,6 +121,9 @@ class Pki(RoleSettings):
                 "certificate_file": own.get("certificate"),
                 "private_key_file": own.get("private_key"),
                 "renew_days": None if self.plan["keeper"] else 0,
+                # Before the last 60 days, a renewal must fail neither for lack of the CA's key nor in a verification.
+                "renew_early": ca.get("can_sign") and not self.site.run.verifies_plan or None,
+                "ca_expires": ca.get("expires"),
             }
         )
 
@@ -145,13 +168,14 @@ class Pki(RoleSettings):
     def requests(self) -> list[dict[str, Any]]:
         """The signing requests of all hosts, grouped by certificate name. A host supplies only the key, never the subject or the issuer."""
         groups: dict[str, dict[str, Any]] = {}
+        days = self.certificate_days()
         for host in self.site.hosts.active:
             inspected = run_state.load(INSPECTED.of(host), {})
             if self.variables.flag("pki_renew") or any(each["differs"] for each in inspected.values()):
                 results = self.site.hostvars[host]["__pki_requested"]["certificates"]
                 for name, each in inspected.items():
                     if request := results[name]["request"]:
-                        group = groups.setdefault(name, {"name": name, "issuer": each["issuer"], "requests": []})
+                        group = groups.setdefault(name, {"name": name, "issuer": each["issuer"], "days": days, "requests": []})
                         group["requests"].append({**each["subject"], "pem": request["pem"]})
         return list(groups.values())
 

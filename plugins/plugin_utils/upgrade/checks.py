@@ -11,8 +11,9 @@ from typing import Any
 import yaml
 
 from ...module_utils.errors import Fault, first_few
+from ...module_utils.pki.info import CA_RECOVERY
 from ..reports.health.catalog import CHECKS
-from ..reports.health.hosts import ROTATE, is_low
+from ..reports.health.hosts import is_low
 
 PLAY_KEYWORDS = ("hosts", "import_playbook", "ansible.builtin.import_playbook")
 # A disk that the status playbook reports as low blocks an upgrade if it also has less than this many bytes free.
@@ -67,7 +68,7 @@ def certificate_errors(host: str, certificates: Iterable[Mapping[str, Any]]) -> 
     """Yield an error for each expired certificate. Open connections outlive a certificate, but a restarted daemon cannot reconnect."""
     for each in certificates:
         kind, remedy = (
-            ("certificate", CHECKS["certificate-expired"].remedy) if each["kind"] == "certificate" else ("CA certificate", ROTATE)
+            ("certificate", CHECKS["certificate-expired"].remedy) if each["kind"] == "certificate" else ("CA certificate", CA_RECOVERY)
         )
         if each["days"] < 0:
             yield Fault(host, f"the {each['name']} {kind} expired on {each['date']}, so restarted daemons could not reconnect. {remedy}")

@@ -8,6 +8,7 @@
     members: "{{ item.args.members | default(omit) }}"
     cluster: "{{ item.args.cluster | default(omit) }}"
     renew: "{{ item.args.renew | default(omit) }}"
+    certificate_days: "{{ item.args.certificate_days | default(omit) }}"
     convert: "{{ item.args.convert | default(omit) }}"
     force: "{{ item.args.force | default(omit) }}"
     state: "{{ item.args.state | default(omit) }}"

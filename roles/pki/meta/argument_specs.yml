@@ -9,7 +9,8 @@ argument_specs:
         networks. These certificates are issued to central hosts, O(ovn_northbound_host), the hosts in O(ovn_clients_group) and DNS servers.
       - The C(chassis) CA signs chassis certificates, which give access only to the southbound database. With RBAC, a chassis can modify
         only its own rows.
-      - Private keys never leave their hosts. Each run renews the certificates that expire within 60 days.
+      - Private keys never leave their hosts. Each run renews the certificates that are in their last year, or in the last third of a
+        validity period shorter than three years, unless their CA expires first.
       - Keys and certificates are installed in C(/etc/ovn/pki/central/current) and C(/etc/ovn/pki/chassis/current).
     author:
       - overlay.ovn contributors
@@ -56,6 +57,12 @@ argument_specs:
               - The subject must have the form C(/OU=ipsec/CN=SYSTEM_ID), and the system ID must also be a subject alternative name.
             type: dict
             options: *files
+      ovn_pki_certificate_days:
+        description:
+          - Validity period of new host certificates in days, at least 90. By default, a certificate expires together with its CA.
+          - Set the same value for all hosts. To apply it to existing certificates, run the C(rotate) playbook.
+        type: int
+        version_added: 0.6.0
       ovn_pki_names:
         description:
           - Additional DNS names and IP addresses (subject alternative names) for the certificate of a central host. Set them per host.

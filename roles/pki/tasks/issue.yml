@@ -23,6 +23,9 @@
     name: "{{ item.issuer }}"
     folder: "{{ __common_run.ca_dir }}"
     requests: "{{ item.requests }}"
+    # Passing certificate_days, even as omit, would override a user's module_defaults.
+    until_ca_expires: true
+    max_days: "{{ item.days or omit }}"
   loop: "{{ lookup('overlay.ovn._settings', 'settings.pki:Pki.requests') }}"
   loop_control:
     label: "{{ item.name }}"

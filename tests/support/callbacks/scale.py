@@ -49,7 +49,8 @@ ANSWERS = {
     "undo_history": {"files": [], "records": {}},
     "cluster_info": {"databases": [{"name": each, "remotes": REMOTES, **DATABASE} for each in ("OVN_Northbound", "OVN_Southbound")],
                      "behind": [], "findings": [], "ready": True, "guarded": None, "has_certificate": True, "sources": []},
-    "pki_info": {"authorities": {name: {"certificate": pem, "written": 0, "given": False} for name, pem in AUTHORITIES.items()},
+    "pki_info": {"authorities": {name: {"certificate": pem, "written": 0, "given": False, "expires": 4102444800, "can_sign": True}
+                                 for name, pem in AUTHORITIES.items()},
                  "trusted": {name: [pem] for name, pem in AUTHORITIES.items()}, "retired": [], "findings": []},
     "pki_certificate": {"request": None, "differs": False, "usable": True, "reason": "", "common_name": ""},
     "interconnect_database_info": {"databases": [], "installed": True, "ca_cert": AUTHORITIES["central"]},

@@ -99,7 +99,9 @@ core:
   underlay-firewall: >-
     The :ref:`underlay firewall <ansible_collections.overlay.ovn.docsite.guide_underlay_firewall>` is missing or outdated. This is only a
     warning if the host forwards no packets, or if the rules lack only addresses of other hosts that OVN does not use.
-  certificate-expiring: A host or CA certificate expires within 30 days. If it expires in 30 to 60 days, the finding is a warning.
+  certificate-expiring: >-
+    A host or CA certificate expires within 30 days. The finding is a warning from 60 days before a host
+    certificate expires, and from one year before a CA expires.
   backup-age: A scheduled backup is more than an hour late, or the newest backup is older than ``ovn_status_backup_max_age``.
   router-path-unconfirmed: >-
     A gateway ignores the test packets, the host's firewall may drop them, the host of a managed bridge has no default route,

@@ -101,6 +101,7 @@ def _with_delegates(monkeypatch):
         ("interconnect", lambda site: site.differing.update(h0="interconnect_daemon")),
         ("interconnect", lambda site: site.differing.update(h0="interconnect")),
         ("interconnect", lambda site: site.database.update(outdated=True)),
+        ("interconnect", lambda site: site.database.update(renewal_due=True)),
         ("interconnect", lambda site: setattr(site, "database", {"unreachable": True})),
         (
             "interconnect",

@@ -44,6 +44,7 @@ ARGUMENTS = {
     "members": {"type": "dict"},
     "cluster": {"type": "list", "elements": "dict", "default": []},
     "renew": {"type": "bool", "default": False},
+    "certificate_days": {"type": "int"},
     "convert": {"type": "bool", "default": False},
     "force": {"type": "bool", "default": False},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
@@ -119,7 +120,7 @@ def _validate(params: dict[str, Any]) -> None:
         raise InvalidInput(faults)
 
 
-def _configure(host: Host, params: dict[str, Any]) -> None:
+def _configure(host: Host, params: dict[str, Any], renew_early: bool = True) -> None:
     _validate(params)
     both, before, address = _places(host.timeout), _settings(), params["address"]
     if not params["force"]:
@@ -130,7 +131,7 @@ def _configure(host: Host, params: dict[str, Any]) -> None:
     members = before["members"] if params["members"] is None else params["members"]
     host.write(SETTINGS, json.dumps({"address": address, "sites": sites, "members": members}, indent=2, sort_keys=True) + "\n")
     exempt_from_needrestart(host, "interconnect")
-    _certify(host, address, [*sites.values(), *members.values()], params["renew"])
+    _certify(host, address, [*sites.values(), *members.values()], params, renew_early)
     for place in both:
         steps = [step for step in params["cluster"] if step["name"] == place.database]
         # A member that is down or has no leader may need the other members, which start later.
@@ -171,12 +172,20 @@ def _command(place: Places, address: str) -> list[str]:
     ]
 
 
-def _certify(host: Host, address: str, trusted: list[str], renew: bool) -> None:
+def _certify(host: Host, address: str, trusted: list[str], params: dict[str, Any], renew_early: bool) -> None:
     """Create this host's CA and certificate if needed, and install the trusted CAs. Running servers reload the files."""
-    signing = _params(authority.ARGUMENTS, name=CA_NAME, folder=str(HOME))
+    signing = _params(authority.ARGUMENTS, name=CA_NAME, folder=str(HOME), until_ca_expires=True, max_days=params["certificate_days"])
     own = authority.run_pki_authority(signing, host.check_mode)["certificate"]
     wanted = _params(
-        identity.ARGUMENTS, folder=str(SERVER), common_name=address, names=[address], authority=own, ca_certs=[own, *trusted], renew=renew
+        identity.ARGUMENTS,
+        folder=str(SERVER),
+        common_name=address,
+        names=[address],
+        authority=own,
+        ca_certs=[own, *trusted],
+        renew=params["renew"],
+        renew_early=renew_early,
+        ca_expires=int(read_certificate(own).ends) if own else None,
     )
     result = identity.run_pki_certificate(wanted, host.check_mode)
     if result["changed"]:
@@ -249,11 +258,13 @@ def run_interconnect_database_info(params: dict[str, Any], _check_mode: bool) ->
     # The sites upgrade at different times, so it is normal for the members to have different packages.
     findings = [
         f"{each['name']}: {text}"
-        for place, each in zip(both, databases)
+        for each in databases
         for text in each.pop("findings")
-        if text not in version_findings(place, each["schema_version"], each["installed_schema_version"])
+        if text not in version_findings(each["schema_version"], each["installed_schema_version"])
     ]
     shared: dict[str, Any] = {"transit_switches": {}, "gateways": {}}
+    early = Host(True, params["timeout"])
+    warnings = []
     if settings["address"]:
         with own_files(host.timeout), suppress(TimeoutError):
             findings += [
@@ -261,7 +272,15 @@ def run_interconnect_database_info(params: dict[str, Any], _check_mode: bool) ->
                 for path in (SERVER / CURRENT / CERTIFICATE, CA_FILE)
                 if path.exists() and read_certificate(read(path)).ends < time.time() + 30 * identity.DAY
             ]
-            _configure(host, _params(ARGUMENTS, address=settings["address"], force=True))
+            if CA_FILE.exists() and (ends := read_certificate(read(CA_FILE)).ends) < time.time() + identity.YEAR:
+                warnings.append(
+                    f"The CA of the interconnection databases on {settings['address']} expires on "
+                    f"{time.strftime('%Y-%m-%d', time.gmtime(ends))}. To replace it, remove the host from ovn_interconnect and add it again."
+                )
+            current = _params(ARGUMENTS, address=settings["address"], force=True)
+            _configure(early, current)
+            if early.diff:
+                _configure(host, current, renew_early=False)
     for place, database, key, reader in zip(both, databases, list(shared), (read_switches, read_gateways)):
         if database["schema_version"]:
             with (
@@ -272,6 +291,8 @@ def run_interconnect_database_info(params: dict[str, Any], _check_mode: bool) ->
             ):
                 shared[key] = reader(session)
     ports = [*IC_PORTS.values(), *(IC_CLUSTER_PORTS.values() if len(settings["members"]) > 1 else ())]
+    if settings["address"]:
+        warnings += firewalld_warnings({ANY_CLIENT: [f"{port}/tcp" for port in ports]}, settings["address"])
     return {
         "changed": False,
         "databases": databases,
@@ -281,7 +302,8 @@ def run_interconnect_database_info(params: dict[str, Any], _check_mode: bool) ->
         "ca_cert": read(CA_FILE),
         "unmanaged": list(map(str, unmanaged_files(both))),
         "outdated": bool(host.diff),
+        "renewal_due": bool(early.diff) and not host.diff,
         "installed": all(map(installed_version, both)) and bool(shutil.which("openssl")),
         "apt": bool(shutil.which("apt-get")),
-        "warnings": firewalld_warnings({ANY_CLIENT: [f"{port}/tcp" for port in ports]}, settings["address"]) if settings["address"] else [],
+        "warnings": warnings,
     }

@@ -17,6 +17,7 @@ from ...contract.feature import Event, Feature
 from ...contract.step import Context, PlanError, Result
 from ...runtime.survey import Check, checks
 from ...settings.exports import exported
+from ...settings.pki import Pki
 from ...settings.site import Site
 from ...summary import journal
 from ...summary.recorder import with_unreachable
@@ -205,6 +206,8 @@ class Interconnect(Feature):
                 renew=action == "renew",
                 convert=action == "convert",
                 force=self.force,
+                renew_early=not self.site.run.verifies_plan,
+                certificate_days=Pki(self.site).certificate_days(),
             ),
         )
 

@@ -123,6 +123,8 @@ class Request:
     renew: bool = False
     convert: bool = False
     force: bool = False
+    renew_early: bool = False
+    certificate_days: int | None = None
 
 
 def plan_databases(hosts: DatabaseHosts, request: Request) -> dict[str, Any]:
@@ -148,8 +150,11 @@ def plan_databases(hosts: DatabaseHosts, request: Request) -> dict[str, Any]:
         differs = any(state[key] != value for key, value in arguments.items()) or any(
             state["sites"].get(key) != pem for key, pem in trusted.items()
         )
-        if differs or steps[host] or state["outdated"] or request.renew or request.convert:
-            options = {"renew": request.renew, "convert": request.convert, "force": request.force}
+        outdated = state["outdated"] or request.renew_early and state.get("renewal_due")
+        if differs or steps[host] or outdated or request.renew or request.convert:
+            options: dict[str, Any] = {"renew": request.renew, "convert": request.convert, "force": request.force}
+            if request.certificate_days:
+                options["certificate_days"] = request.certificate_days
             calls.append({"host": host, "args": {**arguments, **options, "sites": trusted, "cluster": steps[host]}})
     return {"calls": calls, "endpoints": hosts.endpoints, "ca_certs": list(members.values())}
 

@@ -65,6 +65,8 @@ def certificates(site: Site) -> Iterator[Finding]:
                 f"host {host}: ovn-controller is configured with {switch['missing_files'][0]}, which is missing",
                 host=host,
             )
+    cas = [each for result in site.results("certificates").values() for each in result.get("ends", ()) if each["kind"] == "authority"]
+    announced = set()
     for host, result in site.results("certificates").items():
         if "findings" not in result:
             yield not_evaluated("certificate-expiring", "the certificates", reason(result), host)
@@ -73,7 +75,8 @@ def certificates(site: Site) -> Iterator[Finding]:
         ):
             yield Finding("certificate-missing", f"host {host}: the databases use TLS, but the central certificate is missing", host=host)
         for each in result.get("ends", ()):
-            kind, remedy = ("certificate", "") if each["kind"] == "certificate" else ("CA certificate", ROTATE)
+            kind = "certificate" if each["kind"] == "certificate" else "CA certificate"
+            remedy = (pki.CA_RECOVERY if each["days"] < 0 else ROTATE) if pki.needs_new_ca(each, cas) else ""
             subject = f"host {host}: the {each['name']} {kind}"
             if each["days"] < 0:
                 yield Finding("certificate-expired", f"{subject} expired on {each['date']}", remedy, host=host)
@@ -85,6 +88,9 @@ def certificates(site: Site) -> Iterator[Finding]:
                     ERROR if each["days"] < pki.FINDING else WARNING,
                     host,
                 )
+            elif each["kind"] == "authority" and each["days"] < pki.CA_WARNING and (each["name"], each["date"]) not in announced:
+                announced.add((each["name"], each["date"]))
+                yield Finding("certificate-expiring", f"{subject} expires on {each['date']}", ROTATE, WARNING, host)
 
 
 def is_low(disk: Result) -> bool:

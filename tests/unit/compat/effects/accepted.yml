@@ -45,3 +45,7 @@
     differences: ['^verify: exit status 0 became 2$']
   - corrects: A healthy report of status filled several screens. Its JSON file keeps all keys, and gains the tables under details.
     differences: ['^when-status: host localhost copy\[DIRECTORY/status\.json\] (lost|gained) checksum=']
+
+0.6.0:
+  - corrects: Certificates were renewed only in their last 60 days, so those of a site that ran site twice a year expired.
+    differences: ['host \S+ _certificates\[\] gained certificates\.\w+\.(ca_expires|renew_early)=']

@@ -400,3 +400,8 @@
         - {name: lan, provider: HOSTED, port_security: true}
       ovn_instances:
         - {name: printer, host: h0, nics: [{network: lan, netns: printer, configure_netns: true, ipv4_address: 198.18.11.12}]}
+
+0.6.0:
+  all:
+    vars:
+      ovn_pki_certificate_days: 365
