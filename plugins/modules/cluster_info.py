@@ -239,6 +239,13 @@ northd:
       running.
   returned: success
   type: str
+northd_schema_version:
+  description:
+    - The southbound schema version for which the running ovn-northd was built.
+    - Empty unless ovn-northd is active on this host, and the southbound database has another schema than the installed packages.
+  returned: success
+  type: str
+  version_added: 0.6.0
 ready:
   description: Whether ovn-northd and both database servers are running, and each clustered database is a working RAFT member.
   returned: success

@@ -28,7 +28,7 @@ from .files import CLUSTERED, DAMAGED, STANDALONE, File, has_rows, is_spoilt, lo
 from .places import ADMIN_PORT, CLUSTER_PORTS, DATABASES, PORTS, Places, places
 from .places import ARGUMENTS as PLACES
 from .rbac import rbac_findings
-from .schema import installed_version, served_version, version_findings
+from .schema import installed_version, northd_schema_version, served_version, version_findings
 from .site import is_working
 from .status import MEMBER, Status, ask_status, read_northd, read_sessions, read_storage
 
@@ -84,9 +84,11 @@ def _state(params: dict) -> dict:
         southbound["findings"] += [each.message for each in blocked if each.severity != UNKNOWN]
         southbound["checks"] += [_check(each, southbound["name"]) for each in blocked]
     northd, guarded = _northd(params), rules_are_loaded(TABLE.file)
+    is_mismatched = northd == "active" and southbound["schema_version"] != southbound["installed_schema_version"]
     ready = bool(northd) and all(each["schema_version"] and (each["model"] == STANDALONE or is_working(each)) for each in found)
     return {
         "databases": found, "northd": northd, "ready": ready, "guarded": guarded, "behind": list(_behind(params)),
+        "northd_schema_version": northd_schema_version(places(params, found[0]["name"])) if is_mismatched else "",
         "has_certificate": Path(params["certificate_folder"], "current").exists(), "sources": sorted(set(_sources(params["peers"]))),
         "admitted": re.findall(r"saddr (\S+) accept", TABLE.file.read_text(encoding="utf-8")) if guarded else [],
         "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")] + ([UNGUARDED] if guarded is False else []),
@@ -167,7 +169,7 @@ def read_database(place: Places, params: dict, deadline: float) -> dict:
     findings += _of_disk(place, served["storage"])
     spoilt = not running and file.model == CLUSTERED and is_spoilt(place.file)
     findings += [Finding("database-storage", SPOILT)] if spoilt else []
-    findings += [Finding("schema-mismatch", text) for text in version_findings(place, served["schema_version"], installed) if status]
+    findings += [Finding("schema-mismatch", text) for text in version_findings(served["schema_version"], installed) if status]
     return {
         "name": place.database,
         "model": file.model,

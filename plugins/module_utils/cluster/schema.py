@@ -6,9 +6,11 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterator
 
-from ..ovsdb.transport import RpcError
+from ..ovsdb import operations as op
+from ..ovsdb.transport import TIMEOUTS, RpcError
 from .places import Places
 
 
@@ -25,15 +27,23 @@ def installed_version(place: Places) -> str:
     return json.loads(place.schema.read_text(encoding="utf-8"))["version"] if place.schema.exists() else ""
 
 
-def version_findings(place: Places, served: str, installed: str) -> Iterator[str]:
+def northd_schema_version(northbound: Places) -> str:
+    """Return the southbound schema version for which the last active ovn-northd was built, or an empty string."""
+    try:
+        replies = northbound.call("transact", op.select("NB_Global", [], ["options"]))
+    except (RpcError, *TIMEOUTS):
+        return ""
+    options = {key: value for reply in replies or () for row in reply.get("rows", ()) for key, value in row["options"][1]}
+    found = re.match(r"[\d.]+-(\d+\.\d+\.\d+)-", options.get("northd_internal_version", ""))
+    return found[1] if found else ""
+
+
+def version_findings(served: str, installed: str) -> Iterator[str]:
     """Yield a finding if the versions differ. Upgrading packages does not convert a clustered database."""
     if not served or not installed or served == installed:
         return
     if _numbers(installed) > _numbers(served):
-        remedy = (
-            "Install the same packages on all central hosts, then convert the database on one of them (ovsdb-client convert "
-            f"unix:{place.socket} {place.schema})"
-        )
+        remedy = "The overlay.ovn.upgrade playbook converts the database"
     else:
         remedy = "Upgrade the packages on this host to the version of the other central hosts"
     yield (

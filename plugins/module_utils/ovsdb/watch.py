@@ -79,7 +79,8 @@ def wait_for_northbound(nb: Session, sb: Session | None, stage: str, count: int,
     if stage == "sb":
         raise NotReached(
             f"Timed out after {timeout} s waiting for the change to reach the southbound database: ovn-northd is not running, "
-            "or is busy. The change was committed. Check ovn-northd, then run the task again."
+            "or is busy. The change was committed. Check ovn-northd with the overlay.ovn.status playbook, then run the task again. "
+            "After a package upgrade, the databases may have an older schema, which the overlay.ovn.upgrade playbook converts."
         )
     raise NotReached(
         f"Timed out after {timeout} s waiting for chassis to apply the change{_laggards(sb, count)}. "

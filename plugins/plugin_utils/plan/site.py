@@ -30,7 +30,7 @@ from ..settings.work import Play, SitePlan, Step
 from ..summary import journal
 from ..summary.progress import Planned, provisional_artifact
 from ..summary.results import resource_phrases
-from . import approval, deployment, features, gateways, orphans, packages, role_arguments, stored
+from . import approval, deployment, features, gateways, orphans, packages, role_arguments, schema_mismatch, stored
 from .batches import batch_sizes
 from .control_plane import ControlPlane, has_no_databases
 from .hosts import PORTS
@@ -113,6 +113,12 @@ class Planner:
             or self.validation.repairs_southbound
             or run.wait in self.site.stored.networks.get("pending", ())
         )
+
+    @property
+    def waits_for_northd(self) -> bool:
+        """Whether ovn-northd is known to have work that this run waits for."""
+        has_work = self.validation.differs or "sb" in self.site.stored.networks.get("pending", ())
+        return "networks" in self.tags and bool(self.validation.plan) and has_work and self.site.run.wait != "none"
 
     @property
     def stored_is_valid(self) -> bool:
@@ -325,6 +331,7 @@ def create(context: Context) -> StepResult:
     planner = Planner(site)
     if planner.removals and (problem := inventory_problem(site.hostvars)):
         raise PlanError(f"This run would remove gateways or uplinks, but {problem}. Correct or remove that source. {UNTOUCHED}")
+    schema_mismatch.review(site, planner.waits_for_northd)
     gateways.require_unchanged_names(site, planner.tags)
     require_uplinks_kept(planner.networks, planner.validation.orphans, planner.tags)
     if "nics" in planner.tags and "chassis" not in planner.tags:

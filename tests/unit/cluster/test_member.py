@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import signal
 import subprocess
 import threading
@@ -273,7 +272,8 @@ def test_a_cluster_that_waits_for_the_schema_of_new_packages_says_how_it_gets_it
     found, findings = second.look(schema_folder=newer)
     assert (found["schema_version"], found["installed_schema_version"]) == (old, "99.0.0")
     assert f"the cluster has the schema {old}, but the packages on this host have 99.0.0" in findings[0]
-    subprocess.run(re.search(r"\((ovsdb-client convert .*)\)", findings[0])[1].split(), check=True, timeout=30)
+    assert "overlay.ovn.upgrade" in findings[0]
+    subprocess.run(["ovsdb-client", "convert", f"unix:{second.socket}", newer / "ovn-nb.ovsschema"], check=True, timeout=30)
     assert first.look(schema_folder=newer)[1] == second.look(schema_folder=newer)[1] == []
     assert "Upgrade the packages" in first.look(schema_folder=older)[1][0]
 

@@ -84,7 +84,7 @@ def test_a_pending_schema_conversion_is_a_problem(tmp_path, schema_root):
     }
     said = " ".join(site_status(EMPTY, {"host1": {"members": run_module("cluster_info", **folders)}}, ["host1"], [])["problems"])
     host.stop()
-    assert "central host host1: OVN_Northbound: the cluster has the schema" in said and "ovsdb-client convert" in said, said
+    assert "central host host1: OVN_Northbound: the cluster has the schema" in said and "overlay.ovn.upgrade" in said, said
 
 
 @pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
