@@ -46,6 +46,7 @@ sections:
       - guide_history
       - guide_pruning
       - guide_drift
+      - guide_years
       - guide_maintenance
       - guide_cluster
       - guide_backup

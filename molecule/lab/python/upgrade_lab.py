@@ -5,7 +5,9 @@
 
 from __future__ import annotations
 
+import os
 import re
+import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -43,6 +45,15 @@ class Site:
         run = playbook(name, *self.inventory, *options)
         assert run.rc == status, run.text[-5000:]
         return run
+
+    def deploy(self, *options: str) -> None:
+        """Recreate the lab with the older release, unless LAB_REUSE is set."""
+        if os.environ.get("LAB_REUSE"):
+            return
+        for image in ("root", "base", "full"):
+            subprocess.run([PROJECT / "tests/tools/lab-image", image], env={**os.environ, "LAB_SUITE": self.suite}, check=True)
+        for name in ("../molecule/lab/destroy.yml", "../molecule/lab/create.yml", "../molecule/lab/prepare.yml", "site.yml"):
+            self.play(name, "-e", f"lab_suite={self.suite}", *options)
 
     def upgrade(self, *options: str, status: int = 0, **variables: object) -> Run:
         """Run the upgrade playbook. The keyword NAME sets the variable ovn_upgrade_NAME."""

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import os
 import subprocess
 from typing import Any
 
@@ -19,11 +18,7 @@ from upgrade_lab import C1, OUTSIDE, PACKAGES, SITES, Site
 def site(request: pytest.FixtureRequest) -> Site:
     """Deploy the older release, and add the packages of the newer one to the apt sources."""
     chosen, tools = request.param, PROJECT / "tests" / "tools"
-    if not os.environ.get("LAB_REUSE"):
-        for image in ("root", "base", "full"):
-            subprocess.run([tools / "lab-image", image], env={**os.environ, "LAB_SUITE": chosen.suite}, check=True)
-        for name in ("../molecule/lab/destroy.yml", "../molecule/lab/create.yml", "../molecule/lab/prepare.yml", "site.yml"):
-            chosen.play(name, "-e", f"lab_suite={chosen.suite}")
+    chosen.deploy()
     for name in CHASSIS:
         subprocess.run([tools / "lab-packages", f"{LAB}-{name}", chosen.target_suite, *PACKAGES], check=True, stdout=subprocess.DEVNULL)
     assert comes_true(lambda: C1.pings(OUTSIDE), 90)
