@@ -77,6 +77,12 @@ attached_uplinks:
   type: dict
   version_added: 0.5.0
   sample: {host1: [UPLINK]}
+failed_uplinks:
+  description: The uplinks that each chassis reports as failed. Only hosts with the C(uplink_failover) role report a failure.
+  returned: success
+  type: dict
+  version_added: 0.6.0
+  sample: {host2: [UPLINK]}
 gateways:
   description: All ports that have gateway chassis assigned.
   returned: success

@@ -22,9 +22,10 @@ options:
   gather:
     description:
       - The subsets of measurements to collect. Each subset is described under the return value of the same name.
+      - V(carrier) was added in version 0.6.0.
     type: list
     elements: str
-    choices: [northd, controller, vswitchd, ovsdb, disks, backup, switch, forwarding]
+    choices: [northd, controller, vswitchd, ovsdb, disks, backup, switch, forwarding, carrier]
     required: true
   mtus:
     description:
@@ -62,7 +63,7 @@ options:
         version_added: 0.4.0
   uplinks:
     description:
-      - The uplinks to inspect if O(gather) includes V(forwarding).
+      - The uplinks to inspect if O(gather) includes V(forwarding) or V(carrier).
     type: list
     elements: dict
     version_added: 0.2.0
@@ -108,7 +109,8 @@ options:
     version_added: 0.3.0
   wait_timeout:
     description:
-      - The number of seconds to wait for a disconnected daemon to reconnect, for BFD sessions to come up, and for missing flows.
+      - The number of seconds to wait for a disconnected daemon to reconnect, for BFD sessions to come up, for missing flows, and for the
+        carrier of an uplink.
     type: int
     default: 10
   run_folder:
@@ -234,6 +236,15 @@ forwarding:
     counters: {198.18.0.12: 5120}
     nics_down: {vm1: {name: tap0, state: down, mtu: 1442}}
     uplinks: {UPLINK: {bridge: br-ex, has_flows: true, interfaces: [{name: eth1, state: up, mtu: 1500}], gateway_answers: true}}
+carrier:
+  description:
+    - The C(system_id) of the host, and the C(state) and C(interfaces) of each item of O(uplinks). Nothing is sent.
+    - The state is V(failed) if every interface to the external network is down, is missing or has no carrier. On a Linux bridge, these are
+      the bridge's other ports. It is V(up) if one of them works, and V(unknown) if the interfaces do not show either.
+  returned: if requested and readable
+  type: dict
+  version_added: 0.6.0
+  sample: {system_id: host1, uplinks: {UPLINK: {state: failed, interfaces: [{name: eth1, state: no carrier}]}}}
 pings:
   description:
     - The result of each item of O(pings). C(answered) is V(null) if the namespace does not exist. C(error) is set if nothing could be sent.

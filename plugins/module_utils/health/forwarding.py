@@ -67,6 +67,8 @@ class Switch:
         rows = {row["_uuid"]: row for row in (*ports, *interfaces)}
         self._root, self._folder, self._timeout = roots[0], Path(params["ovs_run_folder"]), params["timeout"]
         self.name = self._root["external_ids"].get("ovn-bridge", "br-int")
+        self.system_id: str = self._root["external_ids"].get("system-id", "")
+        self.bridges: list[str] = [bridge["name"] for bridge in bridges]
         # The interfaces of each bridge, without the patch ports of ovn-controller.
         self._interfaces = {
             bridge["name"]: [
@@ -161,6 +163,10 @@ class Switch:
         """Return the bridge that an uplink is mapped to, if it exists."""
         mappings = dict(each.strip().partition(":")[::2] for each in self._root["external_ids"].get("ovn-bridge-mappings", "").split(","))
         return mappings[uplink] if mappings.get(uplink) in self._interfaces else None
+
+    def links(self, bridge: str) -> list[Row]:
+        """Return the name, type and state of a bridge's interfaces."""
+        return [{**_link(row), "type": row["type"]} for row in self._interfaces[bridge]]
 
     def external_ports(self, bridge: str) -> dict[int, int]:
         """Return the OpenFlow ports through which a bridge can send the routers' untagged frames, each with a MAC address for probes."""

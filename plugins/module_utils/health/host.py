@@ -18,6 +18,7 @@ from ..errors import OvnError
 from ..host.ovs.underlay import unbridged_addresses
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS, RpcError
+from .carrier import read_carrier
 from .daemons import CONTROLLER, NORTHD, find_daemon
 from .forwarding import Switch, read_forwarding
 from .probes import is_local, send_pings
@@ -27,7 +28,7 @@ from .service_probe import probe_services
 from .storage import newest_backup, read_disks
 from .tunnels import probe_paths, read_tunnels, reported_tunnels, with_peers
 
-SUBSETS = ["northd", "controller", "vswitchd", "ovsdb", "disks", "backup", "switch", "forwarding"]
+SUBSETS = ["northd", "controller", "vswitchd", "ovsdb", "disks", "backup", "switch", "forwarding", "carrier"]
 ARGUMENTS = {
     **OPEN_VSWITCH_CONNECTION,
     "gather": {"type": "list", "elements": "str", "choices": SUBSETS, "required": True},
@@ -85,6 +86,7 @@ def run_health_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]
         "switch": lambda: _switch(params),
         "paths": lambda: probe_paths(with_peers(result["switch"]["tunnels"], params["peers"]), params["mtus"]),
         "forwarding": lambda: _forwarding(params, result),
+        "carrier": lambda: read_carrier(lambda: _snapshot(params), params["uplinks"], params["wait_timeout"]),
         "routers": lambda: probe_routers(_snapshot(params), params),
         "services": lambda: probe_services(_snapshot(params), params),
         "pings": lambda: send_pings(params["pings"]),
@@ -97,7 +99,7 @@ def run_health_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]
             **{probe: params[probe] and has_flows for probe in ("routers", "services")},
         }
         if name in params["gather"] or implied.get(name):
-            if name in ("switch", "forwarding") and not (_works(result, "vswitchd") and _works(result, "ovsdb")):
+            if name in ("switch", "forwarding", "carrier") and not (_works(result, "vswitchd") and _works(result, "ovsdb")):
                 # The database keeps the last BFD and link states of a dead ovs-vswitchd.
                 result["errors"][name] = "Open vSwitch is not working"
                 continue

@@ -137,12 +137,12 @@ def verify(context: Context) -> None:
         VERIFIED.of(hosts.site_id), [*run_state.load(VERIFIED.of(hosts.site_id), []), *(host for host in hosts.active if host in reports)]
     )
     if site.variables.flag("common_access_optional"):
-        _forget_unreachable(set(hosts.chosen) - set(hosts.central))
+        forget_unreachable(set(hosts.chosen) - set(hosts.central))
     else:
         run_state.save(progress.SKIPPED, sorted(set(hosts.active).difference(reports, hosts.lost)))
 
 
-def _forget_unreachable(hosts: set[str]) -> None:
+def forget_unreachable(hosts: set[str]) -> None:
     """Keep hosts that the playbook does not need to reach out of the failed hosts of its summary."""
     remaining = [host for host in run_state.items(run_state.UNREACHABLE) if host not in hosts]
     run_state.discard(run_state.UNREACHABLE)

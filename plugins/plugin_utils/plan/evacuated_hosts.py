@@ -25,7 +25,7 @@ from ..summary.failures import connection_error, module_error
 from .stored import EVACUATED
 
 CORE_ROLES = ("chassis", "uplink", "instance_nic")
-LONG_RESULTS = ("chassis", "gateways", "tunnel_addresses", "attached_uplinks", "invocation", "warnings", "deprecations")
+LONG_RESULTS = ("chassis", "gateways", "tunnel_addresses", "attached_uplinks", "failed_uplinks", "invocation", "warnings", "deprecations")
 TIMEOUT = 5
 # By site. It is separate from site.stored, which influences what the roles write.
 MEMBERSHIP: run_state.Key[dict[str, Any]] = run_state.Key("run/roles.membership")

@@ -8,7 +8,7 @@ from __future__ import annotations
 from ansible.errors import AnsibleError
 from jinja2 import UndefinedError
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, OvnError
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, OvnError, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instances_on
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import is_host_list, stored_place
 
@@ -79,6 +79,14 @@ def require_no_instances(context: Context) -> None:
             f"Stopping ovn-controller would disconnect these instances: {', '.join(instances)}. Move them first (change their host "
             f"in the inventory and run site.yml), or pass -e ovn_evacuate_nics=stop. {UNTOUCHED}"
         )
+
+
+def warn_about_published_ports(context: Context) -> None:
+    """Warn that the evacuated host's published ports stop working. They need the host to be the gateway of their network."""
+    host = context.site.host
+    document = context.try_module("networks_info", {"document_only": True, **context.site.db.connections}).get("document", {})
+    if addresses := sorted({each["listen_address"] for each in document.get("network_forwards", ()) if each.get("host") == host.system_id}):
+        journal.warn(f"The ports that {host.name} publishes on {first_few(addresses)} are unreachable while it is evacuated.")
 
 
 class Decommissioning(StepResult):

@@ -101,7 +101,7 @@ def read_databases(context: Context) -> None:
                 "pings": pings.get(host, []),
                 "routers": router_plan.arguments(known, host),
                 "services": services.get(host, []),
-                "uplinks": [_uplink_test(each) for each in uplinks.get(in_service[host], {}).values()],
+                "uplinks": [uplink_test(each) for each in uplinks.get(in_service[host], {}).values()],
             },
         )
     feature_inspection.select_for_status(site, _hosts(site), shared.get("sync", {}))
@@ -140,12 +140,13 @@ def _hosts(site: Site) -> list[str]:
     return sorted({*site.hosts.certified, *site.hosts.dns})
 
 
-def _uplink_test(uplink: Mapping[str, Any]) -> dict[str, Any]:
+def uplink_test(uplink: Mapping[str, Any]) -> dict[str, Any]:
+    """Return an item of the option `uplinks` of health_info for a stored uplink."""
     gateways = [str(uplink.get(f"ipv{version}_gateway")) for version in (4, 6)]
     return {"name": uplink["name"], "vlan": uplink.get("vlan"), "gateways": [each.partition("/")[0] for each in gateways if "/" in each]}
 
 
-def _without_daemons(subsets: list[str], connection: list[str] | str | None) -> dict[str, Any]:
+def without_daemons(subsets: list[str], connection: list[str] | str | None) -> dict[str, Any]:
     """Return the options of health_info if another tool runs the daemons. The OpenFlow sockets are beside the database socket, if there is one."""
     folder = next((str(PurePosixPath(each.removeprefix("unix:")).parent) for each in names(connection) if each.startswith("unix:")), None)
     omitted = (*DAEMONS, "forwarding") if connection and not folder else DAEMONS
@@ -170,7 +171,7 @@ def inspect_host(context: Context) -> Inspection:
             {
                 **tests,
                 "pings": [{key: each[key] for key in ("netns", "address", "size")} for each in tests.get("pings", ())],
-                **({"gather": subsets} if host.manages_services else _without_daemons(subsets, host.ovs_connection)),
+                **({"gather": subsets} if host.manages_services else without_daemons(subsets, host.ovs_connection)),
                 "ovs_connection": host.ovs_connection,
                 "backup_folder": site.run.backup_dir,
                 "wait_timeout": wait,

@@ -26,7 +26,11 @@ def validate(context: Context) -> None:
         raise InvalidInput([Fault("ovn_upgrade_tasks", f"the file {file} does not exist on the controller. Correct the path.")])
 
 
-def plan(context: Context) -> StepResult:
+class UpgradePlan(StepResult):
+    handovers: list[str]
+
+
+def plan(context: Context) -> UpgradePlan:
     """Print and record the remaining steps. The task is delegated to the northbound host, and the option `tasks` is the user's task file."""
     site, variables = context.site, context.site.variables
     results = {host: site.hostvars[host].value("__upgrade_host", {}) for host in site.hosts.selected}
@@ -59,7 +63,7 @@ def plan(context: Context) -> StepResult:
     for host in predicted:
         phases = [phase["step"] for phase in planned["phases"] if host in phase["hosts"]]
         journal.predict(host, f"run the upgrade phases {', '.join(phases)}" if phases else "record the progress of the upgrade")
-    return {"changed": bool(predicted)}
+    return {"changed": bool(predicted), "handovers": planned["handovers"]}
 
 
 def require_successors(context: Context) -> None:

@@ -1065,6 +1065,7 @@ argument_specs:
       ovn_evacuate_force: &evacuate_force
         description:
           - Whether to remove a gateway chassis even if it is the last working gateway of a network, which then loses external connectivity.
+          - The playbooks then also move networks to a gateway whose uplink has no carrier, without reading it.
         type: bool
         default: false
       ovn_evacuate_ha_chassis_groups: &evacuate_ha_chassis_groups
@@ -1116,6 +1117,7 @@ argument_specs:
         type: bool
         version_added: 0.2.0
         default: true
+      ovn_evacuate_force: *evacuate_force
       ovn_wait_timeout: *gateway_timeout
   restore:
     short_description: Add an evacuated host back to its HA chassis groups

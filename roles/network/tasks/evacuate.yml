@@ -2,8 +2,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The host itself is not needed for this.
-- name: Remove the chassis from all HA chassis groups and wait for gateway failover
-  overlay.ovn.chassis_membership:
+- name: Check the uplinks of the gateways that take over
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: check_carrier
+  vars:
+    common_change: leave
+    common_chassis: "{{ lookup('overlay.ovn._settings', 'hosts.batch_system_ids') }}"
+
+- name: Evacuate the hosts without carrier before the others
+  overlay.ovn.chassis_membership: &evacuate
     name: "{{ lookup('overlay.ovn._settings', 'host.system_id') }}"
     state: evacuated
     ha_chassis_groups: "{{ ovn_evacuate_ha_chassis_groups | default(omit) }}"
@@ -13,8 +21,21 @@
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
     nb_connection: "{{ __common_db.northbound }}"
     sb_connection: "{{ __common_db.southbound }}"
+  when: lookup('overlay.ovn._settings', 'host.system_id') in __common_carrier.first | default([])
+  throttle: 1
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
+
+- name: Remove the chassis from all HA chassis groups and wait for gateway failover
+  overlay.ovn.chassis_membership: *evacuate
   register: __network_result
   throttle: 1
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
+
+- name: Warn about the published ports of the host
+  overlay.ovn._plan:
+    step: plan.maintenance.warn_about_published_ports
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
 

@@ -9,6 +9,14 @@
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
 
+- name: Check the uplinks of the gateways that take over
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: check_carrier
+  vars:
+    common_change: leave
+    common_chassis: "{{ lookup('overlay.ovn._settings', 'plan.maintenance:Maintenance.chassis') }}"
+
 # Whoever stays in groups of others cannot be removed, and is told so before anything else of it is taken away.
 - name: Permanently remove the chassis from all HA chassis groups and wait for gateway failover
   overlay.ovn.chassis_membership:
@@ -24,7 +32,8 @@
     sb_connection: "{{ __common_db.southbound }}"
   loop: >-
     {{ [] if __network_verified | default({}) is skipped
-       else lookup('overlay.ovn._settings', 'plan.maintenance:Maintenance.chassis') }}
+       else (__common_carrier.first | default([])
+             + lookup('overlay.ovn._settings', 'plan.maintenance:Maintenance.chassis')) | unique(true) }}
   check_mode: "{{ __network_maintenance.dry_run }}"
   diff: true
   delegate_to: "{{ __common_db.host }}"

@@ -26,6 +26,20 @@
     step: plan.gateways.plan_return
   register: __network_planned
 
+- name: Check the uplinks of the returning hosts
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: check_carrier
+  vars:
+    common_change: return
+    common_chassis: "{{ lookup('overlay.ovn._settings', 'hosts.batch_system_ids') }}"
+    common_timeout: "{{ ovn_wait_timeout | default(60) }}"
+
+- name: Require a carrier on a host that takes over networks
+  ansible.builtin.fail:
+    msg: "{{ __common_carrier.rejected[__common_host.system_id] }}"
+  when: __common_host.system_id in __common_carrier.rejected | default({})
+
 - name: Stop using the host as a gateway for uplinks that were removed from it
   overlay.ovn.chassis_membership:
     name: "{{ __common_host.system_id }}"
@@ -38,14 +52,21 @@
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
 
-- name: Add the chassis back to its HA chassis groups and wait for gateway failback
-  overlay.ovn.chassis_membership:
+- name: Return the hosts with a carrier before those without
+  overlay.ovn.chassis_membership: &return
     name: "{{ __common_host.system_id }}"
     networks: "{{ __network_planned.joins }}"
     wait: true
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
     nb_connection: "{{ __common_db.northbound }}"
     sb_connection: "{{ __common_db.southbound }}"
+  when: __common_host.system_id in __common_carrier.first | default([])
+  throttle: 1
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
+
+- name: Add the chassis back to its HA chassis groups and wait for gateway failback
+  overlay.ovn.chassis_membership: *return
   register: __network_result
   throttle: 1
   delegate_to: "{{ __common_db.host }}"

@@ -9,6 +9,15 @@
     overlay.ovn.upgrade_step: "{{ __upgrade_settings.arguments }}"
   register: __upgrade_result
 
+- name: Check the uplinks of the gateways that take over
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: check_carrier
+  vars:
+    common_change: leave
+    common_chassis: ["{{ __upgrade_host.state.settings['system-id'] }}"]
+  when: __upgrade_result.maintenance and __upgrade_settings.evacuates
+
 - name: Move the gateways to other hosts
   overlay.ovn.chassis_membership:
     name: "{{ __upgrade_host.state.settings['system-id'] }}"
@@ -38,6 +47,23 @@
   ansible.builtin.import_tasks: verify.yml
   vars:
     __upgrade_verified: "{{ __upgrade_phase.verify[ansible_play_batch | first] }}"
+
+- name: Check the uplinks of the host
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: check_carrier
+  vars:
+    common_change: rejoin
+    common_chassis: ["{{ __upgrade_host.state.settings['system-id'] }}"]
+    common_timeout: "{{ ovn_upgrade_timeout }}"
+  when: __upgrade_result.maintenance and __upgrade_settings.evacuates
+
+- name: Require a carrier on a host that takes its networks back
+  ansible.builtin.fail:
+    msg: "{{ __common_carrier.rejected[__upgrade_host.state.settings['system-id']] }}"
+  when:
+    - __upgrade_result.maintenance and __upgrade_settings.evacuates
+    - __upgrade_host.state.settings['system-id'] in __common_carrier.rejected
 
 - name: Move the gateways back to the host
   overlay.ovn.chassis_membership:

@@ -25,6 +25,15 @@
   overlay.ovn._plan:
     step: plan.upgrade.plan
     tasks: "{{ lookup('ansible.builtin.file', __upgrade_settings.tasks_file) | string if __upgrade_settings.tasks_file else omit }}"
+  register: __upgrade_planned
   run_once: true
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
+
+- name: Check the uplinks of the gateways that take over during the upgrade
+  ansible.builtin.import_role:
+    name: overlay.ovn.common
+    tasks_from: check_carrier
+  vars:
+    common_change: leave_in_turn
+    common_chassis: "{{ __upgrade_planned.handovers | default([]) }}"

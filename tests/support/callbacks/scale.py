@@ -58,6 +58,8 @@ ANSWERS = {
     "chassis_info": {"ports": [], "tunnels": [], "bridge_mappings": []},
     "chassis": {"diff": [], "replaced": [], "stale": [], "registered": True},
 }
+# The variables with the answers of the host to which a module is delegated.
+BY_DELEGATE = {"cluster_info": "scale_members", "health_info": "scale_health"}
 
 
 def write(**line) -> None:
@@ -143,8 +145,8 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
     # The variable names a module, or one step of a module in one play.
     if (task_vars or {}).get("scale_failing") in (name, f"{name}:{given.get('step')}:{self._task.get_play().get_name().partition(' (')[0]}"):
         return {"failed": True, "msg": "Simulated failure."}
-    if name.endswith(".cluster_info") and "scale_members" in task_vars:
-        return {**answer(name, given), **task_vars["scale_members"].get(self._task.delegate_to or task_vars["inventory_hostname"], {})}
+    if (variable := BY_DELEGATE.get(name.rpartition(".")[2])) in (task_vars or {}):
+        return {**answer(name, given), **task_vars[variable].get(self._task.delegate_to or task_vars["inventory_hostname"], {})}
     return {**answer(name, given), **override(name, task_vars or {})}
 
 

@@ -11,6 +11,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from conftest import changes_nothing, gateway, group, is_on, pinging, play, reaches, succeeds
+from hardware import unplugged
 from lab import comes_true, host, rows
 
 ORDER = ["host2", "host3", "host1"]
@@ -129,6 +130,25 @@ def test_a_host_is_restored_once_its_uplink_works() -> None:
     assert comes_true(lambda: rows("ovn-sbctl", "port_binding", "up", where="logical_port=overlay-net1-instance-c2-eth0") == [{"up": "true"}])
     succeeds(NETWORKS, *LATE, "-e", "late_state=absent")
     changes_nothing(NETWORKS)
+
+
+def test_no_network_moves_to_a_gateway_without_carrier() -> None:
+    def refuses(name: str, subject: str, *options: str) -> None:
+        before = group(), gateway()
+        run = play(name, "-e", f"ovn_hosts={subject}", "-e", "ovn_wait_timeout=15", *options)
+        assert run.rc == 2 and "eth1 has no carrier" in run.text, run.text
+        assert (group(), gateway()) == before and reaches()
+
+    with unplugged("host3"):
+        refuses("evacuate.yml", "host2")
+        refuses("decommission.yml", "host2", "-e", "ovn_decommission_confirm=true")
+    succeeds("evacuate.yml", "-e", "ovn_hosts=host2")
+    assert is_on("host3") and comes_true(reaches)
+    with unplugged("host2"):
+        refuses("return_to_service.yml", "host2")
+    host("host2").check_output("ip link set eth1 down")
+    succeeds("return_to_service.yml", "-e", "ovn_hosts=host2")
+    assert is_on("host2") and comes_true(reaches)
 
 
 def test_gateways_swap_by_playbook() -> None:

@@ -12,6 +12,7 @@ from ...arguments import CONNECTION, NORTHBOUND, PREVIOUS, endpoints, merge
 from ...connect import Connection, read_only
 from ...errors import Fault, InvalidInput
 from ...model.rows import Want
+from ...network.gateway.demotion import failed_uplinks
 from ...network.gateway.membership import Gateways, Joining, Leaving, place_faults, unknown
 from ...network.gateway.succession import Succession
 from ...ovsdb import operations as op
@@ -177,6 +178,7 @@ def read_membership(connection: Connection) -> dict:
         "evacuated": sorted(gateways.evacuated),
         "tunnel_addresses": {row["ip"]: row["chassis_name"] for row in encaps},
         "attached_uplinks": {row["name"]: mapped_uplinks(row["other_config"]) for row in chassis},
+        "failed_uplinks": {row["name"]: sorted(failed) for row in chassis if (failed := failed_uplinks(row["other_config"]))},
     }
 
 

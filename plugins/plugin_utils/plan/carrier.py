@@ -1,0 +1,228 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Keep maintenance from moving a working network to a gateway whose uplink has no carrier.
+
+Only a definite failure of the new gateway counts, and only while the current one has a carrier. Whatever cannot be read is unknown.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import asdict, dataclass, field
+from typing import Any
+
+from ansible.errors import AnsibleError
+from jinja2 import UndefinedError
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, OvnError, first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.health.carrier import FAILED, UNKNOWN, UP
+
+from ..contract.step import Context, PlanError, Result, StepResult
+from ..reports.health.forwarding import STATES
+from ..runtime import run_state
+from ..settings.site import Site
+from ..summary import journal
+from .deployment import forget_unreachable
+from .gateway_moves import Move, Prediction
+from .status import attempt, uplink_test, without_daemons
+
+STATE: run_state.Key[dict[str, Any]] = run_state.Key("run/carrier")
+DAEMONS = ["controller", "vswitchd", "ovsdb"]
+# The seconds for which a gateway in service may lack its carrier. A returning host gets the playbook's timeout.
+FLAP = 2
+FORCE = "To accept the outage, add -e ovn_evacuate_force=true."
+
+
+@dataclass
+class Check:
+    """What the steps share. All names are system IDs."""
+
+    moves: list[Move] = field(default_factory=list)
+    # The chassis that leave or return, and the inventory host of each chassis.
+    chosen: list[str] = field(default_factory=list)
+    hosts: dict[str, str] = field(default_factory=dict)
+    # The option `uplinks` of health_info, by name.
+    uplinks: dict[str, dict[str, Any]] = field(default_factory=dict)
+    returning: bool = False
+    # The uplinks in the subset `carrier` of each chassis that was contacted. They are empty if it could not be read.
+    readings: dict[str, dict[str, Any]] = field(default_factory=dict)
+
+    @classmethod
+    def load(cls, site: Site) -> Check:
+        saved = run_state.load(STATE.of(site.host.name), {"moves": []})
+        return cls(**{**saved, "moves": [Move(**each) for each in saved["moves"]]})
+
+    def save(self, site: Site) -> None:
+        run_state.save(STATE.of(site.host.name), asdict(self))
+
+    def state(self, chassis: str, uplink: str) -> str:
+        return str(self.readings.get(chassis, {}).get(uplink, {}).get("state", UNKNOWN))
+
+    def relevant_uplinks(self, chassis: str) -> list[str]:
+        """Return the uplinks of a chassis that can still decide a move, so that no host is contacted in vain."""
+
+        def may_be(state: str, name: str, uplink: str) -> bool:
+            return name not in self.readings or self.state(name, uplink) == state
+
+        return sorted(
+            {
+                move.uplink
+                for move in self.moves
+                if chassis in (move.source, *move.targets, *move.leaving)
+                and may_be(UP, move.source, move.uplink)
+                and (chassis in self.chosen or any(may_be(FAILED, name, move.uplink) for name in move.targets))
+            }
+        )
+
+    def working_moves(self) -> list[Move]:
+        return [move for move in self.moves if self.state(move.source, move.uplink) == UP]
+
+    def outages(self) -> Iterator[tuple[str, Move]]:
+        """Yield each chassis without carrier that would end up as the gateway of a working network."""
+        for move in self.working_moves():
+            for name in move.targets:
+                if self.state(name, move.uplink) != FAILED:
+                    break
+                yield name, move
+
+    def first(self) -> list[str]:
+        """Return the chosen chassis that must change before the others, so that no network passes through one without carrier."""
+        failed = {
+            name for move in self.working_moves() for name in (*move.leaving, *move.targets) if self.state(name, move.uplink) == FAILED
+        }
+        return [name for name in self.chosen if failed and (name in failed) != self.returning]
+
+    def host(self, chassis: str) -> str:
+        return self.hosts.get(chassis, chassis)
+
+
+class Probes(StepResult):
+    probes: list[dict[str, str]]
+
+
+def plan(context: Context) -> Probes:
+    """Return the `probes`: the hosts whose uplinks may have to be read.
+
+    The option `chassis` lists the system IDs that `change` in one of these ways:
+
+    * leave: all of them leave their groups.
+    * leave_in_turn: each one leaves, and is back before the next one does.
+    * rejoin: they join the groups that they left.
+    * return: likewise, but with the result of plan.gateways.plan_return that each host has registered.
+    """
+    site, check = context.site, Check()
+    if context.options["chassis"] and not site.variables.flag("ovn_evacuate_force"):
+        info = attempt(context, "networks_info", {"document_only": True, "membership": True, **site.db.connections})
+        # The task that changes the groups reports unavailable databases.
+        if "membership" in info:
+            check = _predict(site, info, context.options["chassis"], context.options["change"])
+    check.save(site)
+    involved = {name for move in check.moves for name in (move.source, *move.targets, *move.leaving)}
+    ordered = sorted(involved.intersection(check.hosts), key=lambda name: (name not in check.chosen, name))
+    return {"probes": [{"chassis": name, "host": check.hosts[name]} for name in ordered]}
+
+
+def _predict(site: Site, info: Result, chassis: list[Any], change: str) -> Check:
+    prediction, chosen = Prediction(info), [str(name) for name in chassis]
+    hosts = dict(_hosts(site))
+    if change == "leave":
+        moves = list(prediction.leaving(chosen))
+    elif change == "leave_in_turn":
+        moves = [move for name in chosen for move in prediction.leaving([name])]
+    elif change == "rejoin":
+        moves = list(prediction.returning(dict.fromkeys(chosen, ()), {}))
+    else:
+        planned = {name: site.hostvars[hosts[name]].value("__network_planned", {}) for name in chosen if name in hosts}
+        joins, leaves = ({name: each[key] for name, each in planned.items() if key in each} for key in ("joins", "leaves"))
+        moves = list(prediction.returning(joins, leaves))
+    uplinks = {each["name"]: uplink_test(each) for each in info["document"].get("uplinks", ())}
+    return Check(moves, chosen, hosts, uplinks, returning=change in ("rejoin", "return"))
+
+
+def _hosts(site: Site) -> Iterator[tuple[str, str]]:
+    """Yield the system ID and name of each chassis host. An ID may need the facts of a host that is down."""
+    for host in site.hosts.chassis:
+        try:
+            yield site.hosts.system_ids_of([host])[host], host
+        except (AnsibleError, OvnError, UndefinedError):
+            continue
+
+
+def read(context: Context) -> None:
+    """Read the uplinks of the option `chassis`, to whose host the task is delegated. The option `timeout` applies to a returning one."""
+    site, chassis = context.site, str(context.options["chassis"])
+    check = Check.load(site)
+    if not (uplinks := check.relevant_uplinks(chassis)):
+        return
+    host = check.hosts[chassis]
+    # A second connection timeout would delay the evacuation of a dead host.
+    result = {} if host in journal.connection_errors() else attempt(context, "health_info", _arguments(context, check, chassis, uplinks))
+    if result.get("unreachable"):
+        # The playbook does not need this host, so the failure must not affect its later tasks or its summary.
+        forget_unreachable({host})
+    carrier = result.get("carrier", {})
+    is_running = result.get("controller", {"state": "running"})["state"] == "running"
+    check.readings[chassis] = carrier["uplinks"] if is_running and carrier.get("system_id") == chassis else {}
+    check.save(site)
+
+
+def _arguments(context: Context, check: Check, chassis: str, uplinks: list[str]) -> dict[str, Any]:
+    site = context.site
+    variables = site.hostvars[check.hosts[chassis]]
+    connection = variables.optional("ovn_ovs_connection") or None
+    subsets = [*DAEMONS, "carrier"]
+    starts = check.returning and chassis in check.chosen and not site.run.check_mode
+    return {
+        **({"gather": subsets} if variables.flag("ovn_manage_services", True) else without_daemons(subsets, connection)),
+        "uplinks": [check.uplinks[name] for name in uplinks],
+        "wait_timeout": context.options["timeout"] if starts else FLAP,
+        "ovs_connection": connection,
+    }
+
+
+class Verdict(StepResult):
+    rejected: dict[str, str]
+    first: list[str]
+
+
+def evaluate(context: Context) -> Verdict:
+    """Fail if chassis cannot leave. Return the error of each `rejected` returning chassis, and those that must change `first`."""
+    check = Check.load(context.site)
+    errors = _errors(check)
+    if errors and not check.returning:
+        raise PlanError(" ".join([*errors.values(), FORCE, UNTOUCHED]))
+    if errors and context.site.run.check_mode:
+        # A real run first configures the uplinks, which can set an interface up or replace it.
+        journal.warn(" ".join([*errors.values(), "A real run fails unless it finds a carrier."]))
+        errors = {}
+    if unread := {move.targets[0] for move in check.working_moves() if not check.readings.get(move.targets[0])}:
+        journal.warn(f"Cannot read the uplinks of {first_few(sorted(map(check.host, unread)))}, so their carrier was not verified.")
+    rejected = {name: f"{error} {FORCE}" for name, error in errors.items()}
+    for error in rejected.values():
+        journal.notice(error)
+    return {"rejected": rejected, "first": check.first()}
+
+
+def _errors(check: Check) -> dict[str, str]:
+    """Return the problem and the remedy for each chassis without carrier."""
+    outages: dict[str, list[Move]] = {}
+    for name, move in check.outages():
+        outages.setdefault(name, []).append(move)
+    errors = {}
+    for name, moves in sorted(outages.items()):
+        host, networks = check.host(name), first_few(sorted({move.network for move in moves}))
+        failures = "; ".join(_failure(uplink, check.readings[name][uplink]) for uplink in sorted({move.uplink for move in moves}))
+        alternative = (
+            "and run the playbook again. Until then, the host is not a gateway" if check.returning else f"or evacuate {host} first"
+        )
+        errors[name] = (
+            f"Moving the gateway of {networks} to {host} would cut off external traffic, because its {failures}. "
+            f"Check the interface, the cable and the switch port, {alternative}."
+        )
+    return errors
+
+
+def _failure(uplink: str, reading: Mapping[str, Any]) -> str:
+    interfaces = first_few([f"{link['name']} {STATES[link['state']]}" for link in reading["interfaces"]])
+    return f"uplink {uplink} does not work ({interfaces})"
