@@ -5,9 +5,9 @@
 
 from __future__ import annotations
 
-from ..runtime import run_state
 from ..settings.exports import exported
 from ..settings.site import RoleSettings
+from ..summary import journal
 
 
 class DeadHosts(RoleSettings):
@@ -17,5 +17,6 @@ class DeadHosts(RoleSettings):
     def chassis(self) -> list[str]:
         """The system IDs of the hosts that were unreachable, or that are no chassis of the inventory."""
         hosts = self.site.hosts
-        unreachable = run_state.items(run_state.UNREACHABLE)
+        # Unlike the list of unreachable hosts, this includes those that an evacuation does not need.
+        unreachable = journal.connection_errors()
         return list(hosts.system_ids_of([host for host in hosts.named if host in unreachable or host not in hosts.chassis]).values())
