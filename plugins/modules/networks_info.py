@@ -276,6 +276,38 @@ tunnel_ports:
   returned: with O(sb_connection), if a network has tunnels
   type: dict
   version_added: 0.3.0
+listen_addresses:
+  description: The forwards and load balancers. O(names) limits the list to the named networks.
+  returned: unless O(document_only=true)
+  type: list
+  elements: dict
+  version_added: 0.6.0
+  contains:
+    address:
+      description: The listen address, also if it was allocated automatically.
+      type: str
+    type:
+      description: The type of the resource.
+      type: str
+      choices: [forward, load_balancer]
+    network:
+      description: The name of the network.
+      type: str
+    host:
+      description: The chassis that has the address, if the ports are published on a host. Otherwise null.
+      type: str
+    external:
+      description: Whether the address is outside the network's own subnets.
+      type: bool
+    targets:
+      description: The instance name of each target or backend, or its address if no NIC has that address.
+      type: list
+      elements: str
+    tcp_endpoints:
+      description: The address with each TCP listen port. Of a port range, only the first port is listed.
+      type: list
+      elements: str
+      sample: ["198.18.1.50:80"]
 published_ports:
   description: The option C(forwards) of M(overlay.ovn.published_ports) for each chassis that publishes ports.
   returned: unless O(document_only=true)

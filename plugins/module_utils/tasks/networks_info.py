@@ -22,6 +22,7 @@ from ..network.document.compiler import DocumentChange, survey
 from ..network.document.damage import damage
 from ..network.document.kinds import KINDS
 from ..network.gateway.demotion import demoted
+from ..network.listener.listing import list_listen_addresses
 from ..network.listener.published import published_ports
 from ..network.state.document import Document, Network
 from ..network.state.nic import Nic
@@ -112,6 +113,7 @@ def _all(params: dict, connection: Connection) -> dict:
         "networks": [_network(network, document, south) for name, network in sorted(document.networks.items()) if _named(name, params)],
         "nics": [_nic(nic, document, south) for nic in nics if _of_instance(nic.instance, nic.network, params)],
         **address_usage(document, params["names"]),
+        "listen_addresses": list_listen_addresses(document, params["names"]),
         "published_ports": published_ports(document),
         "health": south["health"],
         "chassis": south["chassis"],

@@ -35,8 +35,10 @@ def warn(site: Site) -> None:
             journal.warn(impact.text)
 
 
-def lines(layout: SiteLayout) -> list[str]:
-    return ["If one host fails:", *(f"  {each.text}" for each in layout.impacts())]
+def lines(layout: SiteLayout, is_faulty: bool = False) -> list[str]:
+    """Return the section of a report. The layout does not reflect faults, so a site that `is_faulty` gets no reassurance."""
+    texts = [f"  {each.text}" for each in layout.impacts() if not (is_faulty and each.harmless)]
+    return ["If one host fails:", *texts] if texts else []
 
 
 def planned(site: Site) -> SiteLayout:

@@ -36,7 +36,7 @@ from ..runtime.survey import without_nulls
 from ..settings.diagnostics import OUTPUT, Diagnostics
 from ..settings.site import Site
 from ..settings.variables import require_resolved
-from . import availability, feature_inspection
+from . import availability, feature_inspection, workloads
 
 DATABASES: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/status-databases")
 SENDERS: run_state.Key[bool] = run_state.Key("run/status-senders")
@@ -267,6 +267,7 @@ def report(context: Context) -> None:
             observed.shared[name] = _trace(context, expectations)
     if any(each.get("unreachable") for each in observed.health.values()):
         observed.shared["layout"] = availability.before_failure(site, observed.info)
+        observed.shared["workloads"] = workloads.locate(site, observed.info)
     result = build_report(observed, settings.names("ovn_status_ignore"), settings.number("ovn_status_backup_max_age"), with_summary=True)
     details, summary = result.pop("lines"), result.pop("summary")
     context.lines += details if site.variables.value("ansible_verbosity") else summary
@@ -276,7 +277,8 @@ def report(context: Context) -> None:
             for host, health in observed.health.items()
             if health.get("unreachable") and host in (*observed.central, *observed.system_ids)
         ]
-        context.lines += availability.lines(availability.deployed(site, observed.info, down))
+        ignores_uplinks = any(each["id"] in ("uplink-down", "uplink-gateway") for each in result["health"]["ignored"])
+        context.lines += availability.lines(availability.deployed(site, observed.info, down), bool(result["faults"]) or ignores_uplinks)
     run_state.save(VERDICT, result)
     run_state.save(
         OUTPUT,

@@ -37,7 +37,7 @@ def publish(context: Context) -> Summary:
     recorded, lost = journal.read(), set(site.hosts.lost) & set(site.hosts.selected)
     remaining = progress.not_applied(work.networks_applied)
     check_mode, brief = site.run.check_mode or journal.is_preview(), not site.variables.get("ansible_diff_mode")
-    plan = summarize(recorded, set(hosts).difference(skipped), lost, check_mode, remaining, brief)
+    plan = summarize(recorded, set(hosts).difference(skipped), lost, check_mode, remaining, brief, manages_networks=bool(work.plan))
     run_state.discard(journal.UNREPORTED)
     run_state.discard(progress.PLANNED)
     approval = {"ovn_plan_id": plan["id"]} if "id" in plan and site.run.publishes_plan_id else {}

@@ -35,6 +35,8 @@ class Impact(NamedTuple):
     text: str
     # Whether the layout looks as if it tolerated this failure.
     unexpected: bool = False
+    # Whether the text says that the failure costs nothing.
+    harmless: bool = False
 
 
 @dataclass(frozen=True)
@@ -105,7 +107,7 @@ class SiteLayout:
                 True,
             )
         elif gateways:
-            yield Impact(f"No single crash takes {NETWORKS} offline: another gateway takes over.")
+            yield Impact(f"No single crash takes {NETWORKS} offline: another gateway takes over.", harmless=True)
 
     def _single_gateway_remedy(self, network: NetworkLayout) -> str:
         gateway = network.gateways[0]
@@ -147,7 +149,7 @@ class SiteLayout:
         if not self.central:
             return Impact("A failover also needs the databases, whose redundancy is unknown because another tool manages them.")
         if not self._critical:
-            return Impact("The databases tolerate the crash of any one host.")
+            return Impact("The databases tolerate the crash of any one host.", harmless=True)
         return Impact(
             f"A crash of {' or '.join(self._critical)} stops the databases, and with them all changes and failovers. "
             f"To avoid that, {self._database_remedy}.",

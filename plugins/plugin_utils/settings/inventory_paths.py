@@ -36,6 +36,9 @@ def with_inventory_paths(site: Site, module: str, arguments: Mapping[str, Any], 
         elif module in ("chassis", "uplink", *OVS_OBJECTS):
             paths = {each["path"]: option_path(site, module, arguments, each["path"]) for each in result["faults"]}
             message = re.sub(r"(?m)^(- |)([^\s:,]+)", lambda match: match[1] + paths.get(match[2], match[2]), message)
+        elif module == "chassis_membership":
+            # The option stands for no variable, and the message names the chassis.
+            message = re.sub(r"(?m)^(- |)name: ", r"\1", message)
     return {**result, "msg": message}
 
 

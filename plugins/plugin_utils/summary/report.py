@@ -30,17 +30,19 @@ def summarize(
     check_mode: bool = False,
     not_applied: Collection[str] = (),
     brief: bool = False,
+    manages_networks: bool = True,
 ) -> dict[str, Any]:
     """Return the value of ovn_plan. `hosts` took part in the run, and `lost` left it because of an error.
 
-    With `brief`, added and changed objects with generated names are only counted.
+    With `brief`, added and changed objects with generated names are only counted. Unless the playbook `manages_networks`, the
+    summary does not point out that they were not checked.
     """
     totals = _totals(journal.changes)
     counts = {verb: sum(each.counts.get(verb, 0) for each in totals.values()) for verb in VERBS.values()}
     networks = totals.pop(NETWORKS, None)
     unchanged = set(hosts).difference(totals, lost, journal.unreachable)
     lines = [
-        *_network_lines(networks, journal.networks_checked),
+        *(_network_lines(networks, journal.networks_checked) if manages_networks or networks or journal.networks_checked else ()),
         *_resource_lines(totals.values(), brief),
         *_action_lines(each for each in journal.changes if each.host != NETWORKS),
         *([f"Hosts without changes: {len(unchanged)}."] if unchanged else []),

@@ -27,6 +27,7 @@ argument_specs:
           - Names of the uplinks whose gateway answers pings, so that the C(status) playbook fails if it is silent. For a managed bridge,
             this applies to the host's default gateway, or to the first address in C(ovn_status_outside). Give a list, or a string
             separated by commas.
+          - The pings come from logical routers. For an uplink with only provider networks, a silent gateway remains a warning.
         type: raw
         default: ""
         version_added: 0.4.0

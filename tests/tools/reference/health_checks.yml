@@ -45,10 +45,14 @@ core:
     when: The connection tracking table is at least 98% full.
     remedy: Raise the limit with the command in the finding. On the kernel datapath, it is the sysctl 'net.netfilter.nf_conntrack_max'.
   chassis-lag: A chassis has not applied the latest change.
-  uplink-down: On a gateway, an uplink has no bridge mapping, no flows or no working interface, or its port has left the Linux bridge.
+  uplink-down: >-
+    On a gateway, an uplink has no bridge mapping, no flows or no working interface, or its port has left the Linux bridge. The finding
+    names the affected networks, and offers ``evacuate`` if another gateway can take over.
   uplink-firewall: >-
     The host's firewall drops the packets on an uplink's Linux bridge. If a rule might accept some of them, the finding is a warning.
-  uplink-gateway: The uplink's IPv4 router answers the ARP probes of other gateways, but not of this one.
+  uplink-gateway: >-
+    The uplink's IPv4 router answers the ARP probes of other gateways, but not of this one. If it answers no host on an uplink that has only
+    provider networks, the finding is a warning, because some routers ignore these probes.
   uplink-mtu: The MTU of the uplink's interface is below that of a network, and below the uplink's ``mtu`` or 1500.
   feature-status:
     when: The state of an optional feature cannot be read.
@@ -86,7 +90,7 @@ core:
     external address, it is a warning.
   packet-size: A target answers small pings, but full-size ones are lost.
   inbound-path: >-
-    A test connection from the uplink does not reach a target of a forward or load balancer, and no declared rule denies it.
+    Inside OVN, a test packet from the uplink does not reach a target of a forward or load balancer, and no declared rule denies it.
     It is a warning if an unmanaged rule blocks the test client, or if a rule may apply and the trace cannot decide.
   backend-offline: >-
     A backend fails its health check. The finding names its load balancers, and how many backends each has left. It is a warning if the

@@ -13,6 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import uplink_name
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import disabled_nics, reattach
 
+from .catalog import CHECKS
 from .site import Result, Site
 
 ETHERNET_MTU = 1500
@@ -111,7 +112,7 @@ def uplinks(site: Site) -> Iterator[Finding]:
         for name, uplink in state["uplinks"].items():
             subject = f"host {host}: uplink {name}"
             if outage := _outage(uplink, host):
-                yield Finding("uplink-down", f"{subject} does not work: {outage[0]}", outage[1], host=host)
+                yield _with_networks(site, name, Finding("uplink-down", f"{subject} does not work: {outage[0]}", outage[1], host=host))
                 continue
             for each in uplink.get("firewalls", ()):
                 yield Finding(
@@ -129,7 +130,8 @@ def uplinks(site: Site) -> Iterator[Finding]:
             if uplink["gateway_answers"] is not None:
                 answers.setdefault(name, {})[host] = uplink["gateway_answers"]
     for name, by_host in answers.items():
-        yield from _silent_router(name, by_host)
+        yield from (_with_networks(site, name, each) for each in _silent_router(name, by_host))
+        yield from _silent_lan(site, name, by_host)
 
 
 def demotions(site: Site) -> Iterator[Finding]:
@@ -172,6 +174,52 @@ def _silent_router(uplink: str, answers: dict[str, bool]) -> Iterator[Finding]:
                 f"host {host}: the router of uplink {uplink} does not answer, although it answers {first_few(answered)}",
                 host=host,
             )
+
+
+def _silent_lan(site: Site, uplink: str, answers: dict[str, bool]) -> Iterator[Finding]:
+    """Warn if no host gets an answer on an uplink that has no logical router to probe it. The probes cannot reach an instance."""
+    address = str(site.stored["uplinks"].get(uplink, {}).get("ipv4_gateway")).partition("/")[0]
+    is_instance = any(address in nic["addresses"] for nic in site.info.get("nics", ()))
+    if not (any(answers.values()) or _routed_networks(site, uplink) or is_instance):
+        yield Finding(
+            "uplink-gateway",
+            f"the router {address} of uplink {uplink} answers the ARP probes of no host (tested: {first_few(sorted(answers))})",
+            "Check the router, the uplink's ipv4_gateway and the VLAN of the switch ports. Some routers ignore ARP probes.",
+            WARNING,
+        )
+
+
+def _routed_networks(site: Site, uplink: str) -> list[Result]:
+    return [each for name, each in site.networks.items() if "provider" not in each and site.uplink_of(name).get("name") == uplink]
+
+
+def _with_networks(site: Site, uplink: str, finding: Finding) -> Finding:
+    """Return the finding about a host's failed uplink with the networks that it affects, and with an evacuation if that would help."""
+    chassis = site.system_ids[finding.host]
+    served = [each for each in _routed_networks(site, uplink) if chassis in _gateways(each)]
+    active = [each for each in served if each["active_chassis"] == chassis]
+    groups = {
+        "Networks without external traffic": active,
+        "Networks that it cannot take over": [each for each in served if each not in active],
+    }
+    effects = [f"{title}: {first_few(each['name'] for each in networks)}" for title, networks in groups.items() if networks]
+    remedy = finding.remedy or CHECKS[finding.id].remedy
+    if any(_can_take_over(site, name, uplink) for each in active or served for name in _gateways(each) if name != chassis):
+        purpose = "move these networks to another gateway" if active else "keep these networks away from it"
+        remedy += f" To {purpose} until then, run overlay.ovn.evacuate with -e ovn_hosts={finding.host}."
+    return finding._replace(message=". ".join([finding.message, *effects]), remedy=remedy)
+
+
+def _gateways(network: Result) -> list[str]:
+    return [*(each["name"] for each in network["chassis"]), *network.get("standby", ())]
+
+
+def _can_take_over(site: Site, chassis: str, uplink: str) -> bool:
+    """Return whether a chassis was inspected, and has a working uplink on which the router is not silent only for it."""
+    states = {host: state["uplinks"].get(uplink) for host, state in site.subsets("forwarding").items()}
+    own = states.get(host := site.in_service.get(chassis, ""))
+    is_answered = any(each and each["gateway_answers"] for each in states.values())
+    return bool(own and not _outage(own, host) and not (is_answered and own["gateway_answers"] is False))
 
 
 def _describe(link: Result) -> str:

@@ -55,7 +55,9 @@ class Inbound:
     def lines(self) -> list[str]:
         results = {True: "passed", False: "lost", None: "denied by a declared rule"}
         rows = [(_label(each["network"], each["listener"]), each["host"], each["place"], results[each["works"]]) for each in self.legs]
-        return table("Inbound connections", ("listener", "host", "leg", "result"), sorted(rows, key=lambda row: row[0])) if rows else []
+        return (
+            table("Inbound flows inside OVN", ("listener", "host", "leg", "result"), sorted(rows, key=lambda row: row[0])) if rows else []
+        )
 
     def not_checked(self) -> Iterator[str]:
         def labels(place: str) -> set[str]:

@@ -12,9 +12,11 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import Finding
 
 from ..failure_impact import NetworkLayout, SiteLayout
+from ..workloads import Workloads
 from .site import Site
 
 CHECK_ACCESS = "Check that the host is running and that Ansible can log in and become root."
+RETURNS_EARLY = "If it comes back before you evacuate it, run overlay.ovn.site."
 
 
 class Recovery:
@@ -37,7 +39,8 @@ class Recovery:
             impact = "Other hosts still have OVN connections to it, so it is probably running."
             steps = [CHECK_ACCESS, "If it failed only moments ago, run overlay.ovn.status again."]
         else:
-            impact, steps = self._impact(host), [CHECK_ACCESS, *self._steps(host)]
+            workloads: Workloads = self.site.shared.get("workloads", Workloads())
+            impact, steps = " ".join([self._impact(host), *workloads.losses(host)]), [CHECK_ACCESS, *self._steps(host)]
         return finding._replace(message=f"{finding.message.rstrip('.')}. {impact}", remedy=" ".join(steps))
 
     @cached_property
@@ -62,6 +65,11 @@ class Recovery:
     def _served_by(self, host: str) -> list[NetworkLayout]:
         return [each for each in self.layout.networks if each.gateways and host in (*each.gateways, *each.demoted)]
 
+    def _has_online_backends(self, host: str) -> bool:
+        """A host runs the health checks of its own backends, so their last result outlives it."""
+        ports = {nic["lsp"] for nic in self.site.info.get("nics", ()) if self.site.aliases.get(nic["chassis"]) == host}
+        return any(each["status"] == "online" and each["logical_port"] in ports for each in self.site.info.get("health", ()))
+
     def _impact(self, host: str) -> str:
         if offline := sorted(each.name for each in self._served_by(host) if self._is_offline(each)):
             return f"These networks are probably offline (no external traffic): {first_few(offline)}."
@@ -76,6 +84,11 @@ class Recovery:
             yield f"When it is back, run overlay.ovn.return_to_service with -e ovn_hosts={host}."
         elif self.site.is_readable and self._served_by(host):
             yield self._evacuation(host)
+        elif self._has_online_backends(host):
+            yield (
+                f"If it stays down, run overlay.ovn.evacuate with -e ovn_hosts={host}, so that health-checked load balancers stop using its "
+                f"backends. {RETURNS_EARLY}"
+            )
         else:
             yield "When it is back, run overlay.ovn.site."
         if self.site.is_readable:
@@ -102,4 +115,4 @@ class Recovery:
                 f"No other gateway can serve {first_few(stranded)}. If the host stays down, connect another chassis to the uplink, "
                 f"add it to ovn_gateways, run overlay.ovn.site, and then {command}."
             )
-        return f"If it stays down, {command}, so that no network depends on it. Otherwise, run overlay.ovn.site when it is back."
+        return f"If it stays down, {command}, so that no network depends on it. {RETURNS_EARLY}"

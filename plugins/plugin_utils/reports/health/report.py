@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterator
 from typing import Any
 
@@ -50,6 +51,8 @@ EVALUATORS = (
 )
 SEVERITIES = (ERROR, UNKNOWN, WARNING)
 RETRY = "Fix the cause and run the overlay.ovn.status playbook again."
+# Features quote the summary of their module's dry run.
+PLAN_TEXT = re.compile(r"Plan: \d+ to add, \d+ to change, \d+ to destroy \((.*?)\)\.")
 
 
 def build_report(site: Site, ignore: Collection[str] = (), backup_max_age: float = 0, *, with_summary: bool = False) -> dict[str, Any]:
@@ -76,7 +79,7 @@ def build_report(site: Site, ignore: Collection[str] = (), backup_max_age: float
     passed = {
         "pings": sum(bool(each["answered"]) for each in sent),
         "outbound paths": sum(each["stage"] == Stage.ANSWERED for each in routers.probes),
-        "inbound connections": inbound.delivered(),
+        "inbound flows inside OVN": inbound.delivered(),
         "DHCP, DNS and packet sizes": sum(bool(services.outcome(each)) for each in services.tests),
     }
     return {
@@ -137,7 +140,7 @@ def _completed(finding: Finding) -> Finding:
     """Return the finding with the defaults of its check."""
     check = CHECKS.get(finding.id, CHECKS[FEATURE])
     return finding._replace(
-        message=f"{finding.message.rstrip('.')}.",
+        message=PLAN_TEXT.sub(r"The repair would \1.", f"{finding.message.rstrip('.')}."),
         severity=finding.severity or check.severity,
         remedy=(finding.remedy or (RETRY if finding.severity == UNKNOWN else check.remedy)).replace("{host}", finding.host),
     )

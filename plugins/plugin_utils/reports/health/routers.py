@@ -35,7 +35,11 @@ PROGRESS = {
     Stage.ANSWERED: "answered",
 }
 # The texts for Stage.SENT if the host could observe its interfaces.
-EGRESS = {True: "the packet reached the uplink, but no reply came back", False: "the packet left OVN, but not the host", None: ""}
+EGRESS = {
+    True: "the packet reached the uplink, but no reply came back",
+    False: "the router sent the packet, but it was lost inside the host",
+    None: "",
+}
 # The kind of rule, other than a policy, that can stop a packet after each stage. Such ACLs are those of the external switch.
 OBSTACLES = {
     Stage.ENTERED: "static_routes",

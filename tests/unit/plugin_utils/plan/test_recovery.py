@@ -9,7 +9,7 @@ import re
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import availability
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import availability, workloads
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import hosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
@@ -41,7 +41,7 @@ def databases(members, active, standby="", witness=None, evacuated="", registere
 
 def first_finding(planned, down, info, survivor):
     observed = {host: {"health": {"unreachable": True} if host in down else survivor} for host in sorted(planned.hosts.certified)}
-    shared = {"layout": availability.before_failure(planned, info)}
+    shared = {"layout": availability.before_failure(planned, info), "workloads": workloads.locate(planned, info)}
     return next(hosts.access(Site(info, observed, dict.fromkeys(planned.hosts.central, ""), planned.hosts.system_ids, shared)))
 
 
@@ -85,6 +85,57 @@ def test_only_managed_databases_are_rebuilt_on_the_survivor(managed):
 def test_a_host_that_only_ansible_cannot_reach_needs_no_recovery(survivor):
     finding = first_finding(site("ab", "ab", "a"), "a", UNREADABLE, survivor)
     assert playbooks(finding) == "status" and "offline" not in finding.message
+
+
+INSTANCES = [
+    {"name": name, "host": host, "nics": [{"network": "web", "netns": name, "ipv4_address": f"10.10.0.{number}"}]}
+    for number, (name, host) in enumerate((("d1", "c"), ("d2", "b"), ("mail", "c")), 11)
+]
+PORT = {"protocol": "tcp", "listen_port": "80"}
+FORWARDS = [
+    {"network": "web", "listen_address": "198.18.1.50", "target_address": "10.10.0.13"},
+    {"network": "web", "listen_address": "198.18.1.51", "ports": [{**PORT, "target_instance": "d2"}]},
+    {"network": "web", "listen_address": "198.18.0.13", "host": "c", "ports": [{**PORT, "target_instance": "d2"}]},
+]
+POOL = {"name": "app", "target_port": 80, "instances": [{"name": "d1"}, {"name": "d2"}]}
+BALANCERS = [{"network": "web", "listen_address": "198.18.1.54", "pools": [POOL], "ports": [{**PORT, "target_pool": "app"}]}]
+LOSSES = ("it: d1, mail.", "it: 198.18.1.54 (1 of 2).", "it: 198.18.1.50 (1 of 1).", "it: 198.18.0.13 (network web).")
+
+
+@pytest.mark.parametrize(("backend", "expected"), [("online", "evacuate site"), ("offline", "site")])
+def test_a_dead_host_names_its_instances_and_services(backend, expected):
+    planned = Inventory({host: {"ovn_system_id": f"id-{host}"} for host in "abc"}).site()
+    nics = [
+        {"network": "web", "instance": name, "name": "eth0", "lsp": name, "chassis": chassis, "host": host}
+        for name, chassis, host in (("d1", "id-c", "c"), ("d2", "id-b", "c"), ("mail", None, "c"))
+    ]
+    services = [
+        {"network": "web", "address": address, "type": kind, "host": host, "targets": targets}
+        for address, kind, host, targets in (
+            ("198.18.1.50", "forward", None, ["mail"]),
+            ("198.18.1.51", "forward", None, ["d2"]),
+            ("198.18.0.13", "forward", "id-c", ["d2"]),
+            ("198.18.1.54", "load_balancer", None, ["d1", "d2"]),
+        )
+    ]
+    info = databases(["id-a"], "id-a", registered=["id-a", "id-b", "id-c"])
+    info.update(nics=nics, listen_addresses=services, health=[{"logical_port": "d1", "status": backend}])
+    finding = first_finding(planned, "c", info, {})
+    assert all(each in finding.message for each in LOSSES) and playbooks(finding) == expected, finding
+
+
+def test_without_the_databases_the_inventory_names_them():
+    planned = site("cab", "ab", "c", ovn_instances=INSTANCES, ovn_network_forwards=FORWARDS, ovn_network_load_balancers=BALANCERS)
+    finding = first_finding(planned, "c", UNREADABLE, DISCONNECTED)
+    assert all(each in finding.message for each in LOSSES), finding
+    assert first_finding(site("cab", "ab", "c", ovn_instances=5), "c", UNREADABLE, DISCONNECTED).remedy == finding.remedy
+
+
+def test_a_faulty_site_is_promised_nothing():
+    layout = availability.planned(site("abc", "ab", "abc"))
+    assert len(availability.lines(layout)) == 3 and not availability.lines(layout, is_faulty=True)
+    risky = availability.planned(site("abc", "a", "a"))
+    assert availability.lines(risky, is_faulty=True) == availability.lines(risky)
 
 
 @pytest.mark.parametrize("networks", [trusted("{{ ansible_facts.missing }}"), [{}], ["net1"], 5])
