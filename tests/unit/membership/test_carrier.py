@@ -12,7 +12,7 @@ from ansible.errors import AnsibleConnectionFailure
 
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import carrier
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import carrier, maintenance
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.gateway_moves import Prediction
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
@@ -225,3 +225,12 @@ def test_the_prediction_agrees_with_the_module(site):
         away ^= {name}
         assert active == expected
     assert moved > 6
+
+
+def test_an_evacuation_warns_about_the_published_ports_of_its_host():
+    forwards = [{"listen_address": "198.18.0.11", "host": "host1"}, {"listen_address": "198.18.1.50"}]
+    inventory = Inventory({host: {"ovn_system_id": name} for name, host in HOSTS.items()}, ovn_northbound_connection="unix:nb.sock")
+    for host in HOSTS.values():
+        maintenance.warn_about_published_ports(Context(inventory.site(host), lambda *_call: {"document": {"network_forwards": forwards}}))
+    (notice,) = journal.read().notices
+    assert "alpha publishes on 198.18.0.11 " in notice
