@@ -92,10 +92,10 @@ def run_module(task: Task) -> None:
 
 def _find_libraries() -> None:
     """Make ovsdbapp and pyroute2 importable. If only the system Python has them, run the module with it and exit."""
-    archive = getattr(getattr(basic, "__loader__", None), "archive", None)
-    if not archive:  # Ansible did not start this process
-        return
     interpreter.use_private_libraries()
+    archive = getattr(getattr(basic, "__loader__", None), "archive", None)
+    if not archive:  # Mitogen runs the module from memory, so another Python cannot start it
+        return
     if interpreter.needs_system_python() and (spec := sys.modules["__main__"].__spec__):
         name = f"{spec.parent}._launcher" if "_ovn_sources" in basic._load_params() else spec.name
         raise SystemExit(interpreter.run_with_system_python(archive, name, basic._ANSIBLE_ARGS))

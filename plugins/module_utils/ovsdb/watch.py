@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import importlib
+import sys
 import time
 from collections.abc import Callable
 
@@ -19,10 +21,13 @@ LULL = 1
 
 def require_library() -> None:
     """For a task that will have to wait: better without the library before its first write than after."""
-    from .replica import IMPORT_ERROR
+    from . import replica
 
-    if IMPORT_ERROR:
-        raise MissingLibrary.of("ovsdbapp", "waiting for a change to take effect", IMPORT_ERROR)
+    # The first import can precede the search for the libraries from PyPI, or under Mitogen the task that installs them.
+    if replica.OvsdbIdl is object:
+        del sys.modules[replica.__name__]  # importlib.reload() fails under Mitogen
+    if error := importlib.import_module(replica.__name__).IMPORT_ERROR:
+        raise MissingLibrary.of("ovsdbapp", "waiting for a change to take effect", error)
 
 
 def watch_until(

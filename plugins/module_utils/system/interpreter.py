@@ -24,8 +24,8 @@ RUN_MODULE = "import runpy, sys; sys.path.insert(0, sys.argv.pop()); runpy.run_m
 
 
 def use_private_libraries() -> None:
-    """Prefer the installation from PyPI, if there is one."""
-    if os.path.isdir(PRIVATE_LIBRARIES):
+    """Prefer the installation from PyPI, if there is one. Mitogen runs many modules in one process."""
+    if os.path.isdir(PRIVATE_LIBRARIES) and str(PRIVATE_LIBRARIES) not in sys.path:
         sys.path.insert(1, str(PRIVATE_LIBRARIES))
 
 
