@@ -19,7 +19,7 @@ from .model.hint import Hint
 from .model.northbound import TABLES
 from .model.rows import Want
 from .model.table import Table
-from .northd import force_recompute, recompute
+from .northd import await_deletions, force_recompute, recompute
 from .ovsdb import operations as op
 from .ovsdb.session import Session
 from .ovsdb.watch import require_library, wait_for_northbound
@@ -140,6 +140,8 @@ def apply_northbound(
         if wait and not options.check_mode:
             with after_writing(outcome.changed):
                 wait(outcome.count or _count_now(session))
+        elif not options.check_mode:
+            warnings += await_deletions(outcome.plan, session, options.waiting.timeout)
         result = outcome.result()
         return {**result, "warnings": [*result.get("warnings", ()), *warnings]} if warnings else result
 

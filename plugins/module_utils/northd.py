@@ -6,17 +6,25 @@
 from __future__ import annotations
 
 import random
+import time
 from collections.abc import Iterable, Iterator
 
+from .errors import OvnError
 from .ovsdb import operations as op
+from .ovsdb.session import Session
 from .prerequisites.incremental import DATAPATHS
+from .prerequisites.releases import is_older
 from .reconcile.state.change import Plan
+from .system.progress import PROGRESS
 
 # What northd calls itself in NB_Global where it has the fault of C(recompute): 26.03.0 and 26.03.1.
 FAULTY = ("26.03.0-21.8.0-82.13", "26.03.1-21.8.0-82.14")
 VERSION = "northd_internal_version"
 # What northd derives, and writes there again whenever it finds another value.
 DERIVED = "max_tunid"
+# If ovn-northd processes the deletion of such a row together with a new row of the same name, it loses the new members or backends.
+CACHED_BY_NAME = {"Load_Balancer", "Port_Group"}
+DELETION_SECONDS, POLL_SECONDS = 10, 0.05
 
 
 def recompute(plan: Plan) -> Iterator[dict]:
@@ -42,3 +50,43 @@ def force_recompute(where: Iterable[list] = ()) -> dict:
         ["options", "delete", ["set", [DERIVED]]],
         ["options", "insert", ["map", [[DERIVED, other]]]],
     ])
+
+
+def await_deletions(plan: Plan, northbound: Session, timeout: float) -> list[str]:
+    """Wait until ovn-northd has processed a committed plan that deletes cached rows, and return a warning if it has not.
+
+    A forced recomputation is no substitute: a recreated load balancer then keeps its old backends. The user has not asked for this wait,
+    so it cannot fail the task, and it polls because ovsdbapp need not be installed.
+    """
+    deletes = any(change.action == "delete" and change.table in CACHED_BY_NAME for change in plan.changes)
+    if not deletes or is_older(northbound.schema, "23.09"):
+        return []
+    seconds = min(timeout, DELETION_SECONDS)
+    try:
+        if _catches_up(northbound, seconds):
+            return []
+        reason = f"it is stopped, or needs more than {seconds:g} s"
+    except OvnError as exc:
+        reason = exc.reason.rstrip(".")
+    return [
+        f"ovn-northd has not confirmed the deletion: {reason}. If a task creates the same ACL, port group, forward or load balancer "
+        "before a running ovn-northd has caught up, it may not take effect. To wait longer, set wait: sb."
+    ]
+
+
+def _catches_up(northbound: Session, seconds: float) -> bool:
+    """Return whether ovn-northd processes all committed changes in time. One that has never run has cached nothing."""
+
+    def read(*columns: str) -> list[dict]:
+        return northbound.read([op.select("NB_Global", [], list(columns))])[0]
+
+    if not any(VERSION in row["options"] for row in read("options")):
+        return True
+    PROGRESS.begin(f"waiting for ovn-northd to process the deletion (timeout {seconds:g} s)")
+    northbound.commit([op.mutate("NB_Global", [], [["nb_cfg", "+=", 1]])])
+    count, deadline = read("nb_cfg")[0]["nb_cfg"], time.monotonic() + seconds
+    while read("sb_cfg")[0]["sb_cfg"] < count:
+        if time.monotonic() >= deadline:
+            return False
+        time.sleep(POLL_SECONDS)
+    return True

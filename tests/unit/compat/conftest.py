@@ -13,6 +13,8 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils import northd
+
 from ...support.servers import SCHEMAS, Server
 from ...support.tasks import as_module
 from ..host.conftest import host, namespaces, southbound  # noqa: F401, pylint: disable=unused-import
@@ -54,6 +56,12 @@ class Release:
         copy = self.folder / f"converted-{name}"
         subprocess.run(["ovsdb-tool", "convert", self.folder / name, self.schemas / SCHEMAS[database], copy], check=True)
         return copy
+
+
+@pytest.fixture(autouse=True)
+def _no_wait_for_northd(monkeypatch):
+    """An ovn-northd has written to the recorded databases, but none runs here."""
+    monkeypatch.setattr(northd, "DELETION_SECONDS", 0)
 
 
 @pytest.fixture(params=[FIRST, *LATER])

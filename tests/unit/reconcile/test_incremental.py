@@ -164,7 +164,7 @@ def test_random_changes(database, northd, subject, seed):
         return {kind: task[kind][:1]}
 
     def cached_rows():
-        """The documentation of the wait option says that these must not be deleted and created again without waiting."""
+        """A task that deletes these waits for ovn-northd, so the next task cannot be in the same round."""
         return {row["_uuid"] for table in ("Load_Balancer", "Port_Group") for row in site.rows(table)}
 
     run(generator.config)

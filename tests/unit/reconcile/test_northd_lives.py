@@ -7,8 +7,11 @@ from __future__ import annotations
 
 import signal
 from contextlib import contextmanager
+from unittest.mock import patch
 
 import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.northd import await_deletions
 
 from ...support.northd import Northd
 from ..document.conftest import Site
@@ -30,9 +33,10 @@ def northd(database, tmp_path_factory, schema_root):
 
 @contextmanager
 def one_round(northd):
-    """What happens meanwhile meets in one round of northd."""
+    """What happens meanwhile meets in one round of northd. Deletions do not wait for it."""
     northd.process.send_signal(signal.SIGSTOP)
-    yield
+    with patch(f"{await_deletions.__module__}.DELETION_SECONDS", 0):
+        yield
     northd.process.send_signal(signal.SIGCONT)
 
 
