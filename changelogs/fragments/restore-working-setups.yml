@@ -17,3 +17,12 @@ bugfixes:
   - >-
     instance_nic role - accept a shared ``ovn_instances`` that is built with a template or ``set_fact`` and has an option that depends on
     the host. As with an inline list, the role uses the first host's value and warns.
+  - modules - find the libraries of ``ovn_pypi_libraries`` under Mitogen, and libraries that an earlier task of the same run has installed.
+  - >-
+    roles - wait for up to ten minutes while another process holds a lock of the package manager, also with ansible-core 2.16.
+  - >-
+    modules - an ACL, port group, forward or load balancer that is deleted and created again takes effect, also with ``wait: none``. The
+    deleting task waits for ovn-northd for up to ten seconds, and then only warns.
+  - >-
+    underlay_firewall role - a temporary failure to install nftables no longer leaves a managed bridge without the firewall while ``site``
+    succeeds.

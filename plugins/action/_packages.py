@@ -8,14 +8,16 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 from textwrap import shorten
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
 from ansible.vars.clean import namespace_facts
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
-from ansible_collections.overlay.ovn.plugins.module_utils.system import pypi
+from ansible_collections.overlay.ovn.plugins.module_utils.system import package_lock, pypi
 from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.subtask import run_subtask, subtask
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import PlanError, Result, succeeded
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import PACKAGES
@@ -37,7 +39,7 @@ INSTALLED: run_state.Key[list[str]] = run_state.Key("run/packages")
 class ActionModule(ActionBase):
     """Runs the modules setup, package_facts, apt or package, and _pypi_libraries, each only if it is needed."""
 
-    _VALID_ARGS = frozenset({"names", "install", "start", "warning"})
+    _VALID_ARGS = frozenset({"names", "install", "start", "warning", "fail_if_busy"})
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
         super().run(tmp, task_vars)
@@ -61,7 +63,8 @@ class ActionModule(ActionBase):
         try:
             return {**self._ensure(module, lambda: Site(Variables(task_vars, self._templar)).host), "ansible_facts": facts}
         except PlanError as exc:
-            if warning := self._task.args.get("warning"):
+            must_fail = self._task.args.get("fail_if_busy") and package_lock.is_busy(exc)
+            if not must_fail and (warning := self._task.args.get("warning")):
                 reason = shorten(str(exc), MAX_REASON, placeholder=" ...")
                 journal.warn(f"{warning} The installation on {task_vars['inventory_hostname']} failed: {reason}")
                 return {"changed": False, "ansible_facts": facts}
@@ -119,6 +122,9 @@ class ActionModule(ActionBase):
         try:
             return self._run_package_manager(module, host, names)
         except PlanError as exc:
+            if package_lock.is_busy(exc):
+                exc.result["msg"] = f"{exc.result['msg']}\nThe package manager stayed busy. Run the playbook again when it has finished."
+                raise
             # Outside the site playbook, no survey has checked the repositories.
             with suppress(PlanError):
                 report = module("overlay.ovn.survey", checks=packages.installable(host, names))["checks"][0]
@@ -126,8 +132,14 @@ class ActionModule(ActionBase):
             raise
 
     def _run_package_manager(self, module: Callable[..., Result], host: Host, names: list[str]) -> Result:
+        """Ansible's own lock_timeout is short, and before ansible-core 2.19 it does not cover the lock of dpkg."""
+
+        def announce(_error: Exception) -> None:
+            Display().display(f"{host.name}: the package manager is busy. Waiting for up to {package_lock.MAX_SECONDS // 60} minutes.")
+
         if host.distribution.package_manager != "apt":
-            return module("ansible.builtin.package", name=names, state="present")
+            return package_lock.when_unlocked(partial(module, "ansible.builtin.package", name=names, state="present"), announce)
         self._task.environment = [*(self._task.environment or ()), {"NEEDRESTART_SUSPEND": "1"}]
         policy = {} if self._task.args.get("start", True) else {"policy_rc_d": 101}
-        return module("ansible.builtin.apt", name=names, state="present", install_recommends=False, update_cache=True, **policy)
+        apt = partial(module, "ansible.builtin.apt", name=names, state="present", install_recommends=False, update_cache=True, **policy)
+        return package_lock.when_unlocked(apt, announce)

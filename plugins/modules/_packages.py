@@ -12,6 +12,7 @@ description:
   - This module is internal to the collection and may change without notice. Do not use it in a task.
   - It gathers missing distribution facts, runs M(overlay.ovn.package_facts) and installs what is missing, unless C(ovn_manage_packages)
     is false.
+  - It waits for up to ten minutes while another process holds a lock of the package manager.
 options:
   names:
     description: The packages. The facts also cover the OVN packages.
@@ -29,6 +30,10 @@ options:
   warning:
     description: If this is not empty, a failed installation only causes this warning.
     type: str
+  fail_if_busy:
+    description: Whether the task fails despite O(warning) if another process keeps the package manager locked.
+    type: bool
+    default: false
 author:
   - overlay.ovn contributors (@overlay-ovn)
 """

@@ -14,6 +14,7 @@ from pathlib import Path
 
 from ..errors import OvnError
 from ..system.files import move_into_place, write_file
+from ..system.package_lock import when_unlocked
 from .system import run
 
 POLICY = Path("/usr/sbin/policy-rc.d")
@@ -56,13 +57,13 @@ def held(names: Collection[str]) -> list[str]:
 def hold(names: Collection[str]) -> None:
     """Put packages on hold."""
     if names:
-        run("apt-mark", "hold", *names)
+        when_unlocked(lambda: run("apt-mark", "hold", *names))
 
 
 def release(names: Collection[str]) -> None:
     """Cancel the holds of packages."""
     if names:
-        run("apt-mark", "unhold", *names)
+        when_unlocked(lambda: run("apt-mark", "unhold", *names))
 
 
 def _damaged() -> list[str]:
@@ -129,7 +130,7 @@ def restore_policy(policy: Path) -> None:
 
 def download(versions: dict[str, str], timeout: int) -> None:
     """Refresh the package index, and download these versions and their dependencies to the cache of apt."""
-    run("apt-get", "update", "--quiet")
+    when_unlocked(lambda: run("apt-get", "update", "--quiet"))
     run("apt-get", f"-oDPkg::Lock::Timeout={timeout}", *INSTALL, "--download-only", *_pinned(versions), environment=ENVIRONMENT)
 
 

@@ -14,6 +14,7 @@
   overlay.ovn._packages:
     names: [nftables]
     warning: "{{ lookup('overlay.ovn._settings', 'features.underlay_firewall.feature:UnderlayFirewall.package_warning') }}"
+    fail_if_busy: "{{ lookup('overlay.ovn._settings', 'features.underlay_firewall.feature:UnderlayFirewall.forwards') }}"
 
 - name: Load the rules of the underlay firewall  # noqa: args[module]
   overlay.ovn._underlay_firewall:

@@ -95,7 +95,16 @@ class UnderlayFirewall(Feature):
 
     @property
     def package_warning(self) -> str:
-        return "" if self.is_required else f"The underlay firewall needs the package nftables. Install it, or set {self.switch}: false."
+        """A managed bridge needs nftables too. If only its own installation succeeded, it would masquerade without the firewall."""
+        if self.is_required or ManagedBridges(self.site).enabled():
+            return ""
+        return f"The underlay firewall needs the package nftables. Install it, or set {self.switch}: false."
+
+    @property
+    def forwards(self) -> bool:
+        """Whether this host forwarded packets when it was inspected, so that another program may masquerade them."""
+        host = self.site.host.name
+        return bool(surveyed.check_results(self.name, [host])[host].get(self.name, {}).get("forwards"))
 
     @property
     def is_wanted(self) -> bool:
