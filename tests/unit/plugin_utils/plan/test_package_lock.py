@@ -16,6 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import package
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.underlay_firewall.feature import UnderlayFirewall
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
+from ....support.commands import mock_run
 from ....support.planning import Inventory
 
 pytestmark = pytest.mark.once
@@ -73,12 +74,12 @@ def test_the_installation_of_nftables(monkeypatch, capsys, errors, options, expe
 
 
 def test_a_hold_waits_for_dpkg(monkeypatch):
-    errors = [CommandError("apt-mark hold failed: dpkg: error: dpkg frontend lock was locked by another process with pid 7")] * 2
+    errors = [CommandError("apt-mark hold failed: dpkg: error: dpkg frontend lock was locked by /usr/bin/python3 process with pid 7")] * 2
 
     def run(*_command):
         if errors:
             raise errors.pop()
 
-    monkeypatch.setattr(packages, "run", run)
+    mock_run(monkeypatch, packages, run)
     packages.hold(["ovn-host"])
     assert not errors
