@@ -15,6 +15,7 @@ from ...cluster.backup import NONE_MADE, STAMP, STAMPED, rotate_backups, run_dat
 from ...cluster.configuration import RESTORE_MARKER
 from ...errors import Refused
 from ...health.storage import next_elapse
+from ...system.files import write_file
 
 # systemd keeps this directory while it restarts the unit, and deletes it after a successful run.
 RUNTIME_DIRECTORY = "overlay-ovn-backup"
@@ -32,13 +33,13 @@ def create_backup(settings: dict[str, Any]) -> None:
         )
     record = _attempt_record()
     earlier = Path(settings["folder"], record.read_text(encoding="utf-8")) if record and record.exists() else None
-    if earlier and _is_current(earlier, settings["schedule"]):
+    if earlier and _is_current(earlier, settings.get("schedule", "daily")):
         print(f"The unit failed after it had created {earlier}. This attempt reuses that backup.")
         rotate_backups(settings, earlier)
         return
     name = time.strftime(STAMP, time.gmtime())
     if record:
-        record.write_text(name, encoding="utf-8")
+        write_file(record, name, 0o644)
     run_database_backup({**settings, "name": name, "compact": False}, False)
 
 
