@@ -9,7 +9,8 @@ minor_changes:
     and the Prometheus alert are unchanged.
   - pki_authority - add the options ``until_ca_expires`` and ``max_days``.
   - pki_certificate - add the options ``renew_early`` and ``ca_expires``.
-  - pki_info, site and status playbooks - warn from one year before a CA expires. ``pki_info`` returns ``expires`` and ``can_sign`` for a CA.
+  - pki_info, site and status playbooks - warn from one year before a CA expires.
+  - pki_info - return ``expires`` and ``can_sign`` for each CA.
   - interconnect_database - add the option ``certificate_days``. ``interconnect_database_info`` returns ``renewal_due``.
   - cluster_info - return ``northd_schema_version``.
   - northbound modules - warn that enabling health checks interrupts a working load balancer on OVN 26.09.
@@ -25,6 +26,6 @@ bugfixes:
     site playbook - after a package upgrade without the ``upgrade`` playbook, report the schema mismatch instead of waiting for an
     ovn-northd that cannot write to the databases.
   - site playbook - the error for a renamed host names ``ovn_system_id`` and the value to set.
-  - northbound modules - on OVN 26.09, 26.03.3, 25.09.5 and 25.03.4, setting ``mcast_flood`` on an existing port no longer leaves a stale flow.
+  - northbound modules - on the newest OVN releases, setting ``mcast_flood`` on an existing port no longer leaves a stale flow.
   - import_lxd playbook - block the takeover of an Incus network that shares the router of its ``parent``.
   - filters and lookups - no longer use the exception aliases that ansible-core 2.23 deprecates.
