@@ -12,7 +12,7 @@ from typing import TypeVar
 
 MAX_SECONDS, PAUSE = 600, 10
 # The messages of apt, dpkg, dnf and zypper. A lock file that only root may open has another one.
-BUSY = re.compile(r"Could not get lock|(was|is) locked by|held by another process|obtain rpm transaction lock")
+BUSY = re.compile(r"Could not get lock|is another process using it|(was|is) locked by|held by another process|obtain rpm transaction lock")
 T = TypeVar("T")
 
 

@@ -21,7 +21,8 @@ from ....support.planning import Inventory
 
 pytestmark = pytest.mark.once
 LOCKED = "E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 7 (unattended-upgr)"
-FORBIDDEN = "E: Could not open lock file /var/lib/dpkg/lock-frontend - open (13: Permission denied)"
+TIMED_OUT = "E: Unable to acquire the dpkg frontend lock (/var/lib/dpkg/lock-frontend), is another process using it?"
+FORBIDDEN = "E: Unable to acquire the dpkg frontend lock (/var/lib/dpkg/lock-frontend), are you root?"
 OFFLINE = "Failed to update apt cache: Temporary failure resolving 'deb.debian.org'"
 FOREVER = package_lock.MAX_SECONDS // package_lock.PAUSE + 1
 
@@ -59,7 +60,7 @@ def install_nftables(monkeypatch, errors, forwards=False, family="Debian", **var
 @pytest.mark.parametrize(
     ("errors", "options", "expected"),
     [
-        ([LOCKED] * 3, {}, ("installed", 4)),
+        ([LOCKED, TIMED_OUT, LOCKED], {}, ("installed", 4)),
         (["System management is locked by the application with pid 7 (zypper)."], {"family": "Suse"}, ("installed", 2)),
         ([LOCKED] * FOREVER, {}, ("warned", FOREVER)),
         ([LOCKED] * FOREVER, {"forwards": True}, ("failed", FOREVER)),
