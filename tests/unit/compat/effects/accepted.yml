@@ -49,3 +49,15 @@
 0.6.0:
   - corrects: Certificates were renewed only in their last 60 days, so those of a site that ran site twice a year expired.
     differences: ['host \S+ _certificates\[\] gained certificates\.\w+\.(ca_expires|renew_early)=']
+  - corrects: The status playbook failed for an instance whose outside traffic was restricted on purpose.
+    differences: ['^update: status: exit status 2 became 0$']
+  - corrects: The sandbox broke a command that a drop-in added to a service.
+    differences:
+      - '^update: backup: exit status 1 became 0$'
+      - '^update: host2 \S+/overlay-ovn-backup\.service lost (SystemCall|CapabilityBoundingSet|Protect|PrivateDevices|RestrictNamespaces)'
+  - corrects: Each retry of a failed backup unit deleted an older backup.
+    differences: ['^update: \S+ \S+/overlay-ovn-backup\.service gained RuntimeDirectory(Preserve)?=']
+  - corrects: The instance_nic role skipped an evacuated host in a play for only that host.
+    differences: ['^update: evacuated-play-ping: exit status 1 became 0$']
+  - corrects: The instance_nic role rejected a shared list that was built from parts.
+    differences: ['^update: templated-play(-ping)?: exit status [12] became 0$']
