@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 import subprocess
 import sys
@@ -49,10 +50,10 @@ def test_private_libraries_are_found_after_their_installation(strategy, northbou
         wait("ovsdbapp"),
         {"ansible.builtin.file": {"path": str(private), "src": sysconfig.get_path("purelib"), "state": "link"}},
         wait("ovn-northd"),
-        {"ansible.builtin.shell": "cat /proc/$PPID/cmdline"},
+        {"ansible.builtin.shell": "echo process=$PPID", "loop": [1, 2]},
     ]
     (tmp_path / "play.yml").write_text(json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}]))
     python = f"ansible_python_interpreter={tmp_path}/bare/bin/python"
     output = test_versions.ansible(tmp_path, "ansible-playbook", "-vvv", "-i", "host,", "-c", "local", "-e", python, tmp_path / "play.yml")
     assert "ok=4" in output and "runs in the controller's process" not in output
-    assert ("(mitogen:" in output) == (strategy != "linear")
+    assert len(set(re.findall(r"process=(\d+)", output))) == (2 if strategy == "linear" else 1)
