@@ -11,7 +11,7 @@ import sys
 import time
 
 from connections import background
-from hardware import powered_off
+from hardware import powered_off, set_ports, switch_port
 from lab import CHASSIS, PROGRAMS, comes_true, host, underlay
 from pool_lab import ADDRESS, activate_northd, deploy, leaders, served_by
 
@@ -50,6 +50,7 @@ def outage(victim: str) -> float:
     """Return the seconds from the crash to the start of the last connection that failed."""
     with background("outside", "connect", f"exec python3 {PROGRAMS}/connect.py {ADDRESS} 80"):
         time.sleep(2)
+        set_ports([switch_port(victim, each) for each in ("eth0", "eth1")], "down")
         crashed = time.time()
         with powered_off(victim):
             time.sleep(max(0, crashed + DURATION + 1 - time.time()))
