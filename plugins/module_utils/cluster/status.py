@@ -94,9 +94,11 @@ def read_status(text: str) -> Status:
 
 
 def read_silences(text: str) -> list[int]:
-    """Return the milliseconds since the last message of each other member, from the answer to cluster/status."""
-    own = _full(dict(FIELD.findall(text))["Server ID"])[:4]
-    return [int(heard) for name, _address, _matched, heard in SERVER.findall(text) if heard and name != own]
+    """Return the milliseconds since the last message of each other member that has spoken since the leader was elected."""
+    fields = dict(FIELD.findall(text))
+    own, elected = _full(fields["Server ID"])[:4], fields.get("Last Election won", "").partition(" ")[0]
+    silences = [int(heard) for name, _address, _matched, heard in SERVER.findall(text) if heard and name != own]
+    return [each for each in silences if not elected.isdecimal() or each <= int(elected)]
 
 
 def _leader(named: str, own: str) -> str:

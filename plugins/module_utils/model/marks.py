@@ -85,6 +85,11 @@ MARKED = ("overlay_memory", "2")
 # Key prefix, followed by the name of an evacuated chassis. The value records its former gateway memberships.
 EVACUATED_MARK = "overlay_evacuated_"
 
+# In the southbound database.
+
+# On a Connection row whose inactivity probe the uplink failover service has shortened: its normal probe.
+PROBE_MARK = "overlay_inactivity_probe"
+
 # In a host's Open_vSwitch database.
 
 # Records where this host's former chassis may still be registered, until it can be deleted from the southbound database.

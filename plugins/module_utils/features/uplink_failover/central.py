@@ -26,7 +26,7 @@ from ...network.gateway.demotion import desired_overrides, failed_uplinks, norma
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 from .daemon import Watch, log, report_working, run_forever
-from .northd_lock import NorthdLock
+from .northd_lock import NorthdLock, restore_probe
 from .pools import BackendDropper, credible_reports
 
 MEMBER = ["chassis_name", "priority", "external_ids"]
@@ -59,8 +59,17 @@ def serve(settings: dict[str, Any]) -> None:
 
 
 def withdraw(settings: dict[str, Any]) -> None:
-    """Restore all priorities, unless another instance is running to keep them current."""
-    with Connection.of(settings).northbound() as session, closing(Watch(session, {"NB_Global": ["name"]})) as watch:
+    """Restore all priorities, unless another instance is running to keep them current, and the southbound inactivity probe."""
+    connection = Connection.of(settings)
+    try:
+        _restore_priorities(connection)
+    finally:
+        with connection.optional_southbound() as session:
+            restore_probe(session)
+
+
+def _restore_priorities(connection: Connection) -> None:
+    with connection.northbound() as session, closing(Watch(session, {"NB_Global": ["name"]})) as watch:
         watch.idl.set_lock(LOCK)
         while not watch.idl.is_lock_contended:
             if watch.idl.has_lock and _apply(session, _read_groups(session), set()):
@@ -84,6 +93,7 @@ def _watch(connection: Connection, dropper: BackendDropper, northd_lock: NorthdL
         closing(Watch(sb, {"Chassis": CHASSIS, "Service_Monitor": ["status"]})) as south,
     ):
         north.idl.set_lock(LOCK)
+        northd_lock.resume(sb)
         failures = _failures(south)
         dropper.notice(credible_reports(south.rows("Chassis")))
         due: float | None = 0
@@ -92,7 +102,7 @@ def _watch(connection: Connection, dropper: BackendDropper, northd_lock: NorthdL
                 due = None
             if dropper.run(nb, sb):
                 northd_lock.suspect()
-            northd_lock.release_if_stale(nb, sb)
+            northd_lock.run(sb)
             report_working()
             if south.changed(POLL):
                 dropper.notice(credible_reports(south.rows("Chassis")))

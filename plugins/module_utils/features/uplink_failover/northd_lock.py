@@ -3,27 +3,31 @@
 
 """Let a standby ovn-northd take over from one whose host has crashed. Until then, a backend that is offline still gets connections.
 
-The active instance holds a lock on the southbound leader. A crash closes no connection, so the leader keeps the lock for twice its
-inactivity probe, which is two minutes by default. OVSDB cannot release the lock of another client, and cannot disconnect only one client.
+The active instance holds a lock on the southbound leader. A crash closes no connection, so the leader keeps the lock for twice the
+inactivity probe of its listener, which is two minutes by default. A short probe closes only the dead connections. Closing all of them would
+be slower, because the standbys need nine seconds to find the leader again.
 """
 
 from __future__ import annotations
 
+import math
 import time
 from collections.abc import Mapping
-from contextlib import closing, suppress
+from contextlib import suppress
 from typing import Any
 
 from ...cluster.places import ARGUMENTS, places
 from ...cluster.status import read_silences, read_status
+from ...model.marks import CENTRAL_OWNER, OWNER_MARK, PROBE_MARK
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 from ...ovsdb.transport import RpcError
-from .daemon import TICK, Watch, log
+from .daemon import log
 
-NORTHD_LOCK = "ovn_northd"
-# In seconds: for how long a crash counts as recent, and how long ovn-northd has to respond.
-RECENT, RESPONSE_TIME = 60, 1
+# In milliseconds. This is the shortest probe that the server accepts.
+SHORT_PROBE = 1000
+# In seconds: for how long a crash counts as recent, and for how long the short probe applies.
+RECENT, DURATION = 60, 2.5
 
 
 class NorthdLock:
@@ -32,20 +36,25 @@ class NorthdLock:
     def __init__(self, settings: Mapping[str, Any]) -> None:
         options: Mapping[str, Any] = ARGUMENTS
         self._server = places({name: settings.get(name, spec["default"]) for name, spec in options.items()}, "OVN_Southbound")
-        self._until = 0.0
+        self._suspect_until, self._restore_at = 0.0, math.inf
 
     def suspect(self) -> None:
         """Begin to look for a crashed RAFT member."""
-        self._until = time.monotonic() + RECENT
+        self._suspect_until = time.monotonic() + RECENT
 
-    def release_if_stale(self, northbound: Session, southbound: Session) -> None:
-        """Make the clients of the local server reconnect if a member has crashed, and the holder of the lock does not respond."""
-        if time.monotonic() >= self._until or not self._leads_a_silent_member():
-            return
-        if _is_stale(northbound, southbound):
-            log("The active ovn-northd does not respond. Disconnecting the clients of the southbound leader, so that a standby takes over.")
-            self._server.ask("ovsdb-server/reconnect")
-        self._until = 0
+    def resume(self, southbound: Session) -> None:
+        """Take over the restoration of a short probe, because the instance that set it may have crashed."""
+        if any(PROBE_MARK in row["external_ids"] for row in _listeners(southbound)):
+            self._restore_at = min(self._restore_at, time.monotonic() + DURATION)
+
+    def run(self, southbound: Session) -> None:
+        """Shorten the probe if a member has crashed, and restore it when it is due."""
+        if time.monotonic() >= self._restore_at:
+            restore_probe(southbound)
+            self._restore_at = math.inf
+        elif time.monotonic() < self._suspect_until and self._leads_a_silent_member():
+            _shorten_probe(southbound)
+            self._suspect_until, self._restore_at = 0, time.monotonic() + DURATION
 
     def _leads_a_silent_member(self) -> bool:
         """A member answers three heartbeats in each election timer, so a silent one has missed two."""
@@ -56,19 +65,35 @@ class NorthdLock:
         return False
 
 
-def _is_stale(northbound: Session, southbound: Session) -> bool:
-    """Return whether the lock is held, but no ovn-northd copies an increment of nb_cfg to the southbound database."""
-    with closing(Watch(southbound, {"SB_Global": ["nb_cfg"]})) as watch:
-        watch.idl.set_lock(NORTHD_LOCK)
-        while not (watch.idl.has_lock or watch.idl.is_lock_contended):
-            watch.changed(TICK / 10)
-        if watch.idl.has_lock:
-            return False
-        before = [row.nb_cfg for row in watch.rows("SB_Global")]
-        northbound.commit_repeatable([op.mutate("NB_Global", [], [["nb_cfg", "+=", 1]])])
-        deadline = time.monotonic() + RESPONSE_TIME
-        while not watch.idl.has_lock and [row.nb_cfg for row in watch.rows("SB_Global")] == before:
-            if time.monotonic() >= deadline:
-                return True
-            watch.changed(TICK / 10)
-    return False
+def restore_probe(session: Session) -> None:
+    """Restore the normal inactivity probe, unless somebody has set another one."""
+    for row in _listeners(session):
+        if (saved := row["external_ids"].get(PROBE_MARK, "")).isdecimal():
+            where = [op.by_uuid(row["_uuid"])]
+            session.commit_repeatable(
+                [
+                    op.update("Connection", [*where, ["inactivity_probe", "==", SHORT_PROBE]], {"inactivity_probe": int(saved)}),
+                    op.set_external_id("Connection", where, PROBE_MARK, None),
+                ]
+            )
+
+
+def _shorten_probe(session: Session) -> None:
+    """Change the listener that this service and ovn-northd use. Without TLS there is none, and the probe is five seconds."""
+    port = str(session.current_endpoint().port)
+    for row in _listeners(session):
+        normal = row["inactivity_probe"]
+        if row["target"].split(":")[1:2] == [port] and normal not in (None, SHORT_PROBE):
+            where = [op.by_uuid(row["_uuid"]), ["inactivity_probe", "==", normal]]
+            session.commit_repeatable(
+                [
+                    op.set_external_id("Connection", where, PROBE_MARK, str(normal)),
+                    op.update("Connection", where, {"inactivity_probe": SHORT_PROBE}),
+                ]
+            )
+            log(f"A RAFT member is silent. Probing the clients of {row['target']}, so that a dead ovn-northd loses its lock.")
+
+
+def _listeners(session: Session) -> list[dict[str, Any]]:
+    managed = ["external_ids", "includes", ["map", [[OWNER_MARK, CENTRAL_OWNER]]]]
+    return session.read([op.select("Connection", [managed], ["_uuid", "target", "inactivity_probe", "external_ids"])])[0]

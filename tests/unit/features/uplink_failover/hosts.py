@@ -17,6 +17,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover import central, monitor, task
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import CENTRAL_OWNER, OWNER_MARK
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.services.program import build_program
 
@@ -30,6 +31,8 @@ from ...acl.conftest import Site
 from ...ovsdb.test_tls import Authority
 
 SOUTHBOUND, VIP, PORT = "OVN_Southbound", "10.0.1.100", 5000
+# Longer than any test waits.
+PROBE = 600000
 # All members would share a Connection row, but they need different ports here.
 LISTENER_SCHEMA = {
     "name": "Listener",
@@ -76,7 +79,8 @@ class Host:
             {"op": "insert", "table": "Root", "row": {"connections": ["named-uuid", "one"]}},
         ]
         run("ovsdb-tool", "transact", database, json.dumps(["Listener", *rows]))
-        member = Member(self.folder, "ovnsb_db", SOUTHBOUND, ("--remote=db:Listener,Root,connections", *self.tls_options, str(database)))
+        remotes = ["--remote=db:Listener,Root,connections", *[f"--remote=db:{SOUTHBOUND},SB_Global,connections"] * (self.number == 0)]
+        member = Member(self.folder, "ovnsb_db", SOUTHBOUND, (*remotes, *self.tls_options, str(database)))
         # cluster/status lists members with Unix sockets in another format.
         member.address = f"tcp:127.0.0.1:{free_port()}"
         return member
@@ -139,11 +143,16 @@ class Hosts:
 
     def _start_central(self, root: Path, stack: ExitStack) -> None:
         self.cluster = Southbound([each.member for each in self.hosts], root, stack)
-        self.connections = {"nb_connection": [self.northbound.endpoint], "sb_connection": self.cluster.endpoints}
+        # The first member, which leads, also has the central role's listener for ovn-northd.
+        run("ovn-sbctl", f"--db={self.cluster.endpoint}", "init")
+        port = free_port()
+        row = f'target="ptcp:{port}:127.0.0.1" inactivity_probe={PROBE} external_ids:{OWNER_MARK}={CENTRAL_OWNER}'
+        run("ovn-sbctl", f"--db={self.cluster.endpoint}", *f"--id=@c create Connection {row} -- set SB_Global . connections=@c".split())
+        admin = [f"tcp:127.0.0.1:{port}", *self.cluster.endpoints[1:]]
+        self.connections = {"nb_connection": [self.northbound.endpoint], "sb_connection": admin}
         for host in self.hosts:
-            databases = f"--ovnnb-db={self.northbound.endpoint}", f"--ovnsb-db={self.cluster.endpoint}"
+            databases = f"--ovnnb-db={self.northbound.endpoint}", f"--ovnsb-db={','.join(admin)}"
             host.start(stack, "ovn-northd", *databases, f"--unixctl={host.folder}/northd.ctl")
-        until(lambda: self.rows("SB_Global", "_uuid"))
 
     def _start_underlay(self, folder: Path, root: Path, stack: ExitStack) -> None:
         (place := folder / "switch").mkdir()

@@ -11,11 +11,14 @@ from contextlib import ExitStack
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover import central
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import PROBE_MARK
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import drop_backends
 
 from ....support.long import rounds
 from ....support.pki import filled
-from .hosts import Hosts, until
+from .hosts import PROBE, Hosts, until
 
 pytestmark = pytest.mark.root
 LONG = pytest.mark.skipif(not rounds(0, 1), reason="runs with every release in make test-long")
@@ -55,7 +58,23 @@ def test_a_plain_chassis_crashes_with_the_active_northd(site):
     """The leader would keep the lock of ovn-northd for the dead host."""
     victim = site.hosts[2]
     site.activate_northd(victim)
+    before = site.rows("Connection", "inactivity_probe", "external_ids")
     crash_and_return(site, victim)
+    until(lambda: site.rows("Connection", "inactivity_probe", "external_ids") == before)
+
+
+@LONG
+@pytest.mark.parametrize("event", ["stop", "reconnect"])
+def test_the_services_restore_a_probe_that_another_one_has_left(site, event):
+    with site.cluster.session() as session:
+        session.commit(
+            [op.update("Connection", [], {"inactivity_probe": 1000}), op.set_external_id("Connection", [], PROBE_MARK, str(PROBE))]
+        )
+    if event == "stop":
+        central.withdraw({**site.connections, "timeout": 30})
+    else:
+        site.leader().member.control("ovsdb-server/reconnect")
+    until(lambda: site.rows("Connection", "inactivity_probe") == [{"inactivity_probe": PROBE}])
 
 
 @LONG
