@@ -9,4 +9,4 @@ ovn_central:
     lab_packages: [prometheus-node-exporter]
 lab_outside:
   vars:
-    lab_packages: [prometheus]
+    lab_packages: [prometheus, prometheus-blackbox-exporter]
