@@ -29,20 +29,21 @@ network_acl:
   ingress: [{action: allow, protocol: tcp, destination_port: "80", source: $partners}]
   egress: [{action: allow}]
   return_previous: true
-network (check mode): &network
-  name: web
-  network: UPLINK
-  chassis: [host1, host2]
-  ipv4_address: 10.1.0.1/24
-  ipv4_nat: true
-  ipv6_address: fd42:1::1/64
-  ipv6_nat: true
-  security_acls: [web]
-  dns_zone_forward: [lab.example]
-  return_previous: true
+network (check mode):
+  <<: &network
+    name: web
+    network: UPLINK
+    chassis: [host1, host2]
+    ipv4_address: 10.1.0.1/24
+    ipv4_nat: true
+    ipv6_address: fd42:1::1/64
+    ipv6_nat: true
+    security_acls: [web]
+    dns_zone_forward: [lab.example]
+    return_previous: true
   _ansible_check_mode: true
-network: {<<: *network, _ansible_check_mode: false}
-network (unchanged): {<<: *network, _ansible_check_mode: false}
+network: *network
+network (unchanged): *network
 network_nic (check mode): {network: web, instance: www, ipv4_address: 10.1.0.10, _ansible_check_mode: true}
 network_nic: &nic {network: web, instance: www, ipv4_address: 10.1.0.10, requested_chassis: host1, return_previous: true, wait: sb}
 network_nic (unchanged): *nic
