@@ -26,8 +26,8 @@ from . import inputs
 RECORDING = inputs.DIRECTORY.with_name("data") / "returned_keys.json"
 # The types of the values at each key path, by call.
 Keys = dict[str, dict[str, list[str]]]
-# Ansible's own keys, the content of rows, which the other comparisons cover, and the timestamps that name undo records.
-IGNORED = re.compile(r"invocation|warnings|deprecations|(diff(\[\])?\.(before|after)|.*\.external_ids|records)\..*")
+# Ansible's own keys, and keys that are data: the columns of rows, the changed types in a plan, and the names of undo records.
+IGNORED = re.compile(r"invocation|warnings|deprecations|(diff(\[\])?\.(before|after)|.*\.external_ids|plan\.kinds|records)\..*")
 UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 NULL = "NoneType"
 ACL_LOG = (
