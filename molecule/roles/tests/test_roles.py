@@ -11,7 +11,7 @@ from guides import GUIDES, blocks
 from lab import PROJECT, STATE, Instance, comes_true, host, rows, run_playbook_command
 
 LAB = Path(__file__).parents[1] / "inventory"
-INVENTORY, PLAYBOOK = blocks((GUIDES / "guide_roles.rst").read_text(encoding="utf-8"), "yaml")
+INVENTORY, *_APPLICATION, PLAYBOOK = blocks((GUIDES / "guide_roles.rst").read_text(encoding="utf-8"), "yaml")
 AGENTS = [Instance(f"agent-{name}", name, "net1", "agent") for name in ("host1", "host2")]
 SHOW = """
   tasks:
