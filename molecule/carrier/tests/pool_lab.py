@@ -10,7 +10,7 @@ from carrier_lab import play
 from lab import CHASSIS, PROGRAMS, comes_true, host, install_programs
 
 ADDRESS = "198.18.1.100"
-VARIABLES = ("-e", f"@{Path(__file__).parents[1] / 'pool.yml'}")
+VARIABLES = ("-e", f"@{Path(__file__).parents[1] / 'vars/pool.yml'}")
 UNIT = f"""\
 [Service]
 ExecStart=ip netns exec {{name}} python3 {PROGRAMS}/listen.py {{host}} 8080
