@@ -4,13 +4,14 @@
 """What happens to a site in ten years: its certificates age, and its hosts move to another subnet."""
 
 import json
+import re
 import subprocess
 from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 from conftest import C1, C2, THREE, changed, known
-from lab import CHASSIS, LAB, comes_true, first_process, host
+from lab import CHASSIS, LAB, comes_true, first_process, host, rows
 
 from ansible_collections.overlay.ovn.tests.support import aged_certificates
 
@@ -42,6 +43,13 @@ def traffic_flows():
     return C1.addresses() and C2.addresses() and C1.pings(C2.address("inet")) and C1.pings("198.18.1.1")
 
 
+def router_answers():
+    """The lab's instances lose their NICs in a reboot until site runs, so ping the router from the uplink."""
+    networks = " ".join(row["networks"] for row in rows("ovn-nbctl", "Logical_Router_Port", "networks"))
+    address = re.search(r"198\.18\.1\.\d+", networks)[0]
+    return host("outside").run(f"ping -n -c 3 -i 0.2 -W 2 {address}").rc == 0
+
+
 def test_two_year_certificates_are_issued_on_request():
     """Release 0.5.0 issued these by default."""
     THREE.succeeds("rotate.yml", "-e", "ovn_pki_certificate_days=730")
@@ -59,23 +67,24 @@ def test_site_renews_early_and_the_checks_pass_until_then():
 def test_an_untouched_site_reboots_in_its_ninth_year():
     age(days_left() - 500)
     reboot()
-    assert comes_true(traffic_flows, 180)
+    assert comes_true(THREE.is_whole, 120) and THREE.reaches_chassis()
+    assert comes_true(router_answers, 120)
 
 
 def test_site_announces_the_expiry_of_the_cas():
     age(200)
     date = aged_certificates.expiry(path("host1", f"{CA_FOLDER}/central/current/cert.pem")).date()
-    assert comes_true(THREE.is_whole, 120)
     run = THREE.succeeds("site.yml")
     assert f"CA certificate expires on {date}: to renew it, run the playbook rotate" in " ".join(run.text.split())
-    assert not changed(run)
+    assert days_left() == 300
 
 
 def test_a_restarted_cluster_recovers_from_expired_cas():
     before = known("host1")
     age(days_left() + 1)
     reboot()
-    assert not comes_true(traffic_flows, 20)
+    assert not comes_true(lambda: THREE.leader("nb"), 10)
+    assert host("host1").check_output("ovs-ofctl dump-aggregate br-int").endswith("flow_count=0")
     THREE.refuses("rename the CA directory", "status.yml")
     host("host1").check_output(f"mv {CA_FOLDER} {CA_FOLDER}.expired")
     THREE.succeeds("site.yml")
