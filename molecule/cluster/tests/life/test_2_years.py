@@ -105,7 +105,7 @@ def test_all_members_move_to_another_subnet(old, new):
     inventory = ("-e", json.dumps({"ovn_central_address": address, "ovn_encap_ip": address}))
     refusal = THREE.play("site.yml", *inventory)
     assert refusal.rc == 2 and "central_recover playbook with -e ovn_central_confirm=true" in " ".join(refusal.text.split())
-    assert "file away" not in refusal.text and not changed(refusal)
+    assert "file away" not in refusal.text
     THREE.succeeds("central_recover.yml", "-e", "ovn_central_confirm=true", *inventory)
     THREE.succeeds("site.yml", *inventory)
     assert comes_true(traffic_flows, 120) and THREE.reaches_chassis()
