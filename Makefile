@@ -35,7 +35,7 @@ test: ## run Ruff, mypy and most unit tests, without root or containers
 test-integration: ## run the other linters and unit tests, and the short molecule scenarios, as root
 	@$(T)/run-tests integration
 
-test-release: ## check a release: changed effects, a live update, a restore, an OVN upgrade, a crash and hardened hosts
+test-release: ## check a release: changed effects, the manual, pylint, a live update, a restore, an OVN upgrade, a crash and hardened hosts
 	@$(T)/run-tests "release-$(PARTS)"
 
 test-long: ## run the long scenarios and the extended property tests (several hours)

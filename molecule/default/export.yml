@@ -2,8 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: The export of a database that ovn-northd and instances are using changes nothing when it is applied
-  hosts: ovn_central
+  hosts: ovn_central[0]
   gather_facts: false
+  module_defaults: &cluster
+    group/overlay.ovn.northbound:
+      nb_connection: ["ssl:198.18.0.11:6641", "ssl:198.18.0.12:6641", "ssl:198.18.0.13:6641"]
+      ca_cert: /etc/ovn/pki/central/current/authority.pem
+      certificate: /etc/ovn/pki/central/current/cert.pem
+      private_key: /etc/ovn/pki/central/current/key.pem
   tasks:
     - name: Export the northbound database
       overlay.ovn.topology_info:
@@ -34,8 +40,9 @@
         fail_msg: "{{ foreseen.results | map(attribute='diff') }} {{ applied.diff }}"
 
 - name: A switch of its own, as a topology
-  hosts: ovn_central
+  hosts: ovn_central[0]
   gather_facts: false
+  module_defaults: *cluster
   vars:
     ours:
       switches:

@@ -1,5 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# One deployment of three hosts serves all of CI's tests that need them. The tests deploy the site of the lifecycle scenario, and the
+# playbooks in networks/ later replace its networks.
+ansible:
+  executor:
+    args:
+      ansible_playbook:
+        - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/../inventory/
+        - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/networks/inventory/
 scenario:
-  test_sequence: [destroy, create, prepare, converge, idempotence, verify, cleanup, destroy]
+  test_sequence: [destroy, create, prepare, verify, cleanup, destroy]

@@ -1,22 +1,16 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Test the deployed site
+- name: Deploy, test, change and damage the site
   ansible.builtin.import_playbook: ../lab/pytest.yml
   vars:
-    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/test_cluster.py"
+    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/deployed"
 
-- name: Test SSH access, graph and support
-  ansible.builtin.import_playbook: ../lab/pytest.yml
-  vars:
-    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/test_access.py"
+- name: Start the instances for the network features
+  ansible.builtin.import_playbook: networks/prepare.yml
 
-- name: Test generated files with the checker of each format
-  ansible.builtin.import_playbook: ../lab/pytest.yml
-  vars:
-    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/test_generated_files.py"
+- name: Replace the networks of the site
+  ansible.builtin.import_playbook: networks/document.yml
 
-- name: Export and apply topologies on the running site
-  ansible.builtin.import_playbook: run.yml
-  vars:
-    lab_playbook: export.yml
+- name: Test the network features
+  ansible.builtin.import_playbook: networks/verify.yml

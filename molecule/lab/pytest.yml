@@ -28,7 +28,7 @@
       environment:
         # LAB_ANSIBLE_BIN selects another ansible-core for the playbooks that the tests run.
         PATH: "{{ query('ansible.builtin.env', 'LAB_ANSIBLE_BIN', 'PATH') | select | join(':') }}"
-        PYTHONPATH: "{{ lab_python }}:{{ lookup('ansible.builtin.env', 'ANSIBLE_COLLECTIONS_PATH') }}"
+        PYTHONPATH: "{{ ([lab_python] + query('ansible.builtin.env', 'ANSIBLE_COLLECTIONS_PATH', 'PYTHONPATH')) | select | join(':') }}"
       register: lab_pytest
       changed_when: false
       failed_when: false

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The inventories name the upstream router as their DNS server. In the group ovn_dns, it runs NSD instead.
+# The inventories name the upstream router as their DNS server.
 - name: Start the lab's DNS server
   hosts: lab_outside
   gather_facts: false
@@ -14,4 +14,3 @@
         stdin: "{{ lookup('ansible.builtin.file', playbook_dir ~ '/../../extensions/lab/resolver.py') }}"
       register: lab_resolver
       changed_when: lab_resolver.stdout != 'active'
-      when: "'ovn_dns' not in group_names"

@@ -1,11 +1,22 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# lab_public_key is the SSH key of the controller.
+# The controller's private key is the file "key" in the lab's state directory.
 - name: Allow SSH logins for a non-root user with sudo
   hosts: ovn_chassis
   gather_facts: false
   tasks:
+    - name: Create the SSH key of the controller
+      ansible.builtin.command:
+        argv: [ssh-keygen, -q, -t, ed25519, -N, "", -f, "{{ lab_state }}/key"]
+        creates: "{{ lab_state }}/key"
+      delegate_to: localhost
+      connection: local
+      run_once: true  # noqa: run-once[task]
+      vars:
+        ansible_become: false
+        ansible_python_interpreter: "{{ ansible_playbook_python }}"
+
     - name: Install the SSH server and sudo
       ansible.builtin.apt:
         name: [openssh-server, sudo]
@@ -22,7 +33,7 @@
         create: true
         mode: "0444"
       loop:
-        - {path: /home/deploy/.ssh/authorized_keys, line: "{{ lab_public_key }}"}
+        - {path: /home/deploy/.ssh/authorized_keys, line: "{{ lookup('ansible.builtin.file', lab_state ~ '/key.pub') }}"}
         - {path: /etc/pam.d/sshd, line: session required pam_umask.so nousergroups umask=0027}
         - {path: /etc/sudoers.d/deploy, line: "deploy ALL=(ALL) NOPASSWD: ALL"}
         - {path: /etc/sudoers.d/deploy, line: "Defaults umask=0027, !fqdn, env_file=/etc/lab/sudo.env"}

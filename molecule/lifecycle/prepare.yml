@@ -11,19 +11,10 @@
   vars:
     lab_instances: "{{ {'host1': ['a1', 'web', 'guest'], 'host2': ['a2', 'guest'], 'host3': ['a3']}[inventory_hostname] }}"
 
-- name: Set up the controller and the upstream router
+- name: Set up the upstream router
   hosts: outside
   gather_facts: false
   tasks:
-    - name: Create the SSH key of the controller
-      ansible.builtin.command:
-        argv: [ssh-keygen, -q, -t, ed25519, -N, "", -f, "{{ lab_state }}/key"]
-        creates: "{{ lab_state }}/key"
-      delegate_to: localhost
-      connection: local
-      vars:
-        ansible_python_interpreter: "{{ ansible_playbook_python }}"
-
     - name: Install FRR
       ansible.builtin.apt:
         name: frr
@@ -55,5 +46,3 @@
 
 - name: Allow SSH logins for a non-root user with sudo
   ansible.builtin.import_playbook: ../lab/ssh.yml
-  vars:
-    lab_public_key: "{{ lookup('ansible.builtin.file', lab_state ~ '/key.pub') }}"

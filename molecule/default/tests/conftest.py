@@ -5,22 +5,33 @@
 
 from __future__ import annotations
 
+import sys
 from typing import Any
 
 import pytest
-from lab import CHASSIS, PROJECT, Instance, Run, host, run_playbook_command, variables
+from lab import CHASSIS, PROJECT, Instance, Run, host, run_playbook_command
 
-INSTANCES = [
-    Instance(entry["name"], entry["host"], entry["nics"][0]["network"], entry["nics"][0]["netns"])
-    for entry in variables()["ovn_instances"]
-]
-NETWORKS = {entry["name"]: entry for entry in variables()["ovn_networks"]}
+sys.path.append(str(PROJECT / "molecule" / "lifecycle" / "tests"))
+import controller
+from site_model import Model
+
+SITE = Model(ipv6=True)
+INSTANCES = [Instance(name, guest.host, guest.network, name) for name, guest in SITE.guests.items()]
+NETWORKS = {entry["name"]: entry for entry in SITE.inventory()["all"]["vars"]["ovn_networks"]}
 
 
 def playbook(name: str, *options: str) -> Run:
-    """Run a playbook of the collection over SSH from the unprivileged controller."""
-    controller = PROJECT / "molecule" / "default" / "controller"
-    return run_playbook_command([str(controller), "playbook", "-v", *options, f"overlay.ovn.{name.removesuffix('.yml')}"])
+    """Run a playbook over SSH from the unprivileged controller."""
+    return run_playbook_command([str(PROJECT / "molecule" / "default" / "controller"), "playbook", "-v", *options, name])
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _deployed() -> None:
+    """Deploy the site, unless an earlier test run on this lab has done so."""
+    if not controller.load():
+        controller.save(SITE)
+        run = playbook("overlay.ovn.site")
+        assert run.rc == 0, run.text[-5000:]
 
 
 @pytest.fixture(params=INSTANCES, ids=lambda instance: instance.name)

@@ -9,18 +9,24 @@ from typing import Any
 
 import pytest
 from conftest import playbook
-from lab import Instance, host, rows
-
-TABLES = (
-    "logical_switch", "logical_switch_port", "logical_router", "logical_router_port", "logical_router_static_route",
-    "logical_router_policy", "nat", "acl", "address_set", "port_group", "dhcp_options", "dns", "ha_chassis_group",
-    "ha_chassis",
-)  # fmt: skip
+from lab import Instance, host, rows, tables_with_rows
 
 
-@pytest.mark.parametrize("table", TABLES)
-def test_the_northbound_database_is_empty(table: str) -> None:
-    assert rows("ovn-nbctl", table, "_uuid") == []
+@pytest.fixture(scope="module", autouse=True)
+def _torn_down() -> None:
+    """The tests of the network features have deleted the site's networks."""
+    run = playbook("overlay.ovn.site", "--tags", "networks")
+    assert run.rc == 0 and "Logical_Switch_Port" in tables_with_rows(), run.text[-5000:]
+    run = playbook("overlay.ovn.teardown")
+    assert run.rc == 0, run.text[-5000:]
+
+
+def test_the_northbound_database_is_empty() -> None:
+    assert tables_with_rows() == set()
+
+
+def test_no_instance_is_attached(chassis: Any) -> None:
+    assert "iface-id" not in chassis.check_output("ovs-vsctl --bare --columns=external_ids list interface")
 
 
 def test_no_chassis_is_registered() -> None:
@@ -46,6 +52,6 @@ def test_instances_have_no_nic_but_live(instance: Instance) -> None:
 
 
 def test_taking_away_what_is_gone_changes_nothing() -> None:
-    run = playbook("teardown.yml")
+    run = playbook("overlay.ovn.teardown")
     assert run.rc == 0, run.text
     assert not any(run.changed.values()), run.text

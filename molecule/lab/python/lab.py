@@ -85,6 +85,14 @@ def rows(tool: str, table: str, *columns: str, where: str = "", on: str = "host1
     return [dict(zip_longest(columns, row, fillvalue="")) for row in csv.reader(done.stdout.splitlines())]
 
 
+def tables_with_rows() -> set[str]:
+    """Return the northbound tables that have rows, except those that configure the database servers."""
+    dump = host("host1").check_output("ovsdb-client --no-leader-only --format=json dump unix:/run/ovn/ovnnb_db.sock OVN_Northbound")
+    tables = [json.loads(line) for line in dump.splitlines() if line]
+    assert len(tables) > 20
+    return {table["caption"].split()[0] for table in tables if table["data"]} - {"NB_Global", "Connection", "SSL"}
+
+
 @dataclass(frozen=True)
 class Instance:
     """An instance: a network namespace on a host."""
@@ -133,7 +141,7 @@ def restart(name: str) -> None:
 
 def ask(inventory: Path, module: str, *flags: str, **options: Any) -> dict[str, Any]:
     """What a module of the collection says on the central host; C(inventory) is the scenario's own."""
-    command = ["ansible", "ovn_central", "--inventory", str(INVENTORY), "--inventory", str(inventory), "--module-name", module, *flags]
+    command = ["ansible", "ovn_central[0]", "--inventory", str(INVENTORY), "--inventory", str(inventory), "--module-name", module, *flags]
     command += ["--args", json.dumps(options)] if options else []
     done = subprocess.run(command, capture_output=True, text=True, check=False, env=_environment())
     assert done.returncode == 0, done.stdout + done.stderr

@@ -68,9 +68,9 @@ def _start(playbook: str, *options: str, checkout: str = "") -> subprocess.Popen
         "ANSIBLE_CALLBACK_RESULT_FORMAT": "json",
         "ANSIBLE_FORCE_COLOR": "0",
         "ANSIBLE_TIMEOUT": "30",
+        "PYTHONPATH": str(PROJECT / "tests/tools/bytecode"),
         **({"ANSIBLE_COLLECTIONS_PATH": _collections_path(checkout)} if checkout else {}),
     }
-    environment.pop("PYTHONPATH", None)
     return subprocess.Popen(
         ["ansible-playbook", "--inventory", str(INVENTORY), playbook if "/" in playbook else f"overlay.ovn.{playbook}", *options],
         env=environment,

@@ -15,6 +15,7 @@ MTU = 1442
 # The NICs of a decommissioned host are not pruned.
 LOST_INSTANCE = {"name": "a3", "host": "host3", "state": "absent", "nics": [{"network": "net1", "netns": "a3"}]}
 MACHINE = {"name": "vm", "host": "host1", "nics": [{"network": "net1", "type": "tap", "host_name": "tap-vm"}]}
+IPV6_UPLINK = {"ipv6_gateway": "fd42:18:1::1/64", "ipv6_ovn_ranges": ["fd42:18:1::100-fd42:18:1::1ff"]}
 BALANCER = "10.173.2.1"
 # A managed bridge with two networks. The first has a load balancer, and the second denies all traffic.
 BRIDGE_RESOURCES = {
@@ -95,6 +96,7 @@ class Model:
     host3: str = "chassis"
     managed_bridge: bool = False
     machine: bool = False
+    ipv6: bool = False
 
     @property
     def chassis(self) -> tuple[str, ...]:
@@ -165,6 +167,7 @@ class Model:
                     "ipv4_routes": ["198.19.0.0/24"],
                     "dns_nameservers": [ROUTER],
                     "bgp_peers": [{"address": underlay("outside"), "asn": 65001, "holdtime": 15}],
+                    **(IPV6_UPLINK if self.ipv6 else {}),
                 }
             ],
             "ovn_network_acls": [
@@ -182,7 +185,7 @@ class Model:
                     "network": "UPLINK",
                     "ipv4_address": f"10.10.{number}.1/24",
                     "ipv4_nat": True,
-                    "ipv6_address": "none",
+                    **({"ipv6_address": f"fd42:10:{number}::1/64", "ipv6_nat": True} if self.ipv6 else {"ipv6_address": "none"}),
                     "chassis_order": self.gateways,
                     "security_acls": ["www"] if number == 2 else [],
                 }

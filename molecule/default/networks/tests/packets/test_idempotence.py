@@ -12,5 +12,5 @@ from lab import playbook
 
 def test_the_same_configuration_changes_nothing() -> None:
     scenario = Path(__file__).parents[2]
-    run = playbook("../molecule/networks/document.yml", "--inventory", str(scenario / "inventory"))
+    run = playbook("../molecule/default/networks/document.yml", "--inventory", str(scenario / "inventory"))
     assert run.rc == 0 and run.changed and not any(run.changed.values()), run.text

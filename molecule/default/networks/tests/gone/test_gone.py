@@ -1,15 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What is left when the document is empty and the cluster taken away: nothing of ours."""
+"""What is left when the document is empty: nothing of ours."""
 
 from __future__ import annotations
 
-import json
-
 import pytest
 from conftest import INSTANCES
-from lab import CHASSIS, host
+from lab import host, tables_with_rows
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -18,15 +16,7 @@ def _settled() -> None:
 
 
 def test_the_northbound_database_is_empty() -> None:
-    dump = host("host1").check_output("ovsdb-client --format=json dump unix:/run/ovn/ovnnb_db.sock OVN_Northbound")
-    tables = [json.loads(line) for line in dump.splitlines() if line]
-    assert len(tables) > 20
-    assert {table["caption"].split()[0] for table in tables if table["data"]} == {"NB_Global"}
-
-
-@pytest.mark.parametrize("name", CHASSIS)
-def test_no_instance_is_wired(name: str) -> None:
-    assert "iface-id" not in host(name).check_output("ovs-vsctl --bare --columns=external_ids list interface")
+    assert tables_with_rows() == set()
 
 
 @pytest.mark.parametrize("name", INSTANCES)

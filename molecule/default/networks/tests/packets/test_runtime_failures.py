@@ -9,8 +9,8 @@ import asyncio
 import os
 import runpy
 
-from conftest import FOLDER
-from lab import ask, first_process, host, playbook
+from conftest import FOLDER, task
+from lab import first_process, host, playbook
 
 SOURCE = (
     f"{os.environ['ANSIBLE_COLLECTIONS_PATH'].split(':')[0]}/ansible_collections/overlay/ovn/extensions/eda/plugins/event_source/ovn.py"
@@ -20,9 +20,7 @@ HEARTBEAT = 3
 
 def test_an_interface_that_is_down_is_explained() -> None:
     for state in ("present", "absent"):
-        ask(
-            FOLDER / "inventory", "overlay.ovn.networks", network_acls=[{"name": "tried"}], state=state, backup=True, backup_dir="/tmp/kept"
-        )
+        task("networks", network_acls=[{"name": "tried"}], state=state, backup=True, backup_dir="/tmp/kept")
     link = host("host3").check_output("ovs-vsctl --bare --columns=name find Interface external_ids:iface-id=overlay-quiet-instance-q2-eth0")
     host("host3").check_output(f"ip link set {link} down")
     try:
@@ -65,4 +63,4 @@ def test_a_killed_chassis_is_reported_as_lost_and_then_as_back() -> None:
         assert asyncio.run(happened()) == [("chassis_lost", "host3"), ("chassis_back", "host3")]
     finally:
         host("host3").run(start)
-        host("host1").check_output("ovn-nbctl --timeout=60 --wait=hv sync")
+        host("host1").check_output("ovn-nbctl --no-leader-only --timeout=60 --wait=hv sync")

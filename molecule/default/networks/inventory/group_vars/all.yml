@@ -1,10 +1,14 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The other scenarios have it.
-ovn_tls: false
+cluster_access:
+  OVN_NB_DB: ssl:198.18.0.11:6641,ssl:198.18.0.12:6641,ssl:198.18.0.13:6641
+  OVN_SB_DB: ssl:198.18.0.11:6642,ssl:198.18.0.12:6642,ssl:198.18.0.13:6642
+  OVN_CA_CERT: /etc/ovn/pki/central/current/authority.pem
+  OVN_CERTIFICATE: /etc/ovn/pki/central/current/cert.pem
+  OVN_PRIVATE_KEY: /etc/ovn/pki/central/current/key.pem
 
-# playbooks/site.yml builds the cluster and wires the uplink. All that is in it is one document, for overlay.ovn.networks.
+# playbooks/site.yml has built the cluster and wired the uplink. All that is in it is one document, for overlay.ovn.networks.
 ovn_uplinks: "{{ document.uplinks | map('dict2items') | map('selectattr', 'key', 'in', ['name', 'type', 'parent']) | map('items2dict') }}"
 ovn_networks: []
 ovn_instances: []

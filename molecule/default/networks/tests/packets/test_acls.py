@@ -139,7 +139,7 @@ def shares(seconds: float) -> dict[str, float]:
 def busy() -> dict[str, float]:
     """Seconds that each daemon has spent so far."""
     found = {}
-    for name, daemon in [("host1", "ovn-northd"), *((name, "ovn-controller") for name in CHASSIS)]:
+    for name, daemon in [(name, daemon) for name in CHASSIS for daemon in ("ovn-northd", "ovn-controller")]:
         ticks = host(name).check_output(f"cut -d' ' -f14,15 /proc/$(cat /run/ovn/{daemon}.pid)/stat").split()
         found[f"{daemon} on {name}"] = sum(map(int, ticks)) / 100
     return found

@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Everything in it
-  hosts: ovn_central
+  hosts: ovn_central[0]
   gather_facts: false
+  environment: "{{ cluster_access }}"
   tasks:
     - name: Make what the document says, and nothing else
       overlay.ovn.networks:
@@ -41,4 +42,4 @@
           {{ found }}
 
 - name: Names for the outside
-  ansible.builtin.import_playbook: ../../playbooks/dns.yml
+  ansible.builtin.import_playbook: ../../../playbooks/dns.yml

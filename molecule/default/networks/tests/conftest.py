@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from lab import CHASSIS, PROGRAMS, Instance, comes_true, host, install_programs, rows, variables
+from lab import CHASSIS, PROGRAMS, Instance, ask, comes_true, host, install_programs, rows, variables
 
 FOLDER = Path(__file__).parents[1]
 VARIABLES = variables(FOLDER / "inventory")
@@ -36,6 +36,14 @@ FAMILIES = pytest.mark.parametrize("version", [4, 6], ids=["IPv4", "IPv6"])
 @pytest.fixture(scope="session", autouse=True)
 def _programs():
     install_programs(*CHASSIS, OUTSIDE)
+
+
+def task(module: str, *flags: str, **options: Any) -> dict[str, Any]:
+    """Run a module of the collection on the first central host, with access to the whole cluster."""
+    access = VARIABLES["cluster_access"]
+    connection = {name: access[f"OVN_{name.upper()}"] for name in ("ca_cert", "certificate", "private_key")}
+    connection.update({f"{name}_connection": access[f"OVN_{name.upper()}_DB"].split(",") for name in ("nb", "sb")})
+    return ask(FOLDER / "inventory", f"overlay.ovn.{module}", *flags, **{**connection, **options})
 
 
 def in_place(who: str, command: str) -> str:
@@ -154,4 +162,4 @@ def _settled() -> None:
     """Every NIC is up, and every instance has its addresses, one of them by a router that speaks once in a minute at least; and all
     hosts know of all."""
     assert comes_true(lambda: not missing(), 120), missing()
-    host("host1").check_output("ovn-nbctl --timeout=120 --wait=hv sync")
+    host("host1").check_output("ovn-nbctl --no-leader-only --timeout=120 --wait=hv sync")

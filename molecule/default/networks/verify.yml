@@ -2,13 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Look at packets
-  ansible.builtin.import_playbook: ../lab/pytest.yml
+  ansible.builtin.import_playbook: ../../lab/pytest.yml
   vars:
-    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/packets"
+    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/networks/tests/packets"
 
 - name: Let the outside route to the networks
-  hosts: ovn_central
+  hosts: ovn_central[0]
   gather_facts: false
+  environment: "{{ cluster_access }}"
   tasks:
     - name: Change the uplink and two networks, and add a NIC
       overlay.ovn.networks:
@@ -41,12 +42,12 @@
           iface-id: overlay-quiet-external-host2-joined0
 
 - name: Names of NICs that came since
-  ansible.builtin.import_playbook: ../../playbooks/dns.yml
+  ansible.builtin.import_playbook: ../../../playbooks/dns.yml
 
 - name: Look at packets again
-  ansible.builtin.import_playbook: ../lab/pytest.yml
+  ansible.builtin.import_playbook: ../../lab/pytest.yml
   vars:
-    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/changed"
+    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/networks/tests/changed"
 
 - name: What is no instance leaves
   hosts: host2
@@ -65,8 +66,9 @@
       failed_when: false
 
 - name: Let the routers answer again
-  hosts: ovn_central
+  hosts: ovn_central[0]
   gather_facts: false
+  environment: "{{ cluster_access }}"
   tasks:
     - name: Change all of them back
       overlay.ovn.networks:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Serve no names any more
-  ansible.builtin.import_playbook: ../../playbooks/dns.yml
+  ansible.builtin.import_playbook: ../../../playbooks/dns.yml
   vars:
     ovn_state: absent
 
@@ -22,18 +22,16 @@
           {{ found }}
 
 - name: Nothing shall be in the cluster
-  hosts: ovn_central
+  hosts: ovn_central[0]
   gather_facts: false
+  environment: "{{ cluster_access }}"
   tasks:
     - name: Remove all that we made
       overlay.ovn.networks:
         purge: true
         allow_empty: true
 
-- name: Take the cluster away
-  ansible.builtin.import_playbook: ../../playbooks/teardown.yml
-
 - name: Look at what is left
-  ansible.builtin.import_playbook: ../lab/pytest.yml
+  ansible.builtin.import_playbook: ../../lab/pytest.yml
   vars:
-    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/gone"
+    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/networks/tests/gone"

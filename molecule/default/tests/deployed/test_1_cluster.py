@@ -106,8 +106,8 @@ def test_the_outside_host_sees_the_routers_address(network: str, column: str, ur
 
 
 def test_instances_know_each_other_by_name() -> None:
-    asked, known = by_name("c2"), by_name("c1")
-    answer = known.output("getent ahosts c2.ovn")
+    asked, known = by_name("a2"), by_name("a1")
+    answer = known.output("getent ahosts a2.ovn")
     assert asked.address("inet") in answer and asked.address("inet6") in answer
 
 
@@ -146,10 +146,10 @@ def test_a_foreign_mapping_and_bridge_are_untouched() -> None:
 def test_a_check_run_of_a_damaged_system_lists_exactly_the_damage() -> None:
     """It runs on all hosts, and has nothing to say of what is whole."""
     nb = host("host1")
-    nb.check_output("ovn-nbctl lrp-del overlay-net1-lr-lrp-int")
-    nb.check_output("ovn-nbctl remove address_set overlay_net2_routes_ip4 addresses 10.10.2.0/24")
+    nb.check_output("ovn-nbctl --no-leader-only lrp-del overlay-net1-lr-lrp-int")
+    nb.check_output("ovn-nbctl --no-leader-only remove address_set overlay_net2_routes_ip4 addresses 10.10.2.0/24")
     try:
-        run = playbook("site.yml", "--check", "--diff")
+        run = playbook("overlay.ovn.site", "--check", "--diff")
         assert run.rc == 0, run.text
         assert set(run.changed) >= set(CHASSIS) and sum(run.changed.values()) == len(run.results) == 1, run.text
         lines = [line for result in run.results for line in result["commands"] if line.startswith("  -- ")]
@@ -163,19 +163,19 @@ def test_a_check_run_of_a_damaged_system_lists_exactly_the_damage() -> None:
             assert re.search(pattern, line), f"{pattern} is not in {line}"
         assert not rows("ovn-nbctl", "logical_router_port", "name", where="name=overlay-net1-lr-lrp-int"), "check wrote"
     finally:
-        repaired = playbook("site.yml", "--tags", "networks")
+        repaired = playbook("overlay.ovn.site", "--tags", "networks")
     assert repaired.rc == 0, repaired.text
     assert len(repaired.results) == len(run.results), "the real run changes what the check run said"
-    assert comes_true(lambda: by_name("c1").pings(NETWORKS["net1"]["ipv4_address"].split("/")[0]))
+    assert comes_true(lambda: by_name("a1").pings(NETWORKS["net1"]["ipv4_address"].split("/")[0]))
 
 
 def test_drift_tells_what_was_done_to_hosts_and_nothing_else() -> None:
-    link = host("host3").check_output("ovs-vsctl --bare --columns=name find Interface external_ids:iface-id=overlay-net2-instance-d2-eth0")
+    link = host("host3").check_output("ovs-vsctl --bare --columns=name find Interface external_ids:iface-id=overlay-net1-instance-a3-eth0")
     mapping = host("host2").check_output("ovs-vsctl get Open_vSwitch . external_ids:ovn-bridge-mappings")
     host("host2").check_output("ovs-vsctl set Open_vSwitch . external_ids:ovn-bridge-mappings=FOREIGN:br-foreign")
     host("host3").check_output(f"ip link set {link} mtu 1300")
     try:
-        run = playbook("drift.yml")
+        run = playbook("overlay.ovn.drift")
     finally:
         host("host2").check_output("ovs-vsctl set Open_vSwitch . %s", f"external_ids:ovn-bridge-mappings={mapping}")
         host("host3").check_output(f"ip link set {link} mtu 1442")
@@ -187,6 +187,11 @@ def test_drift_tells_what_was_done_to_hosts_and_nothing_else() -> None:
 
 def test_a_chassis_keeps_its_name_and_ports_over_a_restart_of_open_vswitch() -> None:
     host("host3").check_output("systemctl restart openvswitch-switch")
-    c1, c3 = by_name("c1"), by_name("c3")
-    assert comes_true(lambda: c3.pings(c1.address("inet")))
+    a1, a3 = by_name("a1"), by_name("a3")
+    assert comes_true(lambda: a3.pings(a1.address("inet")))
     assert [row["name"] for row in rows("ovn-sbctl", "chassis", "name") if row["name"] not in CHASSIS] == []
+
+
+def test_an_exported_topology_changes_nothing() -> None:
+    run = playbook("export.yml")
+    assert run.rc == 0 and run.changed == {"host1": 2}, run.text[-5000:]

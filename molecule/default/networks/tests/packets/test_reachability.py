@@ -10,8 +10,8 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
 import pytest
-from conftest import DOCUMENT, FOLDER, OUTSIDE, address, knock, listening
-from lab import ask, comes_true, host
+from conftest import DOCUMENT, OUTSIDE, address, knock, listening, task
+from lab import comes_true, host
 
 # A probe: its source, destination address and port.
 Pair = tuple[str, str, int]
@@ -38,10 +38,6 @@ def servers() -> Iterator[None]:
         for name in WHO:
             opened.enter_context(listening(name, *PORTS))
         yield
-
-
-def task(module: str, *flags: str, **options) -> dict:
-    return ask(FOLDER / "inventory", f"overlay.ovn.{module}", *flags, **options)
 
 
 def reached(pairs: list[Pair], result: dict) -> set[Pair]:

@@ -8,8 +8,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from conftest import DOCUMENT, FOLDER, NETWORKS, address, listening
-from lab import ask, comes_true, rows
+from conftest import DOCUMENT, NETWORKS, address, listening, task
+from lab import comes_true, rows
 
 W1, W2 = ({"10.11.0.11", "fd42:11::11"}, {"10.11.0.12", "fd42:11::12"})
 
@@ -20,15 +20,11 @@ def said() -> dict[str, Any]:
     with listening("w1", 80):
         expected = {**dict.fromkeys(W1, "online"), **dict.fromkeys(W2, "offline")}
         assert comes_true(lambda: probed() == expected, 60), probed()
-        return info(sb_connection=["unix:/run/ovn/ovnsb_db.sock"])
+        return task("networks_info")
 
 
 def probed() -> dict[str, str]:
     return {row["ip"]: row["status"] for row in rows("ovn-sbctl", "service_monitor", "ip", "status")}
-
-
-def info(**options: Any) -> dict[str, Any]:
-    return ask(FOLDER / "inventory", "overlay.ovn.networks_info", **options)
 
 
 def test_each_network_is_at_the_chassis_that_comes_first(said: dict[str, Any]) -> None:
@@ -56,6 +52,6 @@ def test_who_answers_probes_is_online_and_who_does_not_is_offline(said: dict[str
 
 
 def test_without_the_southbound_database_nothing_is_made_up() -> None:
-    plain = info()
+    plain = task("networks_info", sb_connection=None)
     assert plain["health"] == [] and plain["drift"] == []
     assert {nic["up"] for nic in plain["nics"]} == {network["active_chassis"] for network in plain["networks"]} == {None}

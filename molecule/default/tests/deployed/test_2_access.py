@@ -35,7 +35,7 @@ def test_certificates_are_readable_by_a_service_user() -> None:
 
 @pytest.mark.parametrize("source", ["databases", "inventory"])
 def test_graph_is_written_as_the_controller_user(source: str) -> None:
-    run = playbook("graph.yml", "-e", f"ovn_graph={source}.mmd ovn_graph_source={source} ansible_pipelining=false")
+    run = playbook("overlay.ovn.graph", "-e", f"ovn_graph={source}.mmd ovn_graph_source={source} ansible_pipelining=false")
     assert run.rc == 0, run.text
     graph = host("outside").file(f"{HOME}/{source}.mmd")
     assert graph.user == "ansible"
@@ -43,7 +43,7 @@ def test_graph_is_written_as_the_controller_user(source: str) -> None:
 
 
 def test_support_archive_is_written_as_the_controller_user() -> None:
-    run = playbook("support.yml", "-e", "ovn_support=support.tar.gz ansible_pipelining=false")
+    run = playbook("overlay.ovn.support", "-e", "ovn_support=support.tar.gz ansible_pipelining=false")
     assert run.rc == 0, run.text
     archive = host("outside").file(f"{HOME}/support.tar.gz")
     assert (archive.user, archive.mode) == ("ansible", 0o600)

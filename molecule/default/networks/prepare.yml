@@ -2,12 +2,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Start the instances
-  ansible.builtin.import_playbook: ../lab/prepare.yml
+  ansible.builtin.import_playbook: ../../lab/prepare.yml
 
 - name: The outside's way to what is published
   hosts: lab_outside
   gather_facts: false
   tasks:
+    - name: Stop the lab's DNS server, whose port NSD needs, and FRR, whose routes would hide a failure of proxy ARP
+      ansible.builtin.systemd_service:
+        name: "{{ item }}"
+        state: stopped
+      loop: [lab-resolver.service, frr.service]
+
     - name: Ask on the wire who has these addresses
       ansible.builtin.command:
         argv: [ip, route, replace, "{{ item }}", dev, eth1]

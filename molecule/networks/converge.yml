@@ -1,8 +1,0 @@
-# SPDX-FileCopyrightText: overlay.ovn contributors
-# SPDX-License-Identifier: GPL-3.0-or-later
----
-- name: The cluster
-  ansible.builtin.import_playbook: ../../playbooks/site.yml
-
-- name: Everything in it
-  ansible.builtin.import_playbook: document.yml
