@@ -65,3 +65,33 @@ jobs:
       - name: Print the logs of failed test steps
         if: failure()
         run: tail --verbose --lines=+1 .cache/log/step.*
+
+  # Runs on the runner itself, to use Ubuntu's own kernel, packages and Docker.
+  quick-start:
+    name: quick start on ${{ matrix.runner }}
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    # Remove this line when the job has passed once.
+    continue-on-error: true
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-22.04, ubuntu-24.04, ubuntu-26.04]
+    steps:
+      - name: Check out the repository
+        uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+
+      - name: Install the additional kernel modules, if the kernel has such a package
+        run: |
+          sudo apt-get update
+          package=linux-modules-extra-$(uname -r)
+          if apt-cache show "$package" >/dev/null 2>&1; then sudo apt-get install --yes "$package"; fi
+
+      - name: Test the quick start
+        run: tests/tools/quick-start --local ovn_docker_firewall=true
+
+      - name: Print the logs of OVN and Open vSwitch
+        if: failure()
+        run: sudo sh -c 'tail --verbose --lines=100 /var/log/ovn/*.log /var/log/openvswitch/*.log'

@@ -7,5 +7,9 @@ ansible:
     args:
       ansible_playbook:
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory/
+  playbooks:
+    create: ../lab/create.yml
+    destroy: ../lab/destroy.yml
 scenario:
-  test_sequence: [prepare, verify]
+  test_sequence: [create, prepare, verify, destroy]
+shared_state: false

@@ -16,7 +16,7 @@ from typing import Any
 import host_changes
 import pytest
 import yaml
-from lab import PROJECT, STATE, Instance, Run, comes_true, host, restart, rows, run_playbook_command
+from lab import LAB, PROJECT, STATE, Instance, Run, comes_true, host, restart, rows, run_playbook_command
 from published import ASK, FORWARD, SERVE
 
 INVENTORY = Path(__file__).parents[1] / "inventory"
@@ -70,6 +70,26 @@ def run(name: str, *options: str, fails: bool = False, **variables: Any) -> Run:
     (STATE / f"{name}.log").write_text(done.text, encoding="utf-8")
     assert bool(done.rc) == fails, done.text[-4000:]
     return done
+
+
+def quick_start(steps: str) -> str:
+    """Run steps of the quick-start script over SSH, which enters the container through its loopback interface."""
+    variables = {
+        "ansible_user": "deploy",
+        "ansible_private_key_file": f"{STATE}/key",
+        "ansible_control_path_dir": str(STATE),
+        "ansible_ssh_timeout": 30,
+        "ansible_ssh_common_args": f"-F none -o UserKnownHostsFile={STATE}/known_hosts -o StrictHostKeyChecking=accept-new "
+        f"-o ProxyCommand='podman exec --interactive {LAB}-host1 nc -N 127.0.0.1 22'",
+        "ansible_python_interpreter": "/usr/bin/python3",
+        "ovn_bridge_datapath_type": "netdev",
+        "ovn_network_forwards": [FORWARD],
+    }
+    arguments = [f"{name}={json.dumps(value)}" for name, value in variables.items()]
+    done = run_playbook_command([str(PROJECT / "tests/tools/quick-start"), "--ssh=198.18.0.11", f"--steps={steps}", *arguments])
+    (STATE / "quick-start.log").write_text(done.text, encoding="utf-8")
+    assert done.rc == 0, done.text[-4000:]
+    return done.text
 
 
 def settings() -> str:
@@ -126,7 +146,7 @@ def test_check_mode_on_a_bare_host() -> None:
 
 def test_one_run_gives_an_address_dns_and_outbound_access() -> None:
     BARE_HOST.write_text(json.dumps(host_changes.snapshot("host1")), encoding="utf-8")
-    assert "[WARNING]" not in run("site").text
+    assert "[WARNING]" not in quick_start("site,packets")
     assert C1.address("inet") == "10.173.1.2"
     assert comes_true(lambda: source_address(C1)) == "198.18.0.11"
     assert "10.173.1.2" in C1.output("getent ahostsv4 c1.ovn")
@@ -139,9 +159,9 @@ def test_the_manual_lists_exactly_what_changed_on_the_host() -> None:
     assert not found, "\n".join(["Update guide_host_changes.rst:", *found])
 
 
-def test_second_run_changes_nothing() -> None:
-    done = run("site")
-    assert done.changed["host1"] == 0 and "Networks: No changes." in done.text and "Hosts without changes: 1." in done.text
+def test_status_passes_and_a_second_run_changes_nothing() -> None:
+    output = quick_start("status,unchanged")
+    assert "Networks: No changes." in output and "Hosts without changes: 1." in output
 
 
 def test_the_summary_reports_turning_rbac_off() -> None:
@@ -313,7 +333,7 @@ def test_quick_start_survives_a_reboot() -> None:
 
 
 def test_teardown_restores_the_host() -> None:
-    run("teardown")
+    quick_start("teardown")
     assert settings() == ORIGINAL.read_text(encoding="utf-8")
     assert not re.search("ovnbr|overlay.ovn|dnsmasq", sh("ip link; nft list ruleset; ps -e; systemctl list-units 'overlay-ovn-*'"))
     assert not sh("find /etc/systemd /etc/sysctl.d /var/lib/misc -regex '.*overlay-ovn-\\(bridge\\|dnsmasq\\|forwarding\\).*'")

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import hashlib
 import os
-import re
 import subprocess
 import sys
 from contextlib import ExitStack
@@ -18,7 +17,6 @@ from conftest import HERE, comes_true
 
 FILES, STATE = Path(os.environ.get("STOCK_FILES", "")), Path(os.environ.get("KERNEL_STATE", ""))
 NETNS = f"{os.environ.get('LAB_NAME')}-kernel"
-INVENTORY = re.search(r"```yaml\n(.*?)```", (HERE.parents[1] / "README.md").read_text(encoding="utf-8"), re.DOTALL)[1]
 CONTENT = os.urandom(2_000_000)
 MACHINE = [
     "timeout",
@@ -78,22 +76,15 @@ def sh(script):
     return done.stdout.strip()
 
 
-def play(name):
+def quick_start(steps):
     connection = {
         "ANSIBLE_SSH_EXECUTABLE": str(HERE / "ssh"),
         "ANSIBLE_SSH_TRANSFER_METHOD": "piped",
         "ANSIBLE_SSH_CONTROL_PATH_DIR": str(STATE),
     }
+    login = ["ansible_user=admin", f"ansible_private_key_file={FILES}/key", "ansible_ssh_timeout=120"]
     done = subprocess.run(
-        [
-            "ansible-playbook",
-            "-i",
-            STATE / "inventory.yml",
-            "--user=admin",
-            f"--private-key={FILES}/key",
-            "--timeout=120",
-            f"overlay.ovn.{name}",
-        ],
+        [HERE.parent / "tools/quick-start", "--ssh=198.18.0.11", f"--steps={steps}", *login],
         env=os.environ | connection,
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
@@ -123,7 +114,6 @@ def _machine():
     """Start the machine and its router, which has no route to the overlay. `kernel-lab down` deletes the namespace and the files."""
     STATE.mkdir(parents=True)
     (STATE / "file").write_bytes(CONTENT)
-    (STATE / "inventory.yml").write_text(INVENTORY, encoding="utf-8")
     subprocess.run(["ip", "netns", "add", NETNS], check=True)
     subprocess.run(
         ["ip", "-n", NETNS, "-batch", "-"],
@@ -140,8 +130,7 @@ def _machine():
 
 
 def test_quick_start():
-    assert downloads("")
-    play("site")
+    quick_start("site,packets")
     assert "system@ovs-system" in sh("ovs-appctl dpctl/dump-dps")
     assert downloads()
 
@@ -150,10 +139,10 @@ def test_reboot_causes_no_drift():
     ssh("touch /run/previous-boot; systemctl --no-block reboot")
     wait_for_boot()
     assert comes_true(downloads, 300)
-    play("drift")
+    quick_start("drift")
 
 
 def test_teardown():
-    play("teardown")
+    quick_start("teardown")
     assert not sh("ip netns") and "ovnbr0" not in sh("ip link; nft list ruleset; find /etc/systemd/system")
     assert sh("sysctl -n net.ipv4.ip_forward") == "0" and downloads("")

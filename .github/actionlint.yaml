@@ -1,0 +1,6 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# GitHub hosts this runner, but actionlint 1.7.12 does not know its label.
+self-hosted-runner:
+  labels: [ubuntu-26.04]
