@@ -1,14 +1,14 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The playbook of guide_roles.rst. The scenario creates its own, smaller lab.
+# The playbooks of guide_roles.rst. The scenario creates its own, smaller lab.
 ansible:
   executor:
     args:
       ansible_playbook:
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory/
   playbooks:
-    create: ../lab/create.yml
+    create: create.yml
     destroy: ../lab/destroy.yml
 scenario:
   test_sequence: [create, verify, destroy]

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Deploy and test the playbook of the guide
+- name: Deploy and test the playbooks of the guide
   ansible.builtin.import_playbook: ../lab/pytest.yml
   vars:
     lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests"

@@ -1,33 +1,21 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The playbooks of the roles guide and the README, as they are printed. The tests run in order."""
+"""The roles guide's playbook without site, and the plays of the README. The tests run in order."""
 
 import re
-from pathlib import Path
 
 import pytest
-from guides import GUIDES, blocks
-from lab import PROJECT, STATE, Instance, comes_true, host, rows, run_playbook_command
+from lab import PROJECT, Instance, comes_true, host, rows
+from project import IS_LONG, PLAYBOOK, play
 
-LAB = Path(__file__).parents[1] / "inventory"
-INVENTORY, *_APPLICATION, PLAYBOOK = blocks((GUIDES / "guide_roles.rst").read_text(encoding="utf-8"), "yaml")
+pytestmark = pytest.mark.skipif(IS_LONG, reason="the long form needs the empty hosts for test_webapp.py")
 AGENTS = [Instance(f"agent-{name}", name, "net1", "agent") for name in ("host1", "host2")]
 SHOW = """
   tasks:
     - debug: {msg: "NIC {{ item.eth0.hwaddr }} {{ item.eth0.host_name }} on {{ inventory_hostname }};"}
       loop: "{{ ovn_attached_nics.values() | list }}"
 """
-
-
-def play(text, *options):
-    inventory, playbook = STATE / "inventory.yml", STATE / "site.yml"
-    inventory.write_text(INVENTORY, encoding="utf-8")
-    playbook.write_text(text, encoding="utf-8")
-    command = ["ansible-playbook", "-v", "-i", str(inventory), "-i", str(LAB), str(playbook)]
-    run = run_playbook_command([*command, *options])
-    assert run.rc == 0, run.text[-4000:]
-    return run
 
 
 @pytest.fixture(name="deployment", scope="module", autouse=True)

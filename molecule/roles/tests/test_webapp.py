@@ -1,0 +1,136 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The application role of the roles guide. The tests run in order.
+
+The short form continues on the site of test_roles.py. The long form starts from nothing, with three central hosts.
+"""
+
+import re
+
+import pytest
+import yaml
+from lab import PROJECT, comes_true, host, rows
+from project import APPLICATION, INVENTORY, IS_LONG, play
+
+LONG = pytest.mark.skipif(not IS_LONG, reason="part of make test-long")
+HYPERVISORS = ("host1", "host2")
+SITE, SHOP = yaml.safe_load(APPLICATION)
+DATABASES = {"nb": "OVN_Northbound", "sb": "OVN_Southbound"}
+STAGE = {"name": "stage", "network": "UPLINK", "ipv4_address": "10.10.2.1/24", "ipv4_nat": True, "ipv6_address": "none"}
+
+
+def curl(address, port=80):
+    return host("outside").run(f"curl -sm 5 http://{address}:{port}").stdout.strip()
+
+
+def serve(application):
+    for name in HYPERVISORS:
+        host(name).check_output(f"mkdir -p /srv/{application} && echo {name} > /srv/{application}/index.html")
+        for port in (80, 81):
+            host(name).check_output(f"systemd-run ip netns exec {application} busybox httpd -f -p {port} -h /srv/{application}")
+
+
+def assert_both_instances_answer(address="198.18.1.50"):
+    seen = set()
+    assert comes_true(lambda: seen.add(curl(address)) or seen.issuperset(HYPERVISORS), 90), seen
+
+
+def webapp(name, network, address):
+    return {**SHOP, "roles": [{"role": "webapp", "webapp_name": name, "webapp_network": network, "webapp_address": address}]}
+
+
+def connect(name, **nic):
+    instances = [{"name": name, "host": "{{ inventory_hostname }}", "nics": [{"netns": "job", "configure_netns": True, **nic}]}]
+    return {"ansible.builtin.include_role": {"name": "overlay.ovn.instance_nic"}, "vars": {"ovn_instances": instances}}
+
+
+def dry_run(*plays, rc=0):
+    """Run the playbook in check mode with a new network and a new ACL in the inventory."""
+    inventory = yaml.safe_load(INVENTORY)
+    inventory["all"]["vars"]["ovn_networks"].append(STAGE)
+    inventory["all"]["vars"]["ovn_network_acls"] = [{"name": "jobs", "egress": [{"action": "allow"}]}]
+    return play(yaml.safe_dump([SITE, *plays]), "--check", inventory=yaml.safe_dump(inventory), rc=rc)
+
+
+def stored_rows():
+    tables = ("Logical_Switch", "Logical_Switch_Port", "Port_Group", "ACL", "Load_Balancer")
+    return {table: sorted(row["_uuid"] for row in rows("ovn-nbctl", table, "_uuid")) for table in tables}
+
+
+def test_one_run_publishes_the_application():
+    run = play(APPLICATION)
+    assert "ovn_instances" not in "".join(re.findall(r"\[WARNING\]: .*", run.text))
+    serve("shop")
+    assert_both_instances_answer()
+    address = host("host2").check_output("ip -n shop -brief -4 address show eth0").split()[2].partition("/")[0]
+    host("host2").check_output(f"ip netns exec shop nc -zw5 {address} 81")
+    # The ACL has no egress rules.
+    assert host("host1").run(f"ip netns exec shop nc -zw5 {address} 81").rc
+
+
+@LONG
+def test_the_second_run_changes_nothing():
+    assert not any(play(APPLICATION).changed.values())
+
+
+def test_a_dry_run_accepts_new_applications():
+    job = {"hosts": "host2", "tasks": [connect("job", network="stage", security_acls=["jobs"])]}
+    others = [webapp("wiki", "net1", "198.18.1.52")] if IS_LONG else []
+    before = stored_rows()
+    run = dry_run(job, webapp("blog", "stage", "198.18.1.51"), *others)
+    assert all(f"overlay-stage-instance-{name}-eth0" in run.text for name in ("job", "blog-host1", "blog-host2"))
+    assert stored_rows() == before
+
+
+@LONG
+@pytest.mark.parametrize("nic", [{"network": "stgae"}, {"network": "stage", "security_acls": ["josb"]}], ids=["network", "acl"])
+def test_a_dry_run_fails_for_a_misspelt_name(nic):
+    run = dry_run({"hosts": "host2", "tasks": [connect("job", **nic)]}, rc=2)
+    assert re.search(r"fatal: .*there is no (network stgae|ACL named 'josb')", run.text), run.text[-4000:]
+
+
+@LONG
+def test_pruning_and_drift_accept_the_resources():
+    before = stored_rows()
+    assert not any(play(yaml.safe_dump([SITE]), "-e", "ovn_prune=true").changed.values())
+    play("- import_playbook: overlay.ovn.drift")
+    assert stored_rows() == before
+    assert_both_instances_answer()
+
+
+@LONG
+def test_modules_work_on_a_follower():
+    for short, name in DATABASES.items():
+        control = f"ovn-appctl -t /run/ovn/ovn{short}_db.ctl"
+        step_down = f"{control} cluster/failure-test transfer-leadership; sleep 3"
+        follows = f"{control} cluster/status {name} | grep -q 'Role: follower'"
+        assert comes_true(lambda follows=follows, step_down=step_down: host("host1").run(f"{follows} || {{ {step_down}; false; }}").rc == 0)
+    readme = re.findall(r"```yaml\n(- hosts.*?)```", (PROJECT / "README.md").read_text(encoding="utf-8"), re.DOTALL)[1]
+    southbound = {
+        "hosts": "ovn_central",
+        "tasks": [{"overlay.ovn.sb_connection": {"target": "ptcp:670{{ inventory_hostname[-1] }}:127.0.0.1"}}],
+    }
+    play(yaml.safe_dump([webapp("wiki", "net1", "198.18.1.52"), *yaml.safe_load(readme), southbound]))
+    assert "lab" in [row["name"] for row in rows("ovn-nbctl", "Logical_Switch", "name")]
+    assert sum(row["target"].startswith("ptcp:670") for row in rows("ovn-sbctl", "Connection", "target")) == 3
+    serve("wiki")
+    assert_both_instances_answer("198.18.1.52")
+
+
+@LONG
+def test_a_loop_warns_when_a_host_takes_the_instance_of_another():
+    task = {**connect("{{ item.name }}", network="net1"), "loop": [{"name": "job", "owner": "{{ inventory_hostname }}"}]}
+    run = play(yaml.safe_dump([{"hosts": "hypervisors", "tasks": [task]}]))
+    assert re.search(r"job from (host1 to host2|host2 to host1)", " ".join(run.text.split()))
+
+
+@LONG
+def test_state_absent_removes_only_that_application():
+    for is_first in (True, False):
+        assert any(play(yaml.safe_dump([SHOP]), "-e", "webapp_state=absent").changed.values()) == is_first
+    database = host("host1").check_output("ovsdb-client --no-leader-only dump unix:/run/ovn/ovnnb_db.sock OVN_Northbound")
+    assert "shop" not in database and "198.18.1.50" not in database
+    assert not any("shop" in host(name).check_output("ovs-vsctl list Interface") for name in HYPERVISORS)
+    assert not curl("198.18.1.50")
+    assert_both_instances_answer("198.18.1.52")
