@@ -44,15 +44,32 @@ ExecStart=ip netns exec media unshare --uts sh -ec 'hostname media; busybox http
     busybox httpd -p 6379 -h /srv/image/www; exec avahi-daemon --no-chroot --no-rlimits'
 [Install]
 WantedBy=multi-user.target"""
+# Replies with the size of each upload.
+COUNTER = """import socket
+server = socket.create_server(("198.18.9.1", 7000))
+while True:
+    with server.accept()[0] as connection:
+        connection.sendall(b"%d" % len(connection.makefile("rb").read()))"""
+UPLOAD = """import socket
+connection = socket.create_connection(("198.18.9.1", 7000), 15)
+connection.sendall(bytes(300_000))
+connection.shutdown(socket.SHUT_WR)
+print(connection.recv(10).decode())"""
+# Prints the source address and the type of each frame.
+CAPTURE = """import socket
+lan = socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(3))
+lan.bind(("eth2", 0))
+print("ready", flush=True)
+while frame := lan.recv(14):
+    print(frame[6:12].hex(":"), frame[12:].hex(), flush=True)"""
+BROADCAST = """import socket, sys
+link = socket.socket(socket.AF_PACKET, socket.SOCK_RAW)
+link.bind(("eth0", 0))
+link.send(bytes.fromhex("ff" * 6 + sys.argv[1].replace(":", "") + sys.argv[2]) + bytes(46))"""
 
 
 def uplink(name, number, **options):
-    return {
-        "name": name,
-        "ipv4_gateway": f"198.18.{number}.1/24",
-        "ipv4_ovn_ranges": [f"198.18.{number}.240-198.18.{number}.249"],
-        **options,
-    }
+    return {"name": name, "ipv4_gateway": f"198.18.{number}.1/24", **options}
 
 
 def namespace(name, host, network, ipv4_address=None, **options):
@@ -70,7 +87,11 @@ def container(name, runtime, ipv4_address):
 
 VARIABLES = {
     **EXAMPLE,
-    "ovn_uplinks": [*EXAMPLE["ovn_uplinks"], uplink("IOT", 2, parent="eth3", vlan=20), uplink("OFFICE", 3, parent="br-office")],
+    "ovn_uplinks": [
+        {**EXAMPLE["ovn_uplinks"][0], "ipv4_ovn_ranges": ["198.18.1.240-198.18.1.249"]},
+        uplink("IOT", 2, parent="eth3", vlan=20),
+        uplink("OFFICE", 3, parent="br-office"),
+    ],
     "ovn_networks": [
         *EXAMPLE["ovn_networks"],
         {"name": "iot", "provider": "IOT"},
@@ -88,6 +109,7 @@ VARIABLES = {
         *EXAMPLE["ovn_instances"],
         namespace("media", "host2", "lan", security_acls=["web"]),
         namespace("client", "host2", "lan", "198.18.1.16", security_acls=["web"]),
+        namespace("vpn", "host2", "lan", "198.18.1.17", port_security=False),
         namespace("hub", "host1", "iot", "198.18.2.11"),
         namespace("sensor", "host2", "iot", "198.18.2.12"),
         namespace("desk", "host2", "office", "198.18.3.12"),
@@ -175,6 +197,55 @@ def test_deploy():
     sh("host2", "mkdir -p /etc/systemd/system/instance@.service.d")
     sh("host2", r"printf '[Unit]\nAfter=network.target\n' > /etc/systemd/system/instance@.service.d/persistent.conf")
     sh("host2", "systemctl daemon-reload && systemctl enable --now instance@media media")
+
+
+def test_one_way_tcp_passes_a_nic_without_acls():
+    """host1 sends to host3 through the instance vpn, and the replies return directly."""
+    sh("host3", f"ip address add 198.18.9.1/32 dev lo && systemd-run -G -u counter python3 -c {quote(COUNTER)}")
+    redirects = " ".join(f"net.ipv4.conf.{name}.send_redirects=0" for name in ("all", "eth0"))
+    sh("host2", f"ip netns exec vpn sysctl net.ipv4.ip_forward=1 {redirects}")
+    sh("host1", "ip route add 198.18.9.1 via 198.18.1.17")
+
+    def upload():
+        return run("host1", f"python3 -c {quote(UPLOAD)}", 120).stdout.strip()
+
+    assert comes_true(upload) == "300000"
+    # The neighbor's ACL admits no pings, but its own pings get their replies.
+    sh("host2", "ip netns exec client ping -c1 -w30 198.18.1.17")
+    assert run("host2", "ip netns exec vpn ping -c2 -W3 198.18.1.16").returncode
+    # The same upload fails while the NIC is tracked.
+    port = sh("host1", "ovn-nbctl --bare --columns=ports list Port_Group unfiltered_overlay_lan")
+    sh("host1", "ovn-nbctl --wait=hv clear Port_Group unfiltered_overlay_lan ports")
+    assert comes_true(lambda: not upload())
+    sh("host1", f"ovn-nbctl --wait=hv set Port_Group unfiltered_overlay_lan ports={','.join(port.split())}; ip route delete 198.18.9.1")
+    sh("host3", "systemctl stop counter; ip address delete 198.18.9.1/32 dev lo")
+
+
+def test_an_unsecured_nic_sends_other_protocols_and_its_move_is_announced():
+    def arrived(line):
+        return line in sh("host3", "cat /run/frames")
+
+    sh("host3", f"systemd-run -G -u frames -p StandardOutput=truncate:/run/frames python3 -c {quote(CAPTURE)}")
+    assert comes_true(lambda: arrived("ready"))
+    vpn, client = (sh("host2", f"ip netns exec {name} cat /sys/class/net/eth0/address") for name in ("vpn", "client"))
+    forged = "02:00:00:00:00:99"
+    for protocol in ("8863", "0842"):  # PPPoE discovery and Wake-on-LAN
+        for netns, source in (("vpn", forged), ("client", client), ("vpn", vpn)):
+            sh("host2", f"ip netns exec {netns} python3 -c {quote(BROADCAST)} {source} {protocol}")
+        assert comes_true(lambda protocol=protocol: arrived(f"{vpn} {protocol}"))
+        assert not arrived(f"{forged} {protocol}") and not arrived(f"{client} {protocol}")
+    # Without IPv6, a veth pair is a guest that sends nothing. OVN announces a port only while its link is up.
+    port, announcements = "overlay-lan-instance-vpn-eth0", sh("host3", "cat /run/frames").count(f"{vpn} 8035")
+    sh("host1", "ip link add silent type veth peer guest && sysctl net.ipv6.conf.silent.disable_ipv6=1 net.ipv6.conf.guest.disable_ipv6=1")
+    sh("host1", "ip link set silent up && ip link set guest up")
+    sh("host1", f"ovs-vsctl add-port br-int silent -- set Interface silent external_ids:iface-id={port}")
+    sh("host1", f"ovn-nbctl set Logical_Switch_Port {port} options:requested-chassis=host1")
+    assert comes_true(lambda: sh("host3", "cat /run/frames").count(f"{vpn} 8035") > announcements)
+    assert comes_true(lambda: f"{vpn} dev eth2" not in sh("host1", "bridge fdb show br br0"))
+    sh("host1", "ovs-vsctl del-port silent && ip link delete silent")
+    sh("host1", f"ovn-nbctl --wait=hv set Logical_Switch_Port {port} options:requested-chassis=host2")
+    sh("host3", "systemctl stop frames")
+    sh("host1", "ping -c1 -w60 198.18.1.17")
 
 
 def test_containers():
