@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import importlib
 import sys
 import time
 from collections.abc import Callable
@@ -26,8 +25,10 @@ def require_library() -> None:
     # The first import can precede the search for the libraries from PyPI, or under Mitogen the task that installs them.
     if replica.OvsdbIdl is object:
         del sys.modules[replica.__name__]  # importlib.reload() fails under Mitogen
-    if error := importlib.import_module(replica.__name__).IMPORT_ERROR:
-        raise MissingLibrary.of("ovsdbapp", "waiting for a change to take effect", error)
+    from .replica import IMPORT_ERROR
+
+    if IMPORT_ERROR:
+        raise MissingLibrary.of("ovsdbapp", "waiting for a change to take effect", IMPORT_ERROR)
 
 
 def watch_until(

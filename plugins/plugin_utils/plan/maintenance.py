@@ -81,7 +81,7 @@ def require_no_instances(context: Context) -> None:
         )
 
 
-def warn_about_published_ports(context: Context) -> None:
+def warn_about_host_forwards(context: Context) -> None:
     """Warn that the evacuated host's published ports stop working. They need the host to be the gateway of their network."""
     host = context.site.host
     document = context.try_module("networks_info", {"document_only": True, **context.site.db.connections}).get("document", {})

@@ -35,7 +35,7 @@
 
 - name: Warn about the published ports of the host
   overlay.ovn._plan:
-    step: plan.maintenance.warn_about_published_ports
+    step: plan.maintenance.warn_about_host_forwards
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
 

@@ -17,7 +17,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.health.dead_backends i
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import drop_backends
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.dead_hosts import DeadHosts
-from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
 from ...support.cloud import PLACE
 from ...support.northd import Northd
@@ -152,5 +152,5 @@ def test_only_hosts_that_ansible_cannot_reach_may_be_dead():
     hosts = {name: {"ovn_system_id": f"id-{name}"} for name in ("h0", "h1", "h2")}
     inventory = Inventory(hosts, ovn_hosts="h0,h1,removed")
     for name in ("h1", "h2"):
-        run_state.append(run_state.UNREACHABLE, name)
+        journal.connection_failed(name, "timed out")
     assert DeadHosts(inventory.site("h0")).chassis == ["id-h1", "removed"]

@@ -231,6 +231,6 @@ def test_an_evacuation_warns_about_the_published_ports_of_its_host():
     forwards = [{"listen_address": "198.18.0.11", "host": "host1"}, {"listen_address": "198.18.1.50"}]
     inventory = Inventory({host: {"ovn_system_id": name} for name, host in HOSTS.items()}, ovn_northbound_connection="unix:nb.sock")
     for host in HOSTS.values():
-        maintenance.warn_about_published_ports(Context(inventory.site(host), lambda *_call: {"document": {"network_forwards": forwards}}))
+        maintenance.warn_about_host_forwards(Context(inventory.site(host), lambda *_call: {"document": {"network_forwards": forwards}}))
     (notice,) = journal.read().notices
     assert "alpha publishes on 198.18.0.11 " in notice

@@ -146,5 +146,7 @@ def reachability(site: Site) -> Iterator[Finding]:
             if "expectations" in reached
             else not_evaluated("expectation-unmet", "ovn_expectations", reason(reached))
         )
-    if traces and "expectations" not in traces and failed_ping_expectations(each for each in site.pings if not each.get("optional")):
+    required = [each for each in site.pings if not each.get("optional")]
+    only_optional_failed = failed_ping_expectations(site.pings) and not failed_ping_expectations(required)
+    if traces and "expectations" not in traces and not only_optional_failed:
         yield not_evaluated("ping-failed", "whether an ACL or a router policy blocks the pings that got no reply", reason(traces))
