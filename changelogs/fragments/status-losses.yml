@@ -11,4 +11,4 @@ minor_changes:
 bugfixes:
   - status playbook - a report with errors no longer says that no single crash takes a network offline.
   - status playbook - the figure ``inbound connections`` is now called ``inbound flows inside OVN``, because it does not test the services.
-  - The summary of playbooks that never compare the networks, such as ``evacuate``, no longer says that the networks were not checked.
+  - The summary of playbooks that never compare the networks, such as ``evacuate``, says why they were not checked.

@@ -35,14 +35,14 @@ def summarize(
     """Return the value of ovn_plan. `hosts` took part in the run, and `lost` left it because of an error.
 
     With `brief`, added and changed objects with generated names are only counted. Unless the playbook `manages_networks`, the
-    summary does not point out that they were not checked.
+    first line explains why they were not checked.
     """
     totals = _totals(journal.changes)
     counts = {verb: sum(each.counts.get(verb, 0) for each in totals.values()) for verb in VERBS.values()}
     networks = totals.pop(NETWORKS, None)
     unchanged = set(hosts).difference(totals, lost, journal.unreachable)
     lines = [
-        *(_network_lines(networks, journal.networks_checked) if manages_networks or networks or journal.networks_checked else ()),
+        *_network_lines(networks, journal.networks_checked, manages_networks),
         *_resource_lines(totals.values(), brief),
         *_action_lines(each for each in journal.changes if each.host != NETWORKS),
         *([f"Hosts without changes: {len(unchanged)}."] if unchanged else []),
@@ -85,9 +85,10 @@ def _totals(changes: Iterable[Change]) -> dict[str, Change]:
     return totals
 
 
-def _network_lines(total: Change | None, checked: bool) -> Iterator[str]:
+def _network_lines(total: Change | None, checked: bool, is_managed: bool) -> Iterator[str]:
     if not total:
-        yield f"Networks: {'No changes' if checked else 'not checked'}."
+        unchecked = "not checked" if is_managed else "not checked, because this playbook does not apply their configuration"
+        yield f"Networks: {'No changes' if checked else unchecked}."
         return
     if total.counts:
         resources = _resources(total) if any(total.counts.values()) else "The configuration is unchanged"
