@@ -15,7 +15,7 @@ from hardware import powered_off, set_ports, switch_port
 from lab import CHASSIS, PROGRAMS, comes_true, host, underlay
 from pool_lab import ADDRESS, activate_northd, deploy, leaders, served_by
 
-# In seconds: the targets for a host that others do not depend on and for one that they do, and the duration of a trial.
+# In seconds: the targets for a follower and for the southbound leader, and the duration of a trial.
 TARGET, CENTRAL_TARGET, DURATION = 5, 12, 20
 CASES = ("follower", "northd", "leader")
 
@@ -74,7 +74,7 @@ def main() -> int:
         assert served_by(CHASSIS, 120)
         time.sleep(5)  # BFD negotiates its intervals
         clients = [name for name in CHASSIS if name != victim and database_server(name) == victim]
-        seconds, target = outage(victim), TARGET if case == "follower" else CENTRAL_TARGET
+        seconds, target = outage(victim), CENTRAL_TARGET if case == "leader" else TARGET
         missed |= seconds > target
         print(
             f"{case}: connections failed for {seconds} s (target: {target} s) after the crash of {victim}, the database server of "
