@@ -163,8 +163,8 @@ def namespaces():
 
 
 @pytest.fixture
-def host(tmp_path, schema_root, namespaces, monkeypatch):
-    """A host with Open vSwitch and nothing in it."""
+def private_files(tmp_path, monkeypatch):
+    """Keep the units and records of a test host out of this machine's directories."""
     units = tmp_path / "units"
     units.mkdir()
     monkeypatch.setattr(boot, "UNITS", str(units))
@@ -174,6 +174,11 @@ def host(tmp_path, schema_root, namespaces, monkeypatch):
     monkeypatch.setattr("ansible_collections.overlay.ovn.plugins.module_utils.host.containers.records.RECORDS", tmp_path / "etc" / "containers")
     monkeypatch.setattr(network_managers, "RUN", tmp_path / "run")
     monkeypatch.setattr(firewalld, "RUN_DIRECTORY", tmp_path / "run" / "firewalld")
+
+
+@pytest.fixture
+def host(tmp_path, schema_root, namespaces, private_files):
+    """A host with Open vSwitch and nothing in it."""
     with ExitStack() as stack:
         netns.pushns(namespaces.add())
         stack.callback(netns.popns)

@@ -68,7 +68,7 @@ class SmallDisk(Server):
 
 
 @pytest.fixture
-def small(tmp_path, schema_root, namespaces):
+def small(tmp_path, schema_root, namespaces, private_files):
     """A host whose database has little room."""
     with ExitStack() as stack:
         netns.pushns(namespaces.add())
