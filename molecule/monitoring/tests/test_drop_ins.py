@@ -89,6 +89,6 @@ def test_the_module_keeps_the_older_backups_while_a_command_fails() -> None:
     drop_in("RestartSec=300\\nExecStartPost=+false")
     assert host(HOST).run(f"systemctl start {UNIT}").rc
     first = backups()
-    for _ in range(2):
+    for _attempt in range(2):
         install(rc=2)
     assert backups() == first and first[:-1] == OLD[1:]

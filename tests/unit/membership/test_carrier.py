@@ -45,7 +45,8 @@ class Site:
     def info(self):
         return self.run("networks_info", document_only=True, membership=True)
 
-    def network(self, name, *chassis, uplink=UPLINK, **options):
+    def network(self, name, *chassis, uplink=None, **options):
+        uplink = uplink or UPLINK
         subnet = f"10.{sum(name.encode()) % 250}.1.1/24"
         network = {"name": name, "network": uplink["name"], "ipv4_address": subnet, "ipv6_address": "none", "chassis": list(chassis)}
         self.run("networks", uplinks=[uplink], networks=[{**network, **options}], wait="none", force=True)

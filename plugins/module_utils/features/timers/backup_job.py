@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import calendar
 import os
+import sys
 import time
 from pathlib import Path
 from typing import Any
@@ -34,7 +35,7 @@ def create_backup(settings: dict[str, Any]) -> None:
     record = _attempt_record()
     earlier = Path(settings["folder"], record.read_text(encoding="utf-8")) if record and record.exists() else None
     if earlier and _is_current(earlier, settings.get("schedule", "daily")):
-        print(f"The unit failed after it had created {earlier}. This attempt reuses that backup.")
+        sys.stderr.write(f"The unit failed after it had created {earlier}. This attempt reuses that backup.\n")
         rotate_backups(settings, earlier)
         return
     name = time.strftime(STAMP, time.gmtime())

@@ -18,14 +18,14 @@ CHANGE = {"plan": {**planning.NOTHING, "add": 1}}
 def _upgraded(monkeypatch):
     """Return a function that builds a site with the schemas of OVN 23.03 and newer packages."""
 
-    def build(northd, installed=("7.11.0", "20.41.0"), change=CHANGE, **variables):
+    def build(northd, installed=("7.11.0", "20.41.0"), change=None, **variables):
         databases = [
             {**each, "schema_version": old, "installed_schema_version": new}
             for each, old, new in zip(planning.CLUSTER["databases"], ("7.0.0", "20.27.0"), installed)
         ]
         monkeypatch.setattr(planning, "CLUSTER", {**planning.CLUSTER, "databases": databases, "northd_schema_version": northd})
         site = planning.ManagedSite()
-        site.change = change
+        site.change = CHANGE if change is None else change
         site.variables.update(variables)
         return site
 
