@@ -162,8 +162,7 @@ def namespaces():
     spaces.clear()
 
 
-@pytest.fixture
-def private_files(tmp_path, monkeypatch):
+def use_private_files(tmp_path, monkeypatch):
     """Keep the units and records of a test host out of this machine's directories."""
     units = tmp_path / "units"
     units.mkdir()
@@ -177,8 +176,9 @@ def private_files(tmp_path, monkeypatch):
 
 
 @pytest.fixture
-def host(tmp_path, schema_root, namespaces, private_files):
+def host(tmp_path, schema_root, namespaces, monkeypatch):
     """A host with Open vSwitch and nothing in it."""
+    use_private_files(tmp_path, monkeypatch)
     with ExitStack() as stack:
         netns.pushns(namespaces.add())
         stack.callback(netns.popns)

@@ -21,7 +21,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.host.links.executor im
 
 from ...support.chassis import Vswitchd
 from ...support.servers import Server
-from .conftest import Host, ip
+from .conftest import Host, ip, use_private_files
 
 PLACE = Path(next(iter(collection.__path__))).parents[2]
 NETDEV = {"datapath_type": "netdev"}
@@ -68,8 +68,9 @@ class SmallDisk(Server):
 
 
 @pytest.fixture
-def small(tmp_path, schema_root, namespaces, private_files):
+def small(tmp_path, schema_root, namespaces, monkeypatch):
     """A host whose database has little room."""
+    use_private_files(tmp_path, monkeypatch)
     with ExitStack() as stack:
         netns.pushns(namespaces.add())
         stack.callback(netns.popns)
