@@ -32,7 +32,6 @@ def reboot(name):
     for database, short in (("OVN_Northbound", "nb"), ("OVN_Southbound", "sb")):
         command = f"ovsdb-client --timeout=5 wait unix:/run/ovn/ovn{short}_db.sock {database} connected"
         assert comes_true(lambda command=command: host(name).run(command).rc == 0, 180)
-    assert comes_true(works, 120)
 
 
 def test_site_holds_the_packages():
@@ -59,6 +58,8 @@ def test_a_host_is_upgraded_and_rebooted(name):
             SITE.play("return_to_service.yml", *HOLDS, "-e", f"ovn_hosts={name}")
     else:
         reboot(name)
+        SITE.play("site.yml", *HOLDS, "--limit", name)  # the lab's instances do not reconnect by themselves
+    assert comes_true(works, 120)
     assert f" {SITE.release}." in host(name).check_output("ovn-appctl -t ovn-controller version")
     assert new_port_works()
 
