@@ -241,7 +241,7 @@ northd:
   type: str
 northd_schema_version:
   description:
-    - The southbound schema version for which the running ovn-northd was built.
+    - The southbound schema version for which the running ovn-northd was built, if it has not been able to write to that database.
     - Empty unless ovn-northd is active on this host, and the southbound database has another schema than the installed packages.
   returned: success
   type: str

@@ -88,7 +88,7 @@ def _state(params: dict) -> dict:
     ready = bool(northd) and all(each["schema_version"] and (each["model"] == STANDALONE or is_working(each)) for each in found)
     return {
         "databases": found, "northd": northd, "ready": ready, "guarded": guarded, "behind": list(_behind(params)),
-        "northd_schema_version": northd_schema_version(places(params, found[0]["name"])) if is_mismatched else "",
+        "northd_schema_version": northd_schema_version(*(places(params, each["name"]) for each in found)) if is_mismatched else "",
         "has_certificate": Path(params["certificate_folder"], "current").exists(), "sources": sorted(set(_sources(params["peers"]))),
         "admitted": re.findall(r"saddr (\S+) accept", TABLE.file.read_text(encoding="utf-8")) if guarded else [],
         "findings": [f"{each['name']}: {finding}" for each in found for finding in each.pop("findings")] + ([UNGUARDED] if guarded is False else []),

@@ -27,10 +27,19 @@ def installed_version(place: Places) -> str:
     return json.loads(place.schema.read_text(encoding="utf-8"))["version"] if place.schema.exists() else ""
 
 
-def northd_schema_version(northbound: Places) -> str:
-    """Return the southbound schema version for which the last active ovn-northd was built, or an empty string."""
+def northd_schema_version(northbound: Places, southbound: Places) -> str:
+    """Return the southbound schema version of an ovn-northd that has not been able to write to that database, or an empty string.
+
+    Some releases work with older schemas. Each records its version in both databases, in the transactions that carry its other changes.
+    """
+    wanted, written = _recorded_version(northbound, "NB_Global"), _recorded_version(southbound, "SB_Global")
+    return wanted if written and written != wanted else ""
+
+
+def _recorded_version(place: Places, table: str) -> str:
+    """Return the southbound schema version of the last ovn-northd that wrote to a database, or an empty string."""
     try:
-        replies = northbound.call("transact", op.select("NB_Global", [], ["options"]))
+        replies = place.call("transact", op.select(table, [], ["options"]))
     except (RpcError, *TIMEOUTS):
         return ""
     options = {key: value for reply in replies or () for row in reply.get("rows", ()) for key, value in row["options"][1]}

@@ -29,8 +29,8 @@ def review(site: Site, needs_northd: bool) -> None:
             )
     if upgraded:
         journal.warn(
-            f"Schema mismatch: the OVN packages on {first_few(upgraded)} are newer than the databases. No network change reaches the chassis "
-            f"while the new ovn-northd is active. {REMEDY}"
+            f"Schema mismatch: the OVN packages on {first_few(upgraded)} are newer than the databases. Network changes may not reach the "
+            f"chassis while the new ovn-northd is active. {REMEDY}"
         )
 
 

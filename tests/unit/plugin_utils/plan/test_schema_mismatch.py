@@ -40,7 +40,7 @@ def test_a_change_is_rejected_while_the_new_northd_is_active(upgraded):
 @pytest.mark.parametrize(
     ("northd", "options"),
     [("20.27.0", {}), ("", {}), ("20.41.0", {"change": {"plan": planning.NOTHING}}), ("20.41.0", {"ovn_wait": "none"})],
-    ids=["not restarted", "standby", "no change", "no waiting"],
+    ids=["not restarted", "standby or compatible", "no change", "no waiting"],
 )
 def test_other_runs_only_warn(upgraded, northd, options):
     upgraded(northd, **options).plan()
