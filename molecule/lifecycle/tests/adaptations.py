@@ -14,10 +14,16 @@ from lab import STATE, comes_true, host
 from site_model import ROUTER, Model
 
 COPIES = "/home/deploy/backups"
+BACK_UP = "timeout 120 systemctl start overlay-ovn-backup.service"
 DROP_IN = "/etc/systemd/system/overlay-ovn-backup.service.d/copy.conf"
 ADD_DROP_IN = (
     f"mkdir -p {COPIES} $(dirname {DROP_IN}) && "
     f"printf '[Service]\\nExecStartPost=cp -a /var/backups/ovn/. {COPIES}/\\n' > {DROP_IN} && systemctl daemon-reload"
+)
+# This drop-in makes room for its command in the sandbox.
+ADD_SANDBOX_DROP_IN = (
+    f"mkdir -p $(dirname {DROP_IN}) && printf '%s\\n' [Service] 'ExecStartPost=chown -R deploy /var/backups/ovn' "
+    f"CapabilityBoundingSet=CAP_CHOWN SystemCallFilter=@mount > {DROP_IN} && systemctl daemon-reload"
 )
 # The instance "client" sends its outside traffic to a3, which stands for a VPN gateway that does not forward pings.
 VPN_ROUTE = "128.0.0.0/1 via 10.10.1.13"
@@ -61,8 +67,9 @@ def _pings_outside(instance: dict[str, Any]) -> bool:
 
 
 def adapt(checkout: str) -> None:
-    """Add a backup drop-in, restrict the outside traffic of an instance, and evacuate the standby gateway."""
+    """Add backup drop-ins, restrict the outside traffic of an instance, and evacuate the standby gateway."""
     host("host2").check_output(ADD_DROP_IN)
+    host("host3").check_output(ADD_SANDBOX_DROP_IN)
     assert comes_true(lambda: _pings_outside(CLIENT), 60)
     host(CLIENT["host"]).check_output(f"ip -n client route add {VPN_ROUTE}")
     assert not _pings_outside(CLIENT)
@@ -75,7 +82,10 @@ def lift_restriction() -> None:
 
 def run_jobs(checkout: str = "") -> dict[str, int]:
     """Run the scheduled backup and the users' plays. Return the exit status of each, and of the pings that follow a play."""
-    statuses = {"backup": _back_up()}
+    statuses = {
+        "backup": _back_up("host2", f"rm -rf {COPIES}/* && {BACK_UP} && ls {COPIES} | grep ."),
+        "sandboxed-backup": _back_up("host3", BACK_UP),
+    }
     for name, (play, instances) in PLAYS.items():
         file = STATE / f"{name}.yml"
         file.write_text(json.dumps([{**play, "roles": ["overlay.ovn.instance_nic"]}]))
@@ -87,10 +97,10 @@ def run_jobs(checkout: str = "") -> dict[str, int]:
     return statuses
 
 
-def _back_up() -> int:
+def _back_up(name: str, command: str) -> int:
     """Leave no failed unit and no pending retry behind, because they would fail the later checks too."""
-    central = host("host2")
-    result = central.run(f"rm -rf {COPIES}/* && timeout 120 systemctl start overlay-ovn-backup.service && ls {COPIES} | grep .")
+    central = host(name)
+    result = central.run(command)
     if result.rc:
         print(central.run("journalctl --unit=overlay-ovn-backup --lines=8 --output=cat").stdout)
         central.run("systemctl stop overlay-ovn-backup.service; systemctl reset-failed overlay-ovn-backup.service")

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from ..errors import first_few
-from ..system.drop_ins import added_commands
+from ..system.drop_ins import added_commands, allow_lists
 from ..system.files import remove_empty_directories
 from ..system.host_changes import Host, has_content, read
 from ..system.units import UNITS, restart_marker
@@ -19,9 +19,10 @@ from .program import interpreter
 
 PROGRAMS = Path("/usr/local/lib/overlay-ovn")
 HEADER = "# Written by the Ansible collection overlay.ovn.\n"
-NO_NEW_PRIVILEGES = "NoNewPrivileges=yes"
-SYSTEM_CALLS = f"{NO_NEW_PRIVILEGES}\nSystemCallFilter=@system-service\nSystemCallErrorNumber=EPERM"
+SYSTEM_CALLS = "NoNewPrivileges=yes\nSystemCallFilter=@system-service\nSystemCallErrorNumber=EPERM"
 NO_SANDBOX = "# This service has no sandbox, because a drop-in adds a command."
+# A drop-in can extend these lists. Without the service's own items, only those of the drop-in would remain allowed.
+MERGED_LISTS = {"CapabilityBoundingSet", "RestrictNamespaces", "SystemCallFilter"}
 
 
 def install(
@@ -84,7 +85,9 @@ def sandbox(host: Host, service: Path, settings: str) -> str:
             f"{service.name} gets no sandbox, because it could break the commands in {first_few(confined)}. "
             "To keep the sandbox, give these commands systemd's prefix +."
         )
-    return f"{NO_SANDBOX}\n{NO_NEW_PRIVILEGES}"
+    # The error number restricts nothing. It keeps a drop-in's own filter from killing the service.
+    kept = {"NoNewPrivileges", "SystemCallErrorNumber", *MERGED_LISTS & allow_lists(service.name)}
+    return "\n".join([NO_SANDBOX, *(line for line in settings.splitlines() if line.partition("=")[0] in kept)])
 
 
 def confinement(directory: str) -> str:

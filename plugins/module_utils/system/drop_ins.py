@@ -54,6 +54,15 @@ def added_commands(service: str) -> list[Command]:
     return [command for each in commands.values() for command in each]
 
 
+def allow_lists(service: str) -> set[str]:
+    """Return the keys whose first value in the drop-ins neither resets nor inverts the setting, so that it extends the service's own list."""
+    first: dict[str, str] = {}
+    for file in _files(service):
+        for key, value in _service_settings(read(file)):
+            first.setdefault(key, value)
+    return {key for key, value in first.items() if value and not value.startswith("~")}
+
+
 def _files(service: str) -> list[Path]:
     """Return the drop-ins for the service's name, for its prefixes and for all services. A file masks later ones of the same name."""
     prefixes = [f"{service[: dash.end()]}.service" for dash in re.finditer("-", service)]

@@ -124,6 +124,20 @@ def test_only_a_command_in_a_drop_in_removes_the_sandbox(files, confined, drop_i
     assert "NoNewPrivileges=yes" in settings
 
 
+@pytest.mark.parametrize(
+    ("lines", "kept"),
+    [
+        ("SystemCallFilter=@mount", ["SystemCallFilter=@system-service"]),
+        ("CapabilityBoundingSet=CAP_CHOWN\nReadWritePaths=/home/ops", ["CapabilityBoundingSet=CAP_DAC_OVERRIDE CAP_FOWNER"]),
+        ("SystemCallFilter=~@reboot\nSystemCallFilter=@mount\nCapabilityBoundingSet=\nCapabilityBoundingSet=CAP_CHOWN", []),
+    ],
+)
+def test_a_list_that_a_drop_in_extends_keeps_the_items_of_the_service(lines, kept, drop_in, tmp_path):
+    drop_in("etc/job.service.d/a.conf", f"{COPY}{lines}")
+    settings = installer.sandbox(Host(True, 1), tmp_path / "job.service", installer.confinement("/srv"))
+    assert set(settings.splitlines()) == {installer.NO_SANDBOX, "NoNewPrivileges=yes", "SystemCallErrorNumber=EPERM", *kept}
+
+
 def test_a_privileged_command_can_use_devices(drop_in, tmp_path):
     drop_in("etc/job.service.d/a.conf", "[Service]\nExecStartPre=+mount /dev/sdb1 /mnt")
     settings = installer.confinement("")

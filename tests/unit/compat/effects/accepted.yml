@@ -55,6 +55,7 @@
     differences:
       - '^update: backup: exit status 1 became 0$'
       - '^update: host2 \S+/overlay-ovn-backup\.service lost (SystemCall|CapabilityBoundingSet|Protect|PrivateDevices|RestrictNamespaces)'
+      - '^update: host3 \S+/overlay-ovn-backup\.service lost (Protect|PrivateDevices|RestrictNamespaces)'
   - corrects: Each retry of a failed backup unit deleted an older backup.
     differences: ['^update: \S+ \S+/overlay-ovn-backup\.service gained RuntimeDirectory(Preserve)?=']
   - corrects: The instance_nic role skipped an evacuated host in a play for only that host.
