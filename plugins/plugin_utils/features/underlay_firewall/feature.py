@@ -25,6 +25,7 @@ from ...inventory.lists import names
 from ...runtime import run_state
 from ...runtime.survey import Check, checks
 from ...settings.site import Site
+from ...settings.uplinks import Uplinks
 from ...summary import journal
 from ..managed_bridges import ManagedBridges
 from .layout import Layout, Observed, read_layout
@@ -96,7 +97,7 @@ class UnderlayFirewall(Feature):
     @property
     def package_warning(self) -> str:
         """A managed bridge needs nftables too. If only its own installation succeeded, it would masquerade without the firewall."""
-        if self.is_required or ManagedBridges(self.site).enabled():
+        if self.is_required or ManagedBridges(self.site).enabled() and Uplinks(self.site).managed:
             return ""
         return f"The underlay firewall needs the package nftables. Install it, or set {self.switch}: false."
 

@@ -25,6 +25,14 @@ plain-tcp:
   variables: {ovn_tls: false, scale_tls: false, scale_converged: []}
 no-repository:
   variables: {scale_failing: ansible.builtin.apt, scale_converged: []}
+no-repository-deleted-bridge:
+  since: 0.5.0
+  variables:
+    scale_failing: ansible.builtin.apt
+    scale_converged: []
+    ovn_uplinks:
+      - {name: UPLINK, parent: eth1, ipv4_gateway: 198.18.1.1/24, ipv4_ovn_ranges: [198.18.1.100-198.18.1.199]}
+      - {name: ovnbr0, type: bridge, managed: true, state: absent}
 limit:
   arguments: [--limit, h1]
 dry-run:

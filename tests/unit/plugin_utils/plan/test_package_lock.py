@@ -24,6 +24,7 @@ LOCKED = "E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by proce
 TIMED_OUT = "E: Unable to acquire the dpkg frontend lock (/var/lib/dpkg/lock-frontend), is another process using it?"
 FORBIDDEN = "E: Unable to acquire the dpkg frontend lock (/var/lib/dpkg/lock-frontend), are you root?"
 OFFLINE = "Failed to update apt cache: Temporary failure resolving 'deb.debian.org'"
+BRIDGE = {"name": "br0", "type": "bridge", "managed": True}
 FOREVER = package_lock.MAX_SECONDS // package_lock.PAUSE + 1
 
 
@@ -66,7 +67,9 @@ def install_nftables(monkeypatch, errors, forwards=False, family="Debian", **var
         ([LOCKED] * FOREVER, {"forwards": True}, ("failed", FOREVER)),
         ([FORBIDDEN], {}, ("warned", 1)),
         ([OFFLINE], {"forwards": True}, ("warned", 1)),
-        ([OFFLINE], {"ovn_uplinks": [{"name": "br0", "type": "bridge", "managed": True}]}, ("failed", 1)),
+        ([OFFLINE], {"ovn_uplinks": [BRIDGE]}, ("failed", 1)),
+        ([OFFLINE], {"ovn_uplinks": [{**BRIDGE, "state": "absent"}]}, ("warned", 1)),
+        ([OFFLINE], {"ovn_uplinks": [BRIDGE], "ovn_uplink_parents": {"br0": "none"}}, ("warned", 1)),
     ],
 )
 def test_the_installation_of_nftables(monkeypatch, capsys, errors, options, expected):
