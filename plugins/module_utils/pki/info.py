@@ -77,9 +77,10 @@ def _authority(folder: Path) -> dict | None:
 
 
 def _is_usable_key(file: Path) -> bool:
-    """Users may remove or encrypt a CA's key between renewals."""
+    """Users may remove or encrypt a CA's key between renewals, also with other tools than OpenSSL, such as Ansible Vault."""
     with suppress(OSError):
-        return file.is_file() and b"ENCRYPTED" not in file.read_bytes()
+        content = file.read_bytes() if file.is_file() else b""
+        return b"PRIVATE KEY-----" in content and b"ENCRYPTED" not in content
     return False
 
 

@@ -125,7 +125,7 @@ def test_an_invalid_period_is_rejected_before_any_change(host, days):
         host.site()
 
 
-@pytest.mark.parametrize("obstacle", ["verification", "no key", "encrypted key", "own certificate"])
+@pytest.mark.parametrize("obstacle", ["verification", "no key", "encrypted key", "key in a vault", "own certificate"])
 def test_an_early_renewal_waits(released, obstacle):
     age(730 - 70, released.folder)
     key = released.ca / "key.pem"
@@ -135,6 +135,8 @@ def test_an_early_renewal_waits(released, obstacle):
         key.unlink()
     elif obstacle == "encrypted key":
         key.write_text(openssl("pkey", "-aes256", "-passout", "pass:secret", given=key.read_text()))
+    elif obstacle == "key in a vault":
+        key.write_text("$ANSIBLE_VAULT;1.1;AES256\n3132\n")
     else:
         own = shutil.copytree(released.certificate.parent, released.folder / "own")
         files = {"certificate": str(own / "cert.pem"), "private_key": str(own / "key.pem")}
