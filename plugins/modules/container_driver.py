@@ -116,6 +116,11 @@ installed:
   description: Whether the host still has a driver after the task.
   returned: success
   type: bool
+update_only:
+  description: Whether the only change replaces the program of a working driver, as after an update of the collection.
+  returned: success
+  type: bool
+  version_added: 0.6.0
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.containers.task import ARGUMENTS, run_container_driver

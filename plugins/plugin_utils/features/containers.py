@@ -23,6 +23,7 @@ from ..runtime.survey import Check, checks
 from ..settings.exports import exported
 from ..settings.nics import SHARE
 from ..settings.work import Work
+from ..summary import journal
 
 ASSIGNMENT: run_state.Key[dict[str, list[dict[str, Any]]]] = run_state.Key("run/containers")
 # The instances of each network that has container NICs.
@@ -160,6 +161,8 @@ class Containers(Feature):
         result = context.try_module("container_driver", self.arguments)
         if result.get("failed"):
             yield f"the container networks cannot be checked: {result['msg']}"
+        elif result.get("update_only"):
+            journal.warn(f"The container network driver on {self.site.host.name} is not that of this release. Run the site playbook.")
         elif result.get("diff"):
             yield "the network drivers or networks of Docker or Podman differ from the inventory."
 

@@ -55,10 +55,11 @@ def run_container_driver(params: dict[str, Any], check_mode: bool) -> dict[str, 
     ]
     if faults := faults or list(_lent_address_faults(params.get("pools", []) if params["state"] == "present" else [])):
         raise InvalidInput(faults)
+    updates = []
     for runtime, (names, kept) in wanted.items():
         if names or runtime.program.exists():
-            _apply(runtime, names, kept)
-    return {**host.result(), "installed": any(map(any, wanted.values()))}
+            updates += _apply(runtime, names, kept)
+    return {**host.result(), "installed": any(map(any, wanted.values())), "update_only": bool(updates) and updates == host.diff}
 
 
 def _wanted_networks(runtime: str, params: dict[str, Any]) -> tuple[Networks, set[str]]:
@@ -112,10 +113,17 @@ def _errors(runtime: Runtime, names: Networks) -> Iterator[str]:
             )
 
 
-def _apply(runtime: Runtime, names: Networks, kept: set[str]) -> None:
+def _install_driver(runtime: Runtime) -> list[dict[str, str]]:
+    """Install or repair the driver. Return the changes that replace and restart the program of a working one."""
+    was_ready, start = runtime.driver_is_ready(), len(runtime.host.diff)
+    runtime.install_driver()
+    return [each for each in runtime.host.diff[start:] if was_ready and "prepared" in each]
+
+
+def _apply(runtime: Runtime, names: Networks, kept: set[str]) -> list[dict[str, str]]:
+    """Configure a runtime, and return the changes that only update its driver."""
     existing = {name for name, driver in runtime.networks.items() if driver == DRIVER} if find_program(runtime.name) else set()
-    if names or existing and not runtime.driver_is_ready():
-        runtime.install_driver()
+    updates = _install_driver(runtime) if names or existing and not runtime.driver_is_ready() else []
     outdated = {name for name, pool in names.items() if runtime.is_outdated(name, pool)}
     for name in sorted(existing.difference(names, kept) | outdated):
         runtime.delete_network(name)
@@ -125,6 +133,7 @@ def _apply(runtime: Runtime, names: Networks, kept: set[str]) -> None:
         runtime.restorer.install({name: runtime.creation_options(name, pool) for name, pool in names.items()}, kept)
     elif runtime.host.announce(f"Delete the {runtime.name.title()} network driver."):
         runtime.remove_driver()
+    return updates
 
 
 def run_container_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
