@@ -14,6 +14,7 @@ from ipaddress import ip_address, ip_network
 from typing import Any
 
 from ansible.errors import AnsibleError
+from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
@@ -97,9 +98,17 @@ class UnderlayFirewall(Feature):
     @property
     def package_warning(self) -> str:
         """A managed bridge needs nftables too. If only its own installation succeeded, it would masquerade without the firewall."""
-        if self.is_required or ManagedBridges(self.site).enabled() and Uplinks(self.site).managed:
+        if self.is_required or self._gets_managed_bridge:
             return ""
         return f"The underlay firewall needs the package nftables. Install it, or set {self.switch}: false."
+
+    @property
+    def _gets_managed_bridge(self) -> bool:
+        """A play without the uplink role need not be able to resolve the uplinks."""
+        try:
+            return ManagedBridges(self.site).enabled() and bool(Uplinks(self.site).managed)
+        except (AnsibleError, InvalidInput, UndefinedError):
+            return True
 
     @property
     def forwards(self) -> bool:

@@ -70,6 +70,7 @@ def install_nftables(monkeypatch, errors, forwards=False, family="Debian", **var
         ([OFFLINE], {"ovn_uplinks": [BRIDGE]}, ("failed", 1)),
         ([OFFLINE], {"ovn_uplinks": [{**BRIDGE, "state": "absent"}]}, ("warned", 1)),
         ([OFFLINE], {"ovn_uplinks": [BRIDGE], "ovn_uplink_parents": {"br0": "none"}}, ("warned", 1)),
+        ([], {"ovn_uplinks": [{**BRIDGE, "unknown": 1}]}, ("installed", 1)),
     ],
 )
 def test_the_installation_of_nftables(monkeypatch, capsys, errors, options, expected):
