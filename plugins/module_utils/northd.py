@@ -22,6 +22,8 @@ FAULTY = ("26.03.0-21.8.0-82.13", "26.03.1-21.8.0-82.14")
 VERSION = "northd_internal_version"
 # What northd derives, and writes there again whenever it finds another value.
 DERIVED = "max_tunid"
+# Values that it never derives.
+OTHER_VALUES = range(10**7, 10**7 * 3 // 2)
 # If ovn-northd processes the deletion of such a row together with a new row of the same name, it loses the new members or backends.
 CACHED_BY_NAME = {"Load_Balancer", "Port_Group"}
 DELETION_SECONDS, POLL_SECONDS = 10, 0.05
@@ -45,7 +47,7 @@ def recompute(plan: Plan) -> Iterator[dict]:
 
 def force_recompute(where: Iterable[list] = ()) -> dict:
     """Return the operation that makes ovn-northd recompute everything, if NB_Global meets the conditions."""
-    other = str(random.randrange(10**7, 10**7 * 3 // 2))
+    other = str(random.choice(OTHER_VALUES))
     return op.mutate("NB_Global", list(where), [
         ["options", "delete", ["set", [DERIVED]]],
         ["options", "insert", ["map", [[DERIVED, other]]]],
@@ -55,8 +57,8 @@ def force_recompute(where: Iterable[list] = ()) -> dict:
 def await_deletions(plan: Plan, northbound: Session, timeout: float) -> list[str]:
     """Wait until ovn-northd has processed a committed plan that deletes cached rows, and return a warning if it has not.
 
-    A forced recomputation is no substitute: a recreated load balancer then keeps its old backends. The user has not asked for this wait,
-    so it cannot fail the task, and it polls because ovsdbapp need not be installed.
+    A forced recomputation alone is no substitute: a recreated load balancer then keeps its old backends. The user has not asked for this
+    wait, so it cannot fail the task, and it polls because ovsdbapp need not be installed.
     """
     deletes = any(change.action == "delete" and change.table in CACHED_BY_NAME for change in plan.changes)
     if not deletes or is_older(northbound.schema, "23.09"):
@@ -75,17 +77,21 @@ def await_deletions(plan: Plan, northbound: Session, timeout: float) -> list[str
 
 
 def _catches_up(northbound: Session, seconds: float) -> bool:
-    """Return whether ovn-northd processes all committed changes in time. One that has never run has cached nothing."""
+    """Return whether ovn-northd processes all committed changes in time. One that has never run has cached nothing.
 
-    def read(*columns: str) -> list[dict]:
-        return northbound.read([op.select("NB_Global", [], list(columns))])[0]
+    It confirms them by restoring DERIVED. An increment of nb_cfg would make later tasks without changes wait for a chassis that is down.
+    """
 
-    if not any(VERSION in row["options"] for row in read("options")):
+    def read(key: str) -> list[str]:
+        rows = northbound.read([op.select("NB_Global", [], ["options"])])[0]
+        return [row["options"][key] for row in rows if key in row["options"]]
+
+    if not read(VERSION):
         return True
     PROGRESS.begin(f"waiting for ovn-northd to process the deletion (timeout {seconds:g} s)")
-    northbound.commit([op.mutate("NB_Global", [], [["nb_cfg", "+=", 1]])])
-    count, deadline = read("nb_cfg")[0]["nb_cfg"], time.monotonic() + seconds
-    while read("sb_cfg")[0]["sb_cfg"] < count:
+    northbound.commit([force_recompute()])
+    deadline = time.monotonic() + seconds
+    while any(value.isdigit() and int(value) in OTHER_VALUES for value in read(DERIVED)):
         if time.monotonic() >= deadline:
             return False
         time.sleep(POLL_SECONDS)

@@ -90,6 +90,16 @@ def test_only_a_deletion_waits_and_a_stopped_northd_causes_a_warning(database, n
         assert run(group("g", state="absent")) == (False, 0)
 
 
+def test_a_deletion_gives_later_tasks_no_dead_chassis_to_wait_for(database, northd):
+    database.topology(port("p") | group("g"), wait="hv")
+    # This chassis has applied everything, and is then switched off.
+    count = database.nbctl("get", "NB_Global", ".", "nb_cfg").strip()
+    command = f"chassis-add off geneve 198.18.0.9 -- create Chassis_Private name=off nb_cfg={count}"
+    subprocess.run(["ovn-sbctl", f"--db={northd.southbound.endpoint}", *command.split()], check=True)
+    assert not database.topology(group("g", state="absent")).get("warnings")
+    assert not database.topology(port("p"), wait="hv", wait_timeout=2)["changed"]
+
+
 def test_a_database_without_northd_is_not_waited_for(database):
     database.nbctl("init")
     database.topology(group("g"))
