@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import re
+import subprocess
 from contextlib import ExitStack
 
 import pytest
@@ -122,6 +123,19 @@ def test_only_unsecured_nics_send_other_protocols_and_a_move_is_announced(site, 
         cable = uplink.appctl("dpif/show").partition(" cable ")[2].partition("/")[0]
         place = re.compile(rf"^ *{cable} +0 +{guest['hwaddr']}", re.MULTILINE)
         assert fabric.wait(lambda uplink=uplink, place=place: place.search(uplink.appctl("fdb/show", "br-ext")), 30)
+
+
+def test_a_load_balancer_of_another_tool_serves_nics_without_acls(site, fabric):
+    client, backend = nic("a1", 10), nic("a1", 12)
+    config = {"uplinks": [LAN], "networks": [NETWORK], "network_acls": [WEB], "network_nics": [client, backend, nic("a1", 11, "web")]}
+    site.document(**config)
+    command = "lb-add mine 10.0.1.99:80 10.0.1.12:80 -- ls-lb-add overlay-a1-ls-int mine"
+    subprocess.run(["ovn-nbctl", f"--db={site.server.endpoint}", *command.split()], check=True)
+    site.document(**config)
+    fabric.attach(config["network_nics"])
+    number = fabric.connect("a1h10", syn(client, backend, 4, 80)._replace(destination="10.0.1.99"))
+    assert fabric.wait(lambda: fabric.seen(number, SYN))
+    assert [segment.destination for _interface, segment in fabric.seen(number, SYN)] == ["10.0.1.12"]
 
 
 @pytest.mark.each_release

@@ -160,14 +160,22 @@ def test_the_group_of_unfiltered_nics_follows_each_task(site):
     assert unfiltered(networks=[PROVIDER], state="absent", force=True) is None
 
 
-def test_nics_with_rules_of_other_tools_stay_tracked(site, nbctl):
+@pytest.mark.parametrize(
+    "command",
+    [
+        "pg-add mine overlay-lan-instance-tv-eth0 -- acl-add mine to-lport 50 ip drop",
+        "acl-add overlay-lan-ls-int to-lport 50 tcp reject",
+        "lb-add mine 198.18.1.99:80 198.18.1.15:80 -- ls-lb-add overlay-lan-ls-int mine",
+        "--id=@mine create Load_Balancer_Group name=mine -- add Logical_Switch overlay-lan-ls-int load_balancer_group @mine",
+        "set NB_Global . options:default_acl_drop=true",
+    ],
+)
+def test_a_network_with_rules_of_other_tools_stays_tracked(site, nbctl, command):
     site.document(**OTHERS)
     site.document(uplinks=[], networks=[PROVIDER], network_nics=[NIC, *OPEN])
-    nbctl("pg-add", "mine", "overlay-lan-instance-tv-eth0", "--", "acl-add", "mine", "to-lport", "50", "outport == @mine && ip", "drop")
-    site.document(network_nics=OPEN[:1])
-    assert site.group(GROUP)["ports"] == {"overlay-lan-instance-vpn-eth0"} and pending(site) == ([], [])
-    nbctl("acl-add", "overlay-lan-ls-int", "to-lport", "50", "tcp.dst > 1023", "reject")
-    create(site)
+    assert GROUP in site.groups()
+    nbctl(*command.split())
+    site.document(network_nics=[{"network": "lan", "instance": "new"}])
     assert GROUP not in site.groups() and pending(site) == ([], [])
 
 

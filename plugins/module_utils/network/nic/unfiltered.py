@@ -8,6 +8,8 @@ One stateful ACL makes OVN track connections on every port of the switch, and dr
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from ...model import northbound as nb
 from ...model.rows import Ref, Row, row
 from ..acl.rows import acls_in_force
@@ -33,19 +35,22 @@ def unfiltered_rows(network: Network, document: Document) -> list[Row]:
     return document.cache[key]
 
 
-def _is_filtered(nic: Nic, network: Network, observed: Observed) -> bool:
-    """Return whether the NIC has ACLs, or may be subject to rules of other tools."""
-    switch, port = observed.internal_switches.get(network.names.internal_switch), observed.switch_ports.get(nic.port)
-    places = (switch and switch.uuid, port and port.row["_uuid"])
-    return bool(nic.acls or network.settings.acls) or not observed.custom_filtered.isdisjoint(places)
+def _must_stay_tracked(network: Network, nics: Iterable[Nic], observed: Observed) -> bool:
+    """Return whether other tools rely on connection tracking in a network.
+
+    A rule for one NIC counts for all, because a new NIC can join the port group of that rule only after its port exists.
+    """
+    switch = observed.internal_switches.get(network.names.internal_switch)
+    ports = [port.row["_uuid"] for nic in nics if (port := observed.switch_ports.get(nic.port))]
+    return not observed.custom_tracked.isdisjoint([switch and switch.uuid, *ports])
 
 
 def _group_rows(network: Network, document: Document) -> list[Row]:
     name, marks = f"{GROUP_PREFIX}{network.names.port_group}", {"external_ids": derived_marks(network.names)}
     group = Ref(nb.PORT_GROUP, (name,))
-    nics = document.nics_of(network.name) if acls_in_force(network, document) else []
-    ports = frozenset(Ref(nb.LOGICAL_SWITCH_PORT, (nic.port,)) for nic in nics if not _is_filtered(nic, network, document.observed))
-    if not ports:
+    nics = document.nics_of(network.name) if acls_in_force(network, document) and not network.settings.acls else []
+    ports = frozenset(Ref(nb.LOGICAL_SWITCH_PORT, (nic.port,)) for nic in nics if not nic.acls)
+    if not ports or _must_stay_tracked(network, nics, document.observed):
         return [Row(group, state="absent")]
     rules = [
         row(nb.ACL, (stage, UNTRACKED_PRIORITY, f"{side} == @{name}", None), {"action": "allow-stateless", **marks}, parent=group)

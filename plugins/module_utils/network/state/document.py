@@ -107,8 +107,8 @@ class Observed:
     adopted: dict[Ref, Ref] = field(default_factory=dict)
     # All rules, where ACLs of LXD or Incus may be taken over.
     rules: list[dict] = field(default_factory=list)
-    # The UUIDs of the switches and ports that ACL rows of other tools filter. Read only with a provider network.
-    custom_filtered: frozenset[str] = frozenset()
+    # The UUIDs of the switches and ports where rows of other tools need connection tracking. Read only with a provider network.
+    custom_tracked: frozenset[str] = frozenset()
 
     def reserves(self, names: Names) -> Reserves:
         """Return the stored cold standbys and witness candidates of a network."""

@@ -183,7 +183,7 @@ class Recollection:
             northd=settings["options"].get("northd_internal_version", "") if settings else "",
             unsupported=unsupported_keys(self.database),
             unread=tuple(each for each in self._all() if not each.options),
-            custom_filtered=frozenset(self._custom_rules.filtered),
+            custom_tracked=frozenset(self._custom_rules.tracked),
             **self.around.facts(),
             **self._adopted,
         )
