@@ -28,6 +28,8 @@ from .gateway_moves import Move, Prediction
 from .status import attempt, uplink_test, without_daemons
 
 STATE: run_state.Key[dict[str, Any]] = run_state.Key("run/carrier")
+# By host: its change and its system ID, from announce() until plan().
+ANNOUNCED: run_state.Key[dict[str, str]] = run_state.Key("run/carrier.announced")
 DAEMONS = ["controller", "vswitchd", "ovsdb"]
 # The seconds for which a gateway in service may lack its carrier. A returning host gets the playbook's timeout.
 FLAP = 2
@@ -97,6 +99,21 @@ class Check:
         return self.hosts.get(chassis, chassis)
 
 
+def announce(context: Context) -> None:
+    """Record that this host takes part in the option `change`. A user's condition may exclude other hosts of the batch."""
+    host = context.site.host
+    run_state.save(ANNOUNCED.of(host.name), {context.options["change"]: host.system_id})
+
+
+def _take_announced(site: Site, change: str) -> list[str]:
+    chassis = []
+    for key in map(ANNOUNCED.of, site.hosts.batch):
+        if name := run_state.load(key, {}).get(change):
+            chassis.append(name)
+            run_state.discard(key)
+    return chassis
+
+
 class Probes(StepResult):
     probes: list[dict[str, str]]
 
@@ -104,7 +121,7 @@ class Probes(StepResult):
 def plan(context: Context) -> Probes:
     """Return the `probes`: the hosts whose uplinks may have to be read.
 
-    The option `chassis` lists the system IDs that `change` in one of these ways:
+    The option `chassis` lists further system IDs besides the announced ones. They all `change` in one of these ways:
 
     * leave: all of them leave their groups.
     * leave_in_turn: each one leaves, and is back before the next one does.
@@ -112,11 +129,12 @@ def plan(context: Context) -> Probes:
     * return: likewise, but with the result of plan.gateways.plan_return that each host has registered.
     """
     site, check = context.site, Check()
-    if context.options["chassis"] and not site.variables.flag("ovn_evacuate_force"):
+    chassis = [*_take_announced(site, context.options["change"]), *context.options["chassis"]]
+    if chassis and not site.variables.flag("ovn_evacuate_force"):
         info = attempt(context, "networks_info", {"document_only": True, "membership": True, **site.db.connections})
         # The task that changes the groups reports unavailable databases.
         if "membership" in info:
-            check = _predict(site, info, context.options["chassis"], context.options["change"])
+            check = _predict(site, info, chassis, context.options["change"])
     check.save(site)
     involved = {name for move in check.moves for name in (move.source, *move.targets, *move.leaving)}
     ordered = sorted(involved.intersection(check.hosts), key=lambda name: (name not in check.chosen, name))

@@ -123,10 +123,6 @@ class Hosts:
         """The active hosts in the current batch of `serial`."""
         return list(self._variables.get("ansible_play_batch", ()))
 
-    @property
-    def batch_system_ids(self) -> list[str]:
-        return list(self.system_ids_of(self.batch).values())
-
     @exported
     def some_chassis(self) -> str:
         """A host of this play that has the resource lists."""

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# common_chassis: the system IDs of the chassis that are about to change. common_change: see plan() in plugins/plugin_utils/plan/carrier.py.
+# common_chassis and common_change: the options of plan() in plugins/plugin_utils/plan/carrier.py.
 # common_timeout: the seconds that a returning host may need to get its carrier.
 - name: Predict which networks move to another gateway
   overlay.ovn._plan:

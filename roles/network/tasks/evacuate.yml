@@ -2,13 +2,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The host itself is not needed for this.
+- name: Record that the host leaves
+  overlay.ovn._plan:
+    step: plan.carrier.announce
+    change: leave
+
 - name: Check the uplinks of the gateways that take over
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: check_carrier
   vars:
     common_change: leave
-    common_chassis: "{{ lookup('overlay.ovn._settings', 'hosts.batch_system_ids') }}"
+    common_chassis: []
 
 - name: Evacuate the hosts without carrier before the others
   overlay.ovn.chassis_membership: &evacuate

@@ -26,13 +26,18 @@
     step: plan.gateways.plan_return
   register: __network_planned
 
+- name: Record that the host returns
+  overlay.ovn._plan:
+    step: plan.carrier.announce
+    change: return
+
 - name: Check the uplinks of the returning hosts
   ansible.builtin.import_role:
     name: overlay.ovn.common
     tasks_from: check_carrier
   vars:
     common_change: return
-    common_chassis: "{{ lookup('overlay.ovn._settings', 'hosts.batch_system_ids') }}"
+    common_chassis: []
     common_timeout: "{{ ovn_wait_timeout | default(60) }}"
 
 - name: Require a carrier on a host that takes over networks

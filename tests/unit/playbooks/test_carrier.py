@@ -136,6 +136,13 @@ def test_a_successor_outside_the_limit_is_read(cloud):
 
 
 @pytest.mark.long
+def test_a_host_that_a_condition_excludes_can_take_over(cloud):
+    task = {"import_role": {"name": "overlay.ovn.network", "tasks_from": "evacuate"}, "when": "inventory_hostname == 'h0'"}
+    done = cloud.maintain([{"hosts": "h0,h1", "gather_facts": False, "tasks": [task]}], "--check", failed="h2")
+    assert done.status == 0, done.text
+
+
+@pytest.mark.long
 @pytest.mark.parametrize("book", ["evacuate.yml", "decommission.yml"])
 def test_a_host_without_carrier_leaves_before_the_active_gateway(cloud, book):
     # No ovn-controller takes the network over, so the playbook ends with a timeout.
