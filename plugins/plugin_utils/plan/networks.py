@@ -34,7 +34,7 @@ from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
 from ..summary.results import describe
-from . import approval, availability, deployment, orphans, role_review, scale, stored, unused_input
+from . import approval, availability, deployment, limit, orphans, role_review, scale, stored, unused_input
 from .control_plane import has_no_databases
 
 PREDICTED_INPUT: run_state.Key[str] = run_state.Key("run/predicted-input")
@@ -281,6 +281,8 @@ def finish(context: Context) -> Outcome:
         orphans.report(networks, result["orphans"])
     if "expectations" in result:
         _report_simulation(context, result)
+    if "stale_udp" in result and networks.work.plan:
+        limit.report_streams(site, networks.work.selected, result["stale_udp"])
     new_member = (
         site.run.undo_history and not site.run.check_mode and host_values(site.hostvars, site.hosts.central, "__central_joined", "changed")
     )

@@ -30,7 +30,7 @@ from ..settings.work import Play, SitePlan, Step
 from ..summary import journal
 from ..summary.progress import Planned, provisional_artifact
 from ..summary.results import resource_phrases
-from . import approval, deployment, features, gateways, orphans, packages, role_arguments, schema_mismatch, stored
+from . import approval, deployment, features, gateways, limit, orphans, packages, role_arguments, schema_mismatch, stored
 from .batches import batch_sizes
 from .control_plane import ControlPlane, has_no_databases
 from .hosts import PORTS
@@ -341,6 +341,7 @@ def create(context: Context) -> StepResult:
         save_deletions(planner.validation.orphans)
     for warning in planner.features.warnings:
         journal.warn(warning)
+    limit.report(planner.networks.nics, planner.tags)
     if planner.validation.plan:
         orphans.report(planner.networks, planner.validation.orphans)
     if "networks" in planner.tags and planner.hosts["instance_nic"] and not planner.runs_networks:

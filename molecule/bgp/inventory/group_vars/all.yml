@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-lab_packages: [frr]
+lab_packages: [frr, nsd]
 
 bgp_password: 'Zq7#lab?"x\y'
 bgp_peers:
