@@ -18,7 +18,7 @@ endif
 T := tests/tools
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-down test test-integration test-release test-long lint format docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel test-stock bench bench-engine bench-failover bench-scale clean setup
+.PHONY: help demo demo-down test test-integration test-release test-long lint format docs unit table unit-lab oracle sanity cores importer controller release molecule test-kernel test-stock bench bench-engine bench-failover bench-hosts bench-scale clean setup
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-17s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -96,10 +96,13 @@ bench-engine: ## compare the modules with ovn-nbctl, without containers
 bench-failover: ## measure gateway failovers, and count false ones under CPU load (not part of make bench)
 	@$(T)/bench-failover $(ARGS)
 
+bench-hosts: ## time the playbooks on 3 and on 30 lab hosts (not part of make bench)
+	@$(T)/bench-hosts
+
 bench-scale: ## measure controller time and memory for 100 simulated hosts and 1,000 instances (not part of make bench)
 	@$(T)/bench-scale
 
-bench bench-failover: setup-lab
+bench bench-failover bench-hosts: setup-lab
 bench-engine bench-scale table unit: setup-unit
 release: setup-lint
 
