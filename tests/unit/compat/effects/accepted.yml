@@ -62,3 +62,11 @@
     differences: ['^update: evacuated-play-ping: exit status 1 became 0$']
   - corrects: The instance_nic role rejected a shared list that was built from parts.
     differences: ['^update: templated-play(-ping)?: exit status [12] became 0$']
+  - corrects: In a provider network, the ACL of one NIC dropped one-way TCP through a NIC without ACLs.
+    differences:
+      - '^provider: added row (Port_Group\[|ACL\[\S+ 1 (in|out)port == @)unfiltered_overlay_lan\]'
+      - '^provider: row \S+-vpn-eth0\] gained in=Port_Group\[unfiltered_overlay_lan\]'
+  - corrects: A provider NIC without port security could send only IP and ARP, and its move was not announced.
+    differences: ['^provider(-balancer)?: row \S+ gained port_security=[0-9a-f:]{17}$']
+  - corrects: The two corrections above are pending work, which ovn_plan_verify reports until site has run. The drift playbook passes.
+    differences: ['^provider-verify: exit status 0 became 2$']

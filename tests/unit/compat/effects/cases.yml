@@ -54,6 +54,21 @@ wrong-plan-id:
   variables: {ovn_plan_id: 0123456789ab}
   status: 2
 
+provider: {inventory: provider, since: 0.5.0}
+provider-drift: {inventory: provider, since: 0.5.0, playbook: drift}
+provider-verify: {inventory: provider, since: 0.5.0, arguments: [--check], variables: {ovn_plan_verify: true}}
+provider-balancer:
+  inventory: provider
+  since: 0.5.0
+  playbook:
+    - hosts: central
+      gather_facts: false
+      module_defaults: {group/overlay.ovn.northbound: {nb_connection: "{{ ovn_northbound_connection }}"}}
+      tasks:
+        - overlay.ovn.load_balancer: {name: own, vips: {"198.18.1.99:80": "198.18.1.15:80"}}
+        - overlay.ovn.logical_switch: {name: overlay-lan-ls-int, load_balancer: [own]}
+    - import_playbook: overlay.ovn.site
+
 strategy-free:
   environment: {ANSIBLE_STRATEGY: free}
   since: 0.4.0
