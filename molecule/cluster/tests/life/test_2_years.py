@@ -91,7 +91,9 @@ def test_a_restarted_cluster_recovers_from_expired_cas():
     assert comes_true(traffic_flows, 120)
     THREE.succeeds(*ROTATE)
     assert "certificate-expir" not in THREE.succeeds("status.yml").text
-    assert (known("host1"), days_left()) == (before, 3650)
+    assert days_left() == 3650
+    # A chassis deletes its row in a clean shutdown, and registers again.
+    assert {**known("host1"), "chassis": []} == {**before, "chassis": []}
 
 
 @pytest.mark.parametrize(("old", "new"), [("198.18.0", "198.18.7"), ("198.18.7", "198.18.0")], ids=["away", "back"])
