@@ -11,13 +11,13 @@ from dataclasses import dataclass
 
 from .arguments import PREVIOUS
 from .connect import Connection
-from .errors import having_done
+from .errors import first_few, having_done
 from .input.table_arguments import parent_rules, table_arguments
 from .model.builder import entry_want
 from .model.entries import EntryChange
 from .model.hint import Hint
-from .model.northbound import TABLES
-from .model.rows import Want
+from .model.northbound import PORT_GROUP, TABLES
+from .model.rows import Ref, Row, Want
 from .model.table import Table
 from .northd import await_deletions, force_recompute, recompute
 from .ovsdb import operations as op
@@ -27,6 +27,7 @@ from .prerequisites.check import missing_prerequisites
 from .prerequisites.health_checks import health_check_warnings
 from .prerequisites.incremental import needs_recompute
 from .prerequisites.pinning import pinning_warnings, require_working_chassis
+from .prerequisites.tracking import conflicting_groups
 from .reconcile.engine import Counter, Outcome, reconcile
 from .reconcile.state.change import Plan
 from .reconcile.summary import NOTHING, with_entries
@@ -85,7 +86,7 @@ def apply_rows(params: dict, options: TaskOptions, program: Callable[[Session], 
     """Call apply_northbound() and, with C(return_previous), add a topology that rolls the change back."""
     kept: dict = {}
     landed = (lambda outcome: kept.update(previous=outcome.back())) if params.get("return_previous") and not options.check_mode else None
-    return {**apply_northbound(options, program, foresee=foresee, landed=landed), **kept}
+    return {**apply_northbound(options, program, foresee=foresee, landed=landed, low_level=True), **kept}
 
 
 @uncollected
@@ -98,12 +99,13 @@ def apply_northbound(
     hints: dict[Table, Hint] | None = None,
     beside: Callable[[Plan], Iterable[dict]] = lambda plan: (),
     landed: Callable[[Outcome], None] | None = None,
+    low_level: bool = False,
 ) -> dict:
     """Reconcile the northbound database with the desired state from C(program), wait if requested, and return the result.
 
     With C(foresee), check mode assumes that earlier tasks create missing references. C(hints) lists rows to prefetch while the program
     runs. C(beside) returns extra operations for the transaction that are not reported. C(landed) is called after a change is committed
-    and before any wait, and may request rollback data.
+    and before any wait, and may request rollback data. C(low_level) means that the user declares the rows, instead of the network compiler.
     """
 
     def before_commit(plan: Plan) -> list[dict]:
@@ -137,6 +139,9 @@ def apply_northbound(
             require_working_chassis(session, options.connection, options.waiting.timeout, probe=False)
         if landed and outcome.changed:
             landed(outcome)
+        if low_level and not options.check_mode:
+            with after_writing(outcome.changed):
+                warnings += _resume_tracking(options, conflicting_groups(outcome.plan, session))
         if wait and not options.check_mode:
             with after_writing(outcome.changed):
                 wait(outcome.count or _count_now(session))
@@ -144,6 +149,20 @@ def apply_northbound(
             warnings += await_deletions(outcome.plan, session, options.waiting.timeout)
         result = outcome.result()
         return {**result, "warnings": [*result.get("warnings", ()), *warnings]} if warnings else result
+
+
+def _resume_tracking(options: TaskOptions, groups: list[str]) -> list[str]:
+    """Delete groups of untracked NICs, as the next task for their networks would, and return the warnings."""
+    if not groups:
+        return []
+    want = Want([Row(Ref(PORT_GROUP, (name,)), state="absent") for name in groups], closed=True)
+    result = apply_northbound(options, lambda _database: want)
+    return [
+        f"Deleted the port group {first_few(groups)}, because low-level rules or load balancers need connection tracking in that provider "
+        "network. Its NICs without ACLs now drop TCP connections of which they see only one direction. If a VPN gateway or load balancer "
+        "needs those, use network ACLs instead, and run site.",
+        *result.get("warnings", ()),
+    ]
 
 
 def recompute_southbound(options: TaskOptions) -> None:

@@ -8,8 +8,7 @@ They do not raise the stored format, because that release can revert them safely
 
 from __future__ import annotations
 
-from ..model.marks import DERIVED_MARK
-from ..network.nic.unfiltered import GROUP_PREFIX
+from ..model.marks import DERIVED_MARK, UNFILTERED_PREFIX
 from ..reconcile.state.change import ColumnChange, Plan, RowChange
 
 
@@ -24,7 +23,7 @@ def unfiltered_groups(plan: Plan) -> set[str]:
 def _is_unfiltered_group(change: RowChange) -> bool:
     return (
         change.table == "Port_Group"
-        and change.columns["name"].new.startswith(GROUP_PREFIX)
+        and change.columns["name"].new.startswith(UNFILTERED_PREFIX)
         and DERIVED_MARK in change.columns["external_ids"].new
     )
 

@@ -71,7 +71,7 @@ def run_topology(params: dict, check_mode: bool) -> dict:
     # Rows that may go are read whole, which an outline does not know how to do.
     hints = outline(params["topology"]) if params["state"] == "merged" else None
     result = apply_northbound(TaskOptions.of(params, check_mode), cache(lambda _: _want(params)), adopt=params["adopt"], hints=hints,
-                              landed=landed if keeps else None)
+                              landed=landed if keeps else None, low_level=True)
     return repair_multicast_groups(TaskOptions.of(params, check_mode), {**result, **kept})
 
 

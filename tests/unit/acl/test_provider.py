@@ -22,6 +22,7 @@ from ...support.guest import Guest
 from ...support.long import rounds, seeds
 from ...support.probes import link_local
 from ...support.recompute import recompute_differences
+from ...support.tasks import as_module
 from ...support.tenants import network, nic, syn, uplinked
 from .comparison import GROUP_MACS, snapshot
 from .conftest import ALLOW
@@ -125,13 +126,19 @@ def test_only_unsecured_nics_send_other_protocols_and_a_move_is_announced(site, 
         assert fabric.wait(lambda uplink=uplink, place=place: place.search(uplink.appctl("fdb/show", "br-ext")), 30)
 
 
-def test_a_load_balancer_of_another_tool_serves_nics_without_acls(site, fabric):
+@pytest.mark.parametrize("tool", ["ovn-nbctl", "modules"])
+def test_a_custom_load_balancer_serves_nics_without_acls(site, fabric, capsys, tool):
     client, backend = nic("a1", 10), nic("a1", 12)
     config = {"uplinks": [LAN], "networks": [NETWORK], "network_acls": [WEB], "network_nics": [client, backend, nic("a1", 11, "web")]}
     site.document(**config)
-    command = "lb-add mine 10.0.1.99:80 10.0.1.12:80 -- ls-lb-add overlay-a1-ls-int mine"
-    subprocess.run(["ovn-nbctl", f"--db={site.server.endpoint}", *command.split()], check=True)
-    site.document(**config)
+    if tool == "modules":
+        connection = {"nb_connection": [site.server.endpoint]}
+        assert as_module(capsys, "load_balancer", {"name": "mine", "vips": {"10.0.1.99:80": "10.0.1.12:80"}, **connection})["changed"]
+        assert as_module(capsys, "logical_switch", {"name": "overlay-a1-ls-int", "load_balancer": ["mine"], **connection})["changed"]
+    else:
+        command = "lb-add mine 10.0.1.99:80 10.0.1.12:80 -- ls-lb-add overlay-a1-ls-int mine"
+        subprocess.run(["ovn-nbctl", f"--db={site.server.endpoint}", *command.split()], check=True)
+        site.document(**config)
     fabric.attach(config["network_nics"])
     number = fabric.connect("a1h10", syn(client, backend, 4, 80)._replace(destination="10.0.1.99"))
     assert fabric.wait(lambda: fabric.seen(number, SYN))

@@ -14,6 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks import network a
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks_info
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.forwarding import required_uplinks
 
+from ...support.tasks import as_module
 from .conftest import ALLOW, UPLINK, network
 
 LAN = {**UPLINK, "ipv4_routes": ["198.18.1.192/28"], "ipv4_dhcp_ranges": ["198.18.1.50-198.18.1.59"], "mtu": 1500}
@@ -177,6 +178,39 @@ def test_a_network_with_rules_of_other_tools_stays_tracked(site, nbctl, command)
     nbctl(*command.split())
     site.document(network_nics=[{"network": "lan", "instance": "new"}])
     assert GROUP not in site.groups() and pending(site) == ([], [])
+
+
+DROP = {"direction": "to-lport", "priority": 50, "match": "tcp", "action": "drop"}
+MINE = {"name": "mine", "ports": ["overlay-lan-instance-tv-eth0"]}
+BALANCER = {"name": "mine", "vips": {"198.18.1.99:80": "198.18.1.15:80"}}
+
+
+@pytest.mark.parametrize(
+    "tasks",
+    [
+        [("acl", {**DROP, "switch": "overlay-net1-ls-int"}), ("acl", {**DROP, "switch": "overlay-lan-ls-int"})],
+        [("port_group", {"name": "mine"}), ("acl", {**DROP, "port_group": "mine"}), ("port_group", MINE)],
+        [("load_balancer", BALANCER), ("logical_switch", {"name": "overlay-lan-ls-int", "load_balancer": ["mine"]})],
+        [("nb_global", {"options": {"default_acl_drop": "true"}})],
+        [("topology", {"owner": "mine", "topology": {"port_groups": [{**MINE, "acls": [DROP]}]}})],
+    ],
+    ids=lambda tasks: tasks[-1][0],
+)
+def test_a_low_level_task_restores_the_tracking_that_it_needs(site, capsys, tasks):
+    def run(module, arguments, check=False):
+        result = as_module(capsys, module, {**arguments, "nb_connection": [site.server.endpoint], "_ovn_warnings": True}, check)
+        assert not result.get("failed"), result["msg"]
+        return result["changed"], GROUP in str(result["_ovn_warnings"]), GROUP in site.groups()
+
+    site.document(**OTHERS)
+    site.document(uplinks=[], networks=[PROVIDER], network_nics=[NIC, *OPEN])
+    *harmless, last = tasks
+    for task in harmless:
+        assert run(*task) == (True, False, True)
+    assert run(*last, check=True) == (True, False, True)
+    assert run(*last) == (True, True, False)
+    assert run(*last) == (False, False, False)
+    assert not site.document(uplinks=[], networks=[PROVIDER], network_nics=[NIC, *OPEN])["changed"]
 
 
 def test_the_rows_of_0_5_0_are_pending_updates_and_manual_changes_are_drift(site, nbctl):

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from ...model import northbound as nb
+from ...model.marks import UNFILTERED_PREFIX
 from ...model.rows import Ref, Row, row
 from ..acl.rows import acls_in_force
 from ..acl.rule_rows import UNTRACKED_PRIORITY
@@ -18,8 +19,6 @@ from ..acl.selectors import FROM_PORT, TO_PORT
 from ..base.refs import derived_marks
 from ..state.document import Document, Network, Observed
 from ..state.nic import Nic
-
-GROUP_PREFIX = "unfiltered_"
 
 
 def unfiltered_rows(network: Network, document: Document) -> list[Row]:
@@ -46,7 +45,7 @@ def _must_stay_tracked(network: Network, nics: Iterable[Nic], observed: Observed
 
 
 def _group_rows(network: Network, document: Document) -> list[Row]:
-    name, marks = f"{GROUP_PREFIX}{network.names.port_group}", {"external_ids": derived_marks(network.names)}
+    name, marks = f"{UNFILTERED_PREFIX}{network.names.port_group}", {"external_ids": derived_marks(network.names)}
     group = Ref(nb.PORT_GROUP, (name,))
     nics = document.nics_of(network.name) if acls_in_force(network, document) and not network.settings.acls else []
     ports = frozenset(Ref(nb.LOGICAL_SWITCH_PORT, (nic.port,)) for nic in nics if not nic.acls)

@@ -54,9 +54,9 @@ from ...network.state.switch_port import SwitchPort
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...prerequisites.releases import is_older
+from ...prerequisites.tracking import custom_tracked
 from ...reconcile.state.size import is_large
 from ..options.entries import ENTRIES
-from .custom_rules import CustomRules
 from .questions import Questions
 from .surroundings import MANY, Surroundings
 
@@ -128,7 +128,7 @@ class Recollection:
         self.known = Known(place=place, whole=whole)
         self.questions = Questions(database)
         self.around = Surroundings(self.questions)
-        self._custom_rules = CustomRules(self.questions)
+        self._custom_tracked: frozenset[str] | None = None
         entries = (*change.present, *change.absent, *change.unused)
         self._given = {(kind, KINDS[kind].identity(options)): options for kind, options, _path in entries}
         self._homes: dict[str, dict[str, Remembered]] = {kind: {} for kind in KINDS}
@@ -183,7 +183,7 @@ class Recollection:
             northd=settings["options"].get("northd_internal_version", "") if settings else "",
             unsupported=unsupported_keys(self.database),
             unread=tuple(each for each in self._all() if not each.options),
-            custom_tracked=frozenset(self._custom_rules.tracked),
+            custom_tracked=self._custom_tracked or frozenset(),
             **self.around.facts(),
             **self._adopted,
         )
@@ -285,8 +285,8 @@ class Recollection:
         """What else the row says, and what belongs to its entry."""
         if home.kind == NETWORKS:
             self._take_switches([row])
-            if home.options.get("provider"):
-                self._custom_rules.ask()
+            if home.options.get("provider") and self._custom_tracked is None:
+                self._custom_tracked = custom_tracked(self.database)
         address = _address(home)
         if self.known.whole or address is None:
             return

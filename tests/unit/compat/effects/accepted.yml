@@ -67,6 +67,6 @@
       - '^provider: added row (Port_Group\[|ACL\[\S+ 1 (in|out)port == @)unfiltered_overlay_lan\]'
       - '^provider: row \S+-vpn-eth0\] gained in=Port_Group\[unfiltered_overlay_lan\]'
   - corrects: A provider NIC without port security could send only IP and ARP, and its move was not announced.
-    differences: ['^provider(-balancer)?: row \S+ gained port_security=[0-9a-f:]{17}$']
+    differences: ['^provider(-balancer|-late-balancer)?: row \S+ gained port_security=[0-9a-f:]{17}$']
   - corrects: The two corrections above are pending work, which ovn_plan_verify reports until site has run. The drift playbook passes.
     differences: ['^provider-verify: exit status 0 became 2$']

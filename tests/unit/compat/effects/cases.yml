@@ -68,6 +68,17 @@ provider-balancer:
         - overlay.ovn.load_balancer: {name: own, vips: {"198.18.1.99:80": "198.18.1.15:80"}}
         - overlay.ovn.logical_switch: {name: overlay-lan-ls-int, load_balancer: [own]}
     - import_playbook: overlay.ovn.site
+provider-late-balancer:
+  inventory: provider
+  since: 0.5.0
+  playbook:
+    - import_playbook: overlay.ovn.site
+    - hosts: central
+      gather_facts: false
+      module_defaults: {group/overlay.ovn.northbound: {nb_connection: "{{ ovn_northbound_connection }}"}}
+      tasks:
+        - overlay.ovn.load_balancer: {name: own, vips: {"198.18.1.99:80": "198.18.1.15:80"}}
+        - overlay.ovn.logical_switch: {name: overlay-lan-ls-int, load_balancer: [own]}
 
 strategy-free:
   environment: {ANSIBLE_STRATEGY: free}
