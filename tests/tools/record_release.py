@@ -107,6 +107,8 @@ class Recorder:
             self.format_4["host_tasks"] += self.facts["format_6"]["host_tasks"]
         if (self.source / "plugins/module_utils/network/network/provider.py").exists():
             self._add_resources(self.facts["format_7"]["document"])
+        if (self.source / "plugins/module_utils/network/nic/unfiltered.py").exists():
+            self._add_resources(self.facts["format_8"]["document"])
 
     def _add_resources(self, document: dict) -> None:
         for kind, resources in document.items():

@@ -234,6 +234,13 @@ format_7:
       - {network: lan, instance: tv, ipv4_address: 198.18.1.15, security_acls: [media]}
       - {network: lan, instance: radio, ipv4_address: 198.18.1.16, security_acls: [media]}
 
+# Since 0.6.0: provider NICs that are exempt from connection tracking.
+format_8:
+  document:
+    network_nics:
+      - {network: lan, instance: vpn, ipv4_address: 198.18.1.17, port_security: false}
+      - {network: lan, instance: printer, ipv4_address: 198.18.1.18}
+
 # Only 7779d40 accepted all of these.
 questionable:
   uplinks:
