@@ -46,7 +46,7 @@ def conflicting_groups(plan: Plan, database: Database) -> list[str]:
     if TRACKING_TABLES.isdisjoint(change.table for change in plan.changes):
         return []
     (groups,) = database.read([marked("Port_Group", DERIVED_MARK, "true", ["name", "external_ids"])])
-    networks = {row["name"]: row["external_ids"][NETWORK_MARK] for row in groups if row["name"].startswith(UNFILTERED_PREFIX)}
+    networks = {row["name"]: row["external_ids"].get(NETWORK_MARK, "") for row in groups if row["name"].startswith(UNFILTERED_PREFIX)}
     if not networks or not (tracked := custom_tracked(database)):
         return []
     conflicting = []
