@@ -21,6 +21,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.host.nic import spec  
 from ansible_collections.overlay.ovn.plugins.module_utils.run import failure  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.module_utils.runtime.nested import perform_nested  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import chassis, managed_bridge, nics, uplink  # noqa: E402
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import external_ports as host_ports  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features import external_ports  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.offline import validate  # noqa: E402
@@ -106,6 +107,8 @@ class Playbooks(Inventory):
 
     def _module(self, name, arguments):
         if name == "external_ports":
+            with suppress(HostNeeded):
+                run_module(name, arguments)
             return {}
         if name == "survey" and arguments["checks"][0]["type"] == "managed_bridges":
             managed_bridge.read_bridges(arguments["checks"][0]["args"]["uplinks"], lambda _bridge: [])
@@ -137,6 +140,7 @@ def cloud(short_path, schema_root, monkeypatch):
 
     for module in (chassis, nics, uplink):
         monkeypatch.setattr(module, "host_database", stop)
+    monkeypatch.setattr(host_ports, "_is_installed", stop)
     for owner in ("_user", "_group"):
         monkeypatch.setattr(spec, owner, len)
     # A host would find these duplicates when it reads its namespaces.
@@ -149,6 +153,15 @@ def cloud(short_path, schema_root, monkeypatch):
         yield cloud
     finally:
         cloud.stop()
+
+
+def depends_on_deployment(edit, error):
+    """A deployed network keeps its subnet when that becomes automatic, its base name, and its router's address on the uplink."""
+    return (
+        re.match(r"(un)?set ovn_networks\[\d+\]\.ipv._address", edit)
+        or (".renamed_from:" in edit and ".base_name" in error)
+        or (edit.startswith("copy ovn_networks") and "reserved for routers" in error)
+    )
 
 
 @pytest.mark.parametrize("page", PAGES)
@@ -165,8 +178,7 @@ def test_the_steps_of_both_playbooks_agree(cloud, page):
         differing -= {text for text in offline.warnings if "Upgrade to OVN" in text}
         if bool(offline.error) != bool(online.error) or differing:
             differences.append(f"{edit}\n  validate: {offline}\n  site: {online}")
-        # A deployed network keeps its subnet when that becomes automatic.
-        rejected += [(edited, edit)] if offline.error and not re.match(r"(un)?set ovn_networks\[\d+\]\.ipv._address", edit) else []
+        rejected += [(edited, edit)] if offline.error and not depends_on_deployment(edit, offline.error) else []
     assert 0 < len(rejected) < len(cases)
     run_module("networks", original.arguments, check_mode=False)
     for edited, edit in rejected:
