@@ -98,12 +98,20 @@ def test_absent_leaves_nothing_of_a_document_and_all_else(board, data):
     document, other = data.draw(documents(board.schema)), data.draw(documents(board.schema))
     board.topology(other)
     before = board.dump()
-    assume(is_disjoint(board, document))
+    assume(is_disjoint(board, document) and not share_an_id(document, other))
     board.topology(document)
     foretold, done = (board.topology(document, state="absent", check=check) for check in (True, False))
     assert foretold == done
     assert board.topology(document, state="absent") == UNCHANGED
     assert board.dump() == before
+
+
+def share_an_id(first, second):
+    """Only the server checks that these IDs are unique."""
+    return any(
+        {row["id"] for row in first.get(kind, ())} & {row["id"] for row in second.get(kind, ())}
+        for kind in ("network_functions", "network_function_groups")
+    )
 
 
 def is_disjoint(board, document: dict) -> bool:
