@@ -149,6 +149,14 @@ def test_a_purge_ends_beside_an_entry_that_cannot_be_read(site):
     assert not site.apply({**rest, "network_forwards": []}, purge=True)["changed"]
 
 
+def test_a_damaged_network_with_an_automatic_forward_and_a_nic_is_reported(site):
+    forwards = [{"network": "net1", "listen_address": each, "target_address": "10.10.1.11"} for each in ("198.18.2.10", "0.0.0.0")]
+    site.apply({"uplinks": [UPLINK], "networks": [network(flavor="incus")], "network_forwards": forwards,
+                "network_nics": [nic("c1", 11, ipv4_address_external="198.18.2.10")]})
+    remember(site, "Logical_Switch", "overlay-net1-ls-int", "garbage")
+    assert "net1" in str(site.info()["findings"])
+
+
 def test_what_goes_is_gone_beside_a_row_that_somebody_made_another(site):
     """The row keeps the UUID under which ours was made, and is not ours any more."""
     site.apply(WHOLE)

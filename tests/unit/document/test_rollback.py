@@ -106,6 +106,17 @@ def test_several_changes_are_rolled_back_at_once(site, tmp_path):
         assert site.rows() == before and sorted(map(str, tmp_path.glob("*.json"))) == files
 
 
+def test_the_first_gateways_are_rolled_back_together_with_an_earlier_change(site, tmp_path):
+    site.apply(WHOLE)
+    before = site.rows()
+    files = [
+        site.apply({"networks": [network("net2", 2, bridge_mtu=1400, **more)]}, backup=True, backup_dir=str(tmp_path))["backup_file"]
+        for more in ({}, {"chassis": ["host1", "host3"]})
+    ]
+    site.apply({}, restore=files[0], restore_since=True, backup_dir=str(tmp_path))
+    assert site.rows() == before
+
+
 def test_an_instance_that_has_moved_since_keeps_its_host(site, tmp_path):
     """Its interface is on the new host, so requesting the previous chassis would disconnect it."""
     site.apply(WHOLE)

@@ -76,6 +76,6 @@ def combine_undo_options(later: dict, earlier: dict) -> dict[str, list[str]]:
     reserves = {option: each[option] for each in (later, earlier) for option in RESERVE_OPTIONS if option in each}
     return {
         **reserves,
-        **({"chassis": sorted(joining)} if joining or earlier.get("chassis") == [] else {}),
+        **({"chassis": sorted(joining)} if joining or [] in (earlier.get("chassis"), later.get("chassis")) else {}),
         **({"chassis_absent": sorted(leaving)} if leaving else {}),
     }

@@ -64,7 +64,8 @@ def provider_networks(uplink: str, document: Document) -> list[Network]:
 
 def chosen(listener: Listener, document: Document) -> Address | None:
     """The address of a listener that leaves the choice to us; None when none is left."""
-    uplink = document.networks[listener.network].settings.uplink
+    network = document.networks.get(listener.network)  # missing if its stored configuration is damaged
+    uplink = network.settings.uplink if network else None
     if uplink is None:
         return None
     _look_at_all(uplink.name, document)
