@@ -1091,3 +1091,167 @@ releases:
     - unconfirmed-isolation.yml
     - working-gateways.yml
     release_date: '2027-01-01'
+  0.6.0:
+    changes:
+      bugfixes:
+      - The summary of playbooks that never compare the networks, such as ``evacuate``,
+        says why they were not checked.
+      - backup_timer - the repetitions of a failed run no longer delete older backups.
+        If the unit failed after its backup, they reuse that backup until the next
+        one is due.
+      - drift playbook - after an update of the collection, warn instead of failing
+        until ``site`` has replaced the Docker or Podman driver.
+      - evacuate, return_to_service, decommission and upgrade playbooks - do not move
+        a working network to a gateway whose uplink has no carrier. Without ``ovn_uplink_failover``,
+        the playbooks succeeded and left the network offline. They now read the interfaces
+        of both gateways, and fail before the move. An unreachable host or an unknown
+        state does not stop them, and ``ovn_evacuate_force=true`` skips the check.
+      - filters and lookups - no longer use the exception aliases that ansible-core
+        2.23 deprecates.
+      - import_lxd playbook - block the takeover of an Incus network that shares the
+        router of its ``parent``.
+      - instance_nic and network roles - an inventory without central hosts causes
+        a clear error.
+      - instance_nic role - accept a shared ``ovn_instances`` that is built with a
+        template or ``set_fact`` and has an option that depends on the host. As with
+        an inline list, the role uses the first host's value and warns.
+      - instance_nic role - check mode accepts a network or an ACL that the imported
+        ``site`` playbook would create, and an ACL of an earlier ``network_acl`` task.
+      - 'modules - an ACL, port group, forward or load balancer that is deleted and
+        created again takes effect, also with ``wait: none``. The deleting task waits
+        for ovn-northd for up to ten seconds, and then only warns.'
+      - modules - find the libraries of ``ovn_pypi_libraries`` under Mitogen, and
+        libraries that an earlier task of the same run has installed.
+      - network_load_balancer - check mode warns instead of failing if a pool lists
+        an instance without a NIC, which an earlier task may create.
+      - networks - a rollback of several changes also removes a network's first gateways
+        if an earlier one of them changed the same network.
+      - networks - an invalid gateway no longer causes a second error that the uplink
+        has none.
+      - networks_info - report a damaged network instead of crashing if it has a NIC
+        with an external address and an automatic listen address.
+      - northbound modules - on the newest OVN releases, setting ``mcast_flood`` on
+        an existing port no longer leaves a stale flow.
+      - pki_certificate - replace a certificate whose CA has expired. A restarted
+        cluster with expired CAs could not be recovered, and ``status`` now prints
+        the steps.
+      - provider networks - a NIC without port security can send protocols other than
+        IP and ARP, such as PPPoE and Wake-on-LAN, as far as its ACLs allow, and OVN
+        announces its move to the physical network. The next run of ``site`` updates
+        existing networks.
+      - provider networks - the ACL of one NIC no longer breaks one-way TCP through
+        a NIC without ACLs, such as a VPN gateway.
+      - roles - a play for only evacuated hosts configures them with every role, and
+        not only after the ``chassis`` role.
+      - roles - wait for up to ten minutes while another process holds a lock of the
+        package manager, also with ansible-core 2.16.
+      - services - a command in a drop-in works again for the backup, metrics, uplink
+        failover and Docker driver services. ``site`` removes the sandbox of such
+        a unit and warns, unless the command has systemd's prefix ``+``.
+      - site playbook - advise moving a database file away only if the other members
+        have a quorum. After a move to another subnet, following that advice on every
+        member left no data. The error now names ``central_recover``.
+      - site playbook - after a package upgrade without the ``upgrade`` playbook,
+        report the schema mismatch instead of waiting for an ovn-northd that cannot
+        write to the databases.
+      - site playbook - the error for a renamed host names ``ovn_system_id`` and the
+        value to set.
+      - status playbook - a report with errors no longer says that no single crash
+        takes a network offline.
+      - status playbook - if several items of ``ovn_instances`` have the same name,
+        check each NIC on its own host. The playbook used the last item for all of
+        them, so it could warn about a wrong ``port-binding`` and omit pings to the
+        uplink's gateway.
+      - status playbook - restrictions that can be intended are warnings again, unless
+        ``ovn_status_outside``, ``ovn_status_gateway_answers`` or an expectation declares
+        that the traffic must work. They are a single instance without outside access,
+        a route in a guest, a hand-made rule that admits only known clients, a managed
+        bridge that resolves no outside names, and a gateway host without a default
+        route or with a silent router.
+      - status playbook - the figure ``inbound connections`` is now called ``inbound
+        flows inside OVN``, because it does not test the services.
+      - underlay_firewall role - a temporary failure to install nftables no longer
+        leaves a managed bridge without the firewall while ``site`` succeeds.
+      minor_changes:
+      - The guide to roles shows an application role that owns its NICs, ACL and load
+        balancer.
+      - The manual describes the upgrade from Debian 12 to 13, and how to keep a site
+        running for years.
+      - The repository's script ``tests/tools/quick-start`` tests the README's quick
+        start on a disposable host of any distribution, locally or over SSH.
+      - chassis_membership_info - return ``failed_uplinks``.
+      - cluster_info - return ``northd_schema_version``.
+      - container_driver - return ``update_only``.
+      - evacuate and decommission playbooks - health-checked pools drop the backends
+        of a host that is dead. They return with the host.
+      - evacuate playbook - warn that the host's published ports are unreachable during
+        the evacuation.
+      - health_info - add the subset ``carrier``, which shows whether the interfaces
+        of an uplink have a carrier.
+      - instance_nic role - warn, with both hosts, if separate calls in one play put
+        an instance on different hosts, as a loop over ``host_vars`` does if two hosts
+        use the same name.
+      - interconnect_database - add the option ``certificate_days``. ``interconnect_database_info``
+        returns ``renewal_due``.
+      - modules - on a host of the ``central`` role, a module that writes now finds
+        the RAFT leader of either database without connection options. It used to
+        fail unless the local server was the leader.
+      - network, networks - a physical uplink needs ``ipv4_ovn_ranges`` only once
+        a network with a router uses it.
+      - networks_info - return ``listen_addresses``, with the effective address, TCP
+        ports and target instances of each forward and load balancer. The manual uses
+        it to watch services from outside with Prometheus's blackbox exporter.
+      - northbound modules - warn that enabling health checks interrupts a working
+        load balancer on OVN 26.09.
+      - pki role - a certificate is renewed in its last year, or in the last third
+        of a period shorter than three years, unless its CA expires first. For the
+        certificates of earlier releases, that is 243 days before they expire. The
+        deadlines of ``status``, ``ovn_plan_verify`` and the Prometheus alert are
+        unchanged.
+      - pki role - new host certificates last as long as their CA, and so do those
+        of the interconnection databases. The new variable ``ovn_pki_certificate_days``
+        sets a shorter time. Run ``rotate`` once to replace the two-year certificates
+        of earlier releases.
+      - pki_authority - add the options ``until_ca_expires`` and ``max_days``.
+      - pki_certificate - add the options ``renew_early`` and ``ca_expires``.
+      - pki_info - return ``expires`` and ``can_sign`` for each CA.
+      - pki_info, site and status playbooks - warn from one year before a CA expires.
+      - site playbook - a run with ``--limit`` names the UDP streams, NICs and optional
+        features that its network change does not cover. The manual lists the edits
+        that ``--tags networks --limit HOST`` applies completely.
+      - status playbook - ``host-unreachable`` names the instances and published ports
+        of a dead host, and the forwards and load balancers that use them.
+      - status playbook - ``uplink-down`` and ``uplink-gateway`` name the affected
+        networks, and offer ``evacuate`` if another gateway can take over.
+      - status playbook - ``uplink-gateway`` warns if the router of an uplink with
+        only provider networks answers no host.
+      - uplink_failover role - the services take the health-checked load balancer
+        backends of a crashed host out of service, except for the last online backends
+        of a pool. If that host was also a central host, they briefly shorten the
+        inactivity probe of ovn-northd's southbound listener, so that a standby takes
+        over at once.
+      release_summary: A site needs less attention. Host certificates last as long
+        as their CA, maintenance playbooks avoid gateways without a carrier, and health-checked
+        load balancers drop the backends of a crashed host. This release also repairs
+        several setups that the update to 0.5.0 broke. Inventories and playbooks need
+        no changes. The first run of ``site`` updates provider networks and the collection's
+        services, so ``ovn_plan_verify`` can report changes until then.
+    fragments:
+    - applications-and-lan.yml
+    - container-driver-update.yml
+    - dead-backends.yml
+    - gateway-carrier.yml
+    - limited-runs.yml
+    - long-lived-sites.yml
+    - quick-start-script.yml
+    - restore-working-setups.yml
+    - status-instance-names.yml
+    - status-losses.yml
+    - summary.yml
+    - undo-gateways.yml
+    modules:
+    - description: Take the load balancer backends of dead chassis out of service
+        (internal)
+      name: _drop_backends
+      namespace: ''
+    release_date: '2027-01-02'
