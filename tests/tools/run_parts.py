@@ -12,6 +12,7 @@ from __future__ import annotations
 import argparse
 import hashlib
 import json
+import math
 import os
 import re
 import signal
@@ -53,8 +54,10 @@ def current_commit(listing: Path) -> str:
 
 def read(listing: Path, journal: Path) -> list[Record]:
     """Return the target's records, oldest first. A line of the journal that a power failure cut short is ignored."""
-    passes = re.findall(rf"^{journal.stem}:(\S+) +(\S+) (\S+)$", listing.read_text(encoding="utf-8"), re.MULTILINE)
-    records = [Record(part, commit, "passed", datetime.fromisoformat(started).timestamp()) for part, commit, started in passes]
+    records = []
+    pattern = rf"^{journal.stem}:(\S+) +(\S+) (\S+)(?: +(\d+) min)?$"
+    for part, commit, started, minutes in re.findall(pattern, listing.read_text(encoding="utf-8"), re.MULTILINE):
+        records.append(Record(part, commit, "passed", datetime.fromisoformat(started).timestamp(), int(minutes or 0) * 60))
     for line in journal.read_text(encoding="utf-8").splitlines() if journal.exists() else ():
         with suppress(ValueError):
             records.append(Record(**json.loads(line)))
@@ -64,7 +67,8 @@ def read(listing: Path, journal: Path) -> list[Record]:
 def record_pass(listing: Path, name: str, record: Record) -> None:
     """Rewrite the line of the part TARGET:PART. A run with another Debian suite has no line."""
     started = datetime.fromtimestamp(record.started, timezone.utc).isoformat(timespec="minutes")
-    text = re.sub(rf"(?m)^{re.escape(name)} .*", f"{name:<20} {record.commit} {started}", listing.read_text(encoding="utf-8"))
+    line = f"{name:<20} {record.commit} {started} {math.ceil(record.seconds / 60):>3} min"
+    text = re.sub(rf"(?m)^{re.escape(name)} .*", line, listing.read_text(encoding="utf-8"))
     listing.write_text(text, encoding="utf-8")
 
 

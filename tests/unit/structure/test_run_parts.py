@@ -84,6 +84,7 @@ def test_a_new_clone_continues_from_the_committed_passes(project):
     project.git("commit", "--all", "--message=passes")
     lines = [line.split()[:2] for line in (project.tree / "parts.txt").read_text().splitlines()]
     assert lines == [["other:a", "never"], ["target:a", project.first], ["target:b", "never"], ["target:c", "never"]]
+    assert re.search(r"(?m)^target:a .* 1 min$", (project.tree / "parts.txt").read_text())
     (project.path / "target.jsonl").unlink()
     assert project.run(b="exit 1") == (1, "bc")
     project.commit()
