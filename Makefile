@@ -7,6 +7,7 @@
 #   LAB_NAME   name of the lab; two labs can run side by side
 #   LAB_CENTRALS  how many hosts of the demo have the databases: 3 or 1
 #   PARTS      the parts of test-release, test-long or test-kernel to run, for example update,restore
+#   UNTESTED   yes lets "make release" continue although parts of test-release have not passed
 #   OVN_TEST_SUITES  suites whose Open vSwitch, OVN and ovsdbapp the unit tests use (default: bookworm trixie sid)
 LAB_SUITE ?= trixie
 LAB_BASE ?= auto
@@ -35,10 +36,10 @@ test: ## run Ruff, mypy and most unit tests, without root or containers
 test-integration: ## run the other linters and unit tests, and the short molecule scenarios, as root
 	@$(T)/run-tests integration
 
-test-release: ## check a release: changed effects, the manual, pylint, a live update, a restore, an OVN upgrade, a crash and hardened hosts
+test-release: ## run the parts that each release must pass, which deploy every feature (up to nine hours)
 	@$(T)/run-tests "release-$(PARTS)"
 
-test-long: ## run the long scenarios and the extended property tests (several hours)
+test-long: ## run the other long scenarios and the extended property tests, oldest pass first
 	@$(T)/run-tests "long-$(PARTS)"
 
 lint: ## run ansible-lint, shellcheck, ruff, mypy and the documentation and changelog linters
@@ -80,7 +81,7 @@ release: ## prepare a release without uploading it, for example VERSION=1.0.0
 molecule: ## run the short molecule scenarios in containers
 	@$(T)/run-tests molecule
 
-test-kernel: ## test the kernel datapath, bonds and VLANs on two User Mode Linux hosts
+test-kernel: ## run the other tests of the kernel datapath on User Mode Linux hosts, oldest pass first
 	@$(T)/run-tests "kernel-$(PARTS)"
 
 test-stock: ## run the quick start on an emulated machine with Debian's kernel, before a release

@@ -14,6 +14,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
+import pytest
 from lab import CHASSIS, Instance, Run, comes_true, host, playbook, rows, underlay
 from loss import pinging, tell
 
@@ -88,6 +89,14 @@ class Site:
 
 
 THREE = Site()
+
+
+@pytest.fixture(scope="session")
+def raft_cluster() -> None:
+    """Turn the scenario's single central host into three with TLS."""
+    Site(tls=False).succeeds("site.yml", *CONTROL)
+    THREE.succeeds("site.yml")
+    assert comes_true(THREE.is_whole, 60)
 
 
 def changed(run: Run) -> set[str]:

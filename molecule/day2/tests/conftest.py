@@ -52,9 +52,14 @@ class Step:
 
 
 def steps() -> list[Step]:
-    """The operations of each stage as one; each alone, and the long ones too, where there is time."""
+    """Return one step for each stage, or in a long run for each operation of the half that DAY2_TESTS selects."""
     if os.environ.get("OVN_TEST_LONG"):
-        return [Step(each["name"], [each]) for each in OPERATIONS]
+        separate = [Step(each["name"], [each]) for each in OPERATIONS]
+        middle = [each["id"] for each in OPERATIONS].index("change-encap-ip")
+        if os.environ.get("DAY2_TESTS") != "hosts":
+            return separate[:middle]
+        # The second half depends only on the first stage. The operations in between revert each other.
+        return [Step("site", [each for each in OPERATIONS if each["stage"] == "site"]), *separate[middle:]]
     short = [each for each in OPERATIONS if not each.get("long")]
     return [Step(stage, list(found)) for stage, found in groupby(short, key=lambda each: each["stage"])]
 

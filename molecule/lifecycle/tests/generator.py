@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import random
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -25,6 +25,7 @@ CHOICES: dict[str, tuple[Any, ...]] = {
 }
 SHORT = ["edit:second_forward=True", "fault:flows-flushed", "fault:bgp-stopped", "reboot:host2"]
 STEPS = 100
+PIECES = 3
 
 
 def edited(model: Model, assignment: str) -> Model:
@@ -38,10 +39,10 @@ def prepared(model: Model, fault: str) -> Model:
     return replace(model, host3="chassis", standby_gateway=FAULTS[fault].standby_gateway)
 
 
-def generate(seed: int, count: int, model: Model) -> list[str]:
+def generate(seed: int, count: int, model: Model, candidates: Sequence[str] = tuple(FAULTS)) -> list[str]:
     """Return `count` steps. Up to half of them are faults, and no fault is repeated."""
     rng = random.Random(seed)
-    faults = rng.sample(list(FAULTS), min(len(FAULTS), count // 2))
+    faults = rng.sample(candidates, min(len(candidates), count // 2))
     kinds = ["fault"] * len(faults) + rng.choices(["edit", "interrupt", "reboot"], [4, 2, 1], k=count - len(faults))
     steps = []
     for kind in rng.sample(kinds, count):
@@ -67,6 +68,7 @@ def choose(environment: Mapping[str, str], model: Model) -> tuple[int, list[str]
         return number, [f"fault:{name}" for name in (FAULTS if faults == "all" else faults.split(","))]
     if steps and not steps.isdecimal():
         return number, steps.split(",")
-    if environment.get("OVN_TEST_LONG") and not steps:
-        return number, [*generate(number, STEPS, model), "outages"]
+    if piece := environment.get("LIFECYCLE_PIECE"):
+        share = list(FAULTS)[int(piece) - 1 :: PIECES]
+        return number, generate(number + int(piece), 2 * len(share), model, share)
     return number, generate(number, int(steps or STEPS), model) if seed or steps else SHORT

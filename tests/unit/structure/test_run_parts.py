@@ -109,8 +109,17 @@ def test_an_unknown_part_is_rejected_before_any_runs(project):
     assert project.run("--only=a,d") == (2, "")
 
 
-def test_every_scenario_runs_in_ci_or_in_the_long_tests():
+def test_a_release_needs_a_clean_pass_after_the_previous_one(project):
+    released, later = project.commit(), project.commit()
+    passes = {"old": project.first, "same": released, "new": later, "edited": f"{later}+abcdef", "none": "never", "lost": "0" * 8}
+    lines = [f"release:{part} {commit} 2027-01-01T00:00+00:00 5 min" for part, commit in passes.items()]
+    (project.tree / "parts.txt").write_text("\n".join(["# release: a comment", "", *lines, "long:optional never", ""]))
+    printed = subprocess.check_output([CHECKOUT / "tests/tools/untested-parts", "parts.txt", released], cwd=project.tree, text=True)
+    assert printed.split() == ["old", "same", "edited", "none", "lost"]
+
+
+def test_every_scenario_runs_in_ci_or_in_a_part():
     runner = (CHECKOUT / "tests/tools/run-tests").read_text()
-    listed = re.findall(r"\nlong:(\S+)", (CHECKOUT / "tests/tools/parts.txt").read_text())
+    listed = re.findall(r"\n(?:release|long):(\w+)", (CHECKOUT / "tests/tools/parts.txt").read_text())
     listed += re.search(r"\nscenarios=\((.+?)\)", runner)[1].split()
     assert {path.parent.name for path in CHECKOUT.glob("molecule/*/molecule.yml")} <= set(listed)

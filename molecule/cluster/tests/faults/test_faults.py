@@ -22,6 +22,8 @@ import pytest
 from conftest import CENTRAL, SCENARIO, THREE, status
 from lab import CHASSIS, comes_true, first_process, host, underlay
 
+pytestmark = pytest.mark.usefixtures("raft_cluster")
+
 # The inventory's election timer, and the random delay of up to a second that servers add (ovsdb(7)).
 ELECTION = 2 + 1
 SERVERS = "$(cat /run/ovn/ovn?b_db.pid)"

@@ -15,6 +15,8 @@ from lab import CHASSIS, LAB, comes_true, first_process, host, rows
 
 from ansible_collections.overlay.ovn.tests.support import aged_certificates
 
+pytestmark = pytest.mark.usefixtures("raft_cluster")
+
 CA_FOLDER = "/etc/overlay-ovn/authorities"
 ROTATE = ("rotate.yml", "-e", "ovn_rotate=authorities")
 

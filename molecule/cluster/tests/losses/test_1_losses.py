@@ -7,8 +7,11 @@ from __future__ import annotations
 
 import hashlib
 
+import pytest
 from conftest import CENTRAL, CONTROL, FILES, THREE, Site, changed, unnoticed
 from lab import CHASSIS, comes_true, host, rows
+
+pytestmark = pytest.mark.usefixtures("raft_cluster")
 
 STOP = "systemctl stop ovn-central ovn-northd ovn-ovsdb-server-nb ovn-ovsdb-server-sb"
 NORTHBOUND, SCHEMA = "/var/lib/ovn/ovnnb_db.db", "/usr/share/ovn/ovn-nb.ovsschema"

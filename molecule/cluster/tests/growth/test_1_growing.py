@@ -5,12 +5,18 @@
 
 from __future__ import annotations
 
+import json
 from concurrent.futures import ThreadPoolExecutor
 
 from conftest import CENTRAL, CONTROL, DATABASES, FILES, THREE, Site, unnoticed
 from lab import CHASSIS, host
 
 FIVE = Site([*CHASSIS, "host4", "host5"])
+EXPECTATIONS = [
+    {"from": "c1", "to": "c2"},
+    {"from": "net1", "to": "outside", "port": 443},
+    {"from": "outside", "to": "net1", "reachable": False},
+]
 
 
 def test_one_host_becomes_three() -> None:
@@ -25,6 +31,11 @@ def test_tls_is_enabled_on_a_running_cluster() -> None:
     THREE.refuses("would not reconfigure these chassis", "site.yml", *CENTRAL)
     with unnoticed("the cluster goes from TCP to TLS"):
         THREE.converges()
+
+
+def test_expectations_are_evaluated_over_tls() -> None:
+    THREE.succeeds("site.yml", "-e", json.dumps({"ovn_expectations": EXPECTATIONS}))
+    assert THREE.play("site.yml", "-e", json.dumps({"ovn_expectations": [{"from": "c1", "to": "c2", "reachable": False}]})).rc == 2
 
 
 def test_three_become_five_and_three_again() -> None:

@@ -1,7 +1,0 @@
-# SPDX-FileCopyrightText: overlay.ovn contributors
-# SPDX-License-Identifier: GPL-3.0-or-later
----
-- name: Take everything away, and begin anew from nothing
-  ansible.builtin.import_playbook: ../lab/pytest.yml
-  vars:
-    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/gone"

@@ -1,7 +1,0 @@
-# SPDX-FileCopyrightText: overlay.ovn contributors
-# SPDX-License-Identifier: GPL-3.0-or-later
----
-- name: Look at packets through each gateway
-  ansible.builtin.import_playbook: ../lab/pytest.yml
-  vars:
-    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/packets"

@@ -1,0 +1,33 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""After the teardown playbook, the hosts have what their administrator made, and nothing of the collection."""
+
+import json
+
+import pytest
+from conftest import link, output, run
+
+
+@pytest.mark.parametrize("host", ["host1", "host2"])
+def test_no_row_interface_or_unit_is_left(host):
+    assert "overlay_" not in output(host, "ovsdb-client dump unix:/run/openvswitch/db.sock Open_vSwitch")
+    assert "overlay.ovn" not in output(host, "ip -json -details link show")
+    assert "overlay-ovn-" not in output(host, "ls -R /etc/systemd/system")
+    assert "ovn-localnet-port" not in output(host, "ovs-vsctl --bare --columns=external_ids list port")
+    assert not output(host, "ovs-vsctl --if-exists get Open_vSwitch . external_ids:ovn-bridge-mappings").strip('"\n')
+
+
+def test_the_bond_is_released_with_its_settings():
+    bond = link("host1", "bond0")
+    assert "UP" in bond["flags"] and "master" not in bond
+    assert output("host1", "cat /proc/sys/net/ipv6/conf/bond0/disable_ipv6").strip() == "0"
+
+
+def test_the_vlan_interface_is_deleted():
+    assert run("host1", "ip link show dev eth4.100").returncode != 0
+
+
+def test_the_linux_bridge_keeps_its_port_and_address():
+    assert [port["ifname"] for port in json.loads(output("host1", "ip -json link show master br0"))] == ["eth5"]
+    assert run("host2", "ip netns exec outside ping -n -c 3 -W 3 198.18.5.2").returncode == 0
