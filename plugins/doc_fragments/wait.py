@@ -15,8 +15,9 @@ options:
       - V(none) returns when the northbound database has committed the change. V(sb) waits until ovn-northd has updated the southbound
         database. V(hv) waits until every chassis has applied the change.
       - Even if the task changes nothing, it waits for any change that an earlier task made with O(wait) and that OVN has not applied yet.
-      - Even with V(none), a task that deletes a forward, load balancer, network ACL or port group waits for ovn-northd (23.09 or later),
-        which could otherwise ignore a new one of the same name. After 10 seconds or a shorter O(wait_timeout), the task only warns.
+      - With V(none), deleting a forward, load balancer, network ACL or port group makes ovn-northd (23.09 or later) recompute all flows.
+        Until it has finished, a task that creates such a resource waits before it writes, because ovn-northd could otherwise ignore a
+        recreated one. After 10 seconds or a shorter O(wait_timeout), that task continues with a warning.
       - V(sb) and V(hv) require the Python libraries C(ovs) and C(ovsdbapp). The module does not wait in check mode.
     type: str
     choices:

@@ -19,13 +19,12 @@ from .model.hint import Hint
 from .model.northbound import PORT_GROUP, TABLES
 from .model.rows import Ref, Row, Want
 from .model.table import Table
-from .northd import await_deletions, force_recompute, recompute
+from .northd import Workarounds, force_recompute
 from .ovsdb import operations as op
 from .ovsdb.session import Session
 from .ovsdb.watch import require_library, wait_for_northbound
 from .prerequisites.check import missing_prerequisites
 from .prerequisites.health_checks import health_check_warnings
-from .prerequisites.incremental import needs_recompute
 from .prerequisites.pinning import pinning_warnings, require_working_chassis
 from .prerequisites.tracking import conflicting_groups
 from .reconcile.engine import Counter, Outcome, reconcile
@@ -111,11 +110,11 @@ def apply_northbound(
     def before_commit(plan: Plan) -> list[dict]:
         if plan and options.check_pinning:
             require_working_chassis(session, options.connection, options.waiting.timeout, probe=True)
-        workarounds = [force_recompute()] if needs_recompute(plan, session) else recompute(plan)
-        return [*workarounds, *beside(plan)]
+        return [*workarounds.prepare(plan), *beside(plan)]
 
     with options.connection.northbound() as session:
         wait = _prepare_wait(session, options) if options.waiting.until != "none" else None
+        workarounds = Workarounds(session, options.waiting.timeout, is_awaited=wait is not None)
         outcome = reconcile(
             session,
             TABLES,
@@ -132,7 +131,7 @@ def apply_northbound(
             most_rows=options.most_rows,
             review=lambda plan, compiled: missing_prerequisites(plan, session, options.connection, compiled),
         )
-        warnings = health_check_warnings(outcome.plan, session.schema)
+        warnings = workarounds.warnings + health_check_warnings(outcome.plan, session.schema)
         if options.check_pinning and not outcome.changed:
             warnings += pinning_warnings(session, options.connection, options.waiting.timeout)
         elif options.check_pinning and options.check_mode:
@@ -145,8 +144,6 @@ def apply_northbound(
         if wait and not options.check_mode:
             with after_writing(outcome.changed):
                 wait(outcome.count or _count_now(session))
-        elif not options.check_mode:
-            warnings += await_deletions(outcome.plan, session, options.waiting.timeout)
         result = outcome.result()
         return {**result, "warnings": [*result.get("warnings", ()), *warnings]} if warnings else result
 
@@ -170,7 +167,7 @@ def recompute_southbound(options: TaskOptions) -> None:
     with options.connection.northbound() as session:
         wait = _prepare_wait(session, options) if options.waiting.until != "none" else None
         counting = [op.mutate(NB_CFG.table, [], [[NB_CFG.column, "+=", 1]])] if wait else []
-        session.commit([force_recompute(), *counting])
+        session.commit([*force_recompute(session), *counting])
         if wait:
             wait(_count_now(session))
 

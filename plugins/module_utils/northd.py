@@ -1,98 +1,108 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What ovn-northd needs of a transaction beside its rows."""
+"""Work around the changes that ovn-northd processes incorrectly, by making it recompute the southbound database.
+
+ovn-northd recomputes everything when it finds a value other than its own in DERIVED, and then restores its own. The range of that value
+tells other tasks whether ovn-northd has yet to process a deletion.
+"""
 
 from __future__ import annotations
 
 import random
 import time
-from collections.abc import Iterable, Iterator
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 
-from .errors import OvnError
 from .ovsdb import operations as op
 from .ovsdb.session import Session
-from .prerequisites.incremental import DATAPATHS
+from .prerequisites.incremental import DATAPATHS, needs_recompute
 from .prerequisites.releases import is_older
 from .reconcile.state.change import Plan
 from .system.progress import PROGRESS
 
-# What northd calls itself in NB_Global where it has the fault of C(recompute): 26.03.0 and 26.03.1.
-FAULTY = ("26.03.0-21.8.0-82.13", "26.03.1-21.8.0-82.14")
 VERSION = "northd_internal_version"
-# What northd derives, and writes there again whenever it finds another value.
+# 26.03.0 and 26.03.1 crash if they incrementally process the deletion of a switch or router together with the creation of another, from
+# any clients (ovn-org/ovn commit f49251b71).
+FAULTY = ("26.03.0-21.8.0-82.13", "26.03.1-21.8.0-82.14")
 DERIVED = "max_tunid"
-# Values that it never derives.
-OTHER_VALUES = range(10**7, 10**7 * 3 // 2)
-# If ovn-northd processes the deletion of such a row together with a new row of the same name, it loses the new members or backends.
-CACHED_BY_NAME = {"Load_Balancer", "Port_Group"}
+# ovn-northd never derives these values. They are numbers, because other clients may read the key meanwhile.
+OTHER_VALUES = range(10_000_000, 15_000_000)
+DELETION_VALUES = range(15_000_000, 16_000_000)
+# If ovn-northd processes the deletion of such a row together with its recreation, it loses the new members or backends. It identifies a
+# port group by its name, and a load balancer by its UUID, which the collection derives from the name. A recomputation does not help.
+CACHED = {"Load_Balancer", "Port_Group"}
 DELETION_SECONDS, POLL_SECONDS = 10, 0.05
 
 
-def recompute(plan: Plan) -> Iterator[dict]:
-    """Let a northd of OVN 26.03.0 or 26.03.1 compute all anew when a switch or router comes or goes.
+@dataclass
+class Workarounds:
+    """The workarounds for the transactions of one task. C(is_awaited) means that the task waits for ovn-northd after its commit."""
 
-    When one of its rounds finds a switch that went and one that came (or two routers), it gives the new one the index of
-    the old one before it has let go of that, and dies (mended in 26.03.2, ovn-org/ovn commit f49251b71). A round may hold
-    one transaction or several, of several writers, so each that makes or removes one has to do this. It dies in what it
-    does for the changes alone; when it finds a value other than its own in DERIVED it computes everything anew, and
-    writes its own back. The condition makes other releases' databases pass, in the same transaction, without a question
-    beforehand. The value is a number, for whoever reads it meanwhile, and another one each time: a value that stands
-    there already would be no change.
-    """
-    if any(change.action != "update" and change.table in DATAPATHS for change in plan.changes):
-        for version in FAULTY:
-            yield force_recompute([["options", "includes", ["map", [[VERSION, version]]]]])
+    northbound: Session
+    timeout: float
+    is_awaited: bool
+    warnings: list[str] = field(default_factory=list)
+    _deadline: float | None = None
 
-
-def force_recompute(where: Iterable[list] = ()) -> dict:
-    """Return the operation that makes ovn-northd recompute everything, if NB_Global meets the conditions."""
-    other = str(random.choice(OTHER_VALUES))
-    return op.mutate("NB_Global", list(where), [
-        ["options", "delete", ["set", [DERIVED]]],
-        ["options", "insert", ["map", [[DERIVED, other]]]],
-    ])
-
-
-def await_deletions(plan: Plan, northbound: Session, timeout: float) -> list[str]:
-    """Wait until ovn-northd has processed a committed plan that deletes cached rows, and return a warning if it has not.
-
-    A forced recomputation alone is no substitute: a recreated load balancer then keeps its old backends. The user has not asked for this
-    wait, so it cannot fail the task, and it polls because ovsdbapp need not be installed.
-    """
-    deletes = any(change.action == "delete" and change.table in CACHED_BY_NAME for change in plan.changes)
-    if not deletes or is_older(northbound.schema, "23.09"):
+    def prepare(self, plan: Plan) -> list[dict]:
+        """Wait until ovn-northd can process a plan correctly, and return the extra operations for its transaction."""
+        is_incremental = not is_older(self.northbound.schema, "23.09")
+        actions = {change.action for change in plan.changes if is_incremental and change.table in CACHED}
+        if "create" in actions:
+            self._await_deletions()
+        if "delete" in actions and not self.is_awaited:
+            # An ovn-northd that has never run has cached nothing.
+            return [_set_derived(DELETION_VALUES)] if VERSION in _options(self.northbound) else []
+        changes_datapaths = any(change.action != "update" and change.table in DATAPATHS for change in plan.changes)
+        if needs_recompute(plan, self.northbound) or (changes_datapaths and _options(self.northbound).get(VERSION) in FAULTY):
+            return force_recompute(self.northbound)
         return []
-    seconds = min(timeout, DELETION_SECONDS)
-    try:
-        if _catches_up(northbound, seconds):
-            return []
-        reason = f"it is stopped, or needs more than {seconds:g} s"
-    except OvnError as exc:
-        reason = exc.reason.rstrip(".")
-    return [
-        f"ovn-northd has not confirmed the deletion: {reason}. If a task creates the same ACL, port group, forward or load balancer "
-        "before a running ovn-northd has caught up, it may not take effect. To wait longer, set wait: sb."
-    ]
+
+    def _await_deletions(self) -> None:
+        """Wait for a bounded time, over all attempts of the task, until ovn-northd has processed the earlier deletions.
+
+        The user has not asked for this wait, so it only warns, and it polls because ovsdbapp need not be installed. It does not use nb_cfg,
+        whose increment would make later tasks wait for a chassis that is down.
+        """
+        seconds = min(self.timeout, DELETION_SECONDS)
+        while _has_pending_deletion(_options(self.northbound)):
+            if self._deadline is None:
+                PROGRESS.begin(f"waiting for ovn-northd to process an earlier deletion (timeout {seconds:g} s)")
+                self._deadline = time.monotonic() + seconds
+            if time.monotonic() >= self._deadline:
+                self.warnings = [
+                    f"ovn-northd has not processed an earlier deletion: it is stopped, or needs more than {seconds:g} s. If this task has "
+                    "recreated a deleted ACL, port group, forward or load balancer, that resource may not take effect. To prevent this, "
+                    "set wait: sb in the task that deletes it."
+                ]
+                return
+            time.sleep(POLL_SECONDS)
 
 
-def _catches_up(northbound: Session, seconds: float) -> bool:
-    """Return whether ovn-northd processes all committed changes in time. One that has never run has cached nothing.
+def force_recompute(northbound: Session) -> list[dict]:
+    """Return the operations that make ovn-northd recompute everything. They keep the sign of a pending deletion."""
+    options = _options(northbound)
+    if _has_pending_deletion(options):
+        return [_set_derived(DELETION_VALUES)]
+    if DERIVED not in options:
+        return [_set_derived(OTHER_VALUES)]
+    # If the value changes before the commit, a concurrent task may have deleted a row.
+    current = ["map", [[DERIVED, options[DERIVED]]]]
+    return [_set_derived(DELETION_VALUES, ["options", "excludes", current]), _set_derived(OTHER_VALUES, ["options", "includes", current])]
 
-    It confirms them by restoring DERIVED. An increment of nb_cfg would make later tasks without changes wait for a chassis that is down.
-    """
 
-    def read(key: str) -> list[str]:
-        rows = northbound.read([op.select("NB_Global", [], ["options"])])[0]
-        return [row["options"][key] for row in rows if key in row["options"]]
+def _set_derived(values: range, *conditions: list) -> dict:
+    """Return the operation that sets DERIVED. Each value is new, so that ovn-northd cannot restore it without seeing the transaction."""
+    entry = [DERIVED, str(random.choice(values))]
+    return op.mutate("NB_Global", list(conditions), [["options", "delete", ["set", [DERIVED]]], ["options", "insert", ["map", [entry]]]])
 
-    if not read(VERSION):
-        return True
-    PROGRESS.begin(f"waiting for ovn-northd to process the deletion (timeout {seconds:g} s)")
-    northbound.commit([force_recompute()])
-    deadline = time.monotonic() + seconds
-    while any(value.isdigit() and int(value) in OTHER_VALUES for value in read(DERIVED)):
-        if time.monotonic() >= deadline:
-            return False
-        time.sleep(POLL_SECONDS)
-    return True
+
+def _has_pending_deletion(options: Mapping[str, str]) -> bool:
+    value = options.get(DERIVED, "")
+    return value.isdecimal() and int(value) in DELETION_VALUES
+
+
+def _options(northbound: Session) -> Mapping[str, str]:
+    rows = northbound.read([op.select("NB_Global", [], ["options"])])[0]
+    return rows[0]["options"] if rows else {}

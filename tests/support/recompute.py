@@ -50,8 +50,8 @@ def _snapshot(northbound: Server, southbound: Server) -> set[str]:
     for row in tables["Logical_Flow"]:
         flow = [row[column] for column in COLUMNS["Logical_Flow"][2:]]
         found |= {f"flow of {names.get(each)}: {flow}" for each in groups.get(row["logical_dp_group"], [row["logical_datapath"]])}
-    for row in tables["Multicast_Group"]:
-        found |= {f"member of {row['name']} on {names[row['datapath']]}: {names[port]}" for port in row["ports"]}
+    for row in tables["Multicast_Group"]:  # ovsdb-server can keep a reference to a port that was replaced in one transaction
+        found |= {f"member of {row['name']} on {names[row['datapath']]}: {names[port]}" for port in row["ports"] if port in names}
     for row in tables["Port_Binding"]:
         for column in COLUMNS["Port_Binding"][2:]:
             found |= {f"{column} of {row['logical_port']}: {sorted(each.split())}" for each in row[column]}

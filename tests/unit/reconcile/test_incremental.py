@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils import apply
+from ansible_collections.overlay.ovn.plugins.module_utils.northd import Workarounds
 from ansible_collections.overlay.ovn.plugins.module_utils.prerequisites.incremental import has_incremental_bugs
 from ansible_collections.overlay.ovn.plugins.module_utils.prerequisites.releases import is_older
 
@@ -65,7 +65,7 @@ def test_an_unchanged_task_restores_broadcasts(northbound, fabric, monkeypatch):
     if is_older(northbound.session().schema, "25.03") or not has_incremental_bugs(northbound.session()):
         pytest.skip("this release does not have the bug")
     site, task = Site(northbound), {**SITE, "sb_connection": [fabric.southbound.endpoint], "wait": "sb"}
-    monkeypatch.setattr(apply, "needs_recompute", lambda *arguments: False)
+    monkeypatch.setattr(f"{Workarounds.__module__}.needs_recompute", lambda *arguments: False)
     add_late_nic(site)
     for check in (True, False):
         assert not receives_broadcasts(fabric, 0.2)

@@ -11,7 +11,7 @@ from unittest.mock import patch
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.northd import await_deletions
+from ansible_collections.overlay.ovn.plugins.module_utils.northd import Workarounds
 
 from ...support.northd import Northd
 from ..document.conftest import Site
@@ -33,9 +33,9 @@ def northd(database, tmp_path_factory, schema_root):
 
 @contextmanager
 def one_round(northd):
-    """What happens meanwhile meets in one round of northd. Deletions do not wait for it."""
+    """What happens meanwhile meets in one round of northd. No task waits for it."""
     northd.process.send_signal(signal.SIGSTOP)
-    with patch(f"{await_deletions.__module__}.DELETION_SECONDS", 0):
+    with patch(f"{Workarounds.__module__}.DELETION_SECONDS", 0):
         yield
     northd.process.send_signal(signal.SIGCONT)
 

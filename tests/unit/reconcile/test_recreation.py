@@ -12,6 +12,9 @@ from threading import Timer
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.apply import TaskOptions, Waiting, recompute_southbound
+from ansible_collections.overlay.ovn.plugins.module_utils.connect import Connection
+from ansible_collections.overlay.ovn.plugins.module_utils.northd import force_recompute
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import replica
 from ansible_collections.overlay.ovn.plugins.module_utils.prerequisites.releases import is_older
 
@@ -43,7 +46,25 @@ def southbound(northd, table, column):
     return subprocess.check_output(command, text=True)
 
 
-def test_a_recreated_acl_has_its_ports(database, northd, monkeypatch):
+def meanwhile(database, change):
+    """Make a change that forces a recomputation of its own."""
+    if change == "port":
+        database.topology(port("other", enabled=False))
+    elif change == "acl":
+        database.topology(
+            {"switches": [{"name": "other", "acls": [{"direction": "to-lport", "priority": 1, "match": "ip4", "action": "drop"}]}]}
+        )
+    elif change == "recompute":
+        recompute_southbound(
+            TaskOptions(Connection.of({"nb_connection": [database.server.endpoint], "timeout": 30}), Waiting(), "", False, False, None)
+        )
+
+
+BETWEEN = pytest.mark.parametrize("between", ["nothing", "port", "acl", "recompute"])
+
+
+@BETWEEN
+def test_a_recreated_acl_has_its_ports(database, northd, monkeypatch, between):
     monkeypatch.setattr(replica, "IMPORT_ERROR", ImportError("No module named 'ovs'"))
     site = Site(database.server)
     acl = {"name": "mail", "egress": [{"action": "drop", "protocol": "tcp", "destination_port": 25}]}
@@ -53,13 +74,15 @@ def test_a_recreated_acl_has_its_ports(database, northd, monkeypatch):
     before = sorted(southbound(northd, "Port_Group", "name,ports").split())
     with busy(northd):
         assert not site.document(network_acls=[{"name": "mail", "state": "absent"}], network_nics=[nic("a1", 10)]).get("warnings")
+        meanwhile(database, between)
         site.document(**present)
     settle(database.server)
     assert sorted(southbound(northd, "Port_Group", "name,ports").split()) == before and "overlay-a1-instance-a1h10-eth0" in before
     assert recompute_differences(database.server, northd.southbound) == []
 
 
-def test_a_recreated_forward_has_its_new_target(database, northd):
+@BETWEEN
+def test_a_recreated_forward_has_its_new_target(database, northd, between):
     site, nics = Site(database.server), [nic("a1", 10), nic("a1", 11)]
     forward = {"network": "a1", "listen_address": traffic_sites.ADDRESSES[4][1]}
 
@@ -70,6 +93,7 @@ def test_a_recreated_forward_has_its_new_target(database, northd):
     settle(database.server)
     with busy(northd):
         site.document(network_forwards=[{**forward, "state": "absent"}])
+        meanwhile(database, between)
         site.document(network_forwards=to("a1h11"))
     settle(database.server)
     flows = southbound(northd, "Logical_Flow", "actions")
@@ -77,17 +101,52 @@ def test_a_recreated_forward_has_its_new_target(database, northd):
     assert recompute_differences(database.server, northd.southbound) == []
 
 
-def test_only_a_deletion_waits_and_a_stopped_northd_causes_a_warning(database, northd):
+def test_a_recreated_load_balancer_has_its_new_backend(database, northd):
+    site, nics = Site(database.server), [nic("a1", 10), nic("a1", 11)]
+    balancer = {"network": "a1", "listen_address": traffic_sites.ADDRESSES[4][1]}
+
+    def to(backend):
+        ports = [{"protocol": "tcp", "listen_port": "80", "target_backend": ["web"]}]
+        return [{**balancer, "backends": [{"name": "web", "target_address": backend["ipv4_address"]}], "ports": ports}]
+
+    site.document(**NETWORK, network_nics=nics, network_load_balancers=to(nics[0]))
+    settle(database.server)
+    with busy(northd):
+        site.document(network_load_balancers=[{**balancer, "state": "absent"}])
+        meanwhile(database, "port")
+        site.document(network_load_balancers=to(nics[1]))
+    settle(database.server)
+    flows = southbound(northd, "Logical_Flow", "actions")
+    assert [f"backends={each['ipv4_address']}:80" in flows for each in nics] == [False, True]
+
+
+def test_only_a_creation_after_a_deletion_waits_and_a_stopped_northd_causes_a_warning(database, northd):
     def run(task, **options):
         """Return whether the task changes something, and the number of its warnings."""
         result = database.topology(task, wait_timeout=1, **options)
         return result["changed"], len(result.get("warnings", ()))
 
     database.topology(port("p") | group("g", ports=["p"]), wait="sb")
+    settle(database.server)
     with busy(northd, 600):
-        assert [run(port("q")), run(port("q", state="absent")), run(group("g", state="absent"), check=True)] == [(True, 0)] * 3
-        assert run(group("g", state="absent")) == (True, 0 if is_older(database.server.session().schema, "23.09") else 1)
-        assert run(group("g", state="absent")) == (False, 0)
+        assert [run(port("q", enabled=False)), run(group("h")), run(group("g", state="absent"))] == [(True, 0)] * 3
+        assert [run(group("h", ports=["p"])), run(group("g"), check=True), run(group("h", state="absent"))] == [(True, 0)] * 3
+        assert run(group("g")) == (True, 0 if is_older(database.server.session().schema, "23.09") else 1)
+        assert run(group("g")) == (False, 0)
+    settle(database.server)
+    with busy(northd, 600):
+        assert run(group("h")) == (True, 0)
+
+
+def test_a_concurrent_deletion_stays_pending(database, northd):
+    """It commits after another task has prepared its own recomputation."""
+    database.topology(group("g"), wait="sb")
+    settle(database.server)
+    with busy(northd, 600), database.server.session() as session:
+        operations = force_recompute(session)
+        database.topology(group("g", state="absent"))
+        session.commit(operations)
+        assert database.topology(group("g"), wait_timeout=1).get("warnings") or is_older(session.schema, "23.09")
 
 
 def test_a_deletion_gives_later_tasks_no_dead_chassis_to_wait_for(database, northd):
@@ -96,11 +155,13 @@ def test_a_deletion_gives_later_tasks_no_dead_chassis_to_wait_for(database, nort
     count = database.nbctl("get", "NB_Global", ".", "nb_cfg").strip()
     command = f"chassis-add off geneve 198.18.0.9 -- create Chassis_Private name=off nb_cfg={count}"
     subprocess.run(["ovn-sbctl", f"--db={northd.southbound.endpoint}", *command.split()], check=True)
-    assert not database.topology(group("g", state="absent")).get("warnings")
+    database.topology(group("g", state="absent"))
+    assert not database.topology(group("g")).get("warnings")
     assert not database.topology(port("p"), wait="hv", wait_timeout=2)["changed"]
 
 
 def test_a_database_without_northd_is_not_waited_for(database):
     database.nbctl("init")
     database.topology(group("g"))
-    assert not database.topology(group("g", state="absent")).get("warnings")
+    database.topology(group("g", state="absent"))
+    assert not database.topology(group("g")).get("warnings")
