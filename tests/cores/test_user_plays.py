@@ -5,10 +5,11 @@
 
 import json
 import re
+import subprocess
 
 import pytest
 
-from ..support.cloud import Cloud, instance
+from ..support.cloud import DOWN, Cloud, instance
 
 pytestmark = [pytest.mark.once, pytest.mark.integration]
 PLAY = {"hosts": "ovn_chassis", "gather_facts": False}
@@ -81,6 +82,26 @@ def test_the_roles_report_what_they_do_not_apply(cloud):
     text = " ".join(run.text.split())
     expected = ("ovn_network_forwards?", "ovn_plan_id", "c2 on h02", "Expectation not met", "evacuated host h0")
     assert [each for each in expected if each not in text] == [] and text.count("NOT ENCRYPTED") == 2, run.text
+
+
+@pytest.mark.parametrize(
+    ("registered", "reachable", "configured"),
+    [
+        pytest.param(True, True, True, id="running", marks=pytest.mark.long),
+        pytest.param(False, True, False, id="services-stopped", marks=pytest.mark.long),
+        pytest.param(False, False, False, id="powered-off", marks=pytest.mark.long),
+        pytest.param(True, False, False, id="crashed"),
+    ],
+)
+def test_a_play_for_an_evacuated_host_attaches_nics_only_if_it_runs(cloud, monkeypatch, registered, reachable, configured):
+    assert cloud.play([membership(cloud, "evacuated")]).status == 0
+    if not registered:
+        subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", "chassis-del", "h0"], check=True)
+    inventory = cloud.inventory()
+    inventory["all"]["children"]["ovn_chassis"]["hosts"]["h0"].update({} if reachable else DOWN)
+    monkeypatch.setattr(cloud, "inventory", lambda: inventory)
+    run = cloud.play([{**PLAY, "hosts": "central", "roles": ["overlay.ovn.network"]}, {**PLAY, "roles": [NICS]}], "--limit", "central,h0")
+    assert attached(run) == ([("h0", "agent-h0")] if configured else [])
 
 
 @pytest.mark.long

@@ -97,6 +97,17 @@ def run_jobs(checkout: str = "") -> dict[str, int]:
     return statuses
 
 
+def run_play_for_stopped_host(stop: str) -> tuple[int, bool]:
+    """Stop the evacuated host's ovn-controller with a command. Return the exit status of its play, and whether that attached the NIC."""
+    restart_instances(WORKER)
+    host(EVACUATED).check_output(stop)
+    try:
+        status = controller.run(str(STATE / "evacuated-play.yml"), may_fail=True).rc
+        return status, host(EVACUATED).run(f"ip -n {WORKER['name']} link show eth0").rc == 0
+    finally:
+        host(EVACUATED).check_output("systemctl restart ovn-controller")
+
+
 def _back_up(name: str, command: str) -> int:
     """Leave no failed unit and no pending retry behind, because they would fail the later checks too."""
     central = host(name)

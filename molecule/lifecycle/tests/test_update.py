@@ -94,6 +94,17 @@ def test_the_jobs_of_the_administrator_work(old, before):
     require_accepted(old, (f"{name}: {line}" for name in jobs for line in changed_status(before["jobs"][name], jobs[name])))
 
 
+@pytest.mark.parametrize(
+    "stop",
+    ["systemctl stop ovn-controller", "ovn-appctl -t ovn-controller exit --restart && systemctl stop ovn-controller"],
+    ids=["unregistered", "registered"],
+)
+def test_a_routine_play_leaves_a_stopped_evacuated_host_alone(stop):
+    assert adaptations.run_play_for_stopped_host(stop) == (0, False)
+    controller.run(str(STATE / "evacuated-play.yml"))
+    assert host(adaptations.EVACUATED).run(f"ip -n {adaptations.WORKER['name']} link show eth0").rc == 0
+
+
 def test_the_updated_site_is_healthy_and_has_no_drift(site):
     assert status() == 0
     controller.run("drift")

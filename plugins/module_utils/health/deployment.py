@@ -30,6 +30,7 @@ from ..ovsdb.endpoint import Endpoint, Tls, parse_endpoints
 from ..ovsdb.transport import RpcError, TlsFileError, Transport
 from ..system.addresses import service_address
 from ..system.commands import command_output
+from ..system.processes import has_process
 
 ARGUMENTS = {
     **TLS,
@@ -154,6 +155,7 @@ def _chassis(switch: Tables, client: _Client, target: list[Endpoint]) -> dict[st
         # Each has the form NAME@ADDRESS.
         "peers": sorted({each["ovn-chassis-id"].partition("%")[0] for each in ports if "@" in each.get("ovn-chassis-id", "")}),
         "has_nics": any("ovn-installed" in each for each in interfaces),
+        "running": has_process("ovn-controller"),
     }
 
 

@@ -22,6 +22,7 @@ from ..settings.site import Site
 from ..sources import playbook_tasks
 from ..summary import journal
 from ..summary.failures import connection_error, module_error
+from .deployment import is_stopped
 from .stored import EVACUATED
 
 CORE_ROLES = ("chassis", "uplink", "instance_nic")
@@ -52,7 +53,7 @@ def read(context: Context, role: str) -> None:
     """Record and name the hosts that the roles skip. If the databases cannot be read again, those hosts stay skipped."""
     site, hosts = context.site, context.site.hosts
     state = _read_membership(context) or membership(site) or {}
-    run_state.save(MEMBERSHIP.of(hosts.site_id), state)
+    run_state.save(MEMBERSHIP.of(hosts.site_id), {key: value for key, value in state.items() if key not in LONG_RESULTS})
     evacuated = set()
     for host in {*hosts.chassis, *hosts.selected} if state.get("evacuated") else ():
         with suppress(UndefinedError):  # the system ID of another host may need facts
@@ -60,10 +61,14 @@ def read(context: Context, role: str) -> None:
                 evacuated.add(host)
     # If all chassis are evacuated, a routine play for their group also selects only such hosts.
     only_evacuated = evacuated.issuperset(hosts.selected) and (not evacuated.issuperset(hosts.chassis) or _names_its_hosts(context))
-    pending = sorted(evacuated - _maintained())
     if only_evacuated and _skips(site, role):
-        _maintain(hosts.selected, "This play selects only evacuated hosts")
-    elif pending and (reason := maintenance_reason(playbook_tasks.calls())):
+        # Only the chassis role starts ovn-controller. The other roles would fail on a host where it does not run.
+        unregistered = {each["name"] for each in state.get("chassis", ()) if not each["registered"]}
+        stopped = {host for host in hosts.selected if hosts.system_ids_of([host])[host] in unregistered or is_stopped(site, host)}
+        if usable := [host for host in hosts.selected if host not in _maintained() and (role == "chassis" or host not in stopped)]:
+            _maintain(usable, "This play selects only evacuated hosts")
+    pending = sorted(evacuated - _maintained())
+    if pending and (reason := maintenance_reason(playbook_tasks.calls())):
         _maintain(pending, reason)
     skipped = evacuated - _maintained()
     run_state.save(SKIPPED.of(hosts.site_id), sorted(skipped))
@@ -129,4 +134,4 @@ def _read_membership(context: Context) -> dict[str, Any]:
         reason = str(module_error(result)).replace(UNTOUCHED, "").strip()
         journal.warn(f"Cannot read which hosts are evacuated, so the roles may configure such a host. {reason}")
         return {}
-    return {key: value for key, value in result.items() if key not in LONG_RESULTS}
+    return result

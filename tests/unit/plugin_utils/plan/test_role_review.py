@@ -9,7 +9,7 @@ pytest.importorskip("ansible.cli")
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.feature import ROLES, Event, role_defaults
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import central, role_review
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import central, deployment, role_review
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import missing_roles, run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.feature_classes import feature_classes
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.nics import Nics
@@ -162,6 +162,38 @@ def test_maintenance_plays_reach_an_evacuated_host(hosts, role, variables, skipp
     play.play.update(variables)
     play.run(role)
     assert play.site("h1").host.skipped == skipped
+
+
+def inspect(play, **running):
+    """Record whether ovn-controller runs on each host that the deployment check has reached."""
+    site_id = play.site().hosts.site_id
+    run_state.save(deployment.VERIFIED.of(site_id), list(running))
+    for host, state in running.items():
+        run_state.save(deployment.REPORT.of(site_id, host), {"chassis": {"running": state}})
+
+
+@pytest.mark.parametrize("role", ["instance_nic", "uplink", "containers", "chassis"])
+@pytest.mark.parametrize(
+    ("registered", "inspected"),
+    [(False, {"h1": False}), (True, {"h1": False}), (False, {}), (True, {})],
+    ids=["stopped", "stopped-with-restart", "powered-off", "crashed"],
+)
+def test_only_the_chassis_role_configures_a_stopped_host(role, registered, inspected):
+    play = Play({"evacuated": ["h0", "h1"], "chassis": [{"name": "h0", "registered": True}, {"name": "h1", "registered": registered}]})
+    inspect(play, h0=True, **inspected)
+    play.run(role, patterns=["h0,h1"])
+    assert play.site().hosts.skipped == ([] if role == "chassis" else ["h1"])
+
+
+def test_a_host_that_a_task_has_started_gets_its_nics():
+    play = Play({"evacuated": ["h1"]}, ovn_southbound_connection=["tcp:198.18.0.10:6642"])
+    play.hosts = play.active = ["h1"]
+    inspect(play, h1=False)
+    play.run("instance_nic")
+    assert play.site("h1").host.skipped and deployment.Verification(play.site("h1")).pending
+    inspect(play, h1=True)
+    play.run("instance_nic")
+    assert not play.site("h1").host.skipped and not deployment.Verification(play.site("h1")).pending
 
 
 @pytest.mark.parametrize(
