@@ -13,6 +13,7 @@ description:
   - Checks whether the host has a valid certificate. If it does not, the module generates a private key, which never leaves the host, and
     returns a certificate signing request (CSR).
   - A certificate whose CA has expired is replaced as soon as O(authority) contains a valid CA.
+  - A certificate that is not valid yet is requested again. The module warns instead of replacing a working certificate with such a one.
   - Sign the CSR with M(overlay.ovn.pki_authority), then run this module again with O(certificate) to install the key and certificate.
   - The symbolic link C(current) in O(folder) points to a directory with C(key.pem), C(cert.pem), C(authority.pem) (the issuing CAs) and
     C(ca.pem) (the trusted CAs). Each change switches the link to a new directory, so that daemons never see a mismatched key and
@@ -96,6 +97,14 @@ options:
       - An expiring certificate is kept if that CA cannot give it a later date.
     type: int
     version_added: 0.6.0
+  clocks:
+    description:
+      - The current Unix time on other hosts, as M(overlay.ovn.pki_info) returns it. A certificate counts as not valid yet only if its start
+        date is in the future for most of these clocks and the host's own. Set this option if the host's clock may be slow.
+    type: list
+    elements: int
+    default: []
+    version_added: 0.7.0
 attributes:
   diff_mode:
     details:

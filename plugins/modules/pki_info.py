@@ -63,9 +63,14 @@ RETURN = r"""
 authorities:
   description:
     - The CAs stored on the host, by name. Each has C(certificate) (PEM), C(written) (the modification time), C(given) (whether the user
-      provided the CA), C(expires) (Unix time) and C(can_sign) (whether its key is present and not encrypted).
+      provided the CA), C(starts) and C(expires) (Unix time) and C(can_sign) (whether its key is present and not encrypted).
   returned: success
   type: dict
+time:
+  description: The current Unix time on the host.
+  returned: success
+  type: int
+  version_added: 0.7.0
 trusted:
   description:
     - The CA certificates that the OVN database servers and ovn-northd on this host trust. The key C(central) lists the CAs for database

@@ -15,7 +15,7 @@ from typing import Any
 from ..errors import InvalidInput, Refused
 from ..system.files import create_directory
 from .generations import CERTIFICATE, CURRENT, KEY, put
-from .openssl import TIMEOUT, alternative, name_faults, openssl, own_files, read_certificate
+from .openssl import TIMEOUT, alternative, name_faults, openssl, own_files, read_certificate, without_keys
 
 DEFAULT_DAYS = 3650
 DEFAULT_CERTIFICATE_DAYS = 730
@@ -105,7 +105,7 @@ def _run(authority: Path, params: dict, check_mode: bool) -> dict:
         )
     if new and not check_mode:
         _make(authority, params["name"], params["valid_days"])
-    certificate = "" if new and check_mode else (files / CERTIFICATE).read_text()
+    certificate = "" if new and check_mode else without_keys((files / CERTIFICATE).read_text())
     signed = {}
     if params["requests"] and not check_mode:
         expiry = _expiry(certificate, params)

@@ -19,7 +19,8 @@ def run_certificates(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
     """Run the module and return its result."""
     results = {name: perform_nested(CERTIFICATE, arguments, check_mode) for name, arguments in params["certificates"].items()}
     changes = [_describe(name, params["certificates"][name], result["reason"]) for name, result in results.items() if result["changed"]]
-    return {"changed": bool(changes), "changes": changes, "certificates": results}
+    warnings = [text for result in results.values() for text in result.pop("warnings", ())]
+    return {"changed": bool(changes), "changes": changes, "certificates": results, **({"warnings": warnings} if warnings else {})}
 
 
 def _describe(name: str, arguments: dict[str, Any], reason: str) -> str:

@@ -13,8 +13,9 @@ from typing import Any
 
 from ..errors import InvalidInput, Refused
 from ..system.files import create_directory, write_file
+from .clocks import is_early
 from .generations import AUTHORITY, CERTIFICATE, CURRENT, KEY, TRUSTED, put, read_files
-from .openssl import TIMEOUT, Certificate, certificates, name_faults, objection, openssl, own_files, read_certificate, spelt
+from .openssl import TIMEOUT, Certificate, certificates, name_faults, objection, openssl, own_files, read_certificate, spelt, without_keys
 
 ARGUMENTS = {
     **TIMEOUT,
@@ -31,6 +32,7 @@ ARGUMENTS = {
     "renew_days": {"type": "int", "default": 60},
     "renew_early": {"type": "bool", "default": False},
     "ca_expires": {"type": "int"},
+    "clocks": {"type": "list", "elements": "int", "default": []},
 }
 RULES = {"required_together": [("certificate_file", "private_key_file")], "mutually_exclusive": [("certificate", "certificate_file")]}
 DAY = 86400
@@ -62,8 +64,12 @@ def _run(folder: Path, params: dict, check_mode: bool) -> dict:
     }
     shown = read_certificate(has[CERTIFICATE]) if has[KEY] and has[CERTIFICATE] else None
     unusable, reason = _lack(shown, files, params)
+    current = None if unusable else has[CERTIFICATE]
+    if shown and not unusable and _is_early(shown, files, params):
+        unusable, reason = True, "the certificate is not valid yet"
+    warnings = []
     if params["certificate_file"]:
-        files, reason = {**files, **_given(files, params)}, ""
+        (files, warnings), reason = _replace(files, _given(files, params), current, params), ""
     differs = bool(reason) or files != has
     result = {
         "changed": differs,
@@ -74,10 +80,12 @@ def _run(folder: Path, params: dict, check_mode: bool) -> dict:
         "common_name": shown.common_name if shown else "",
     }
     if check_mode:
-        return result
+        return {**result, "warnings": warnings} if warnings else result
     if reason and params["certificate"]:
-        files |= {KEY: (folder / NEXT / KEY).read_text(), CERTIFICATE: params["certificate"]}
-        _require_signed(files)
+        signed = {KEY: (folder / NEXT / KEY).read_text(), CERTIFICATE: without_keys(params["certificate"])}
+        _require_signed({**files, **signed})
+        files, warnings = _replace(files, signed, current, params)
+        result["changed"] = files != has
     elif reason:
         pem = _request(folder, params["common_name"], params["key_type"])
         result["request"] = {"common_name": params["common_name"], "names": params["names"], "pem": pem}
@@ -85,7 +93,31 @@ def _run(folder: Path, params: dict, check_mode: bool) -> dict:
         _put(folder, has, files)
     if not result["request"]:
         shutil.rmtree(folder / NEXT, ignore_errors=True)
-    return result
+    return {**result, "warnings": warnings} if warnings else result
+
+
+def _replace(files: dict[str, str], new: dict[str, str], current: str | None, params: dict[str, Any]) -> tuple[dict[str, str], list[str]]:
+    """Return the files with a new key and certificate, and warnings. One that is not valid yet does not replace a C(current) certificate."""
+    replaced = {**files, **new}
+    if current in (None, new[CERTIFICATE]) or not _is_early(read_certificate(new[CERTIFICATE]), replaced, params):
+        return replaced, []
+    now = time.strftime("%Y-%m-%d %H:%M", time.gmtime(time.time()))
+    return files, [
+        f"This host keeps its certificate in {params['folder']}, because the new one or its CA is not valid yet. The host's time is {now} "
+        "UTC. Correct the clock of the CA host or of this host, and run the task again."
+    ]
+
+
+def _is_early(certificate: Certificate, files: dict[str, str], params: dict[str, Any]) -> bool:
+    """Return whether a certificate, or the CA that has issued it, is not valid yet."""
+    clocks = [time.time(), *(params.get("clocks") or ())]
+    if is_early(certificate.starts, clocks):
+        return True
+    cas = certificates(files[AUTHORITY])
+    started = [pem for pem in cas if not is_early(read_certificate(pem).starts, clocks)]
+    if started == cas:
+        return False
+    return not started or bool(objection(files[CERTIFICATE], "".join(started)))
 
 
 def _lack(has: Certificate | None, files: dict[str, str], params: dict) -> tuple[bool, str]:
@@ -121,7 +153,7 @@ def _has_expired_issuer(files: dict[str, str]) -> bool:
 
 def _given(files: dict[str, str], params: dict) -> dict[str, str]:
     """Return the user-provided key and certificate. Raise Refused if peers would reject them."""
-    given = {KEY: Path(params["private_key_file"]).read_text(), CERTIFICATE: Path(params["certificate_file"]).read_text()}
+    given = {KEY: Path(params["private_key_file"]).read_text(), CERTIFICATE: without_keys(Path(params["certificate_file"]).read_text())}
     has, names = read_certificate(given[CERTIFICATE]), params["names"]
     against = objection(given[CERTIFICATE], files[AUTHORITY], ("sslclient", "sslserver") if names else ("sslclient",))
     for is_wrong, fault in (

@@ -18,7 +18,7 @@ from ..ovsdb.transport import open_socket
 from .authority import in_use
 from .generations import AUTHORITY, CERTIFICATE, CURRENT, KEY, TRUSTED, read_files
 from .identity import DAY, retired
-from .openssl import PEM, TIMEOUT, certificates, own_files, read_certificate
+from .openssl import PEM, TIMEOUT, certificates, own_files, read_certificate, without_keys
 
 ARGUMENTS = {
     **TIMEOUT,
@@ -51,6 +51,7 @@ def run_pki_info(params: dict, _check_mode: bool) -> dict:
         _await_shown(endpoint, Path(params["folder"], "central", CURRENT), params["wait_timeout"])
     return {
         "changed": False,
+        "time": int(time.time()),
         "authorities": kept,
         "trusted": trusted,
         "retired": retired(Path(params["folder"], "central")),
@@ -64,13 +65,15 @@ def _authority(folder: Path) -> dict | None:
     file = in_use(folder) / CERTIFICATE
     if not file.exists():
         return None
-    pem, expires = file.read_text(), None
+    pem, starts, expires = without_keys(file.read_text()), None, None
     with suppress(Refused):  # a former CA host may keep an invalid file
-        expires = int(read_certificate(pem).ends)
+        parsed = read_certificate(pem)
+        starts, expires = int(parsed.starts), int(parsed.ends)
     return {
         "certificate": pem,
         "written": file.stat().st_mtime,
         "given": file.parent == folder,
+        "starts": starts,
         "expires": expires,
         "can_sign": _is_usable_key(file.with_name(KEY)),
     }

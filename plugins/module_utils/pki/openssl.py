@@ -78,6 +78,11 @@ def certificates(*bundles: str) -> list[str]:
     return sorted({f"{found}\n" for bundle in bundles for found in PEM.findall(bundle)})
 
 
+def without_keys(text: str) -> str:
+    """Return the content of a certificate file. If it also has a private key, return only the certificates, in their order."""
+    return "".join(f"{found}\n" for found in PEM.findall(text)) if "PRIVATE KEY" in text else text
+
+
 def objection(pem: str, authorities: str, purposes: tuple[str, ...] = ("sslclient",), check_dates: bool = False) -> str:
     """Verify a certificate against these CAs. Return the error, or an empty string."""
     options = [] if check_dates else ["-no_check_time"]

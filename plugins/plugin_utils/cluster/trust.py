@@ -9,9 +9,12 @@ so the CA host may be lost. Chassis are not consulted, because one may be compro
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
 
 from ...module_utils.errors import Fault, first_few
+from ...module_utils.pki.clocks import is_early
 from ...module_utils.pki.info import NAMES
 from ...module_utils.pki.openssl import certificates
 
@@ -26,7 +29,8 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
     before = {name: sorted({each for look in asked for each in look["trusted"][name]} - retired) for name in NAMES}
     ca_host = named or _select_ca_host({host: look for host, look in seen.items() if not _is_retired(look, retired)} or seen, dead)
     kept = seen[ca_host]["authorities"] if ca_host in seen else {}
-    signing = {name: certificates(kept[name]["certificate"]) if name in kept else [] for name in NAMES}
+    early = _early_cas(seen[ca_host], reference_clocks(seen, central)) if kept else []
+    signing = {name: certificates(kept[name]["certificate"]) if name in kept and name not in early else [] for name in NAMES}
     trusted = {name: certificates(*before[name], *signing[name]) for name in NAMES}
     missing = ca_host in seen and not all(signing.values())
     is_new = any(before.values()) and (missing or any(set(signing[name]) - set(before[name]) for name in NAMES))
@@ -57,12 +61,25 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
     return faults, {
         "keeper": ca_host if ca_host in seen else "",
         "missing": missing,
+        **({"early": early} if early else {}),
         "dead": dead,
         "given": [name for name in kept if kept[name]["given"]],
         "signing": {name: "".join(signing[name]) for name in NAMES},
         "trusted": {name: "".join(trusted[name]) for name in NAMES},
         "former_keepers": [host for host, look in seen.items() if host != ca_host and _is_generated(look["authorities"])],
     }
+
+
+def reference_clocks(results: Mapping[str, Mapping[str, Any]], central: Sequence[str]) -> dict[str, int]:
+    """Return the time of each central host, because these verify the certificates. The controller helps fewer than three to a majority."""
+    clocks = {host: results[host]["time"] for host in central if "time" in results.get(host, {})}
+    return {**clocks, "": int(time.time())} if 0 < len(clocks) < 3 else clocks
+
+
+def _early_cas(result: Mapping[str, Any], clocks: Mapping[str, int]) -> list[str]:
+    """Return the generated CAs that a fast clock has dated in the future. The CA host must agree, or new ones would be no better."""
+    starts = {name: each.get("starts") or 0 for name, each in result["authorities"].items() if not each["given"]}
+    return [name for name, start in starts.items() if is_early(start, list(clocks.values())) and is_early(start, [result["time"]])]
 
 
 def _select_ca_host(seen: dict[str, dict], dead: list[str]) -> str:

@@ -9,6 +9,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
+from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import BACKDATE
+from ansible_collections.overlay.ovn.plugins.module_utils.pki.clocks import is_early
 
 from ..cluster.plans import pki_plan
 from ..contract.step import Context, PlanError, Result, StepResult
@@ -37,6 +39,12 @@ def select_ca_host(context: Context) -> None:
         raise PlanError(
             "No reachable host stores the certificate authorities (CAs). Run the site playbook first. It creates the CAs or "
             f"reports why it cannot. {UNTOUCHED}"
+        )
+    ca_time = next((each.get("time", 0) for each in context.options["results"] if each["item"] == plan["keeper"]), 0)
+    if rotation and is_early(ca_time - BACKDATE, list(pki.clocks.values())):
+        raise PlanError(
+            f"The clock of the CA host {plan['keeper']} is more than a day ahead of most central hosts, which would reject the new "
+            f"certificates. Correct the clocks, and run the playbook again. {UNTOUCHED}"
         )
     if rotation == "authorities" and plan["given"] and plan["trusted"] == plan["signing"]:
         raise PlanError(

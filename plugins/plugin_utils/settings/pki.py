@@ -12,6 +12,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 
+from ..cluster.trust import reference_clocks
 from ..runtime import run_state
 from ..runtime.survey import Check, checks, without_nulls
 from . import contributions
@@ -51,6 +52,12 @@ class Pki(RoleSettings):
         """The CAs on the CA host, as pki_info returned them."""
         results = run_state.load(CA_RESULTS, {}).get("results", ())
         return next((each["authorities"] for each in results if each["item"] == self.plan["keeper"]), {})
+
+    @cached_property
+    def clocks(self) -> dict[str, int]:
+        """The times that decide whether a certificate is valid yet, by host."""
+        results = run_state.load(CA_RESULTS, {}).get("results", ())
+        return reference_clocks({each["item"]: each for each in results}, self.site.hosts.central)
 
     def certificate_days(self) -> int | None:
         """Return the validity period of new certificates, or None if they last as long as their CA. Raise InvalidInput."""
@@ -124,6 +131,7 @@ class Pki(RoleSettings):
                 # Before the last 60 days, a renewal must fail neither for lack of the CA's key nor in a verification.
                 "renew_early": ca.get("can_sign") and not self.site.run.verifies_plan or None,
                 "ca_expires": ca.get("expires"),
+                "clocks": [clock for host, clock in self.clocks.items() if host != self.site.host.name] or None,
             }
         )
 

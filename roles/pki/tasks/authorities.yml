@@ -10,7 +10,7 @@
   overlay.ovn.pki_authority:
     name: "{{ item }}"
     folder: "{{ __common_run.ca_dir }}"
-    renew: "{{ pki_renew | default(false) }}"
+    renew: "{{ item in __pki_plan.early | default([]) or pki_renew | default(false) }}"
   loop: [central, chassis]
   run_once: true
   delegate_to: "{{ __pki_plan.keeper }}"

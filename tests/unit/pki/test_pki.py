@@ -205,3 +205,17 @@ def test_a_host_with_a_slow_clock_accepts_new_certificates(pki):
     pki.served()
     earlier = str(int(time.time()) - 23 * 3600)
     assert openssl("verify", "-attime", earlier, "-trusted", str(pki.current / "ca.pem"), str(pki.current / "cert.pem")).endswith("OK\n")
+
+
+def test_no_result_has_a_private_key_that_is_stored_with_a_certificate(pki):
+    pki.served()
+    folder = pki.folder / "authorities/central"
+    certificate, key = ((folder / "current" / name).read_text() for name in ("cert.pem", KEY))
+    (folder / "cert.pem").write_text(key + certificate)
+    (folder / KEY).write_text(key)
+    found = info.run_pki_info(filled(info.ARGUMENTS, folder=str(pki.folder), authorities_folder=str(folder.parent)), True)
+    assert found["authorities"]["central"]["certificate"] == pki.authority()["certificate"] == certificate
+    own, combined = (pki.current / "cert.pem").read_text(), pki.folder / "combined.pem"
+    combined.write_text(own + (pki.current / KEY).read_text())
+    results = [found, pki.served(renew=True), pki.host(certificate_file=str(combined), private_key_file=str(combined))]
+    assert "PRIVATE KEY" not in str(results) and (pki.current / "cert.pem").read_text() == own

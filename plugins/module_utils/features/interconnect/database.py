@@ -31,7 +31,7 @@ from ...ovsdb.endpoint import Endpoint
 from ...ovsdb.session import Session
 from ...pki import authority, identity
 from ...pki.generations import CERTIFICATE, CURRENT, KEY, TRUSTED
-from ...pki.openssl import certificates, own_files, read_certificate
+from ...pki.openssl import certificates, own_files, read_certificate, without_keys
 from ...system.files import SELINUX, remove_empty_directories
 from ..host_integration import clean_up, exempt_from_needrestart
 from .service import FOLDER, Host, Service, read, reject_unmanaged
@@ -299,7 +299,7 @@ def run_interconnect_database_info(params: dict[str, Any], _check_mode: bool) ->
         "findings": findings,
         **settings,
         **shared,
-        "ca_cert": read(CA_FILE),
+        "ca_cert": without_keys(read(CA_FILE)),
         "unmanaged": list(map(str, unmanaged_files(both))),
         "outdated": bool(host.diff),
         "renewal_due": bool(early.diff) and not host.diff,

@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import without_keys
 
 from ...contract import surveyed
 from ...contract.feature import Event, Feature
@@ -202,7 +203,7 @@ class Interconnect(Feature):
                 site="" if action == "leave" else self.site_name,
                 ca_certs=pki["trusted"]["central"],
                 retired=pki["retired"],
-                other_sites=self.setting("ovn_interconnect_trusted_sites"),
+                other_sites={name: pem and without_keys(str(pem)) for name, pem in self.setting("ovn_interconnect_trusted_sites").items()},
                 renew=action == "renew",
                 convert=action == "convert",
                 force=self.force,
@@ -217,7 +218,7 @@ class Interconnect(Feature):
             **self.site.db.central["admin"],
             "ic_northbound": clients["endpoints"][0],
             "ic_southbound": clients["endpoints"][1],
-            "ca_certs": [*clients["ca_certs"], self.setting("ovn_interconnect_ca_cert")],
+            "ca_certs": [*clients["ca_certs"], without_keys(str(self.setting("ovn_interconnect_ca_cert")))],
             "force": self.force,
         }
 
