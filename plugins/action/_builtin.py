@@ -6,12 +6,15 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
 from ansible import constants as C
 from ansible.plugins.action import ActionBase
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.package_manager import run_unlocked
 from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.subtask import run_subtask, subtask
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import PlanError, succeeded
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.awx_output import display_long_result
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder import Recorder, Result
@@ -35,7 +38,18 @@ class ActionModule(ActionBase):
         if subsets and set(subsets) <= set(run_state.load(run_state.GATHERED.of(recorder.host), [])):
             return {"changed": False, "ansible_facts": {}}
         task = subtask(self, f"ansible.builtin.{options['module']}", dict(options.get("args") or {}))
-        result = recorder.run(lambda: run_subtask(self, task, task_vars or {}))
+        run = self._run_apt if options["module"] == "apt" else partial(run_subtask, self)
+        result = recorder.run(lambda: run(task, task_vars or {}))
         recorder.builtin_finished(result, options.get("change", ""))
         display_long_result(self._task, recorder.host, result)
         return result
+
+    def _run_apt(self, task: Any, task_vars: dict[str, Any]) -> Result:
+        def attempt(**arguments: Any) -> Result:
+            task.args = arguments
+            return succeeded(run_subtask(self, task, task_vars))
+
+        try:
+            return run_unlocked(attempt, str(task.delegate_to or task_vars["inventory_hostname"]), task.args)
+        except PlanError as exc:
+            return exc.result

@@ -13,11 +13,11 @@ from textwrap import shorten
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible.utils.display import Display
 from ansible.vars.clean import namespace_facts
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.system import package_lock, pypi
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.package_manager import run_unlocked
 from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.subtask import run_subtask, subtask
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import PlanError, Result, succeeded
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import PACKAGES
@@ -132,14 +132,11 @@ class ActionModule(ActionBase):
             raise
 
     def _run_package_manager(self, module: Callable[..., Result], host: Host, names: list[str]) -> Result:
-        """Ansible's own lock_timeout is short, and before ansible-core 2.19 it does not cover the lock of dpkg."""
-
-        def announce(_error: Exception) -> None:
-            Display().display(f"{host.name}: the package manager is busy. Waiting for up to {package_lock.MAX_SECONDS // 60} minutes.")
-
         if host.distribution.package_manager != "apt":
-            return package_lock.when_unlocked(partial(module, "ansible.builtin.package", name=names, state="present"), announce)
+            return run_unlocked(partial(module, "ansible.builtin.package"), host.name, {"name": names, "state": "present"})
         self._task.environment = [*(self._task.environment or ()), {"NEEDRESTART_SUSPEND": "1"}]
         policy = {} if self._task.args.get("start", True) else {"policy_rc_d": 101}
-        apt = partial(module, "ansible.builtin.apt", name=names, state="present", install_recommends=False, update_cache=True, **policy)
-        return package_lock.when_unlocked(apt, announce)
+        apt = subtask(
+            self, "ansible.builtin.apt", {"name": names, "state": "present", "install_recommends": False, "update_cache": True, **policy}
+        )
+        return run_unlocked(partial(module, "ansible.builtin.apt"), host.name, apt.args)

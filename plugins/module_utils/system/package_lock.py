@@ -21,9 +21,9 @@ def is_busy(error: Exception) -> bool:
     return bool(BUSY.search(str(error)))
 
 
-def when_unlocked(attempt: Callable[[], T], on_wait: Callable[[Exception], None] = lambda error: None) -> T:
-    """Repeat a call while it fails because of a lock, and raise its last error after MAX_SECONDS. `on_wait` receives the first one."""
-    deadline, has_waited = time.monotonic() + MAX_SECONDS, False
+def when_unlocked(attempt: Callable[[], T], on_wait: Callable[[Exception], None] = lambda error: None, seconds: float = MAX_SECONDS) -> T:
+    """Repeat a call while it fails because of a lock, and raise its last error after `seconds`. `on_wait` receives the first one."""
+    deadline, has_waited = time.monotonic() + seconds, False
     while True:
         try:
             return attempt()

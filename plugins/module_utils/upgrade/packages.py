@@ -136,7 +136,12 @@ def download(versions: dict[str, str], timeout: int) -> None:
 
 def install(versions: dict[str, str], timeout: int) -> None:
     """Install exactly these downloaded versions, and complete an interrupted installation."""
-    options = [f"-oDPkg::Lock::Timeout={timeout}", *(f"-oDPkg::Options::={option}" for option in KEEP_CONFIGURATION)]
+    when_unlocked(lambda: _install(versions), seconds=timeout)
+
+
+def _install(versions: dict[str, str]) -> None:
+    # While apt itself waits, the policy would also forbid the service restarts of the process that holds the lock.
+    options = ["-oDPkg::Lock::Timeout=0", *(f"-oDPkg::Options::={option}" for option in KEEP_CONFIGURATION)]
     with restarts_denied(POLICY):
         # dpkg cannot configure a package whose dependencies were not unpacked yet. apt repairs that.
         with suppress(OvnError):

@@ -70,3 +70,7 @@
     differences: ['^provider(-balancer|-late-balancer)?: row \S+ gained port_security=[0-9a-f:]{17}$']
   - corrects: The two corrections above are pending work, which ovn_plan_verify reports until site has run. The drift playbook passes.
     differences: ['^provider-verify: exit status 0 became 2$']
+
+0.7.0:
+  - corrects: While apt waited for another updater, the service policy forbade that updater's restarts.
+    differences: ['host \S+ apt\[\S*\] gained lock_timeout=0$']

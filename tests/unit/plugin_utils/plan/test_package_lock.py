@@ -9,7 +9,7 @@ import pytest
 
 pytest.importorskip("ansible.cli")
 
-from ansible_collections.overlay.ovn.plugins.action import _packages
+from ansible_collections.overlay.ovn.plugins.action import _builtin, _packages
 from ansible_collections.overlay.ovn.plugins.module_utils.system import package_lock
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import CommandError
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import packages
@@ -76,6 +76,36 @@ def install_nftables(monkeypatch, errors, forwards=False, family="Debian", **var
 def test_the_installation_of_nftables(monkeypatch, capsys, errors, options, expected):
     assert install_nftables(monkeypatch, errors, **options) == expected
     assert capsys.readouterr().out.count("h0: the package manager is busy") == (expected[1] > 1)
+
+
+@pytest.mark.parametrize(("defaults", "attempts"), [({}, FOREVER), ({"lock_timeout": 1800}, 181)])
+def test_apt_does_not_wait_while_service_restarts_are_forbidden(monkeypatch, defaults, attempts):
+    timeouts = []
+
+    def run(_action, task, _variables):
+        timeouts.append(task.args["lock_timeout"])
+        return {"failed": True, "msg": LOCKED}
+
+    monkeypatch.setattr(_builtin, "run_subtask", run)
+    task = SimpleNamespace(args={"policy_rc_d": 101, **defaults}, delegate_to=None)
+    assert _builtin.ActionModule.__new__(_builtin.ActionModule)._run_apt(task, {"inventory_hostname": "h0"})["failed"]
+    assert timeouts == [0] * attempts
+
+
+def test_an_upgrade_allows_restarts_while_it_waits_for_dpkg(monkeypatch, tmp_path):
+    policy, errors, pauses = tmp_path / "policy-rc.d", [CommandError(LOCKED)] * 2, []
+
+    def run(*command, **_options):
+        assert policy.exists()
+        if command[0] == "apt-get" and "-oDPkg::Lock::Timeout=0" in command and errors:
+            raise errors.pop()
+        return ""
+
+    monkeypatch.setattr(packages, "POLICY", policy)
+    monkeypatch.setattr(package_lock.time, "sleep", lambda _seconds: pauses.append(policy.exists()))
+    mock_run(monkeypatch, packages, run)
+    packages.install({"ovn-host": "2"}, 60)
+    assert pauses == [False, False]
 
 
 def test_a_hold_waits_for_dpkg(monkeypatch):
