@@ -22,9 +22,9 @@ from .reconcile.state.change import Plan
 from .system.progress import PROGRESS
 
 VERSION = "northd_internal_version"
-# 26.03.0 and 26.03.1 crash if they incrementally process the deletion of a switch or router together with the creation of another, from
+# These releases crash if they incrementally process the deletion of a switch or router together with the creation of another, from
 # any clients (ovn-org/ovn commit f49251b71).
-FAULTY = ("26.03.0-21.8.0-82.13", "26.03.1-21.8.0-82.14")
+FAULTY = ("26.03.0-", "26.03.1-")
 DERIVED = "max_tunid"
 # ovn-northd never derives these values. They are numbers, because other clients may read the key meanwhile.
 OTHER_VALUES = range(10_000_000, 15_000_000)
@@ -55,7 +55,7 @@ class Workarounds:
             # An ovn-northd that has never run has cached nothing.
             return [_set_derived(DELETION_VALUES)] if VERSION in _options(self.northbound) else []
         changes_datapaths = any(change.action != "update" and change.table in DATAPATHS for change in plan.changes)
-        if needs_recompute(plan, self.northbound) or (changes_datapaths and _options(self.northbound).get(VERSION) in FAULTY):
+        if needs_recompute(plan, self.northbound) or (changes_datapaths and _options(self.northbound).get(VERSION, "").startswith(FAULTY)):
             return force_recompute(self.northbound)
         return []
 

@@ -55,6 +55,13 @@ def test_nfv_packages_and_private_libraries_pass_packets() -> None:
     assert SITE.host.file(f"{PRIVATE}/ovsdbapp").is_directory and SITE.host.run("/usr/bin/python3 -c 'import ovsdbapp'").rc
 
 
+def test_a_pinned_chassis_accepts_the_version_of_an_rpm_build() -> None:
+    assert "-57.el9fdp-" in SITE.sh("ovn-nbctl get NB_Global . options:northd_internal_version")
+    SITE.variables["ovn_chassis_settings"] = {"match_northd_version": True}
+    SITE.play("site")
+    SITE.assert_settled()
+
+
 def test_reboot() -> None:
     SITE.reboot()
     SITE.assert_settled()

@@ -43,7 +43,8 @@ def _recorded_version(place: Places, table: str) -> str:
     except (RpcError, *TIMEOUTS):
         return ""
     options = {key: value for reply in replies or () for row in reply.get("rows", ()) for key, value in row["options"][1]}
-    found = re.match(r"[\d.]+-(\d+\.\d+\.\d+)-", options.get("northd_internal_version", ""))
+    # RPM builds append their release to the package version, as in 26.03.4-57.el9fdp-21.8.0-82.14.
+    found = re.search(r"-(\d+\.\d+\.\d+)-[\d.]+$", options.get("northd_internal_version", ""))
     return found[1] if found else ""
 
 

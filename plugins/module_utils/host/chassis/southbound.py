@@ -174,7 +174,7 @@ def _not_registered(session: Session, name: str, ips: tuple[str, ...], timeout: 
 def _other_northd(session: Session) -> str:
     """That ovn-controller waits for another ovn-northd, if it does (ovn-controller(8), ovn-match-northd-version)."""
     rows = session.read([op.select("SB_Global", [], ["options"])])[0]
-    there = rows[0]["options"].get("northd_internal_version", "").split("-")[0] if rows else ""
+    there = rows[0]["options"].get("northd_internal_version", "").rsplit("-", 2)[0] if rows else ""
     here = installed_version()
     if not there or not here or there == here:
         return ""
