@@ -341,6 +341,16 @@ def test_teardown_restores_the_host() -> None:
     assert not host("host1").file("/etc/dnsmasq.d-available").exists
 
 
+@LONG
+def test_a_host_without_the_kernel_module_follows_the_manual() -> None:
+    failure = " ".join(run("site", fails=True, ovn_bridge_datapath_type="system", ovn_wait_timeout=15).text.split())
+    assert "kernel module openvswitch" in failure and "reboot" in failure and "requested-chassis" not in failure
+    run("site")
+    restart("host1")
+    assert comes_true(lambda: source_address(C1), 60) == "198.18.0.11"
+    run("teardown")
+
+
 def assert_host1_is_active(*gateways: str) -> None:
     assert sorted(row["chassis_name"] for row in rows("ovn-nbctl", "HA_Chassis", "chassis_name")) == list(gateways)
     assert comes_true(lambda: source_address(C1)) == "198.18.0.11"

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import time
+from pathlib import Path
 
 from ...errors import NotReached
 from ...ovsdb import operations as op
@@ -20,6 +21,15 @@ from .spec import Nic
 PATIENCE = 3
 # How many are named in full.
 NAMED = 10
+KERNEL_MODULE = Path("/sys/module/openvswitch")
+NO_MODULE = (
+    "The kernel module openvswitch is not loaded, so Open vSwitch cannot create its bridges. Install the module. To use the slower "
+    "userspace datapath instead, set ovn_bridge_datapath_type: netdev, run the site playbook, and reboot this host."
+)
+CHECK_CONTROLLER = (
+    "Check that ovn-controller is running on this host, that each logical port exists and is enabled, and that its "
+    "options:requested-chassis is unset or names this chassis."
+)
 
 
 def unusable(session: Session, nics: list[Nic], settle: float = LINK_GRACE) -> list[tuple[Nic, str]]:
@@ -55,9 +65,15 @@ def wait_until_up(session: Session, nics: list[Nic], timeout: float) -> None:
     if down:
         raise NotReached(
             f"after {timeout} s ovn-controller has not brought up {_count(down, nics)}: {_list([_label(nic) for nic in down])}. "
-            "Check that ovn-controller is running on this host, that each logical port exists and is enabled, and that its "
-            "options:requested-chassis is unset or names this chassis. The changes were kept. Run the task again after fixing the cause."
+            f"{NO_MODULE if _lacks_kernel_module(session) else CHECK_CONTROLLER} "
+            "The changes were kept. Run the task again after fixing the cause."
         )
+
+
+def _lacks_kernel_module(session: Session) -> bool:
+    """Return whether ovs-vswitchd has failed to create a bridge in the kernel datapath, and that datapath's module is not loaded."""
+    bridges = session.read([op.select("Bridge", [], ["datapath_type", "datapath_id"])])[0]
+    return not KERNEL_MODULE.exists() and any(row["datapath_type"] in ("", "system") and not row["datapath_id"] for row in bridges)
 
 
 def _come_up(session: Session, nics: list[Nic], timeout: float) -> bool:
