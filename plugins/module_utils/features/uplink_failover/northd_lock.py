@@ -6,6 +6,8 @@
 The active instance holds a lock on the southbound leader. A crash closes no connection, so the leader keeps the lock for twice the
 inactivity probe of its listener, which is two minutes by default. A short probe closes only the dead connections. Closing all of them would
 be slower, because the standbys need nine seconds to find the leader again.
+
+The probe also closes the connection of a living instance that computes for more than a second, as the active one does on a large site.
 """
 
 from __future__ import annotations
@@ -17,7 +19,8 @@ from contextlib import suppress
 from typing import Any
 
 from ...cluster.places import ARGUMENTS, places
-from ...cluster.status import read_silences, read_status
+from ...cluster.status import read_northd, read_silences, read_status
+from ...health.daemons import NORTHD, find_daemon
 from ...model.marks import CENTRAL_OWNER, OWNER_MARK, PROBE_MARK
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
@@ -26,8 +29,13 @@ from .daemon import log
 
 # In milliseconds. This is the shortest probe that the server accepts.
 SHORT_PROBE = 1000
-# In seconds: for how long a crash counts as recent, and for how long the short probe applies.
-RECENT, DURATION = 60, 2.5
+# In seconds: for how long a crash counts as recent.
+RECENT = 60
+# In seconds: for how long the short probe applies. The server disconnects a silent client after one probe. The standby that takes over then
+# computes everything, and would be disconnected after two.
+DURATION = 1.4
+# In seconds. A standby answers at once, and the active instance only between two computations.
+STATUS_TIMEOUT = 0.5
 
 
 class NorthdLock:
@@ -48,13 +56,31 @@ class NorthdLock:
             self._restore_at = min(self._restore_at, time.monotonic() + DURATION)
 
     def run(self, southbound: Session) -> None:
-        """Shorten the probe if a member has crashed, and restore it when it is due."""
+        """Shorten the probe if a member has crashed, unless this host's ovn-northd has the lock. Restore it when it is due."""
         if time.monotonic() >= self._restore_at:
             restore_probe(southbound)
             self._restore_at = math.inf
         elif time.monotonic() < self._suspect_until and self._leads_a_silent_member():
-            _shorten_probe(southbound)
-            self._suspect_until, self._restore_at = 0, time.monotonic() + DURATION
+            state = self._local_northd()
+            if state == "busy":
+                return
+            self._suspect_until = 0
+            if state != "active":
+                _shorten_probe(southbound)
+                # The service's other work must not delay the restoration. After an error, the next call retries it.
+                self._restore_at = time.monotonic() + DURATION
+                time.sleep(DURATION)
+                self.run(southbound)
+
+    def _local_northd(self) -> str:
+        """Return the state of this host's ovn-northd: active, standby, paused, busy, or an empty string if it does not run."""
+        try:
+            daemon = find_daemon(str(self._server.control.parent), NORTHD, STATUS_TIMEOUT)
+            return read_northd(daemon.ask("status")) if daemon else ""
+        except TimeoutError:
+            return "busy"
+        except (OSError, RpcError):
+            return ""
 
     def _leads_a_silent_member(self) -> bool:
         """A member answers three heartbeats in each election timer, so a silent one has missed two."""

@@ -97,7 +97,7 @@ class Host:
         self.start(stack, sys.executable, program, file, "serve")
 
     def northd(self, command: str) -> str:
-        return run("ovs-appctl", f"--target={self.folder}/northd.ctl", command)
+        return run("ovs-appctl", f"--target={self.folder}/ovn-northd.ctl", command)
 
     def signal(self, number: int) -> None:
         pids = [each.pid for each in (*self.processes, self.member.process, self.chassis.controller.process)]
@@ -152,7 +152,7 @@ class Hosts:
         self.connections = {"nb_connection": [self.northbound.endpoint], "sb_connection": admin}
         for host in self.hosts:
             databases = f"--ovnnb-db={self.northbound.endpoint}", f"--ovnsb-db={','.join(admin)}"
-            host.start(stack, "ovn-northd", *databases, f"--unixctl={host.folder}/northd.ctl")
+            host.start(stack, "ovn-northd", *databases, f"--unixctl={host.folder}/ovn-northd.ctl")
 
     def _start_underlay(self, folder: Path, root: Path, stack: ExitStack) -> None:
         (place := folder / "switch").mkdir()
