@@ -105,6 +105,7 @@ BESIDE = [
     ("Logical_Router_Port", "A bridge uplink can have `ipv4_ovn_ranges` without `ipv4_dhcp_ranges`, because the collection, unlike LXD, "
      "then serves no DHCPv4 on the bridge. If you set both `ipv4_ovn_ranges` and `ipv4_dhcp_ranges`, the ranges must not overlap, as in "
      "LXD."),
+    ("Load_Balancer", "Unlike Incus, the collection rejects a listen address inside the uplink's OVN ranges. Narrow the range instead."),
     ("Static_MAC_Binding", "A bridge uplink accepts `ovn_ingress_mode`, `dns_nameservers` and the gateway's MAC address. LXD supports "
      "those settings only on physical uplinks."),
     ("Logical_Router_Port", "A network with an IPv6 prefix longer than /64 requires `ipv6_dhcp: false`. LXD enables SLAAC on such a "

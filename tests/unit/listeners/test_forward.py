@@ -202,8 +202,8 @@ def test_what_a_dhcp_server_of_the_uplink_hands_out_cannot_be_listened_at():
               "ipv6_gateway": None, "ipv4_ovn_ranges": ["198.18.3.200-198.18.3.250"], "ipv4_dhcp_ranges": ["198.18.3.2-198.18.3.99"]}
     found = faults({**SITE, "uplinks": [uplink], "network_nics": []}, forward("198.18.3.20"))
     assert found == {"network_forwards[0].listen_address": (
-        "198.18.3.20 is in 198.18.3.2-198.18.3.99 of ipv4_dhcp_ranges (reserved for DHCP) of uplink UPLINK. Use an "
-        "address outside that range, or use the address that this network's router has on the uplink.")}
+        "198.18.3.20 is in 198.18.3.2-198.18.3.99 of ipv4_dhcp_ranges (reserved for DHCP) of uplink UPLINK. Narrow that range so that "
+        "it excludes this address. Otherwise, use another address, or the one that this network's router has on the uplink.")}
 
 
 def test_an_address_of_the_uplink_itself_is_for_incus_only():

@@ -84,7 +84,7 @@ def _check_external(listener: Listener, address: Address, network: Network, docu
     elif given and not is_router:
         reading.fault("listen_address", (
             f"{address} is in {given} of uplink {uplink.name}. "
-            "Use an address outside that range, or use the address that this network's router has on the uplink."
+            "Narrow that range so that it excludes this address. Otherwise, use another address, or the one that this network's router has on the uplink."
         ))
     elif not is_router and not _may_be_had(address, network):
         publish = " If a gateway host has this address, use a forward with the host option instead." if uplink.bridge else ""

@@ -205,12 +205,9 @@ def _given_out(side: UplinkSide) -> Iterator[Prefix]:
 def _free_in(route: Prefix, taken: Iterable[Prefix]) -> Address | None:
     """The first address of a prefix, as hosts count them, that lies in nothing that is taken."""
     last = last_usable(route) or route.broadcast_address
-    address = route.network_address + (0 if last == route.broadcast_address else 1)
-    while int(address) <= int(last):
-        blocking = next((each for each in taken if address in each), None)
-        if blocking is None:
-            return address
-        if int(blocking.broadcast_address) >= int(last):
+    candidate = int(route.network_address) + (0 if last == route.broadcast_address else 1)
+    for start, end in sorted((int(each.network_address), int(each.broadcast_address)) for each in taken if each.version == route.version):
+        if start > candidate:
             break
-        address = blocking.broadcast_address + 1
-    return None
+        candidate = max(candidate, end + 1)
+    return type(last)(candidate) if candidate <= int(last) else None
