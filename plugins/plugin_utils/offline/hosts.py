@@ -23,6 +23,7 @@ from ..features.lxd.validation import zone_errors
 from ..plan import central
 from ..settings.chassis import OVS_OBJECTS, Chassis
 from ..settings.inventory_paths import option_path
+from ..settings.pki import Pki
 from ..settings.site import Site
 from ..settings.uplinks import Uplinks
 from ..summary import journal
@@ -41,6 +42,9 @@ def role_faults(context: Context) -> HostFaults:
     for members, step in ((hosts.central, central.validate), (hosts.dns, dns_zone.validate)):
         for host in members:
             yield host, faults_of(partial(step, replace(context, site=Site(hostvars[host]), lines=[])))
+    for host in Pki(context.site).ca_hosts:
+        if host in hostvars:
+            yield host, faults_of(Pki(Site(hostvars[host])).certificate_days)
     for host in hosts.dns:
         yield host, list(zone_errors({"ovn_dns_zones": hostvars[host].value("ovn_dns_zones", [])}))
     for host in hosts.chassis:

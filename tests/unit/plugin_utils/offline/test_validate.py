@@ -94,6 +94,7 @@ def test_consequences_are_listed_as_not_checked(variable, option):
         ({"ovn_integration_bridge": "a/b"}, "ovn_integration_bridge"),
         ({"ovn_uplink_parents": {"UPLINK": {"vlan": 5000}}}, "ovn_uplink_parents.UPLINK.vlan"),
         ({"ovn_central_options": ["verbose"]}, "ovn_central_options"),
+        ({"ovn_pki_certificate_days": 89}, "ovn_pki_certificate_days"),
         ({"ovn_max_gateways": 0}, "ovn_max_gateways"),
         ({"ovn_ipsec": True, "ovn_tls": False}, "ovn_tls"),
         ({"ovn_interconnect_site": "east"}, "ovn_interconnect"),

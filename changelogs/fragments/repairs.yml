@@ -1,0 +1,24 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+security_fixes:
+  - >-
+    pki_info, pki_authority, interconnect_database_info - if a CA's ``cert.pem`` also contains its private key, the modules return only the
+    certificates. The key used to appear in verbose output and AWX job events. If you kept such output, replace the CA.
+  - pki_certificate - a private key in ``certificate_file`` is no longer copied into the world-readable ``cert.pem``.
+minor_changes:
+  - pki_certificate - add the option ``clocks``. pki_info returns ``time``, and the start date of each CA.
+  - nic, nics - if NICs do not come up because the ``openvswitch`` kernel module is missing, the error says so.
+  - network_forward, network_load_balancer - the error for a listen address inside an uplink's range advises narrowing that range.
+bugfixes:
+  - >-
+    roles - a play for only evacuated hosts again skips a host that is down or whose ovn-controller is stopped, unless it runs the
+    ``chassis`` role.
+  - >-
+    pki role - a fast clock on the CA host no longer disconnects the site. Hosts keep their working certificates, ``rotate`` fails before any
+    change, and ``site`` replaces certificates and generated CAs that are not valid yet.
+  - roles, upgrade playbook - waiting for apt no longer forbids the service restarts of the updater that holds the lock.
+  - central role, chassis - understand the version strings of RPM builds, such as ``26.03.4-57.el9fdp``.
+  - networks - choosing hundreds of automatic listen addresses is much faster.
+  - uplink_failover role - on a large or busy site, a crash no longer disconnects both the active ovn-northd and its standby.
+  - validate playbook - reject an invalid ``ovn_pki_certificate_days``, as ``site`` does.
