@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import sys
+import time
 from contextlib import ExitStack, suppress
 from importlib.util import find_spec
 from pathlib import Path
@@ -96,6 +97,16 @@ def _turn(item, turns: int) -> int:
 def schema_root(request) -> Path:
     """A tree with the schemas, and the programs, of one OVN release."""
     return request.param
+
+
+@pytest.fixture
+def eastern_time_zone():
+    """Set a local time that is nine hours ahead of UTC, also for child processes."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("TZ", "JST-9")
+        time.tzset()
+        yield
+    time.tzset()
 
 
 @pytest.fixture

@@ -161,6 +161,15 @@ def test_the_group_of_unfiltered_nics_follows_each_task(site):
     assert unfiltered(networks=[PROVIDER], state="absent", force=True) is None
 
 
+def test_each_provider_network_has_its_own_unfiltered_nics(site):
+    second = {"name": "SECOND", "ipv4_gateway": "198.18.2.1/24"}
+    nics = [{"network": "dmz", "instance": "proxy", "security_acls": ["media"]}, {"network": "dmz", "instance": "router"}]
+    site.document(**OTHERS)
+    site.document(uplinks=[second], networks=[PROVIDER, {"name": "dmz", "provider": "SECOND"}], network_nics=[NIC, *OPEN, *nics])
+    members = {name: {port.split("-")[3] for port in site.group(f"unfiltered_overlay_{name}")["ports"]} for name in ("lan", "dmz")}
+    assert members == {"lan": {"vpn", "tv"}, "dmz": {"router"}}
+
+
 @pytest.mark.parametrize(
     "command",
     [

@@ -17,6 +17,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 
 from .conftest import NAME, ROW, Host, params
 
+pytestmark = pytest.mark.usefixtures("eastern_time_zone")
+
 
 def folders(host: Host) -> dict:
     return {"database_folder": host.folder, "run_folder": host.folder, "schema_folder": host.schemas}

@@ -28,6 +28,7 @@ from ...support.deployment import Deployment, appctl, metrics_command, program_c
 from ..cluster.conftest import params
 from .conftest import run
 
+pytestmark = pytest.mark.usefixtures("eastern_time_zone")
 needs_systemd = pytest.mark.skipif(not shutil.which("systemd-analyze"), reason="systemd-analyze evaluates schedules")
 
 
@@ -131,14 +132,13 @@ def test_a_failing_unit_creates_one_backup_per_day(site: Deployment, monkeypatch
     for path in (runtime, *(folder / f"2026010{day}T000000Z" for day in (1, 2, 3, 4))):
         path.mkdir(parents=True)
     monkeypatch.setenv("RUNTIME_DIRECTORY", f"/run/other:{runtime}")
-    monkeypatch.setenv("TZ", "UTC")
 
     def attempt(day: int, hour: int) -> list[str]:
         """Return the day and hour of each backup after an attempt at that time."""
         now = calendar.timegm((2026, 1, day, hour, 0, 0))
         with monkeypatch.context() as patch:
             patch.setattr(backup_job, "time", SimpleNamespace(**vars(time) | {"time": lambda: now, "gmtime": lambda: time.gmtime(now)}))
-            create_backup({**params(backup.SETTINGS, options), "schedule": "daily"})
+            create_backup({**params(backup.SETTINGS, options), "schedule": "00:00 UTC"})
         return sorted(each.name[6:11] for each in folder.iterdir())
 
     assert attempt(5, 1) == attempt(5, 2) == attempt(5, 23) == ["02T00", "03T00", "04T00", "05T01"]

@@ -144,6 +144,14 @@ def test_an_early_renewal_waits(released, obstacle):
     assert not released.site()
 
 
+def test_an_ipsec_certificate_follows_the_chassis_ca(host):
+    host.authority("chassis", valid_days=1000)
+    host.site()
+    pki = settings.Pki(host.inventory.site())
+    arguments = pki.arguments(settings.Identity("ipsec", "chassis", "host1", ["chassis"]), pki.plan["trusted"])
+    assert arguments["renew_early"] and arguments["ca_expires"] == expiry(host.folder / "authorities/chassis/current/cert.pem").timestamp()
+
+
 def test_the_module_keeps_its_renewal_period(tmp_path):
     pki = Pki(tmp_path)
     pki.served()

@@ -18,10 +18,10 @@ CHANGE = {"plan": {**planning.NOTHING, "add": 1}}
 def _upgraded(monkeypatch):
     """Return a function that builds a site with the schemas of OVN 23.03 and newer packages."""
 
-    def build(northd, installed=("7.11.0", "20.41.0"), change=None, **variables):
+    def build(northd, installed=("7.11.0", "20.41.0"), change=None, served=("7.0.0", "20.27.0"), **variables):
         databases = [
             {**each, "schema_version": old, "installed_schema_version": new}
-            for each, old, new in zip(planning.CLUSTER["databases"], ("7.0.0", "20.27.0"), installed)
+            for each, old, new in zip(planning.CLUSTER["databases"], served, installed)
         ]
         monkeypatch.setattr(planning, "CLUSTER", {**planning.CLUSTER, "databases": databases, "northd_schema_version": northd})
         site = planning.ManagedSite()
@@ -45,6 +45,12 @@ def test_a_change_is_rejected_while_the_new_northd_is_active(upgraded):
 def test_other_runs_only_warn(upgraded, northd, options):
     upgraded(northd, **options).plan()
     assert any("overlay.ovn.upgrade" in each for each in journal.read().notices)
+
+
+def test_versions_are_compared_as_numbers(upgraded):
+    """These are the schemas of OVN 24.03 and 25.03."""
+    with pytest.raises(PlanError, match=r"20\.41\.0.*20\.33\.0"):
+        upgraded("20.41.0", served=("7.3.0", "20.33.0")).plan()
 
 
 def test_a_point_release_is_no_obstacle(upgraded):
