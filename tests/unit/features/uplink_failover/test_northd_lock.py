@@ -37,8 +37,19 @@ def deployed(tmp_path_factory, schema_root):
         yield site
 
 
+def first_leads(site):
+    """Return whether the first member leads. If not, stop the leader for a moment, so that the others elect a new one."""
+    leader = site.leader()
+    if leader is not site.hosts[0]:
+        leader.member.stop()
+        leader.member.start()
+    return leader is site.hosts[0]
+
+
 @pytest.fixture
 def site(deployed):
+    # Only the first member has the listener for ovn-northd. A compaction, which the many NICs cause, passes the leadership on.
+    until(lambda: first_leads(deployed), 180)
     deployed.await_health()
     until(lambda: deployed.rows("Connection", "inactivity_probe") == [{"inactivity_probe": PROBE}])
     return deployed
