@@ -344,7 +344,7 @@ def test_teardown_restores_the_host() -> None:
 @LONG
 def test_a_host_without_the_kernel_module_follows_the_manual() -> None:
     failure = " ".join(run("site", fails=True, ovn_bridge_datapath_type="system", ovn_wait_timeout=15).text.split())
-    assert "kernel module openvswitch" in failure and "reboot" in failure and "requested-chassis" not in failure
+    assert "kernel module openvswitch" in failure and "reboot" in failure and "ovn-controller is running" not in failure
     run("site")
     restart("host1")
     assert comes_true(lambda: source_address(C1), 60) == "198.18.0.11"
