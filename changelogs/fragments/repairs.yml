@@ -5,7 +5,9 @@ security_fixes:
   - >-
     pki_info, pki_authority, interconnect_database_info - if a CA's ``cert.pem`` also contains its private key, the modules return only the
     certificates. The key used to appear in verbose output and AWX job events. If you kept such output, replace the CA.
-  - pki_certificate - a private key in ``certificate_file`` is no longer copied into the world-readable ``cert.pem``.
+  - >-
+    pki_certificate - a private key in ``certificate_file`` is no longer copied into the world-readable ``cert.pem``. If you use such a
+    combined file, and untrusted users can log in to the host, replace the key.
 minor_changes:
   - pki_certificate - add the option ``clocks``. pki_info returns ``time``, and the start date of each CA.
   - nic, nics - if NICs do not come up because the ``openvswitch`` kernel module is missing, the error says so.

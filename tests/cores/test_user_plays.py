@@ -105,6 +105,17 @@ def test_a_play_for_an_evacuated_host_attaches_nics_only_if_it_runs(cloud, monke
 
 
 @pytest.mark.long
+@pytest.mark.parametrize("role", ["containers", "external_ports", "published_ports"])
+def test_the_optional_roles_skip_a_crashed_evacuated_host(cloud, monkeypatch, role):
+    assert cloud.play([membership(cloud, "evacuated")]).status == 0
+    inventory = cloud.inventory()
+    inventory["all"]["children"]["ovn_chassis"]["hosts"]["h0"].update(DOWN)
+    monkeypatch.setattr(cloud, "inventory", lambda: inventory)
+    run = cloud.play([{**PLAY, "hosts": "h0", "roles": [f"overlay.ovn.{role}"]}])
+    assert run.status == 0 and "evacuated host h0" in run.text, run.text
+
+
+@pytest.mark.long
 @pytest.mark.parametrize("evacuates", [False, True])
 def test_a_maintenance_play_configures_its_host(cloud, evacuates):
     leave, join = ({"include_role": {"name": "overlay.ovn.network", "tasks_from": name}} for name in ("evacuate", "return_to_service"))

@@ -209,4 +209,8 @@ def _put(folder: Path, had: dict[str, str], files: dict[str, str]) -> None:
     now = sorted({*before, *certificates(had[TRUSTED])} - set(certificates(files[TRUSTED])))
     if now != before:
         write_file(folder / RETIRED, "".join(now))
+    previous = (folder / CURRENT / CERTIFICATE).resolve()
     put(folder, files)
+    # The previous directory remains, and releases before 0.7.0 copied a key from certificate_file into it.
+    if had[CERTIFICATE] != without_keys(had[CERTIFICATE]):
+        previous.chmod(0o600)

@@ -18,6 +18,9 @@ from ...module_utils.pki.clocks import is_early
 from ...module_utils.pki.info import NAMES
 from ...module_utils.pki.openssl import certificates
 
+# The key of the controller among the hosts' clocks.
+CONTROLLER = ""
+
 
 def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, missed: list[str], force: bool) -> tuple[list[Fault], dict]:
     """Return errors and the PKI plan. C(named) is ovn_pki_host; C(missed) lists hosts with certificates that the run does not reach."""
@@ -73,13 +76,14 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
 def reference_clocks(results: Mapping[str, Mapping[str, Any]], central: Sequence[str]) -> dict[str, int]:
     """Return the time of each central host, because these verify the certificates. The controller helps fewer than three to a majority."""
     clocks = {host: results[host]["time"] for host in central if "time" in results.get(host, {})}
-    return {**clocks, "": int(time.time())} if 0 < len(clocks) < 3 else clocks
+    return {**clocks, CONTROLLER: int(time.time())} if 0 < len(clocks) < 3 else clocks
 
 
 def _early_cas(result: Mapping[str, Any], clocks: Mapping[str, int]) -> list[str]:
-    """Return the generated CAs that a fast clock has dated in the future. The CA host must agree, or new ones would be no better."""
+    """Return the generated CAs that a fast clock has dated in the future. The CA host and the controller must agree."""
     starts = {name: each.get("starts") or 0 for name, each in result["authorities"].items() if not each["given"]}
-    return [name for name, start in starts.items() if is_early(start, list(clocks.values())) and is_early(start, [result["time"]])]
+    judges = (list(clocks.values()), [result.get("time", 0)], [time.time()])
+    return [name for name, start in starts.items() if all(is_early(start, each) for each in judges)]
 
 
 def _select_ca_host(seen: dict[str, dict], dead: list[str]) -> str:

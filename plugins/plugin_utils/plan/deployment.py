@@ -43,20 +43,8 @@ class Verification(RoleSettings):
 
     @property
     def pending(self) -> bool:
-        """Without southbound endpoints, as in a play with only the uplink role, there is no deployment to compare with.
-
-        A stopped host is inspected again, because a task may have started it.
-        """
-        name = self.site.host.name
-        is_current = name in run_state.load(VERIFIED.of(self.site.hosts.site_id), []) and not is_stopped(self.site, name)
-        return not is_current and bool(self.site.db.southbound)
-
-
-def is_stopped(site: Site, host: str) -> bool:
-    """Return whether the inspections of this run have not reached a host, or have found its ovn-controller stopped."""
-    verified = run_state.load(VERIFIED.of(site.hosts.site_id))
-    chassis = run_state.load(REPORT.of(site.hosts.site_id, host), {}).get("chassis") or {}
-    return (verified is not None and host not in verified) or chassis.get("running") is False
+        """Without southbound endpoints, as in a play with only the uplink role, there is no deployment to compare with."""
+        return self.site.host.name not in run_state.load(VERIFIED.of(self.site.hosts.site_id), []) and bool(self.site.db.southbound)
 
 
 def check(site: Site, backup: str | None = None) -> Check:

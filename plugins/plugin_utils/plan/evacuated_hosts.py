@@ -22,7 +22,7 @@ from ..settings.site import Site
 from ..sources import playbook_tasks
 from ..summary import journal
 from ..summary.failures import connection_error, module_error
-from .deployment import is_stopped
+from . import deployment
 from .stored import EVACUATED
 
 CORE_ROLES = ("chassis", "uplink", "instance_nic")
@@ -31,6 +31,10 @@ TIMEOUT = 5
 # By site. It is separate from site.stored, which influences what the roles write.
 MEMBERSHIP: run_state.Key[dict[str, Any]] = run_state.Key("run/roles.membership")
 MAINTAINED: run_state.Log[str] = run_state.Log("run/roles.maintained")
+CANDIDATES: run_state.Key[dict[str, bool]] = run_state.Key("run/roles.candidates")
+# By host: whether its ovn-controller runs, or None if that is unknown.
+RUNNING: run_state.Key[bool | None] = run_state.Key("run/roles.running")
+ONLY_EVACUATED = "This play selects only evacuated hosts"
 
 
 def membership(site: Site) -> dict[str, Any] | None:
@@ -61,19 +65,51 @@ def read(context: Context, role: str) -> None:
                 evacuated.add(host)
     # If all chassis are evacuated, a routine play for their group also selects only such hosts.
     only_evacuated = evacuated.issuperset(hosts.selected) and (not evacuated.issuperset(hosts.chassis) or _names_its_hosts(context))
-    if only_evacuated and _skips(site, role):
-        # Only the chassis role starts ovn-controller. The other roles would fail on a host where it does not run.
-        unregistered = {each["name"] for each in state.get("chassis", ()) if not each["registered"]}
-        stopped = {host for host in hosts.selected if hosts.system_ids_of([host])[host] in unregistered or is_stopped(site, host)}
-        if usable := [host for host in hosts.selected if host not in _maintained() and (role == "chassis" or host not in stopped)]:
-            _maintain(usable, "This play selects only evacuated hosts")
     pending = sorted(evacuated - _maintained())
-    if pending and (reason := maintenance_reason(playbook_tasks.calls())):
+    if role == "chassis" and only_evacuated:
+        _maintain(hosts.selected, ONLY_EVACUATED)
+    elif pending and (reason := maintenance_reason(playbook_tasks.calls())):
         _maintain(pending, reason)
     skipped = evacuated - _maintained()
-    run_state.save(SKIPPED.of(hosts.site_id), sorted(skipped))
-    for host in sorted(skipped.intersection(hosts.batch)) if _skips(site, role) else ():
+    # Only the chassis role starts ovn-controller. The other roles would fail on a host where it does not run.
+    undecided = skipped.intersection(hosts.batch) if only_evacuated and _skips(site, role) else set()
+    unregistered = {each["name"] for each in state.get("chassis", ()) if not each["registered"]}
+    run_state.save(CANDIDATES.of(hosts.site_id), {host: hosts.system_ids_of([host])[host] not in unregistered for host in undecided})
+    run_state.save(SKIPPED.of(hosts.site_id), sorted(skipped.difference(_running_candidates(site))))
+    for host in sorted(skipped.intersection(hosts.batch) - undecided) if _skips(site, role) else ():
         journal.warn(EVACUATED.format(host))
+
+
+def candidates(site: Site) -> dict[str, bool]:
+    """Return the evacuated hosts that the role configures if their ovn-controller runs, and whether each is registered."""
+    return run_state.load(CANDIDATES.of(site.hosts.site_id), {})
+
+
+def inspect(context: Context) -> None:
+    """Record whether this host's ovn-controller runs. A crashed host stays registered, and one that is starting is not registered yet."""
+    try:
+        result = context.try_module("survey", {"checks": [deployment.check(context.site)]})
+    except AnsibleError:
+        result = {"unreachable": True}
+    chassis = next((each["result"].get("chassis") for each in result.get("checks", ())), None) or {}
+    run_state.save(RUNNING.of(context.site.host.name), False if result.get("unreachable") else chassis.get("running"))
+
+
+def admit(context: Context) -> None:
+    """Let the roles configure the candidates that are running, and skip the others."""
+    site = context.site
+    running = _running_candidates(site)
+    if running:
+        _maintain(running, ONLY_EVACUATED)
+    for host in sorted(candidates(site).keys() - running):
+        journal.warn(EVACUATED.format(host))
+    run_state.save(SKIPPED.of(site.hosts.site_id), sorted({*site.hosts.skipped, *candidates(site)} - _maintained()))
+
+
+def _running_candidates(site: Site) -> list[str]:
+    """Without the result of an inspection, the registration decides, because a stopped ovn-controller normally deletes its chassis."""
+    inspected = {host: run_state.load(RUNNING.of(host)) for host in candidates(site)}
+    return sorted(host for host, registered in candidates(site).items() if (registered if inspected[host] is None else inspected[host]))
 
 
 def maintenance_reason(calls: Iterable[playbook_tasks.Call]) -> str:

@@ -9,15 +9,15 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
-from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import BACKDATE
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.clocks import is_early
 
 from ..cluster.plans import pki_plan
+from ..cluster.trust import CONTROLLER
 from ..contract.step import Context, PlanError, Result, StepResult
 from ..runtime import run_state
 from ..runtime.survey import without_nulls
 from ..settings.databases import UNUSABLE
-from ..settings.pki import CA_PLAN, CA_RESULTS, INSPECTED, Pki
+from ..settings.pki import CA_PLAN, CA_RESULTS, INSPECTED, MORE_CLOCKS, Pki
 from ..summary import journal
 from ..summary.recorder import with_unreachable
 
@@ -40,12 +40,8 @@ def select_ca_host(context: Context) -> None:
             "No reachable host stores the certificate authorities (CAs). Run the site playbook first. It creates the CAs or "
             f"reports why it cannot. {UNTOUCHED}"
         )
-    ca_time = next((each.get("time", 0) for each in context.options["results"] if each["item"] == plan["keeper"]), 0)
-    if rotation and is_early(ca_time - BACKDATE, list(pki.clocks.values())):
-        raise PlanError(
-            f"The clock of the CA host {plan['keeper']} is more than a day ahead of most central hosts, which would reject the new "
-            f"certificates. Correct the clocks, and run the playbook again. {UNTOUCHED}"
-        )
+    if rotation:
+        _require_correct_ca_clock(pki)
     if rotation == "authorities" and plan["given"] and plan["trusted"] == plan["signing"]:
         raise PlanError(
             f"The {' and '.join(plan['given'])} CA is user-provided and cannot be replaced automatically, so the certificates that it issued "
@@ -53,6 +49,23 @@ def select_ca_host(context: Context) -> None:
         )
     if rotation == "authorities" and not context.site.run.check_mode:
         journal.retract(r"the \w+ (CA )?certificate expire[sd] on ")
+
+
+def _require_correct_ca_clock(pki: Pki) -> None:
+    if is_early(pki.next_start, list(pki.clocks.values())):
+        raise PlanError(
+            f"The clock of the CA host {pki.plan['keeper']} is more than a day ahead of most other hosts, which would reject the new "
+            f"certificates. Correct the clocks, and run the playbook again. {UNTOUCHED}"
+        )
+
+
+def _break_tie_of_clocks(context: Context) -> None:
+    """With fewer than three central hosts, let this host's time decide between a fast CA host and a slow controller."""
+    pki, name = Pki(context.site), context.site.host.name
+    if CONTROLLER in pki.clocks and name not in context.site.hosts.central and is_early(pki.next_start, [pki.clocks[CONTROLLER]]):
+        run_state.append(MORE_CLOCKS, (name, context.module("pki_info", {})["time"]))
+        if context.options.get("rotating"):
+            _require_correct_ca_clock(Pki(context.site))
 
 
 def read_new_cas(context: Context) -> None:
@@ -77,6 +90,7 @@ class Inspection(StepResult):
 
 def inspect(context: Context) -> Inspection:
     """Return whether a certificate of the host `differs` from the inventory, and fail if it cannot or must not be replaced."""
+    _break_tie_of_clocks(context)
     site, pki = context.site, Pki(context.site)
     results = context.module("_certificates", {"certificates": pki.certificates})["certificates"] if pki.identities else {}
     _require_replaceable(pki, results)

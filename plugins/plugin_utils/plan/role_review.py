@@ -79,6 +79,10 @@ class Preparation(RoleSettings):
         return "role" in self.variables.value(ENTERED, {}) and evacuated_hosts.must_read(self.site)
 
     @property
+    def inspects_hosts(self) -> bool:
+        return bool(evacuated_hosts.candidates(self.site))
+
+    @property
     def files(self) -> list[str]:
         needed = {"check_deployment": Verification(self.site).pending, "read_site_state": self.reads_state}
         return [name for name, condition in needed.items() if condition]

@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import BACKDATE
 
 from ..cluster.trust import reference_clocks
 from ..runtime import run_state
@@ -23,6 +24,8 @@ CA_PLAN: run_state.Key[dict[str, Any]] = run_state.Key("run/ca-plan")
 SURVEYED: run_state.Key[list[str]] = run_state.Key("run/pki-surveyed")
 # By host: the subject and state of each certificate when the role inspected the host.
 INSPECTED: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("run/certificates")
+# The times of further hosts, which the role reads if the controller and the CA host disagree.
+MORE_CLOCKS: run_state.Log[tuple[str, int]] = run_state.Log("run/clocks")
 MIN_DAYS = 90
 
 
@@ -57,7 +60,13 @@ class Pki(RoleSettings):
     def clocks(self) -> dict[str, int]:
         """The times that decide whether a certificate is valid yet, by host."""
         results = run_state.load(CA_RESULTS, {}).get("results", ())
-        return reference_clocks({each["item"]: each for each in results}, self.site.hosts.central)
+        return {**dict(run_state.items(MORE_CLOCKS)), **reference_clocks({each["item"]: each for each in results}, self.site.hosts.central)}
+
+    @property
+    def next_start(self) -> int:
+        """The start date that the CA host would give a new certificate. It is in the past if that host's time is unknown."""
+        results = run_state.load(CA_RESULTS, {}).get("results", ())
+        return next((each.get("time", 0) for each in results if each["item"] == self.plan["keeper"]), 0) - BACKDATE
 
     def certificate_days(self) -> int | None:
         """Return the validity period of new certificates, or None if they last as long as their CA. Raise InvalidInput."""

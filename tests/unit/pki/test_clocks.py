@@ -4,7 +4,8 @@
 """The pki role with wrong clocks, on three central hosts. host1 stores the CAs."""
 
 import time
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
+from functools import partial
 from unittest.mock import patch
 
 import pytest
@@ -12,7 +13,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.pki import batch, info
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import objection
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.pki import select_ca_host
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.pki import inspect, select_ca_host
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings import pki as settings
 
 from ...support.aged_certificates import age
@@ -30,22 +31,33 @@ def clock(days):
 
 
 class Cluster:
-    def __init__(self, folder):
+    def __init__(self, folder, central=HOSTS):
+        self.central = central
         self.folder, self.ca, self.errors = folder, Pki(folder / "host1"), {}
         self.inventory = Inventory({name: {"ansible_host": f"198.18.0.1{name[-1]}"} for name in HOSTS}, ovn_tls=True)
-        self.inventory.add_group("ovn_central", HOSTS)
+        self.inventory.add_group("ovn_central", central)
+        self.inventory.add_group("ovn_clients", HOSTS)
 
     def on(self, host):
         return clock(self.errors.get(host, 0))
 
     def plan(self, rotation=""):
         results = []
-        for host in HOSTS:
+        for host in self.central:
             folders = {"folder": str(self.folder / host), "authorities_folder": str(self.folder / host / "authorities")}
             with self.on(host):
                 results.append({**info.run_pki_info(filled(info.ARGUMENTS, **folders), True), "item": host})
         select_ca_host(Context(self.inventory.site(), None, {"results": results, "rotation": rotation}))
         return settings.Pki(self.inventory.site()).plan
+
+    def inspect(self, **options):
+        def module(host, name, arguments):
+            with self.on(host):
+                certificates = {each: {"differs": True, "usable": True, "reason": ""} for each in arguments.get("certificates", ())}
+                return {"time": int(time.time())} if name == "pki_info" else {"certificates": certificates}
+
+        for host in HOSTS:
+            inspect(Context(self.inventory.site(host), partial(module, host), options))
 
     def site(self, **options):
         """Do what the role does for the central certificates. Return the hosts that got a new one, and those that warned."""
@@ -54,6 +66,7 @@ class Cluster:
                 for name in info.NAMES:
                     self.ca.authority(name, renew=name in plan.get("early", ()))
             self.plan()
+        self.inspect()
         before, warned = self.certificates(), []
         for host in HOSTS:
             arguments = {**settings.Pki(self.inventory.site(host)).certificates["central"], "folder": str(self.folder / host / "central")}
@@ -110,6 +123,24 @@ def test_a_slow_host_works_as_before(cluster, host, days):
     cluster.errors[host] = days
     assert not cluster.plan("certificates")["missing"] and cluster.site() == ([], [])
     assert cluster.site(renew=True) == (list(HOSTS), []) and cluster.site() == ([], [])
+
+
+def test_slow_central_hosts_keep_their_cas(cluster):
+    cluster.errors = dict.fromkeys(HOSTS, -400)
+    assert not cluster.plan()["missing"]
+
+
+@pytest.mark.parametrize("is_fast", [True, False], ids=["fast CA host", "slow controller"])
+def test_the_chassis_decide_between_one_central_host_and_the_controller(tmp_path, is_fast):
+    cluster = Cluster(tmp_path, HOSTS[:1])
+    cluster.site()
+    age(100, tmp_path)
+    cluster.errors = {"host1": 3} if is_fast else dict.fromkeys(HOSTS, 3)
+    with clock(0 if is_fast else -3):
+        cluster.plan("certificates")
+        with pytest.raises(PlanError) if is_fast else nullcontext():
+            cluster.inspect(rotating=True)
+        assert cluster.site(renew=True) == (([], list(HOSTS)) if is_fast else (list(HOSTS), []))
 
 
 def test_the_module_alone_keeps_a_working_certificate_but_installs_a_first_one(tmp_path):

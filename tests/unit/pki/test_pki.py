@@ -219,3 +219,6 @@ def test_no_result_has_a_private_key_that_is_stored_with_a_certificate(pki):
     combined.write_text(own + (pki.current / KEY).read_text())
     results = [found, pki.served(renew=True), pki.host(certificate_file=str(combined), private_key_file=str(combined))]
     assert "PRIVATE KEY" not in str(results) and (pki.current / "cert.pem").read_text() == own
+    (pki.current / "cert.pem").write_text(combined.read_text())  # as release 0.6.0 installed it
+    assert pki.host(certificate_file=str(combined), private_key_file=str(combined))["changed"]
+    assert not [each for each in (pki.folder / "host").glob("*/*.pem") if "PRIVATE KEY" in each.read_text() and each.stat().st_mode & 0o077]

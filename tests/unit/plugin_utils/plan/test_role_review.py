@@ -3,13 +3,16 @@
 
 """What the roles report and skip in a user's play."""
 
+from functools import partial
+
 import pytest
+from ansible.errors import AnsibleConnectionFailure
 
 pytest.importorskip("ansible.cli")
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.feature import ROLES, Event, role_defaults
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import central, deployment, role_review
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import central, evacuated_hosts, role_review
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import missing_roles, run_state
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.feature_classes import feature_classes
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.nics import Nics
@@ -164,36 +167,36 @@ def test_maintenance_plays_reach_an_evacuated_host(hosts, role, variables, skipp
     assert play.site("h1").host.skipped == skipped
 
 
-def inspect(play, **running):
-    """Record whether ovn-controller runs on each host that the deployment check has reached."""
-    site_id = play.site().hosts.site_id
-    run_state.save(deployment.VERIFIED.of(site_id), list(running))
-    for host, state in running.items():
-        run_state.save(deployment.REPORT.of(site_id, host), {"chassis": {"running": state}})
+def inspect(play, **states):
+    """Run the tasks that follow the read. A host's ovn-controller is running or stopped, or the host is down."""
+
+    def survey(state, _module, _arguments):
+        if state == "down":
+            raise AnsibleConnectionFailure("No route to host")
+        return {"checks": [{"result": {"chassis": {"running": state == "running"}}}]}
+
+    if role_review.Preparation(play.site()).inspects_hosts:
+        for host, state in states.items():
+            evacuated_hosts.inspect(Context(play.site(host), partial(survey, state)))
+        evacuated_hosts.admit(Context(play.site(), None))
+    return play.site().hosts.skipped
 
 
 @pytest.mark.parametrize("role", ["instance_nic", "uplink", "containers", "chassis"])
-@pytest.mark.parametrize(
-    ("registered", "inspected"),
-    [(False, {"h1": False}), (True, {"h1": False}), (False, {}), (True, {})],
-    ids=["stopped", "stopped-with-restart", "powered-off", "crashed"],
-)
-def test_only_the_chassis_role_configures_a_stopped_host(role, registered, inspected):
+@pytest.mark.parametrize("registered", [True, False])
+@pytest.mark.parametrize("state", ["running", "stopped", "down"])
+def test_only_the_chassis_role_configures_a_stopped_host(role, registered, state):
     play = Play({"evacuated": ["h0", "h1"], "chassis": [{"name": "h0", "registered": True}, {"name": "h1", "registered": registered}]})
-    inspect(play, h0=True, **inspected)
     play.run(role, patterns=["h0,h1"])
-    assert play.site().hosts.skipped == ([] if role == "chassis" else ["h1"])
+    assert inspect(play, h0="running", h1=state) == ([] if role == "chassis" or state == "running" else ["h1"])
 
 
 def test_a_host_that_a_task_has_started_gets_its_nics():
-    play = Play({"evacuated": ["h1"]}, ovn_southbound_connection=["tcp:198.18.0.10:6642"])
+    play = Play({"evacuated": ["h1"]})
     play.hosts = play.active = ["h1"]
-    inspect(play, h1=False)
-    play.run("instance_nic")
-    assert play.site("h1").host.skipped and deployment.Verification(play.site("h1")).pending
-    inspect(play, h1=True)
-    play.run("instance_nic")
-    assert not play.site("h1").host.skipped and not deployment.Verification(play.site("h1")).pending
+    for state, skipped in (("stopped", ["h1"]), ("running", [])):
+        play.run("instance_nic")
+        assert inspect(play, h1=state) == skipped
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,12 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Check whether ovn-controller runs on the evacuated host
+  overlay.ovn._plan:
+    step: plan.evacuated_hosts.inspect
+  ignore_unreachable: true
+
+- name: Skip the evacuated hosts that are stopped or down
+  overlay.ovn._plan:
+    step: plan.evacuated_hosts.admit
+  run_once: true
