@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: _bool
-  short_description: Convert a variable to a boolean as a module option would (internal)
+  short_description: (internal) Convert a variable to a boolean as a module option would
   version_added: 0.2.0
   description:
     - This filter is internal to the roles of this collection and may change without notice.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: _review_variables
-  short_description: Check the spelling of host variables (internal)
+  short_description: (internal) Check the spelling of host variables
   version_added: 0.1.0
   description:
     - Warns about misspelt and empty C(ovn_*) variables, and finds settings that have to be normalized.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: anonymous_peers
-  short_description: Find DNS zone transfer peers that have no access restriction (internal)
+  short_description: (internal) Find DNS zone transfer peers that have no access restriction
   version_added: 0.1.0
   description:
     - Finds the zone transfer peers that have neither an IP address nor a TSIG key.

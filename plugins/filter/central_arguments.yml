@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: central_arguments
-  short_description: Build the ovn-ctl options for a central host (internal)
+  short_description: (internal) Build the ovn-ctl options for a central host
   version_added: 0.1.0
   description:
     - Builds the C(ovn-ctl) options for the listen addresses, TLS certificates and RAFT peers of the OVN databases.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: central_databases
-  short_description: Derive the OVN database endpoints from the inventory (internal)
+  short_description: (internal) Derive the OVN database endpoints from the inventory
   version_added: 0.1.0
   description:
     - Returns the IP addresses of the central hosts and the endpoints of their databases.

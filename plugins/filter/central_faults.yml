@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: central_faults
-  short_description: Validate custom ovn-ctl options (internal)
+  short_description: (internal) Validate custom ovn-ctl options
   version_added: 0.1.0
   description:
     - Finds C(ovn-ctl) options that would prevent the databases from starting or clients from connecting.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: central_listeners
-  short_description: List the databases for which ovn-ctl opens a listener (internal)
+  short_description: (internal) List the databases for which ovn-ctl opens a listener
   version_added: 0.1.0
   description:
     - Returns the northbound and southbound databases, omitting any whose default listener the C(ovn-ctl) options disable.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: change_keeper
-  short_description: Find the host that stores an undo record (internal)
+  short_description: (internal) Find the host that stores an undo record
   version_added: 0.1.0
   description:
     - Finds a central host whose undo history contains the change that C(ovn_undo) selects.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: chassis_faults
-  short_description: Validate chassis system IDs and tunnel addresses (internal)
+  short_description: (internal) Validate chassis system IDs and tunnel addresses
   version_added: 0.1.0
   description:
     - Checks that each chassis in the inventory has a unique system ID and unique tunnel addresses.

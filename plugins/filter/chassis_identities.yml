@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: chassis_identities
-  short_description: List the system ID and tunnel addresses of each chassis (internal)
+  short_description: (internal) List the system ID and tunnel addresses of each chassis
   version_added: 0.1.0
   description:
     - Reads system IDs and tunnel addresses from host variables, falling back to host facts.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: chassis_left
-  short_description: List the registered chassis that a run will not reconfigure (internal)
+  short_description: (internal) List the registered chassis that a run will not reconfigure
   version_added: 0.1.0
   description:
     - Finds the chassis that would miss a change of the database endpoints. Remote chassis from OVN interconnection are ignored, because

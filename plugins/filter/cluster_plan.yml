@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: cluster_plan
-  short_description: Plan the RAFT cluster membership of the central hosts (internal)
+  short_description: (internal) Plan the RAFT cluster membership of the central hosts
   version_added: 0.1.0
   description:
     - Determines which central host bootstraps the RAFT clusters and which hosts join them.

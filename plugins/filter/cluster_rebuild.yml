@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: cluster_rebuild
-  short_description: Select the data from which to rebuild the OVN databases (internal)
+  short_description: (internal) Select the data from which to rebuild the OVN databases
   version_added: 0.1.0
   description:
     - Selects a backup to restore or, after quorum loss, the RAFT member with the longest log.

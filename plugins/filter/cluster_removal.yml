@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: cluster_removal
-  short_description: Plan the removal of hosts from the RAFT clusters (internal)
+  short_description: (internal) Plan the removal of hosts from the RAFT clusters
   version_added: 0.1.0
   description:
     - Determines which RAFT members the C(central_remove) playbook removes, and in which order.

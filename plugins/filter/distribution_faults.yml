@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: distribution_faults
-  short_description: Check that hosts run a supported distribution (internal)
+  short_description: (internal) Check that hosts run a supported distribution
   version_added: 0.1.0
   description:
     - Finds the hosts for which the roles need package or service names but have none.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: drift
-  short_description: Build the configuration drift report (internal)
+  short_description: (internal) Build the configuration drift report
   version_added: 0.1.0
   description:
     - Lists the differences between the inventory, the OVN databases and the hosts for the C(drift) playbook.

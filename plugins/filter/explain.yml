@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: explain
-  short_description: Format a connection trace as a report (internal)
+  short_description: (internal) Format a connection trace as a report
   version_added: 0.1.0
   description:
     - Converts a result of M(overlay.ovn.reachability) to the text that the C(explain) playbook prints.

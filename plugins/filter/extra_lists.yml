@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: extra_lists
-  short_description: Merge ovn_extra into the resource lists of the inventory (internal)
+  short_description: (internal) Merge ovn_extra into the resource lists of the inventory
   version_added: 0.1.0
   description:
     - Parses C(ovn_extra), which an AWX survey can supply as text, and merges its resources into lists such as C(ovn_networks).

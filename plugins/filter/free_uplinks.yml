@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: free_uplinks
-  short_description: List the uplinks that become unused when networks are deleted (internal)
+  short_description: (internal) List the uplinks that become unused when networks are deleted
   version_added: 0.1.0
   description:
     - Selects the uplinks that no network uses, apart from the networks being deleted.

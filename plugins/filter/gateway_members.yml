@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: gateway_members
-  short_description: List the gateway chassis of all managed networks (internal)
+  short_description: (internal) List the gateway chassis of all managed networks
   version_added: 0.1.0
   description:
     - Returns the members of the networks' HA chassis groups without duplicates. Unmanaged groups are ignored.

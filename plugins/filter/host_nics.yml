@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: host_nics
-  short_description: Group instance NICs by host (internal)
+  short_description: (internal) Group instance NICs by host
   version_added: 0.1.0
   description:
     - Flattens the instances of the inventory into a list of NICs and assigns each NIC to its host.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: host_values
-  short_description: Collect one key of a registered result from several hosts (internal)
+  short_description: (internal) Collect one key of a registered result from several hosts
   version_added: 0.1.0
   description:
     - Reads one key of a dictionary variable on each host, skipping the hosts on which the value is missing or empty.

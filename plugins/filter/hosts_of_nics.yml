@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: hosts_of_nics
-  short_description: List the current and desired hosts of NICs (internal)
+  short_description: (internal) List the current and desired hosts of NICs
   version_added: 0.1.0
   description:
     - Returns the hosts on which the given NICs are currently bound or should be attached.

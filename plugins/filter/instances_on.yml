@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: instances_on
-  short_description: List the instances on the given chassis (internal)
+  short_description: (internal) List the instances on the given chassis
   version_added: 0.1.0
   description:
     - Finds the instances that have a NIC whose requested chassis is one of the given chassis.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: inventory_faults
-  short_description: Validate the references in an OVN inventory (internal)
+  short_description: (internal) Validate the references in an OVN inventory
   version_added: 0.1.0
   description:
     - Checks that the hosts, uplinks, networks and instances in the inventory are consistent with each other.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: inventory_graph
-  short_description: Draw the networks and hosts of an inventory (internal)
+  short_description: (internal) Draw the networks and hosts of an inventory
   version_added: 0.1.0
   description:
     - Draws the same diagram as M(overlay.ovn.topology_graph), but from inventory variables instead of a database. Automatically allocated

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: is_imported
-  short_description: Check whether a playbook was imported by another playbook (internal)
+  short_description: (internal) Check whether a playbook was imported by another playbook
   version_added: 0.1.0
   description:
     - Detects C(import_playbook), so that an imported playbook does not reject C(--tags) or C(--limit) values that are meant for other

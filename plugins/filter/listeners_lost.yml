@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: listeners_lost
-  short_description: List the southbound listeners that a change would close (internal)
+  short_description: (internal) List the southbound listeners that a change would close
   version_added: 0.1.0
   description:
     - Compares the current and desired listeners of the southbound database. A listener is not reported if its port stays open on all

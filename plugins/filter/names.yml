@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: names
-  short_description: Convert a string or list to a list of names (internal)
+  short_description: (internal) Convert a string or list to a list of names
   version_added: 0.1.0
   description:
     - Splits a value from the command line or an AWX survey into names, trimming whitespace and dropping empty items.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: network_entries
-  short_description: Convert inventory networks to input for the networks module (internal)
+  short_description: (internal) Convert inventory networks to input for the networks module
   version_added: 0.1.0
   description:
     - Adds the gateway chassis and tunnel settings of the hosts to each network in the inventory.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: nic_places
-  short_description: Map NIC ports to their requested chassis (internal)
+  short_description: (internal) Map NIC ports to their requested chassis
   version_added: 0.1.0
   description:
     - Reads the requested chassis of each NIC from the configuration stored in the northbound database.

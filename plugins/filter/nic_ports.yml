@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: nic_ports
-  short_description: Convert inventory NICs to input for the networks module (internal)
+  short_description: (internal) Convert inventory NICs to input for the networks module
   version_added: 0.1.0
   description:
     - Builds the NIC list for M(overlay.ovn.networks). A NIC that is moving keeps its current requested chassis until the new host has

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: nics_that_moved
-  short_description: Plan the remaining steps for NICs that changed host or network (internal)
+  short_description: (internal) Plan the remaining steps for NICs that changed host or network
   version_added: 0.1.0
   description:
     - Determines which ports to rebind and which old interfaces to detach after the hosts have attached their NICs.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: nics_to_attach
-  short_description: List the NICs to attach on each host (internal)
+  short_description: (internal) List the NICs to attach on each host
   version_added: 0.1.0
   description:
     - Combines the NICs of the inventory with their logical ports to build the input for M(overlay.ovn.nics).

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: northbound_hosts
-  short_description: Rank the central hosts that can run northbound tasks (internal)
+  short_description: (internal) Rank the central hosts that can run northbound tasks
   version_added: 0.1.0
   description:
     - Uses the facts gathered so far to avoid central hosts that are down or have no databases yet.

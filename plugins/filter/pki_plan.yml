@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: pki_plan
-  short_description: Select the CA host and the CAs to trust (internal)
+  short_description: (internal) Select the CA host and the CAs to trust
   version_added: 0.1.0
   description:
     - Determines the signing and trusted certificate authorities (CAs) from the state of the central hosts. A new CA is trusted in addition

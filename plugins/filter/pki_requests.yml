@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: pki_requests
-  short_description: Group certificate signing requests by CA (internal)
+  short_description: (internal) Group certificate signing requests by CA
   version_added: 0.1.0
   description:
     - Builds signing requests with the public keys that the hosts returned and the names from the inventory, so a host cannot obtain a

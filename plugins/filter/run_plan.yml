@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: run_plan
-  short_description: Summarize the changes of a playbook run (internal)
+  short_description: (internal) Summarize the changes of a playbook run
   version_added: 0.1.0
   description:
     - Combines the task results of the roles into a summary for the networks and each host. The C(site) playbook prints the summary and

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: status
-  short_description: Build the status report of an OVN deployment (internal)
+  short_description: (internal) Build the status report of an OVN deployment
   version_added: 0.1.0
   description:
     - Converts a result of M(overlay.ovn.networks_info) to the tables and the list of problems that the C(status) playbook prints.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: status_pings
-  short_description: Select the test pings between instances (internal)
+  short_description: (internal) Select the test pings between instances
   version_added: 0.1.0
   description:
     - Plans one ping per IP version from each NIC in a network namespace to the next NIC in the same network, up to 20 pings per host.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: support
-  short_description: Build a redacted support bundle (internal)
+  short_description: (internal) Build a redacted support bundle
   version_added: 0.1.0
   description:
     - Packs the host output that the C(support) playbook collected into an archive with an index. Values whose names indicate a secret are

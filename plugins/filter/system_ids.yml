@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: system_ids
-  short_description: Map hosts to their chassis system IDs (internal)
+  short_description: (internal) Map hosts to their chassis system IDs
   version_added: 0.1.0
   description:
     - Returns the C(ovn_system_id) of each host, falling back to its inventory name.

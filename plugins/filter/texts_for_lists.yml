@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: texts_for_lists
-  short_description: Find resource lists that were passed as strings (internal)
+  short_description: (internal) Find resource lists that were passed as strings
   version_added: 0.1.0
   description:
     - Detects list variables that hold a string, as happens with C(-e ovn_networks=...) or an AWX survey answer. The playbooks reject such

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: tunnel_underlay
-  short_description: Determine the MTU of the tunnel underlay (internal)
+  short_description: (internal) Determine the MTU of the tunnel underlay
   version_added: 0.1.0
   description:
     - Uses host facts to find the smallest MTU among the interfaces that have a tunnel address.

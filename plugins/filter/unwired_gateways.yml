@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: unwired_gateways
-  short_description: Find gateways that are being detached from an uplink (internal)
+  short_description: (internal) Find gateways that are being detached from an uplink
   version_added: 0.1.0
   description:
     - Finds the chassis that are still gateways of a network although C(ovn_uplink_parents) sets its uplink to V(none) on their host.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: uplink_lessons
-  short_description: Select the neighbor cache warm-up pings for a gateway (internal)
+  short_description: (internal) Select the neighbor cache warm-up pings for a gateway
   version_added: 0.1.0
   description:
     - Lists the router addresses to ping on the uplinks of a host after an uplink or network has changed.

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: uplink_wishes
-  short_description: Compute the desired uplink configuration of a host (internal)
+  short_description: (internal) Compute the desired uplink configuration of a host
   version_added: 0.1.0
   description:
     - Applies the per-host overrides in C(ovn_uplink_parents) to the uplinks in C(ovn_uplinks).

@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: wired_gateways
-  short_description: List the gateways that are attached to each uplink (internal)
+  short_description: (internal) List the gateways that are attached to each uplink
   version_added: 0.1.0
   description:
     - Selects the gateway hosts that successfully attached all of their uplinks in this run.

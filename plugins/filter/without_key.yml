@@ -3,7 +3,7 @@
 ---
 DOCUMENTATION:
   name: without_key
-  short_description: Remove a key from each dictionary in a list (internal)
+  short_description: (internal) Remove a key from each dictionary in a list
   version_added: 0.1.0
   description:
     - Returns copies of the dictionaries without the given key.

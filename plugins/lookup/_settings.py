@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: _settings
-short_description: Read the typed settings of the collection's roles (internal)
+short_description: (internal) Read the typed settings of the collection's roles
 version_added: 0.2.0
 description:
   - This lookup is internal to the collection and may change without notice.

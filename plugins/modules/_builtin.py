@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _builtin
-short_description: Run a built-in module and record its outcome for the summary (internal)
+short_description: (internal) Run a built-in module and record its outcome for the summary
 version_added: 0.2.0
 description:
   - This action is internal to the collection and may change without notice. Do not use it in a task.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _certificates
-short_description: Manage all certificates of a host (internal)
+short_description: (internal) Manage all certificates of a host
 version_added: 0.2.0
 description:
   - This module is internal to the collection and may change without notice. Do not use it in a task.

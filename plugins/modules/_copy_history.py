@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _copy_history
-short_description: Merge the undo histories of the hosts of a delegated loop (internal)
+short_description: (internal) Merge the undo histories of the hosts of a delegated loop
 version_added: 0.2.0
 description:
   - This action is internal to the collection and may change without notice. Use M(overlay.ovn.undo_history) instead.

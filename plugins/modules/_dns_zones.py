@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _dns_zones
-short_description: Update the DNS zones that NSD serves (internal)
+short_description: (internal) Update the DNS zones that NSD serves
 version_added: 0.4.0
 author:
   - overlay.ovn contributors (@overlay-ovn)

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _drop_backends
-short_description: Take the load balancer backends of dead chassis out of service (internal)
+short_description: (internal) Take the load balancer backends of dead chassis out of service
 version_added: 0.6.0
 author:
   - overlay.ovn contributors (@overlay-ovn)

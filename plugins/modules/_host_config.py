@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _host_config
-short_description: Apply files, systemd units and the cluster firewall (internal)
+short_description: (internal) Apply files, systemd units and the cluster firewall
 version_added: 0.2.0
 description:
   - This module is internal to the collection and may change without notice. Do not use it in a task.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _host_firewall
-short_description: Allow the traffic of OVN in ufw and firewalld (internal)
+short_description: (internal) Allow the traffic of OVN in ufw and firewalld
 version_added: 0.4.0
 description:
   - This module is internal to the collection and may change without notice. Use the P(overlay.ovn.host_firewall#role) role instead.

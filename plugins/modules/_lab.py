@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _lab
-short_description: Manage the containers of a test lab (internal)
+short_description: (internal) Manage the containers of a test lab
 version_added: 0.3.0
 description:
   - This action is internal to the collection and may change without notice. Do not use it in a task.

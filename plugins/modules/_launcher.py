@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _launcher
-short_description: Start a module of this collection from transferred source code (internal)
+short_description: (internal) Start a module of this collection from transferred source code
 version_added: 0.2.0
 description:
   - This module is internal to the collection and may change without notice. Do not use it in a task.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _listeners
-short_description: Apply planned changes to the database listeners (internal)
+short_description: (internal) Apply planned changes to the database listeners
 version_added: 0.2.0
 description:
   - This module is internal to the collection and may change without notice. Do not use it in a task.

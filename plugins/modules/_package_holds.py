@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _package_holds
-short_description: Hold the OVN and Open vSwitch packages (internal)
+short_description: (internal) Hold the OVN and Open vSwitch packages
 version_added: 0.4.0
 description:
   - This module is internal to the collection and may change without notice. Use the P(overlay.ovn.package_holds#role) role instead.

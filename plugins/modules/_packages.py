@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _packages
-short_description: Install the packages that a role needs (internal)
+short_description: (internal) Install the packages that a role needs
 version_added: 0.2.0
 description:
   - This module is internal to the collection and may change without notice. Do not use it in a task.

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _ping_routers
-short_description: Ping logical routers to populate their neighbor caches (internal)
+short_description: (internal) Ping logical routers to populate their neighbor caches
 version_added: 0.2.0
 description:
   - This module is internal to the collection and may change without notice. Do not use it in a task.

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _plan
-short_description: Run a planning step of the collection's roles (internal)
+short_description: (internal) Run a planning step of the collection's roles
 version_added: 0.2.0
 description:
   - This action is internal to the collection and may change without notice. Do not use it in a task.

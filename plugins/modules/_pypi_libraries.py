@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _pypi_libraries
-short_description: Install ovsdbapp and pyroute2 from PyPI into a private directory (internal)
+short_description: (internal) Install ovsdbapp and pyroute2 from PyPI into a private directory
 version_added: 0.3.0
 description:
   - This module is internal to the collection and may change without notice. Do not use it in a task, but set C(ovn_pypi_libraries).

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _underlay_firewall
-short_description: Keep masqueraded traffic from the ports of OVN hosts (internal)
+short_description: (internal) Keep masqueraded traffic from the ports of OVN hosts
 version_added: 0.4.0
 description:
   - This module is internal to the collection and may change without notice. Use the P(overlay.ovn.underlay_firewall#role) role instead.

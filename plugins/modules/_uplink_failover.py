@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _uplink_failover
-short_description: Move gateways away from an uplink that has lost its carrier (internal)
+short_description: (internal) Move gateways away from an uplink that has lost its carrier
 version_added: 0.4.0
 author:
   - overlay.ovn contributors (@overlay-ovn)

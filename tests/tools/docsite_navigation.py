@@ -11,23 +11,25 @@ from __future__ import annotations
 import re
 import sys
 from collections.abc import Iterable
+from functools import cache
 from pathlib import Path
+from typing import Any
 
 import yaml
 
 ROOT = Path(__file__).parents[2]
-# Aliases, and single steps of a playbook. ansible-doc still shows them.
-INTERNAL_ENTRY_POINTS = {
-    "central": ("preflight", "recover", "restore"),
-    "chassis": ("preflight",),
-    "network": ("decommission", "judge", "leave", "restore", "undo"),
-    "uplink": ("learn",),
-}
+INTERNAL = "(internal)"
 PORTING_SECTIONS = ("security_fixes", "breaking_changes", "major_changes", "deprecated_features", "removed_features", "known_issues")
 
 
+@cache
+def _entry_points(role: str) -> dict[str, Any]:
+    return yaml.safe_load((ROOT / "roles" / role / "meta/argument_specs.yml").read_text(encoding="utf-8"))["argument_specs"]
+
+
 def is_internal(role: str, entry: str) -> bool:
-    return role == "common" or entry in INTERNAL_ENTRY_POINTS.get(role, ())
+    """Return whether an entry point is marked as an alias or a single step of a playbook. ansible-doc still shows it."""
+    return _entry_points(role)[entry]["short_description"].startswith(INTERNAL)
 
 
 def _heading(title: str, line: str) -> str:
@@ -102,7 +104,7 @@ def arrange(directory: Path) -> None:
     pages, roles, plugins = {}, {}, {}
     for page, summary in _summaries(read("index")).items():
         name, kind = page.rsplit("_", 1)
-        if name.startswith("_") or "(internal)" in summary or page == "common_role":
+        if name.startswith("_") or INTERNAL in summary or page == "common_role":
             (directory / f"{page}.rst").unlink()
         elif kind == "role":
             roles[page] = summary

@@ -157,7 +157,7 @@ argument_specs:
           - absent
         default: present
   preflight:
-    short_description: Verify that all chassis will keep their database connection
+    short_description: (internal) Verify that all chassis will keep their database connection
     description:
       - Checks that the run will not disconnect any chassis from the southbound database. Changing O(ovn_tls) or O(ovn_central_address)
         changes the database endpoint, so every chassis must be reconfigured in the same run. Otherwise, this entry point fails and lists
@@ -244,7 +244,7 @@ argument_specs:
         type: bool
         default: false
   restore:
-    short_description: Select the database backup to restore
+    short_description: (internal) Select the database backup to restore
     description:
       - Selects a database backup and shows what restoring it would change. This is the first step of the C(central_restore) playbook. No
         changes are made.
@@ -278,7 +278,7 @@ argument_specs:
         type: bool
         default: false
   recover:
-    short_description: Select the member from which to rebuild a RAFT cluster after quorum loss
+    short_description: (internal) Select the member from which to rebuild a RAFT cluster after quorum loss
     description:
       - Prepares the recovery of a database cluster that has lost its quorum, by selecting the surviving member with the longest RAFT log.
         This is the first step of the C(central_recover) playbook. No changes are made.

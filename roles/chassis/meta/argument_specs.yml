@@ -666,7 +666,7 @@ argument_specs:
           - absent
         default: present
   preflight:
-    short_description: Validate the system IDs and tunnel addresses of the chassis
+    short_description: (internal) Validate the system IDs and tunnel addresses of the chassis
     description:
       - Checks that each chassis in the inventory has a unique system ID and tunnel address. No changes are made.
     author:

@@ -4,7 +4,7 @@
 # No entry main: all roles depend on this one, and each host would be asked for its arguments, which are none, in each play.
 argument_specs:
   evacuated:
-    short_description: Find the evacuated hosts
+    short_description: (internal) Find the evacuated hosts
     description:
       - Finds the hosts that are evacuated for maintenance and stores their names in the variable C(__common_evacuated). Run this entry
         point with C(run_once).
@@ -44,7 +44,7 @@ argument_specs:
           - Unique name of the host's chassis in the southbound database. Set it per host. Defaults to the inventory hostname.
         type: str
   settings:
-    short_description: Validate the variables that several roles share
+    short_description: (internal) Validate the variables that several roles share
     version_added: 0.2.0
     description:
       - Checks the types of these variables without contacting a host. The roles that use a variable describe its effects.
@@ -111,7 +111,7 @@ argument_specs:
         type: str
         default: sb
   select_hosts:
-    short_description: Select the hosts listed in ovn_hosts
+    short_description: (internal) Select the hosts listed in ovn_hosts
     description:
       - Adds the hosts listed in C(ovn_hosts) to the in-memory inventory group C(ovn_chosen).
     author:
@@ -127,7 +127,7 @@ argument_specs:
         type: str
         default: ovn_chassis
   chosen:
-    short_description: Alias of the select_hosts entry point
+    short_description: (internal) Alias of the select_hosts entry point
     description:
       - Adds the hosts listed in C(ovn_hosts) to the in-memory inventory group C(ovn_chosen). This is an alias of the C(select_hosts) entry
         point, kept for existing playbooks.
@@ -137,7 +137,7 @@ argument_specs:
       ovn_hosts: *hosts
       ovn_chassis_group: *chassis_group
   preflight:
-    short_description: Alias of the preflight role
+    short_description: (internal) Alias of the preflight role
     description:
       - Validates the inventory variables by running the P(overlay.ovn.preflight#role) role, whose documentation describes them in full.
         This entry point is kept for existing playbooks.

@@ -3,7 +3,7 @@
 ---
 galaxy_info:
   author: overlay.ovn contributors
-  description: Tasks and variables shared by the other overlay.ovn roles. Not intended for direct use.
+  description: (internal) Tasks and variables shared by the other overlay.ovn roles. Not intended for direct use.
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

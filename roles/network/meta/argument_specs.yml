@@ -1034,7 +1034,7 @@ argument_specs:
       - overlay.ovn contributors
     options: *main
   judge:
-    short_description: Validate the network and NIC configuration
+    short_description: (internal) Validate the network and NIC configuration
     description:
       - Validates the network configuration without applying it. This is an alias of the C(validate) entry point.
     author:
@@ -1120,14 +1120,14 @@ argument_specs:
       ovn_evacuate_force: *evacuate_force
       ovn_wait_timeout: *gateway_timeout
   restore:
-    short_description: Add an evacuated host back to its HA chassis groups
+    short_description: (internal) Add an evacuated host back to its HA chassis groups
     description:
       - Makes an evacuated host a gateway again. This is an alias of the C(return_to_service) entry point.
     author:
       - overlay.ovn contributors
     options: *return_to_service
   leave:
-    short_description: Permanently remove hosts from all HA chassis groups
+    short_description: (internal) Permanently remove hosts from all HA chassis groups
     description:
       - Moves the gateways of the hosts in C(ovn_hosts) to other chassis. This is the first step of the C(decommission) playbook.
     author:
@@ -1158,7 +1158,7 @@ argument_specs:
       ovn_evacuate_router_ports: *evacuate_router_ports
       ovn_wait_timeout: *gateway_timeout
   decommission:
-    short_description: Remove hosts from the southbound database
+    short_description: (internal) Remove hosts from the southbound database
     description:
       - Deletes the chassis records of the hosts in C(ovn_hosts), as the last step of the C(decommission) playbook. A chassis that is still
         in an HA chassis group cannot be deleted.
@@ -1177,7 +1177,7 @@ argument_specs:
       ovn_hosts: *hosts
       ovn_decommission_confirm: *decommission_confirm
   undo:
-    short_description: Roll back a change to the networks
+    short_description: (internal) Roll back a change to the networks
     version_added: 0.2.0
     description:
       - Lists the undo history or rolls back the change that C(ovn_undo) names, as the main step of the C(undo) playbook.

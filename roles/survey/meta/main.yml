@@ -3,7 +3,7 @@
 ---
 galaxy_info:
   author: overlay.ovn contributors
-  description: Compare the hosts and the northbound database with the inventory, and plan which roles must run.
+  description: (internal) Compare the hosts and the northbound database with the inventory, and plan which roles must run.
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

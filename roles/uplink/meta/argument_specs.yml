@@ -405,7 +405,7 @@ argument_specs:
       ovn_chassis_group: *chassis_group
       ovn_gateways_group: *gateways_group
   learn:
-    short_description: Alias of the warm_neighbours entry point
+    short_description: (internal) Alias of the warm_neighbours entry point
     description:
       - Pings the logical routers to populate their neighbour caches. This is an alias of the C(warm_neighbours) entry point, kept for
         existing playbooks.
