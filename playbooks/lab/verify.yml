@@ -19,19 +19,8 @@
         name: overlay.ovn.network
         tasks_from: expect
 
-    - name: Read the prefixes that need a route on the upstream router
-      overlay.ovn.bgp_info:
-        nb_connection: "{{ lookup('overlay.ovn._settings', 'db').northbound }}"
-      delegate_to: "{{ lookup('overlay.ovn._settings', 'db.host') }}"
-      environment: "{{ lookup('overlay.ovn._settings', 'db.credentials') }}"
-      register: __lab_prefixes
-      run_once: true  # noqa: run-once[task]
-
-    - name: Add the routes to the upstream router
-      overlay.ovn._lab:
-        step: route
-        routes: "{{ __lab_prefixes.routes }}"
-      run_once: true  # noqa: run-once[task]
+- name: Prepare the upstream router
+  ansible.builtin.import_playbook: prepare_tests.yml
 
 - name: Verify the health of the site
   ansible.builtin.import_playbook: ../status.yml

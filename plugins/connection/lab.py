@@ -23,6 +23,12 @@ options:
     type: path
     vars:
       - name: lab_pidfile
+  netns:
+    description: The network namespace of an instance in that container. The inventory that the scenario writes for testinfra sets this option.
+    type: str
+    version_added: 0.7.0
+    vars:
+      - name: lab_netns
 """
 
 import os
@@ -92,9 +98,10 @@ class Connection(ConnectionBase):
         if not running:
             raise AnsibleConnectionFailure(f"{pidfile} names no running container. Destroy the lab and create it again.")
         namespaces = ["--mount", "--uts", "--ipc", "--net", "--pid"]
+        instance = ["ip", "netns", "exec", netns] if (netns := self.get_option("netns")) else []
         return [
             "nsenter", f"--target={pid}", *namespaces, "--",
-            "env", "-i", *ENVIRONMENT, "/bin/sh", "-c", f"cd /root && {command}",
+            "env", "-i", *ENVIRONMENT, *instance, "/bin/sh", "-c", f"cd /root && {command}",
         ]  # fmt: skip
 
     def exec_command(self, cmd: str, in_data: bytes | None = None, sudoable: bool = True) -> tuple[int, bytes, bytes]:

@@ -9,6 +9,11 @@ import re
 import shutil
 from pathlib import Path
 
+import yaml
+from ansible.utils.vars import merge_hash
+
+from ..support.guides import examples
+
 
 def test_quick_start(project):
     (project.path / "inventory.yml").write_text(
@@ -20,15 +25,36 @@ def test_quick_start(project):
     assert project.contacted() == set()
 
 
-def test_example_inventory(project):
+def enable_testinfra(project):
+    """Merge the manual's settings into molecule.yml, and add more tests and an application's play."""
+    (documented,) = (each for each in examples("inventory_tests") if "verifier" in each)
+    scenario, additions = project.path / "molecule/default", Path(__file__).with_name("user_tests")
+    settings = merge_hash(yaml.safe_load((scenario / "molecule.yml").read_text()), documented)
+    (scenario / "molecule.yml").write_text(yaml.safe_dump(settings))
+    for name in ("contact", "idioms"):
+        shutil.copy(additions / f"{name}.py", scenario / f"tests/test_{name}.py")
+    shutil.copy(additions / "application.yml", scenario)
+    project.edit("molecule/default/converge.yml", "overlay.ovn.site\n", "overlay.ovn.site\n- import_playbook: application.yml\n")
+
+
+def test_example_inventory_with_testinfra(project):
     shutil.copytree(project.collection / "playbooks/inventory.example", project.path / "production")
     project.edit("molecule/default/molecule.yml", "inventory.yml", "production")
+    enable_testinfra(project)
+
+    # Without conftest.py, the tests do reach the decoy. With it, they do not start before the lab.
+    project.run("pytest", "--noconftest", "molecule/default/tests/test_contact.py")
+    assert project.contacted() == {"198.18.0.11", "198.18.0.12", "198.18.7.7"}
+    assert "The lab is not ready" in project.run("molecule", "verify", succeeds=False)
+
     output = project.run("molecule", "test")
+    assert "= 14 passed" in output
     assert set(re.findall(r"net1 +host[12] +(\S+) +answered", output)) == {"198.18.1.1", "fd42:18:1::1"}
     assert project.contacted() == set()
 
 
 def test_wrapper_role_never_contacts_the_real_site(project):
+    shutil.rmtree(project.path / "molecule/default/tests")  # as in a copy from a release without testinfra
     shutil.copytree(Path(__file__).with_name("wrapper"), project.path, dirs_exist_ok=True)
     (project.path / "password").write_text("test")
     (project.path / "group_vars/all/vault.yml").write_text("{vault_sudo: sudo-secret, vault_bgp: bgp-secret}")

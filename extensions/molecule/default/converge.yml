@@ -5,3 +5,5 @@
   ansible.builtin.import_playbook: overlay.ovn.lab.enter
 - name: Deploy OVN
   ansible.builtin.import_playbook: overlay.ovn.site
+- name: Prepare the lab for tests
+  ansible.builtin.import_playbook: overlay.ovn.lab.prepare_tests

@@ -18,6 +18,9 @@ ansible_pipelining: true
 # ovn_ovs_bonds:
 #   - {name: bond0, bridge: br-ex, interfaces: [eth1, eth2], bond_mode: active-backup}
 
+# React to a gateway's failed uplink cable, and to crashed hosts of load balancer backends that have health checks.
+ovn_uplink_failover: true
+
 # Uplinks connect OVN networks to external networks. The keys are LXD's options with underscores: ipv4.gateway becomes ipv4_gateway.
 ovn_uplinks:
   - name: UPLINK
@@ -100,9 +103,14 @@ ovn_instances:
         network: net1
         netns: c2
         # hwaddr: "00:16:3e:00:00:02"
-        # ipv4_address: 10.10.1.20
+        # ipv4_address: 10.10.1.22
         # Virtual IP addresses that several NICs may hold, for example with keepalived.
         # shared_addresses: [10.10.1.250]
+  # The target of the forward above. Its ACL admits only web traffic.
+  - name: web1
+    host: host3
+    nics:
+      - {network: net1, netns: web1, configure_netns: true, ipv4_address: 10.10.1.20, security_acls: [web]}
   # A virtual machine whose hypervisor opens the TAP device by name (QEMU: -netdev tap,ifname=tap-vm1,script=no,downscript=no):
   # - {name: vm1, host: host3, nics: [{network: net1, type: tap, host_name: tap-vm1, tap_user: libvirt-qemu}]}
   # Delete the NICs of an instance:

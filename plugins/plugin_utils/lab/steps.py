@@ -24,7 +24,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import
 from ..contract.step import Result
 from ..plan.facts import Facts
 from ..settings.site import Site
-from . import network, podman
+from . import inventory, network, podman
 from .podman import Boot, Container
 from .substitutes import Substitutes
 from .underlay import Underlay, usable, with_prefix
@@ -109,12 +109,7 @@ class Lab:
         return {
             "needs_facts": bool(Facts(self.site).needed) or not self.site.db.central["northbound"],
             "variables": {
-                host: {
-                    "lab_pidfile": each.pidfile,
-                    "ansible_python_interpreter": "/usr/bin/python3",
-                    "ansible_pipelining": True,
-                    **(self._underlay.pinned(host) if host in self._hosts else {}),
-                }
+                host: {**inventory.connection_variables(each), **(self._underlay.pinned(host) if host in self._hosts else {})}
                 for host, each in {"localhost": self._router, **self._hosts}.items()
             },
         }
@@ -160,6 +155,15 @@ class Lab:
             self._router, set(usable(names(self.site.variables.value("ovn_status_outside")))) - set(self._underlay.gateways)
         )
         network.serve_dns(self._router, [each for each, is_outside in Substitutes(self.site).resolvers.items() if is_outside])
+        return {}
+
+    def write_inventory(self) -> Result:
+        """Write the inventory of the hosts, the router and the instances of the option `nics`. Copies of conftest.py rely on its path."""
+        found = inventory.find_instances(self._hosts.values(), self.options["nics"])
+        instances = {name: each for name, each in found.items() if name not in self.site.hosts.certified}
+        groups = inventory.build(self._router, self._hosts, instances, self.site.variables["groups"])
+        groups["all"]["vars"] = {"ansible_connection": CONNECTION}
+        (self._directory / "inventory.json").write_text(json.dumps(groups), encoding="utf-8")
         return {}
 
     def _image(self) -> str:
