@@ -695,6 +695,11 @@ releases:
         namespace, managed bridges, bonds, patch ports and ``ovn_serial``.
       - validate - with ``ovn_validate_expectations=required``, fail if ``ovn_expectations``
         is misspelt, and warn if it is empty.
+      known_issues:
+      - Release 0.3.0 and earlier do not check the format of the rows, and would revert them. After
+        a return to 0.3.0, its ``status`` fails on gateway witnesses until its ``site`` has run. The
+        underlay firewall and the units ``overlay-ovn-pool-*`` and ``overlay-ovn-docker-networks``
+        stay on the hosts, unmanaged.
       minor_changes:
       - A task sends only the files that its module can import, instead of the code
         of all modules.
@@ -1004,6 +1009,12 @@ releases:
       - validate playbook - AWX shows every error of a long report.
       - validate playbook - an instance on an unknown host no longer causes false
         errors in the forwards and load balancers that name it.
+      known_issues:
+      - After an update from 0.4.0, ``drift`` fails on a managed bridge with NAT until ``site`` has
+        applied the security fix to its firewall file.
+      - If you update from 0.3.0 or earlier and skip 0.4.0, NAT on a managed bridge still omits the
+        routes of NICs, and ``site`` warns about that. Set ``ipv4_nat_routes`` or
+        ``ipv6_nat_routes`` on the network to choose.
       minor_changes:
       - The first run of ``site`` updates the format of the database rows, so ``ovn_plan_verify``
         reports changes until then. Afterwards, release 0.4.0 changes the site only
@@ -1172,6 +1183,11 @@ releases:
         flows inside OVN``, because it does not test the services.
       - underlay_firewall role - a temporary failure to install nftables no longer
         leaves a managed bridge without the firewall while ``site`` succeeds.
+      known_issues:
+      - provider networks - NICs without ACLs no longer use connection tracking. If you add ``drop``
+        or ``reject`` rules or a load balancer to the switch with another tool, such as
+        ``ovn-nbctl``, these NICs can lose replies or bypass the load balancer. Run ``site``
+        afterwards, which turns the tracking on again. Rows that exist at the update keep working.
       minor_changes:
       - The guide to roles shows an application role that owns its NICs, ACL and load
         balancer.
@@ -1233,8 +1249,8 @@ releases:
       release_summary: A site needs less attention. Host certificates last as long
         as their CA, maintenance playbooks avoid gateways without a carrier, and health-checked
         load balancers drop the backends of a crashed host. This release also repairs
-        several setups that the update to 0.5.0 broke. Inventories and playbooks need
-        no changes. The first run of ``site`` updates provider networks and the collection's
+        several setups that the update to 0.5.0 broke. Inventories and playbooks need no changes, unless they edit provider
+        networks with other tools (see the known issues). The first run of ``site`` updates provider networks and the collection's
         services, so ``ovn_plan_verify`` can report changes until then.
     fragments:
     - applications-and-lan.yml

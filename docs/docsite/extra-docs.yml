@@ -73,6 +73,7 @@ sections:
       - guide_ownership
   - title: Reference
     toctree:
+      - guide_stability
       - guide_playbooks
       - guide_playbook_variables
       - guide_variables
