@@ -1249,8 +1249,9 @@ releases:
       release_summary: A site needs less attention. Host certificates last as long
         as their CA, maintenance playbooks avoid gateways without a carrier, and health-checked
         load balancers drop the backends of a crashed host. This release also repairs
-        several setups that the update to 0.5.0 broke. Inventories and playbooks need no changes, unless they edit provider
-        networks with other tools (see the known issues). The first run of ``site`` updates provider networks and the collection's
+        several setups that the update to 0.5.0 broke. Inventories and playbooks need
+        no changes, unless they edit provider networks with other tools (see the known
+        issues). The first run of ``site`` updates provider networks and the collection's
         services, so ``ovn_plan_verify`` can report changes until then.
     fragments:
     - applications-and-lan.yml

@@ -6,6 +6,9 @@ argument_specs:
     short_description: Schedule backups of the OVN databases on the central hosts
     description:
       - Installs or removes the systemd backup timer with M(overlay.ovn.backup_timer).
+      - Each host adds a random delay of up to a minute, so the names of the backups differ between hosts. A missed backup runs at boot.
+      - A failed run is repeated every five minutes. While the cluster has no leader, it neither creates nor deletes backups. If it fails
+        after its backup, the repetitions reuse that backup until the next one is due, so they displace no older backups.
     author:
       - overlay.ovn contributors
     examples: |

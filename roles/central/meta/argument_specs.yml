@@ -16,6 +16,10 @@ argument_specs:
         has a member that is not in the inventory group of the central hosts.
       - The role waits until both databases accept connections and ovn-northd is running.
       - With O(ovn_state=absent), the role stops the services and deletes the databases. The packages stay installed.
+      - The role also fails before it changes a database if two clusters exist, if a host outside the cluster has its own data, if hosts
+        need to join a cluster without a leader, or if half or more of the logs are corrupt.
+      - Without a cluster, all central hosts must be reachable, because they may have data, and C(--limit) must include the bootstrap host.
+        While you add a host or change O(ovn_tls), it must include all members, whose firewall rules and endpoints change.
     author:
       - overlay.ovn contributors
     examples: |

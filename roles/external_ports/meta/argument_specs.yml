@@ -7,6 +7,8 @@ argument_specs:
     description:
       - Configures the chassis for the options C(bridge_external_interfaces) and C(tunnels) of the networks in C(ovn_networks), which the
         P(overlay.ovn.network#role) role documents. Interfaces and tunnels that are no longer listed are detached.
+      - Detaching deletes the interfaces that the role created and restores the settings of the others, except that the parent of a VLAN
+        stays up.
     author:
       - overlay.ovn contributors
     examples: |

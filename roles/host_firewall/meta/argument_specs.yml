@@ -8,6 +8,11 @@ argument_specs:
     description:
       - Opens the database, tunnel and IPsec ports for the other OVN hosts, and allows the traffic of managed bridges and published ports.
       - The role neither installs nor enables a firewall, and never changes a rule that it did not add.
+      - The added rules have the comment C(overlay.ovn) in ufw, and are listed in C(/etc/overlay-ovn/firewalld-rules.json) for firewalld.
+      - A bridge's rules are deleted with the bridge. The rules for a host are deleted after it has left both the deployment and the
+        inventory, when C(site) runs on all hosts without tags.
+      - O(ovn_host_firewall=false) deletes all rules, and warns that the firewall can then block OVN. C(teardown) and C(decommission) delete
+        all rules, except for the ports of databases that keep running.
     author:
       - overlay.ovn contributors
     examples: |

@@ -16,6 +16,10 @@ argument_specs:
         C(ovn_attached_nics.web1.eth0.ipv4_address). Each NIC has the keys C(instance), C(name), C(network), C(ipv4_address),
         C(ipv6_address), C(hwaddr), C(mtu), C(host_name) (the interface on the host) and C(lsp) (the logical switch port). A value is null
         if the NIC has none, or if a dry run cannot compute it.
+      - A namespace with C(configure_netns) ignores router advertisements. If it has several NICs, the default route of the one configured
+        first takes precedence. With the userspace datapath, the host needs C(ethtool).
+      - Removing C(configure_netns) deletes the addresses, routes and DNS settings. Deleting the last NIC also deletes the namespace, if the
+        role created it and it is not in use.
     author:
       - overlay.ovn contributors
     examples: |

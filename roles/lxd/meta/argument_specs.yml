@@ -7,6 +7,10 @@ argument_specs:
     description:
       - Links the host's client certificate into C(/etc/ovn) and sets the C(network.ovn.*) keys of a running LXD or Incus daemon.
       - Run the role after the P(overlay.ovn.chassis#role) role. The role does not install LXD or Incus.
+      - The role fails before changing a daemon that has TLS files or keys from another source, or that has lost C(cluster.https_address)
+        and would not start again. It also fails for a stopped daemon, except on an evacuated host, where C(site) only warns.
+      - Without O(ovn_lxd_force), it fails if the daemon has OVN networks on other database servers, or connects for the first time without
+        all cluster members. Use that variable for a database that only changed its address, or for a member that is offline.
     author:
       - overlay.ovn contributors
     examples: |

@@ -6,6 +6,8 @@ argument_specs:
     short_description: Export OVN metrics to Prometheus through a node_exporter textfile
     description:
       - Installs or removes the systemd metrics timer with M(overlay.ovn.metrics_timer).
+      - The C(ovn_db_*), C(ovn_northd_*) and C(ovn_controller_*) metrics use the names and labels of the ovn-kubernetes exporter where it
+        has them. Its C(ovs_*) and C(ovnkube_*) metrics are not exported, and dashboards must select by C(instance) instead of C(pod).
     author:
       - overlay.ovn contributors
     examples: |

@@ -7,6 +7,15 @@ argument_specs:
     description:
       - Inspects all central hosts and chassis, and plans the steps that the C(overlay.ovn.upgrade) playbook performs.
       - Give each variable the same value on all hosts.
+      - The playbook fails before any change if a host is unreachable, a daemon is stopped, paused or disconnected, a RAFT member is
+        missing, or a certificate has expired. Each file system for packages, databases or backups needs 10% or 256 MiB of free space.
+      - It also fails if a daemon would be downgraded, if the hosts would get different OVN versions, or if apt cannot install the packages,
+        would change another held package or would remove a manually installed non-library package.
+      - A copy of each database must convert to the new schema, and the site must not use a feature that the new release lacks, such as STT
+        tunnels. No network may move to a gateway without carrier.
+      - Each registered chassis must be in the inventory or in O(ovn_upgrade_ignore_chassis). The groups and ports in
+        C(ovn_evacuate_ha_chassis_groups) and C(ovn_evacuate_router_ports) must exist and have gateway chassis.
+      - The file in C(ovn_upgrade_tasks) must be a YAML list of tasks. Their module names and arguments are checked only when they run.
     author:
       - overlay.ovn contributors (@overlay-ovn)
     examples: |

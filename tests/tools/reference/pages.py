@@ -21,6 +21,8 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.catalog
 from ..docsite_navigation import is_internal
 
 LABEL = "ansible_collections.overlay.ovn.docsite."
+SAFETY_SECTIONS = ("Confirmations", "Overrides of safety checks")
+MAX_REPEATED_WORDS = 25
 HEADER = """\
 ..
   SPDX-FileCopyrightText: overlay.ovn contributors
@@ -88,14 +90,21 @@ def _declarations() -> dict[str, list[Declaration]]:
     return {name: sorted(each, key=lambda one: -len(one.description)) for name, each in found.items()}
 
 
-def _variable(name: str, text: str | None = None) -> str:
-    """Return an item of a definition list. Without a text, use the description and default from the roles."""
-    if not text:
-        declared = _declarations()[name][0]
-        text, default = declared.description, declared.default
-        if default not in (None, "", []):
-            text += f" The default is V({str(default).lower() if isinstance(default, bool) else default})."
-    return f".. _{LABEL}{name}:\n\n``{name}``\n{_paragraph(text, '    ')}"
+def _link(title: str, name: str, declared: Declaration) -> str:
+    return f":ansoptref:`{title} <overlay.ovn.{declared.role}#role:{declared.entry}:{name}>`"
+
+
+def _role_description(name: str, is_complete: bool) -> str:
+    """Return the description and default from the roles. Unless `is_complete`, shorten a long one to a sentence and a link."""
+    declared = _declarations()[name][0]
+    text, default, link = declared.description, declared.default, ""
+    shown = [each for each in _declarations()[name] if each.description == text and not is_internal(each.role, each.entry)]
+    first, _period, rest = text.partition(". ")
+    if len(rest.split()) > MAX_REPEATED_WORDS and shown and not is_complete:
+        text, link = f"{first}.", f"\n    {_link('Details', name, shown[0])}"
+    if default not in (None, "", []):
+        text += f" The default is V({str(default).lower() if isinstance(default, bool) else default})."
+    return _paragraph(text, "    ") + link
 
 
 def _playbook_variables() -> Iterator[str]:
@@ -106,11 +115,13 @@ def _playbook_variables() -> Iterator[str]:
     yield ".. contents::\n   :local:"
     for title, variables in load("variable_sections").items():
         yield _heading(title)
-        yield from (_variable(name, text) for name, text in variables.items())
+        for name, text in variables.items():
+            description = _paragraph(text, "    ") if text else _role_description(name, is_complete=title in SAFETY_SECTIONS)
+            yield f".. _{LABEL}{name}:\n\n``{name}``\n{description}"
 
 
 def _variable_index() -> Iterator[str]:
-    yield f"Each variable links to its description. For a list by subject, see :ref:`{LABEL}guide_variables`."
+    yield f"Each variable links to its description. For where to set them, see :ref:`{LABEL}guide_variables`."
     links = {}
     for variables in load("variable_sections").values():
         links.update({name: f":ref:`{name} <{LABEL}{name}>`" for name in variables})
@@ -118,7 +129,7 @@ def _variable_index() -> Iterator[str]:
         shown = [each for each in declarations if not is_internal(each.role, each.entry)]
         shown = [each for each in shown if each.role == DECLARED_BY.get(name)] or shown
         if shown and name not in links:
-            links[name] = f":ansoptref:`{name} <overlay.ovn.{shown[0].role}#role:{shown[0].entry}:{name}>`"
+            links[name] = _link(name, name, shown[0])
     yield "\n".join(f"* {links[name]}" for name in sorted(links))
 
 
