@@ -38,9 +38,9 @@ def test_errors_of_all_stages_are_reported_in_one_run():
         "ovn_encap_ip",
         "ovn_instances",
         "ovn_instances",
-        "ovn_instances[2].nics[0].colour",
-        "ovn_instances[4].nics[0].ipv4_address",
-        "ovn_instances[5].nics[0].security_acls[0]",
+        "ovn_instances[3].nics[0].colour",
+        "ovn_instances[5].nics[0].ipv4_address",
+        "ovn_instances[6].nics[0].security_acls[0]",
         "ovn_network_acls[0].ingress[0].destination_port",
         "ovn_prune",
         "ovn_wait",
@@ -86,7 +86,7 @@ def test_consequences_are_listed_as_not_checked(variable, option):
             "ovn_uplinks[2].ipv4_address",
         ),
         ({"ovn_expectation": [{"from": "c1", "to": "c2"}], "ovn_validate_expectations": "required"}, "ovn_expectation"),
-        ({"ovn_extra": {"ovn_instances": [instance("a", hwaddr="zz")]}}, "ovn_instances[2].nics[0].hwaddr"),
+        ({"ovn_extra": {"ovn_instances": [instance("a", hwaddr="zz")]}}, "ovn_instances[3].nics[0].hwaddr"),
         (
             {"ovn_container_pools": [{"name": "p", "host": "host9", "network": "net1", "ipv4_range": "10.10.1.64/26", "size": 2}]},
             "ovn_container_pools[0].host",
@@ -134,7 +134,6 @@ def test_expectations_follow_a_firewall_change(schema_root, monkeypatch, tmp_pat
             {"from": "outside", "to": "198.18.2.10", "port": 80},
         ],
     }
-    given["ovn_instances"][1]["nics"][0]["ipv4_address"] = "10.10.1.20"
     assert errors(given) == ["ovn_expectations[0].to", "ovn_expectations[1]"]
     given["ovn_instances"][1]["nics"][0]["security_acls"] = ["web"]
     del given["ovn_expectations"][0]
