@@ -15,16 +15,6 @@ from ansible.utils.vars import merge_hash
 from ..support.guides import examples
 
 
-def test_quick_start(project):
-    (project.path / "inventory.yml").write_text(
-        re.search(r"```yaml\n(.*?)```", (project.collection / "README.md").read_text(), re.DOTALL)[1]
-    )
-    output = project.run("molecule", "test")
-    assert re.search(r"net1 +host1 +10\.173\.0\.1 +answered", output) and "Not tested: the kernel datapath" in output
-    assert re.search(r"container (ovn-\w+)-host1", output)[1] not in project.run("podman", "ps", "--all")
-    assert project.contacted() == set()
-
-
 def enable_testinfra(project):
     """Merge the manual's settings into molecule.yml, and add more tests and an application's play."""
     (documented,) = (each for each in examples("inventory_tests") if "verifier" in each)
@@ -50,6 +40,16 @@ def test_example_inventory_with_testinfra(project):
     output = project.run("molecule", "test")
     assert "= 14 passed" in output
     assert set(re.findall(r"net1 +host[12] +(\S+) +answered", output)) == {"198.18.1.1", "fd42:18:1::1"}
+    assert project.contacted() == set()
+
+
+def test_quick_start(project):
+    (project.path / "inventory.yml").write_text(
+        re.search(r"```yaml\n(.*?)```", (project.collection / "README.md").read_text(), re.DOTALL)[1]
+    )
+    output = project.run("molecule", "test")
+    assert re.search(r"net1 +host1 +10\.173\.0\.1 +answered", output) and "Not tested: the kernel datapath" in output
+    assert re.search(r"container (ovn-\w+)-host1", output)[1] not in project.run("podman", "ps", "--all")
     assert project.contacted() == set()
 
 

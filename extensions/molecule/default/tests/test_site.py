@@ -10,6 +10,11 @@ import testinfra
 testinfra_hosts = ["ovn_chassis"]
 
 
+def connects(source: str, address: str, port: int) -> bool:
+    """Open a TCP connection. Testinfra's addr module waits only a second, which a first connection can exceed on a busy machine."""
+    return testinfra.get_host(f"ansible://{source}").run_test("nc -z -w 20 %s %s", address, str(port)).succeeded
+
+
 @pytest.fixture(scope="module")
 def web():
     """Listen on two ports. Instances in the lab run no services, so any other port is unreachable even without an ACL."""
@@ -24,13 +29,13 @@ def test_ovn_controller_runs(host):
 
 
 def test_the_acl_allows_http(web):
-    assert testinfra.get_host("ansible://c1").addr("10.10.1.20").port(80).is_reachable
+    assert connects("c1", "10.10.1.20", 80)
 
 
 def test_the_acl_blocks_ssh(web):
-    assert web.addr("10.10.1.20").port(22).is_reachable
-    assert not testinfra.get_host("ansible://c1").addr("10.10.1.20").port(22).is_reachable
+    assert connects("web1", "10.10.1.20", 22)
+    assert not connects("c1", "10.10.1.20", 22)
 
 
 def test_the_forward_works_from_outside(web):
-    assert testinfra.get_host("ansible://lab_router").addr("198.18.2.10").port(80).is_reachable
+    assert connects("lab_router", "198.18.2.10", 80)
