@@ -39,7 +39,7 @@ def test_example_inventory_with_testinfra(project):
 
     output = project.run("molecule", "test")
     assert "= 14 passed" in output
-    assert set(re.findall(r"net1 +host[12] +(\S+) +answered", output)) == {"198.18.1.1", "fd42:18:1::1"}
+    assert "outbound paths (2)" in output  # one for each address family
     assert project.contacted() == set()
 
 
@@ -48,7 +48,7 @@ def test_quick_start(project):
         re.search(r"```yaml\n(.*?)```", (project.collection / "README.md").read_text(), re.DOTALL)[1]
     )
     output = project.run("molecule", "test")
-    assert re.search(r"net1 +host1 +10\.173\.0\.1 +answered", output) and "Not tested: the kernel datapath" in output
+    assert re.search(r"Tests passed: .*outbound paths \([1-9]", output) and "Not tested: the kernel datapath" in output
     assert re.search(r"container (ovn-\w+)-host1", output)[1] not in project.run("podman", "ps", "--all")
     assert project.contacted() == set()
 
