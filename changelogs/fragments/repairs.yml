@@ -17,8 +17,8 @@ bugfixes:
     roles - a play for only evacuated hosts again skips a host that is down or whose ovn-controller is stopped, unless it runs the
     ``chassis`` role.
   - >-
-    pki role - a fast clock on the CA host no longer disconnects the site. Hosts keep their working certificates, ``rotate`` fails before any
-    change, and ``site`` replaces certificates and generated CAs that are not valid yet.
+    pki role - a fast clock on the CA host no longer disconnects the site. Hosts keep their working certificates, ``rotate`` fails before
+    any change, and ``site`` replaces certificates and generated CAs that are not valid yet.
   - roles, upgrade playbook - waiting for apt no longer forbids the service restarts of the updater that holds the lock.
   - central role, chassis - understand the version strings of RPM builds, such as ``26.03.4-57.el9fdp``.
   - networks - choosing hundreds of automatic listen addresses is much faster.

@@ -67,7 +67,7 @@ def _run(folder: Path, params: dict, check_mode: bool) -> dict:
     current = None if unusable else has[CERTIFICATE]
     if shown and not unusable and _is_early(shown, files, params):
         unusable, reason = True, "the certificate is not valid yet"
-    warnings = []
+    warnings: list[str] = []
     if params["certificate_file"]:
         (files, warnings), reason = _replace(files, _given(files, params), current, params), ""
     differs = bool(reason) or files != has
