@@ -70,6 +70,7 @@ def adapt(checkout: str) -> None:
     """Add backup drop-ins, restrict the outside traffic of an instance, and evacuate the standby gateway."""
     host("host2").check_output(ADD_DROP_IN)
     host("host3").check_output(ADD_SANDBOX_DROP_IN)
+    controller.run("site", checkout=checkout)  # since 0.6.0, this adapts the sandbox to the drop-ins
     assert comes_true(lambda: _pings_outside(CLIENT), 60)
     host(CLIENT["host"]).check_output(f"ip -n client route add {VPN_ROUTE}")
     assert not _pings_outside(CLIENT)
