@@ -20,6 +20,8 @@ EXPIRED = "Control Detection Time Expired"
 # In milliseconds: the default of bfd:min_rx, which is also the shortest interval of a session that is down.
 SLOW_INTERVAL = 1000
 MARGIN = 1.1
+# The additional seconds for the first contact with a chassis, which may be booting or joining.
+FIRST_CONTACT = 30
 
 
 @dataclass(frozen=True)
@@ -31,6 +33,8 @@ class Peers:
 
     silent: frozenset[str] = frozenset()
     delay: float = 0
+    # The chassis that have not answered since Open vSwitch started on the gateway, as after a power cut.
+    unseen: frozenset[str] = frozenset()
 
 
 def read_peers(ports: Iterable[Any]) -> Peers:
@@ -46,7 +50,7 @@ def read_peers(ports: Iterable[Any]) -> Peers:
         return Peers()
     down = [name for name, states in sessions.items() if all(each.get("state") == "down" for each in states)]
     silent = frozenset(name for name in down if any(each.get("diagnostic") == EXPIRED for each in sessions[name]))
-    return Peers(silent, MARGIN * max(intervals) / 1000)
+    return Peers(silent, MARGIN * max(intervals) / 1000, frozenset(down) - silent)
 
 
 class LostPeers:
@@ -57,7 +61,8 @@ class LostPeers:
 
     def update(self, peers: Peers, now: float) -> frozenset[str]:
         """Return the chassis to report."""
-        self._due = {name: self._due.get(name, now + peers.delay) for name in peers.silent}
+        delays = {**dict.fromkeys(peers.unseen, peers.delay + FIRST_CONTACT), **dict.fromkeys(peers.silent, peers.delay)}
+        self._due = {name: min(self._due.get(name, math.inf), now + delay) for name, delay in delays.items()}
         return frozenset(name for name, due in self._due.items() if due <= now)
 
     def deadline(self, now: float) -> float:

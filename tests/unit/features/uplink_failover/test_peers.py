@@ -11,6 +11,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover.peers import (
     EXPIRED,
+    FIRST_CONTACT,
     LostPeers,
     encoded,
     lost_chassis,
@@ -50,6 +51,14 @@ def test_sessions_that_expire_within_one_interval_are_no_report(bfd, interval):
     assert not peers.update(one, 0) and not peers.update(one, interval) and not peers.update(both, interval + 0.01)
     assert not peers.update(one, 100) and peers.update(one, peers.deadline(100)) == {"b"}
     assert LostPeers(["b"]).update(one, 0) == {"b"}, "a restart keeps the report"
+
+
+def test_a_chassis_that_has_never_answered_is_reported_later():
+    booting, peers = read_peers([tunnel("a", UP), tunnel("b", NEVER_UP), tunnel("c", RETURNING)]), LostPeers([])
+    assert not peers.update(booting, 0) and not peers.update(booting, FIRST_CONTACT)
+    assert peers.update(booting, peers.deadline(FIRST_CONTACT)) == {"b"}
+    assert not peers.update(read_peers([tunnel("a", UP), tunnel("b", UP)]), 100)
+    assert not read_peers([tunnel("a", NEVER_UP), tunnel("b", NEVER_UP)]).unseen
 
 
 def test_the_report_survives_odd_names_and_the_chassis_module():

@@ -12,6 +12,7 @@ from contextlib import ExitStack
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover import central
+from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover.peers import FIRST_CONTACT
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import PROBE_MARK
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import drop_backends
@@ -105,6 +106,19 @@ def test_an_isolated_gateway_takes_no_backend_from_a_host_that_cannot_object(sit
             assert 1 <= site.journal().count(MARK) - before <= 3
         time.sleep(DETECTION)
         assert site.online() == ALL
+
+
+@LONG
+def test_a_host_that_the_gateways_have_never_seen_loses_its_backend(site):
+    """New tunnels have the BFD sessions of a gateway that has just booted."""
+    *gateways, victim = site.hosts
+    site.activate_northd(gateways[0])
+    with site.crashed(victim):
+        for each in gateways:
+            each.chassis.vsctl("del-port ovn-hv2-0")
+        time.sleep(FIRST_CONTACT / 2)
+        assert not site.reports()
+        until(lambda: site.serving(gateways[0]) == ALL - {victim.name})
 
 
 @LONG
