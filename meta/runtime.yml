@@ -59,6 +59,7 @@ action_groups:
     - network
     - network_acl
     - network_address_set
+    - network_backend
     - network_forward
     - network_function
     - network_function_group
@@ -157,6 +158,7 @@ plugin_routing:
     network: {action_plugin: overlay.ovn.northbound}
     network_acl: {action_plugin: overlay.ovn.northbound}
     network_address_set: {action_plugin: overlay.ovn.northbound}
+    network_backend: {action_plugin: overlay.ovn.northbound}
     network_forward: {action_plugin: overlay.ovn.northbound}
     network_function: {action_plugin: overlay.ovn.northbound}
     network_function_group: {action_plugin: overlay.ovn.northbound}

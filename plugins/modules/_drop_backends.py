@@ -6,14 +6,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _drop_backends
-short_description: (internal) Take the load balancer backends of dead chassis out of service
+short_description: (internal) Take the load balancer backends of dead chassis and unbound ports out of service
 version_added: 0.6.0
 author:
   - overlay.ovn contributors (@overlay-ovn)
 description:
-  - This module is internal to the C(evacuate) and C(decommission) playbooks and can change in any release.
+  - This module is internal to the C(site), C(evacuate) and C(decommission) playbooks and can change in any release.
   - Sets the health check status of the backends on the chassis to C(offline), except for the last online backends of a pool. A chassis
     restores the status when it returns. Only the load balancers of M(overlay.ovn.network_load_balancer) are changed.
+  - Does the same for the backends whose port no chassis has bound.
   - With RBAC, O(sb_connection) must be an endpoint without a role.
 extends_documentation_fragment:
   - overlay.ovn.attributes

@@ -93,8 +93,8 @@ options:
       - V(neighbor_responder) selects the VIPs for which routers answer ARP and neighbour discovery requests. Use V(all), V(none) or
         V(reachable) (the default, meaning VIPs in a subnet of the router). Template load balancers default to V(none) and do not support
         V(reachable).
-      - V(affinity_timeout) enables session affinity, which sends a client to the same backend for V(1) to V(65535) seconds. Affinity is
-        disabled by default.
+      - V(affinity_timeout) sends a client to the same backend for V(1) to V(65535) seconds, and is disabled by default. B(It defeats health
+        checks), because a client stays with a backend that has failed or is drained. O(selection_fields) gives affinity without that fault.
       - V(template) (boolean, default V(false)) allows template variables in O(vips).
       - V(address-family) sets the IP version of the variables to V(ipv4) (the default) or V(ipv6).
       - V(ct_flush) (boolean, default V(false)) flushes the tracked connections of a backend when the backend is removed. Requires OVN 23.06
@@ -132,11 +132,10 @@ EXAMPLES = r"""
     options:
       reject: true
 
-- name: Enable session affinity for ten minutes
+- name: Send all connections of an IPv4 client to the same backend
   overlay.ovn.load_balancer:
     name: web
-    options:
-      affinity_timeout: 600
+    selection_fields: [ip_src]
 
 - name: Delete one virtual IP address from the load balancer
   overlay.ovn.load_balancer:

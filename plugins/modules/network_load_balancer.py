@@ -15,12 +15,15 @@ description:
     change.
   - An external listen address is reachable from the uplink, from other networks and from the network's own instances.
   - In OVN, a network load balancer consists of the load balancers C(BASE-lb-ADDRESS-tcp) and C(BASE-lb-ADDRESS-udp), where BASE is the
-    network's name prefix (C(base_name)). They are attached to the network's router and switch.
+    network's name prefix (C(base_name)). With O(host), C(-host) follows the address. They are attached to the network's router and switch.
   - The OVN load balancers are also attached to the switch of a peer network if the listen address is internal, or if the peer uses the same
     uplink without NAT and without anycast routes. The peer's egress ACL rules then see the target address.
   - Health checks are sent from the last usable address of the subnet, which is then reserved. If the network has C(flavor=lxd) and OVN is
     version 25.09.90 or later, they are sent from the router's address instead, as they are with C(l3only). ACLs do not block them.
 notes:
+  - No chassis probes a stopped instance whose port is unbound. The task takes such a backend out of service if another one is in service.
+    It returns with its first successful health check. This needs a southbound endpoint without an RBAC role, which is O(sb_connection) or
+    the Unix socket beside that of O(nb_connection). If a port is down, a task that changes something waits up to 5 seconds for ovn-northd.
   - On an uplink with C(ovn_ingress_mode=l2proxy), the router answers ARP and neighbor discovery requests for O(listen_address), even if the
     address is outside the uplink's subnet.
   - A new O(listen_address) cannot be the uplink's network or broadcast address.
@@ -51,6 +54,23 @@ options:
       - V(0.0.0.0) or V(::) allocates the first free address from the uplink's routes. Later runs keep the allocated address.
     type: str
     required: true
+  host:
+    description:
+      - Publishes O(ports) on a gateway host. The value is the host's system ID, and O(listen_address) is one of its own addresses.
+      - The network's uplink must be a managed bridge. The host becomes the network's active gateway, unless the network sets C(chassis_order).
+      - The load balancer also occupies its ports on the router's uplink address. A forward can use other ports of O(listen_address).
+      - The C(site) playbook takes the inventory name instead, and also configures the host. In your own playbook, use
+        M(overlay.ovn.published_ports).
+    type: str
+    version_added: 0.7.0
+  session_affinity:
+    description:
+      - Whether all connections from one client address go to the same backend. IPv6 needs OVN 25.03 or newer.
+      - Draining a backend moves only its own clients. If a backend fails or is removed, clients of the backends listed after it can move too.
+      - V(true) sets the column C(selection_fields), and removing the option or setting V(false) clears it again. Otherwise, the task keeps a
+        value that was set by hand.
+    type: bool
+    version_added: 0.7.0
   volatile_listen_address:
     description:
       - Pins the automatically allocated listen address to a specific IP address. If omitted, the module chooses a free address.
@@ -141,6 +161,7 @@ options:
         description:
           - The instances in the pool. Each must have a NIC in the network, see M(overlay.ovn.network_nic). An instance whose NIC is deleted
             later is dropped from the pool.
+          - An item can also be a plain name, as in V([www1, www2]).
         type: list
         elements: dict
         suboptions:
@@ -215,6 +236,7 @@ options:
         type: str
 seealso:
   - module: overlay.ovn.network
+  - module: overlay.ovn.network_backend
   - module: overlay.ovn.network_forward
   - module: overlay.ovn.network_nic
   - module: overlay.ovn.networks
@@ -244,8 +266,7 @@ EXAMPLES = r"""
         protocol: udp
         target_port: 53
         healthcheck: false
-        instances:
-          - {name: www}
+        instances: [www]
     ports:
       - {protocol: udp, listen_port: "53", target_pool: resolvers}
 
@@ -287,6 +308,12 @@ plan:
     kinds: {Logical_Router: {add: 1}}
     names: {add: ["Logical_Router overlay-web-lr"], change: [], destroy: []}
     text: "Plan: 1 to add, 0 to change, 0 to destroy (add Logical_Router overlay-web-lr)."
+dropped_backends:
+  description: The backends that the task took out of service, because no chassis has bound their ports.
+  returned: if there are such backends
+  type: list
+  elements: str
+  version_added: 0.7.0
 listen_address:
   description: The listen address of the load balancer. If automatic allocation was requested, this is the allocated address.
   returned: when O(state=present)

@@ -269,6 +269,12 @@ options:
     type: bool
     version_added: 0.4.0
     default: false
+  drop_backends:
+    description:
+      - Whether to take the stopped members of the affected load balancers out of service, as M(overlay.ovn.network_load_balancer) does.
+    type: bool
+    default: true
+    version_added: 0.7.0
   return_published_ports:
     description:
       - Whether to return the ports that hosts should publish after this task, in RV(published_ports). The task then reads all networks.
@@ -424,6 +430,12 @@ deleted_mac_bindings:
   type: list
   elements: dict
   version_added: 0.4.0
+dropped_backends:
+  description: The load balancer backends that the task took out of service, because no chassis has bound their ports.
+  returned: if there are such backends
+  type: list
+  elements: str
+  version_added: 0.7.0
 repaired_ports:
   description: The logical switch ports that received no broadcasts because of a bug in ovn-northd, and that the task repaired.
   returned: if O(sb_connection) is reachable and shows such ports

@@ -249,6 +249,11 @@ nics:
     chassis:
       description: The chassis that the NIC's port is bound to. Null without O(sb_connection).
       type: str
+    drained:
+      description: Whether M(overlay.ovn.network_backend) has drained the NIC. OVN does not probe it, so RV(health) omits it.
+      returned: for drained NICs
+      type: bool
+      version_added: 0.7.0
     requested_chassis:
       description: The chassis on which the instance can run.
       returned: for NICs with several chassis in C(requested_chassis)

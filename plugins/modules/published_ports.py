@@ -10,7 +10,7 @@ module: published_ports
 short_description: Publish ports of OVN instances on a host's own addresses
 version_added: 0.2.0
 description:
-  - Configures the host's side of the forwards of M(overlay.ovn.network_forward) that have the C(host) option.
+  - Configures the host's side of the forwards and load balancers that have the C(host) option.
   - Writes DNAT rules to the nftables table C(inet overlay_ovn_bridge_published), which is loaded again at boot and when
     C(nftables.service) flushes the ruleset.
   - Fails if the host does not have the address or listens on one of the ports. If the port is already published, the module only warns.

@@ -22,7 +22,7 @@ def yaml_blocks(path: Path) -> list[str]:
 
 
 def examples(page: str) -> list[Any]:
-    """Return the parsed YAML blocks of a guide."""
+    """Return the parsed YAML blocks of a guide, except the rolling update, which only the scenario "roles" can run."""
     blocks = yaml_blocks(GUIDES / f"guide_{page}.rst")
     assert blocks, page
-    return list(map(yaml.safe_load, blocks))
+    return [yaml.safe_load(each) for each in blocks if "overlay.ovn.network_backend:" not in each]

@@ -33,3 +33,14 @@ def forward(port: str = "80", target_port: str = "8080", **options: Any) -> dict
         "ports": [{"protocol": "tcp", "listen_port": [port], "target_instance": "www1", "target_port": [target_port]}],
         **options,
     }
+
+
+def balancer(port: str = "80", **options: Any) -> dict[str, Any]:
+    return {
+        "network": "net1",
+        "host": "h1",
+        "listen_address": "198.18.0.11",
+        "pools": [{"name": "web", "target_port": 8081, "instances": [{"name": "www1"}]}],
+        "ports": [{"protocol": "tcp", "listen_port": [port], "target_pool": "web"}],
+        **options,
+    }

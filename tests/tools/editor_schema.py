@@ -122,16 +122,19 @@ def _inventory_schema(names: Iterable[str]) -> Schema:
 def _properties(options: Spec) -> Schema:
     """Return the schema of each option and alias. A description is free-form, so its value is not checked."""
     return {
-        key: {"description": _help(option), **({} if name in DESCRIPTIONS else _value(option))}
+        key: {"description": _help(option), **({} if name in DESCRIPTIONS else _value(option, name))}
         for name, option in options.items()
         for key in (name, *option.get("aliases", ()))
     }
 
 
-def _value(option: Spec) -> Schema:
+def _value(option: Spec, name: str = "") -> Schema:
     kind = option.get("type", "str")
     if kind == "list":
         items = _value({**option, "type": option.get("elements", "raw")})
+        if name == "instances":  # the members of a pool can be plain names
+            items = {key: value for key, value in items.items() if not key.startswith("pattern") or key == "patternProperties"}
+            items["type"] = [*items["type"], "integer"]
         # A list of scalars can also be one value, or a string with commas.
         return {**(_typed(["array"], "a list") if option.get("elements") == "dict" else {"type": ["array", *SCALAR]}), "items": items}
     if kind == "dict":

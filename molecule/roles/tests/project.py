@@ -12,6 +12,7 @@ from lab import STATE, run_playbook_command
 
 LAB = Path(__file__).parents[1] / "inventory"
 INVENTORY, APPLICATION, ROLE, PLAYBOOK = blocks((GUIDES / "guide_roles.rst").read_text(encoding="utf-8"), "yaml")
+UPDATE = blocks((GUIDES / "guide_forwards.rst").read_text(encoding="utf-8"), "yaml")[-1]
 IS_LONG = bool(os.environ.get("OVN_TEST_LONG"))
 # The long form has three central hosts.
 CLUSTER = {"dbservers": {"hosts": {"host2": None, "host3": None}}, "lab": {"hosts": {"host3": {"ansible_host": "198.18.0.13"}}}}

@@ -10,8 +10,9 @@ import re
 
 import pytest
 import yaml
+from clients import CHECKS, DOWNLOAD, constant_load
 from lab import PROJECT, comes_true, host, rows
-from project import APPLICATION, INVENTORY, IS_LONG, play
+from project import APPLICATION, INVENTORY, IS_LONG, UPDATE, play
 
 LONG = pytest.mark.skipif(not IS_LONG, reason="part of make test-long")
 HYPERVISORS = ("host1", "host2")
@@ -28,7 +29,10 @@ def serve(application):
     for name in HYPERVISORS:
         host(name).check_output(f"mkdir -p /srv/{application} && echo {name} > /srv/{application}/index.html")
         for port in (80, 81):
-            host(name).check_output(f"systemd-run ip netns exec {application} busybox httpd -f -p {port} -h /srv/{application}")
+            unit = application if port == 80 else f"{application}-{port}"
+            host(name).check_output(
+                f"systemd-run --unit={unit} ip netns exec {application} busybox httpd -f -p {port} -h /srv/{application}"
+            )
 
 
 def assert_both_instances_answer(address="198.18.1.50"):
@@ -56,6 +60,23 @@ def dry_run(*plays, rc=0):
 def stored_rows():
     tables = ("Logical_Switch", "Logical_Switch_Port", "Port_Group", "ACL", "Load_Balancer")
     return {table: sorted(row["_uuid"] for row in rows("ovn-nbctl", table, "_uuid")) for table in tables}
+
+
+def central(module, **options):
+    return {"hosts": "host1", "tasks": [{f"overlay.ovn.{module}": {"network": "net1", **options}}]}
+
+
+def with_pool(state="present"):
+    """Return the inventory with a client, and a second load balancer for the shop. Nothing is attached to the port of its third member."""
+    inventory = yaml.safe_load(INVENTORY)
+    pools = [{"name": "web", "target_port": 80, "instances": ["shop-host1", "shop-host2", "idle"]}]
+    ports = [{"protocol": "tcp", "listen_port": 80, "target_pool": "web"}]
+    nics = [{"network": "net1", "netns": "client", "configure_netns": True}]
+    inventory["all"]["vars"].update(
+        ovn_network_load_balancers=[{"network": "net1", "listen_address": "198.18.1.53", "pools": pools, "ports": ports, "state": state}],
+        ovn_instances=[{"name": "client", "host": "host2", "nics": nics, "state": state}],
+    )
+    return yaml.safe_dump(inventory)
 
 
 def test_one_run_publishes_the_application():
@@ -96,6 +117,46 @@ def test_pruning_and_drift_accept_the_resources():
     assert not any(play(yaml.safe_dump([SITE]), "-e", "ovn_prune=true").changed.values())
     play("- import_playbook: overlay.ovn.drift")
     assert stored_rows() == before
+    assert_both_instances_answer()
+
+
+@LONG
+def test_site_takes_a_member_that_never_started_out_of_service():
+    play(yaml.safe_dump([central("network_nic", instance="idle"), SITE]), inventory=with_pool())
+    assert {curl("198.18.1.53") for _request in range(20)} == set(HYPERVISORS)
+    # As an earlier release left it.
+    (idle,) = (row for row in rows("ovn-sbctl", "Service_Monitor", "_uuid", "logical_port") if "idle" in row["logical_port"])
+    host("host1").check_output(f"ovn-sbctl --no-leader-only clear Service_Monitor {idle['_uuid']} status")
+    for options in (["--check"], []):
+        assert "on an unbound port out of service" in " ".join(play(yaml.safe_dump([SITE]), *options, inventory=with_pool()).text.split())
+    assert {curl("198.18.1.53") for _request in range(20)} == set(HYPERVISORS)
+
+
+@LONG
+def test_a_rolling_update_loses_no_request():
+    for name in HYPERVISORS:
+        host(name).check_output("mkdir -p /srv/shop/cgi-bin; cd /srv/shop/cgi-bin; printf %%s %s > download; chmod +x download", DOWNLOAD)
+    clients = {"outside": "", "host2": "ip netns exec client"}
+    with constant_load(clients, ("198.18.1.50", "198.18.1.53")) as results:
+        run = play(UPDATE, inventory=with_pool())
+    print(results)
+    assert [run.changed[name] for name in HYPERVISORS] == [3, 3]
+    assert set(results) == {(name, kind, "0") for name in clients for kind in CHECKS}, results
+    assert_both_instances_answer()
+
+
+@LONG
+def test_a_drain_survives_site_and_the_role():
+    inventory = with_pool()
+    play(yaml.safe_dump([central("network_backend", instance="shop-host1", state="drained")]), inventory=inventory)
+    host("host1").check_output("systemctl kill --signal=STOP shop")
+    assert not any(play(APPLICATION, inventory=inventory).changed.values())
+    assert {curl(address) for address in ("198.18.1.50", "198.18.1.53") for _request in range(10)} == {"host2"}
+    play("- import_playbook: overlay.ovn.drift", inventory=inventory)
+    play(yaml.safe_dump([central("network_nic", instance="idle", state="absent")]))
+    assert "shop-host1 in network net1" in play("- import_playbook: overlay.ovn.status", inventory=inventory).text
+    host("host1").check_output("systemctl kill --signal=CONT shop")
+    play(yaml.safe_dump([central("network_backend", instance="shop-host1", state="active"), SITE]), inventory=with_pool("absent"))
     assert_both_instances_answer()
 
 

@@ -203,6 +203,35 @@ def test_unlisted_published_port_is_repaired_until_it_is_pruned() -> None:
     run("site", ovn_expectations=[{"from": "outside", "to": "198.18.0.11", "port": 80}])
 
 
+@LONG
+def test_load_balancer_shares_the_address_of_the_host_with_a_forward() -> None:
+    second = {"name": "web", "host": "host1", "nics": [{"network": "net1", "netns": "web", "configure_netns": True}]}
+    balancer = {
+        **FORWARD,
+        "pools": [{"name": "web", "target_port": 8081, "instances": ["c1", "web"]}],
+        "ports": [{"protocol": "tcp", "listen_port": 81, "target_pool": "web"}],
+    }
+    variables = {"ovn_instances": [INSTANCE, second], "ovn_network_load_balancers": [balancer]}
+
+    def answers() -> set[str]:
+        return set(sh("for n in $(seq 12); do curl -sm 3 http://198.18.0.11:81/ || echo failed; done", "outside").split())
+
+    run("site", **variables)
+    for name in ("c1", "web"):
+        sh(f"mkdir -p /srv/{name}; echo {name} > /srv/{name}/index.html")
+        sh(f"systemd-run -qG -u pool-{name} ip netns exec {name} python3 -m http.server 8081 --directory /srv/{name}")
+    assert comes_true(lambda: answers() == {"c1", "web"}, 60)
+    assert_port_is_published()
+    assert run("site", **variables, ovn_expectations=[{"from": "outside", "to": "198.18.0.11", "port": 81}]).changed["host1"] == 0
+    assert "198.18.0.11 tcp port 81" in run("status", **variables).text
+    sh("systemctl stop pool-c1")
+    assert comes_true(lambda: answers() == {"web"}, 60)
+    sh("systemctl stop pool-web")
+    run("site", ovn_instances=[INSTANCE, {**second, "state": "absent"}], ovn_network_load_balancers=[{**balancer, "state": "absent"}])
+    assert "dport 81" not in sh("nft list ruleset")
+    assert_port_is_published()
+
+
 def test_dns_is_not_served_to_the_physical_network() -> None:
     sh("ip route replace 10.173.0.1 via 198.18.0.11", "outside")
     answered = [

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from ipaddress import ip_address
 from typing import Any
 
-from ..model.marks import FORWARD_MARK, LOAD_BALANCER_MARK, NETWORK_MARK
+from ..model.marks import DRAINED_MARK, FORWARD_MARK, LOAD_BALANCER_MARK, NETWORK_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 
@@ -64,17 +64,22 @@ def _samples(rows: Sequence[Row]) -> Iterator[Row]:
 
 
 def read_checked_vips(northbound: Database) -> list[dict[str, Any]]:
-    """Return the VIPs of the load balancers that have health checks. Each backend is a logical port, an address and a port number."""
+    """Return the VIPs of the load balancers that have health checks. Each backend is a logical port, an address and a port number.
+
+    Drained backends are omitted.
+    """
     found = []
     for row in northbound.read(
-        [op.select("Load_Balancer", [["health_check", "!=", ["set", []]]], ["vips", "protocol", "ip_port_mappings"])]
+        [op.select("Load_Balancer", [["health_check", "!=", ["set", []]]], ["vips", "protocol", "ip_port_mappings", "external_ids"])]
     )[0]:
         ports = {address: mapping.partition(":")[0] for address, mapping in row["ip_port_mappings"].items()}
+        drained = row["external_ids"].get(DRAINED_MARK, "").split()
         for vip, targets in row["vips"].items():
             backends = [
                 [ports.get(address, ""), address.strip("[]"), port]
                 for each in targets.split(",")
                 for address, _colon, port in [each.rpartition(":")]
+                if address not in drained
             ]
             found.append({"vip": vip, "protocol": row["protocol"] or "tcp", "backends": backends})
     return found

@@ -199,7 +199,8 @@ class Normalizer:
             return value
         if element["type"] != "str" or resource and name.startswith(("ipv4_", "ipv6_", "dns_", "vlan_")):
             element["required"] = True
-        return [self.value(name, element, item, f"{path}[{index}]", resource) for index, item in enumerate(value)]
+        items = map(_pool_member, value) if resource and name == "instances" else value
+        return [self.value(name, element, item, f"{path}[{index}]", resource) for index, item in enumerate(items)]
 
     def _choice(self, choices: list[str], value: Any, path: str) -> Any:
         if value not in choices:
@@ -276,6 +277,12 @@ def _is_resource(spec: Spec) -> bool:
 def _has_bgp_peers(uplink: Mapping[str, Any]) -> bool:
     config = uplink.get("config")
     return any(fold(key).startswith("bgp_peer") for key in (*uplink, *(config if isinstance(config, dict) else ())))
+
+
+def _pool_member(item: Any) -> Any:
+    """Expand a plain name. Ansible reads strings in JSON or key=value form as dictionaries."""
+    is_name = isinstance(item, (str, int)) and not isinstance(item, bool) and "=" not in str(item) and not str(item).startswith("{")
+    return {"name": item} if is_name else item
 
 
 def _is_unset(name: str, option: Spec, value: Any, resource: bool) -> bool:

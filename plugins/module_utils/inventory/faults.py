@@ -167,11 +167,12 @@ def _container_faults(nics: list[tuple[dict, dict]]) -> Iterable[Fault]:
 
 
 def _publishing_faults(lists: dict, gateways: Collection[str]) -> Iterable[Fault]:
-    for index, each in enumerate(lists.get("ovn_network_forwards") or ()):
-        if "host" in each and each["host"] not in gateways and ABSENT not in (each.get("state"), lists.get("ovn_state")):
-            yield Fault(f"ovn_network_forwards[{index}].host", (
-                f"{each['host']} is not a gateway host, so it cannot publish ports. Use the inventory name of a gateway ({capped(list(gateways))})."
-            ))
+    for name in ("ovn_network_forwards", "ovn_network_load_balancers"):
+        for index, each in enumerate(lists.get(name) or ()):
+            if "host" in each and each["host"] not in gateways and ABSENT not in (each.get("state"), lists.get("ovn_state")):
+                yield Fault(f"{name}[{index}].host", (
+                    f"{each['host']} is not a gateway host, so it cannot publish ports. Use the inventory name of a gateway ({capped(list(gateways))})."
+                ))
 
 
 def _nics(nics: list[tuple[dict, dict]]) -> str:

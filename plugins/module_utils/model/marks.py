@@ -40,6 +40,8 @@ ENTRY_MARKS = frozenset(
 )
 # On the port of a NIC without static addresses: the addresses that were allocated to it.
 ADDRESSES_MARK = "overlay_addresses"
+# On the port of a drained NIC: "true". On a load balancer: the addresses of its drained backends, separated by spaces.
+DRAINED_MARK = "overlay_drained"
 # On a DHCP_Options row: the additional options that its network declares, separated by spaces.
 DHCP_KEYS_MARK = "overlay_dhcp_keys"
 # On an HA_Chassis row whose priority the uplink failover service has overridden: its normal priority.
@@ -60,8 +62,10 @@ KIND_MARK = "overlay_kind"
 CONFIG_MARK = "overlay_config"
 # Key prefix, followed by each resource that this one references.
 USES_MARK = "overlay_uses_"
-# On resources of these types whose rows have the current format (tasks/format_updates.py).
-FORMAT = ("overlay_format", "6")
+# The latest format (tasks/format_updates.py). Only load balancers with a host or a drained backend need it, so a site without them can
+# return to 0.6.0. All other resources of these types have the base format.
+FORMAT = ("overlay_format", "7")
+BASE_FORMAT = "6"
 FORMAT_KINDS = ("networks", "network_forwards", "network_load_balancers")
 # Which source defines the resource, such as an inventory. Missing on resources that an earlier release created.
 ORIGIN_MARK = "overlay_origin"

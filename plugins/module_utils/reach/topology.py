@@ -466,9 +466,7 @@ def read_topology(tables: Mapping[str, list[dict]]) -> Topology:
         found.groups[row["name"]] = sorted(switch_ports[each]["name"] for each in row["ports"] if each in switch_ports)
     found.intents.update(_intents(tables))
     found.published = {(each.address, each.protocol, each.port): each for each in _published(tables["Load_Balancer"], balancers)}
-    marks = (
-        row["external_ids"].get(LISTENER_MARK, "") for row in tables["Load_Balancer"] if not _entry(row, "network_forwards", PUBLISHED)
-    )
+    marks = (row["external_ids"].get(LISTENER_MARK, "") for row in tables["Load_Balancer"] if not _host_listener(row))
     found.listen_addresses.update(_read(ipaddress.ip_address, (each.rpartition("/")[2] for each in marks)))
     for switch in tables["Logical_Switch"]:
         stored = _entry(switch, "networks", NAMED) or switch
@@ -512,10 +510,15 @@ def _published(rows: Iterable[dict], balancers: Mapping[str, list[Listener]]) ->
     return [
         Listener("published port", address, ((vip.address, vip.port),), vip.protocol, vip.port, host=forward["host"])
         for row in rows
-        if (forward := _entry(row, "network_forwards", PUBLISHED))
+        if (forward := _host_listener(row))
         for address in _read(ipaddress.ip_address, [forward["listen_address"]])
         for vip in balancers[row["_uuid"]]
     ]
+
+
+def _host_listener(row: dict) -> dict | None:
+    """Return the stored configuration of a forward or load balancer that has the option host."""
+    return _entry(row, "network_forwards", PUBLISHED) or _entry(row, "network_load_balancers", PUBLISHED)
 
 
 def _attached(row: dict, balancers: Mapping[str, list[Listener]]) -> list[Listener]:

@@ -28,6 +28,7 @@ from . import backup, network, nic
 from .backup import is_wanted, record_rollback, require_backup_dir, rollback_records
 from .document.change import run_change
 from .document.stale_udp import flush_arguments
+from .document.unprobed_backends import drop_unprobed
 from .gateway_moves import gateway_moves
 from .mac_bindings import delete_wrong_bindings
 from .multicast_groups import repair_multicast_groups
@@ -61,6 +62,7 @@ ARGUMENTS = merge(
         "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},
         "verify_unchanged": {"type": "bool", "default": True},
         "delete_wrong_mac_bindings": {"type": "bool", "default": False},
+        "drop_backends": {"type": "bool", "default": True},
         "return_bgp_routes": {"type": "bool", "default": False},
         "return_stale_udp": {"type": "bool", "default": False},
         "return_published_ports": {"type": "bool", "default": False},
@@ -115,6 +117,7 @@ def _apply(params: dict, check_mode: bool) -> dict:
         result["orphans"] = [orphan.result() for orphan in compiled.orphans]
     result = {**result, **foreseen, **kept, **({"warnings": warnings} if warnings else {}),
               "networks": _networks(params, compiled), nic.KIND: _nics(params, compiled)}
+    result = drop_unprobed(options, compiled, result) if params.get("drop_backends") else result
     result = repair_multicast_groups(options, result) if params["state"] == "present" else result
     return delete_wrong_bindings(options.connection, compiled, check_mode, result) if params.get("delete_wrong_mac_bindings") else result
 

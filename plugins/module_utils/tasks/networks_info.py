@@ -214,6 +214,7 @@ def _nic(nic: Nic, document: Document, south: dict) -> dict:
         # After a reboot of its host, a port can keep up=true although no chassis has claimed it.
         "up": bound.get("up") and bound.get("chassis") is not None,
         "chassis": bound.get("chassis"),
+        **({"drained": True} if nic.identity in document.drained else {}),
         **({"requested_chassis": str(nic.chassis).split(","), "bindings": bound.get("bindings", [])} if nic.has_chassis_list else {}),
         **({"migration": {"from": nic.chassis, "to": nic.migrate_to, "state": _migration_state(nic, bound)}} if nic.migrate_to else {}),
     }

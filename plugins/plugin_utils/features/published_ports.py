@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The host's side of the forwards that listen on a host's own address."""
+"""The host's side of the forwards and load balancers that listen on a host's own address."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from ..contract.feature import Event, Feature
 from ..contract.record import line_for
 from ..contract.step import Context, PlanError, Result, StepResult
 from ..inventory.booleans import is_enabled
+from ..inventory.lists import host_listeners
 from ..runtime import run_state
 from ..runtime.survey import Check, checks
 from ..settings.resources import Resource
@@ -29,26 +30,26 @@ class PublishedPorts(Feature):
     """The rules follow the northbound database, so a forward that left the inventory keeps working until it is pruned."""
 
     name = "published_ports"
-    enabled_by = "the option host of ovn_network_forwards"
+    enabled_by = "the option host of ovn_network_forwards or ovn_network_load_balancers"
     tags = ("networks",)
     events = {Event.ROLLED_BACK: "refresh"}
     network_results = ("published_ports",)
 
     @cached_property
-    def listed(self) -> dict[int, Resource]:
-        """The inventory's forwards that publish ports, by their index."""
-        forwards = () if self.site.run.removing else self.site.resources.canonical("ovn_network_forwards")
-        return {index: each for index, each in enumerate(forwards) if "host" in each and each.get("state") != "absent"}
+    def listed(self) -> dict[str, Resource]:
+        """The inventory's forwards and load balancers that publish ports, by their path."""
+        listeners = {} if self.site.run.removing else self.site.resources.host_listeners
+        return {path: each for path, each in listeners.items() if each.get("state") != "absent"}
 
     @property
-    def unresolved(self) -> dict[int, Resource]:
+    def unresolved(self) -> dict[str, Resource]:
         """This host's part of `listed` as module input, which lacks the addresses of the routers."""
         return {
-            index: {
+            path: {
                 "listen_address": each["listen_address"],
                 "ports": [{key: port[key] for key in ("protocol", "listen_port")} for port in each.get("ports", ())],
             }
-            for index, each in self.listed.items()
+            for path, each in self.listed.items()
             if each["host"] == self.site.host.name
         }
 
@@ -79,7 +80,7 @@ class PublishedPorts(Feature):
         return list(among) if self.rollback_hosts() else []
 
     def network_options(self) -> dict[str, Any]:
-        used = self.listed or any("host" in each for each in self.site.stored.document.get("network_forwards", ()))
+        used = self.listed or host_listeners(self.site.stored.document)
         return {"return_published_ports": True} if used else {}
 
     def reason_to_keep(self) -> str:
@@ -114,7 +115,7 @@ class PublishedPorts(Feature):
     def _gateway_findings(self) -> Iterator[Finding]:
         """Yield this host's networks whose active gateway publishes no ports."""
         stored, host = self.site.stored, self.site.host
-        pairs = {(each["network"], each.get("host")) for each in stored.document["network_forwards"]}
+        pairs = {(each["network"], each["host"]) for each in host_listeners(stored.document)}
         for name, active in ((each["name"], each["active_chassis"]) for each in stored.networks["networks"]):
             if active and (name, host.system_id) in pairs and (name, active) not in pairs:
                 yield Finding(
@@ -140,9 +141,7 @@ def validate(context: Context) -> None:
     forwards = PublishedPorts(context.site).unresolved
     result = context.try_module(PublishedPorts.name, {"forwards": list(forwards.values())}) if forwards else {}
     if result.get("failed"):
-        raise PlanError(
-            re.sub(r"\bforwards\[(\d+)\]", lambda found: f"ovn_network_forwards[{list(forwards)[int(found[1])]}]", result["msg"])
-        )
+        raise PlanError(re.sub(r"\bforwards\[(\d+)\]", lambda found: list(forwards)[int(found[1])], result["msg"]))
 
 
 def read(context: Context) -> None:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from typing import Any
 
 import yaml
 
@@ -24,12 +25,19 @@ LISTS = (
     "ovn_expectations",
     "ovn_container_pools",
 )
+# The resource types that have the option host.
+LISTENERS = ("network_forwards", "network_load_balancers")
 
 
 def names(given: str | float | Iterable | None) -> list[str]:
     """Return the non-empty names in a list, or in a string separated by commas or newlines."""
     parts = ",".join(str(given).splitlines()).split(",") if isinstance(given, (str, int, float)) else given or ()
     return [name for part in parts if (name := str(part).strip())]
+
+
+def host_listeners(document: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the forwards and load balancers of a stored configuration that publish ports on a host."""
+    return [each for kind in LISTENERS for each in document.get(kind, ()) if each.get("host")]
 
 
 def texts_for_lists(hostvars: Mapping[str, Mapping], host: str) -> list[str]:

@@ -126,11 +126,7 @@ class Lab:
                 self._hosts[host],
                 usable(
                     [
-                        *(
-                            each.get("listen_address")
-                            for each in site.resources.canonical("ovn_network_forwards")
-                            if each.get("host") == host
-                        ),
+                        *(each.get("listen_address") for each in site.resources.host_listeners.values() if each["host"] == host),
                         *names(optional("ovn_bgp_source_addresses") if host in site.hosts.gateways else None),
                         *names(optional("ovn_dns_addresses") if host in site.hosts.dns else None),
                     ]

@@ -13,6 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import is_host_list, stored_place
 
 from ..contract.step import Context, PlanError, StepResult
+from ..inventory.lists import host_listeners
 from ..runtime import run_state
 from ..settings.exports import exported
 from ..settings.gateway_layout import GatewayLayout
@@ -85,7 +86,7 @@ def warn_about_host_forwards(context: Context) -> None:
     """Warn that the evacuated host's published ports stop working. They need the host to be the gateway of their network."""
     host = context.site.host
     document = context.try_module("networks_info", {"document_only": True, **context.site.db.connections}).get("document", {})
-    if addresses := sorted({each["listen_address"] for each in document.get("network_forwards", ()) if each.get("host") == host.system_id}):
+    if addresses := sorted({each["listen_address"] for each in host_listeners(document) if each["host"] == host.system_id}):
         journal.warn(f"The ports that {host.name} publishes on {first_few(addresses)} are unreachable while it is evacuated.")
 
 

@@ -61,6 +61,7 @@ class Validation:
     # A digest of the current values of all rows that would change.
     digest: str = ""
     repairs_southbound: bool = False
+    drops_backends: bool = False
 
     @classmethod
     def load(cls) -> Validation:
@@ -84,6 +85,7 @@ def validate(context: Context) -> None:
     networks, available = Networks(site), "document" in read
     if available:
         deployment.inspect_databases(context)
+    drops = available and _has_unprobed_backends(context, networks)
     # A dry run simulates later, when the gateways are known.
     simulates = site.run.simulation != "never" and available and not site.run.check_mode
     # The end of the run verifies the expectations, so unchanged networks are traced here only if that can prevent changes to hosts.
@@ -123,9 +125,17 @@ def validate(context: Context) -> None:
     repairs = "deleted_mac_bindings" in result or "repaired_ports" in result
     run_state.save(
         VALIDATION,
-        asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest, repairs)),
+        asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest, repairs, drops)),
     )
     networks.nics.distribute(result.get("network_nics", ()))
+
+
+def _has_unprobed_backends(context: Context, networks: Networks) -> bool:
+    """Return whether a load balancer uses a stopped instance. The memberships are known only if the southbound database is available."""
+    site = context.site
+    if not (networks.work.play_name and site.stored.membership and networks.has_health_checks):
+        return False
+    return bool(context.try_module("_drop_backends", {"chassis": [], **site.db.connections}).get("changed"))
 
 
 def _offline_warnings(networks: Networks) -> list[str]:
@@ -313,6 +323,7 @@ def compare(context: Context) -> Result:
             "force": True,
             "adopt": site.resources.has_base_names,
             "report_rows": 1000,
+            "drop_backends": False,
             "nb_connection": site.db.northbound,
             "wait": "none",
         },

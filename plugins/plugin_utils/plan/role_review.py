@@ -101,7 +101,7 @@ def warn_references(site: Site) -> None:
         lists = {
             "ovn_networks": [{"name": nic["network"]} for each in instances for nic in each["nics"]],
             "ovn_instances": instances,
-            "ovn_network_forwards": site.resources.canonical("ovn_network_forwards") if hosts.chassis else [],
+            **(site.resources.listeners if hosts.chassis else {}),
             "ovn_state": site.variables.value("ovn_state"),
         }
         chassis = hosts.chassis or list(site.variables["groups"]["all"])

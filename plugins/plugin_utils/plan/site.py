@@ -251,6 +251,14 @@ class Planner:
                 yield Step("uplink", "ping_routers")
         if self.applies_nics:
             yield Step("instance_nic", "apply")
+        if self.drops_backends:
+            yield Step("network", "drop_unprobed")
+
+    @property
+    def drops_backends(self) -> bool:
+        """Whether a load balancer may have a backend that no chassis probes, once the NICs are attached."""
+        may_add = self.networks.has_health_checks and self.networks_change and not self.site.run.check_mode
+        return bool(self.tags & {"networks", "nics"}) and (self.validation.drops_backends or may_add)
 
     @property
     def applies_nics(self) -> bool:

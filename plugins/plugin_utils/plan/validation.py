@@ -155,7 +155,7 @@ def inventory_errors(site: Site) -> list[Fault]:
         "ovn_uplinks": resources.uplinks,
         "ovn_networks": resources.networks,
         "ovn_instances": instances,
-        "ovn_network_forwards": resources.canonical("ovn_network_forwards"),
+        **resources.listeners,
         "ovn_state": site.variables.value("ovn_state"),
     }
     # Without facts, a host behind NAT reports its tunnel address only when a role inspects it.

@@ -131,6 +131,7 @@ def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[st
         *(f"  {line}" for line in unknown_chassis(info, chassis)),
         *table(*networks),
         *table(*nics),
+        *_drained(info),
         *table(
             "Allocated addresses", ("address", "type", "used by", "network or uplink", "NAT"), _allocations(info.get("allocations", ()))
         ),
@@ -150,6 +151,12 @@ def overview(info: dict, chassis: Iterable[str]) -> Iterator[str]:
     for title, head, rows in _inventory_tables(info):
         yield from table(title, head, rows) if len(rows) <= MOST_ROWS else [f"{title}: {len(rows)}"]
     yield from unknown_chassis(info, list(chassis))
+    yield from _drained(info)
+
+
+def _drained(info: dict) -> list[str]:
+    names = sorted({f"{nic['instance']} in network {nic['network']}" for nic in info["nics"] if nic.get("drained")})
+    return [f"Drained load balancer backends: {first_few(names)}"] if names else []
 
 
 def _inventory_tables(info: dict) -> list[tuple[str, tuple, list[tuple]]]:
@@ -300,11 +307,15 @@ def _drift_locations(info: dict) -> tuple[str, ...]:
 def _backend_findings(info: dict) -> Iterator[Finding]:
     """Yield the backends that fail their health check. The key C(checked_vips) of C(info) has their load balancers."""
     nics = {nic["lsp"]: nic for nic in info["nics"]}
-    failing = {
-        (each.get("protocol") or "tcp", each["logical_port"], each["ip"], str(each["port"])): each
-        for each in info["health"]
-        if each["status"] != "online"
-    }
+    failing = {}
+    for each in info["health"]:
+        if each["status"] == "unknown" and (nic := nics.get(each["logical_port"])) and nic["up"]:
+            message = (
+                f"load balancer backend {each['ip']} port {each['port']} of instance {nic['instance']} has no health check result yet."
+            )
+            yield Finding("backend-offline", message, "Wait for its first probes.", WARNING, related=nic_locations(nic))
+        elif each["status"] != "online":
+            failing[each.get("protocol") or "tcp", each["logical_port"], each["ip"], str(each["port"])] = each
     effects: dict[tuple, list[str]] = {}
     dead: set[tuple] = set()
     for vip in info.get("checked_vips", ()):
@@ -319,6 +330,8 @@ def _backend_findings(info: dict) -> Iterator[Finding]:
         message = f"load balancer backend {check['ip']} port {check['port']} is {check['status']}."
         if nic := nics.get(check["logical_port"]):
             message += f" It is instance {nic['instance']} of network {nic['network']}."
+        if check["status"] == "unknown":
+            message += " No chassis probes it, so it still receives connections before OVN 26.09, until site takes it out of service."
         is_routine = check["logical_port"] in info.get("stopped", ()) and backend not in dead
         message += "".join(sorted(effects.get(backend, ()))[:3])
         yield Finding("backend-offline", message, severity=WARNING if is_routine else "", related=nic_locations(nic) if nic else ())

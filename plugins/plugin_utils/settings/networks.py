@@ -11,7 +11,7 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import uplink_name
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory import uplinks
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names, without_key
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTENERS, names, without_key
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries, tunnel_underlay, with_dns_defaults
 
 from ..inventory.prune import POOLS, VARIABLES, prune_scope, with_extra_origin
@@ -24,7 +24,7 @@ from .site import RoleSettings
 from .work import Work
 
 # The resource types that the roles pass to the module as the user wrote them.
-UNMODIFIED = ("network_address_sets", "network_acls", "network_load_balancers", "network_peers")
+UNMODIFIED = ("network_address_sets", "network_acls", "network_peers")
 APPLIED = "__network_made"
 VALIDATION: run_state.Key[dict[str, Any]] = run_state.Key("run/validation")
 # The labels of the resources that the run planned to prune.
@@ -126,17 +126,16 @@ class Networks(RoleSettings):
                 run_state.load(REJECTED_GATEWAYS, []),
             ),
             **{kind: site.resources.given(VARIABLES[kind]) or [] for kind in UNMODIFIED},
-            "network_forwards": self.forwards,
+            **{kind: self._listeners(VARIABLES[kind]) for kind in LISTENERS},
             "network_nics": self.nics.ports(site.hosts.chassis),
         }
 
-    @property
-    def forwards(self) -> list[Resource]:
-        """The forwards, with the system ID of each host that publishes ports."""
+    def _listeners(self, variable: str) -> list[Resource]:
+        """Return the forwards or load balancers, with the system ID of each host that publishes ports."""
         resources = self.site.resources
         return [
             {**each, "host": self.site.hosts.system_ids.get(each["host"], each["host"])} if "host" in each else given
-            for each, given in zip(resources.canonical("ovn_network_forwards"), resources.given("ovn_network_forwards") or ())
+            for each, given in zip(resources.canonical(variable), resources.given(variable) or ())
         ]
 
     @cached_property
@@ -174,6 +173,13 @@ class Networks(RoleSettings):
             ranges.setdefault(pool.network["name"], []).append(str(pool.block))
         return ranges
 
+    @cached_property
+    def has_health_checks(self) -> bool:
+        """Whether a load balancer of the inventory or the database may have a health check."""
+        stored = self.site.stored.document.get("network_load_balancers", ())
+        balancers = [*self.site.resources.canonical("ovn_network_load_balancers"), *stored]
+        return not self.site.run.removing and any(each.get("healthcheck") or each.get("pools") for each in balancers)
+
     def arguments(self, resources: dict[str, list[Resource]]) -> dict[str, Any]:
         """Return the module arguments that compare some resources with the database."""
         value = self.variables.value
@@ -187,6 +193,8 @@ class Networks(RoleSettings):
             "wait_timeout": value("ovn_wait_timeout"),
             "host_addresses": {} if self.site.run.removing else self.own_addresses.argument,
             "reserved_ranges": self.pool_ranges,
+            # The site playbook does this after it has attached the NICs.
+            "drop_backends": not self.work.play_name,
         }
 
     @cached_property

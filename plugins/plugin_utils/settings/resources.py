@@ -10,7 +10,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTS
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTENERS, LISTS
 
 from ..inventory.container_pools import VARIABLE as POOLS
 from ..inventory.container_pools import Pool, read_pools
@@ -73,6 +73,16 @@ class Resources:
     @property
     def networks(self) -> list[Resource]:
         return self.canonical("ovn_networks")
+
+    @property
+    def listeners(self) -> dict[str, list[Resource]]:
+        """The lists of forwards and load balancers, by variable."""
+        return {f"ovn_{kind}": self.canonical(f"ovn_{kind}") for kind in LISTENERS}
+
+    @property
+    def host_listeners(self) -> dict[str, Resource]:
+        """The forwards and load balancers that have the option host, by their path in the inventory."""
+        return {f"{name}[{index}]": each for name, items in self.listeners.items() for index, each in enumerate(items) if "host" in each}
 
     @cached_property
     def pools(self) -> list[Pool]:

@@ -12,6 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import host_uplinks
 
 from ..inventory.gateway_limit import GatewayLimit
+from ..inventory.lists import host_listeners
 from .exports import exported
 from .resources import Resource
 from .site import RoleSettings
@@ -63,9 +64,8 @@ class Scale(RoleSettings):
         """The chassis that publish ports, by network."""
         site = self.site
         found: dict[str, set[str]] = {}
-        for each in (*site.resources.canonical("ovn_network_forwards"), *site.stored.document.get("network_forwards", ())):
-            if each.get("host"):
-                found.setdefault(each["network"], set()).add(site.hosts.system_ids.get(each["host"], each["host"]))
+        for each in (*site.resources.host_listeners.values(), *host_listeners(site.stored.document)):
+            found.setdefault(each["network"], set()).add(site.hosts.system_ids.get(each["host"], each["host"]))
         return found
 
     def limited(self, entries: list[Resource]) -> list[Resource]:

@@ -6,6 +6,7 @@
     - name: Bind the logical ports of moved NICs to their new chassis
       overlay.ovn.networks:
         network_nics: "{{ __instance_nic_settled.moving }}"
+        drop_backends: false
         nb_connection: "{{ __common_db.northbound }}"
         sb_connection: "{{ __common_db.southbound }}"
         wait: "{{ __common_run.wait }}"
@@ -27,6 +28,7 @@
     - name: Delete the old logical ports of NICs that moved to another network
       overlay.ovn.networks:
         network_nics: "{{ __instance_nic_settled.left }}"
+        drop_backends: false
         nb_connection: "{{ __common_db.northbound }}"
       when: __instance_nic_settled.left | length > 0
       run_once: true

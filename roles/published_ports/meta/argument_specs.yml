@@ -6,7 +6,7 @@ argument_specs:
     short_description: Publish ports of instances on a host's own addresses
     version_added: 0.2.0
     description:
-      - Configures a gateway host for the forwards in the northbound database whose C(host) option names it. Run the
+      - Configures a gateway host for the stored forwards and load balancers whose C(host) option names it. Run the
         P(overlay.ovn.uplink#role) and P(overlay.ovn.network#role) roles first.
     author:
       - overlay.ovn contributors

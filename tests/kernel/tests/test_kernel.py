@@ -7,9 +7,12 @@ from __future__ import annotations
 
 import json
 import re
+import subprocess
+from concurrent.futures import ThreadPoolExecutor
+from shlex import quote
 
 import pytest
-from conftest import address, comes_true, link, output, run
+from conftest import HERE, address, comes_true, link, output, run
 
 # Networks without translation, by the first letter of their instances.
 NETWORKS = pytest.mark.parametrize("network", ["c", "d", "f"], ids=["bond", "vlan", "ovs_bond"])
@@ -165,6 +168,45 @@ def test_a_forward_leads_in_through_the_acl() -> None:
 @pytest.mark.usefixtures("_servers")
 def test_a_load_balancer_uses_all_its_backends() -> None:
     assert comes_true(lambda: {fetched("host2", "outside", BALANCED, 80)[1] for _try in range(12)} == {"e1", "e2"})
+
+
+def run_module(name: str, **options: object) -> None:
+    arguments = json.dumps({"network": "net3", **options})
+    command = ["ansible", f"--inventory={HERE}/inventory", "host1", f"--module-name=overlay.ovn.{name}", f"--args={arguments}"]
+    subprocess.run(command, stdin=subprocess.DEVNULL, check=True, timeout=300)
+
+
+# Open connections to a pool, and send their requests only once a file exists.
+HOLD = """import os, socket, time
+clients = [socket.create_connection(("198.18.13.21", 80), 20) for _ in range(12)]
+open("/run/held", "w").close()
+while not os.path.exists("/run/resume"):
+    time.sleep(0.2)
+for client in clients:
+    client.sendall(b"GET /name HTTP/1.0\\r\\n\\r\\n")
+    print(client.makefile().read().split()[-1])"""
+
+
+@pytest.mark.usefixtures("_servers")
+def test_a_drained_backend_keeps_its_connections_and_gets_no_new_ones() -> None:
+    def servers() -> set[str]:
+        return {fetched("host2", "outside", "198.18.13.21", 80)[1] for _try in range(12)}
+
+    pools = [{"name": "web", "target_port": 80, "instances": ["e1", "e2"]}]
+    ports = [{"protocol": "tcp", "listen_port": 80, "target_pool": "web"}]
+    run_module("network_load_balancer", listen_address="198.18.13.21", pools=pools, ports=ports, wait="hv")
+    for drained, other in (("e1", "e2"), ("e2", "e1")):
+        assert comes_true(lambda: servers() == {"e1", "e2"})
+        output("host2", "rm -f /run/held /run/resume")
+        with ThreadPoolExecutor() as pool:
+            held = pool.submit(run, "host2", f"ip netns exec outside timeout 100 python3 -c {quote(HOLD)}", 120)
+            assert comes_true(lambda: run("host2", "test -e /run/held").returncode == 0)
+            run_module("network_backend", instance=drained, state="drained")
+            assert servers() == {other}
+            output("host2", "touch /run/resume")
+        assert held.result().returncode == 0 and drained in held.result().stdout.split(), held.result()
+        run_module("network_backend", instance=drained, state="active")
+    run_module("network_load_balancer", listen_address="198.18.13.21", state="absent")
 
 
 def test_packets_go_on_when_a_card_of_the_bond_fails() -> None:

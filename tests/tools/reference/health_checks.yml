@@ -94,7 +94,7 @@ core:
     It is a warning if an unmanaged rule blocks the test client, or if a rule may apply and the trace cannot decide.
   backend-offline: >-
     A backend fails its health check. The finding names its load balancers, and how many backends each has left. It is a warning if the
-    instance is stopped and other backends work.
+    instance is stopped and other backends work, or if its first probes are running.
   expectation-unmet: A test in ``ovn_expectations`` fails.
   ping-failed: >-
     A test ping gets no reply, although no declared rule blocks it. It is a warning if a guest's own settings can be the cause, or if

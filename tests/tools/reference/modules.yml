@@ -11,6 +11,7 @@ Networks and their resources:
   - network_address_set
   - network_forward
   - network_load_balancer
+  - network_backend
   - network_peer
   - network_zone
   - undo_history

@@ -19,7 +19,7 @@ RECORDED = json.loads(RECORDING.read_text())
 NOT_CALLED = {
     "systemd or packages": "backup_timer bgp_speaker cluster_member host_integration metrics_timer survey upgrade_info upgrade_step",
     "nftables and a managed bridge": "published_ports",
-    "ovn-controller": "tunnel_info udp_flush",
+    "ovn-controller": "network_backend tunnel_info udp_flush",
     "a container runtime or LXD": "container_driver container_info lxd_connection lxd_info",
     "strongSwan": "ipsec_host ipsec_info",
     "ovn-ic": "interconnect interconnect_daemon interconnect_database interconnect_database_info interconnect_info transit_switch",

@@ -14,7 +14,13 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.compiler import Compiled, DocumentChange, compile_change
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document import Observed
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks import network_forward, network_load_balancer, network_peer, networks
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks import (
+    network_backend,
+    network_forward,
+    network_load_balancer,
+    network_peer,
+    networks,
+)
 
 UPLINK = {
     "name": "UPLINK",
@@ -78,6 +84,10 @@ class Tasks:
 
     def balancer(self, check: bool = False, **options) -> dict:
         return network_load_balancer.run_network_load_balancer(self._params(network_load_balancer.ARGUMENTS, options), check)
+
+    def backend(self, instance: str, state: str, check: bool = False, **options) -> dict:
+        given = {"network": "net1", "instance": instance, "state": state, **options}
+        return network_backend.run_network_backend(self._params(network_backend.ARGUMENTS, given), check)
 
     def peer(self, check: bool = False, **options) -> dict:
         return network_peer.run_network_peer(self._params(network_peer.ARGUMENTS, options), check)

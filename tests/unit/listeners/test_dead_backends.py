@@ -135,6 +135,37 @@ def test_the_service_sets_a_backend_offline_once_for_each_report(site):
     assert not offline() and offline("g2") == {80, 81}
 
 
+def unbind(site, *hosts):
+    control("ovn-sbctl", site.southbound, " -- ".join(f"lsp-unbind overlay-a1-instance-a1h{each}-eth0" for each in hosts))
+
+
+def test_unbound_ports_give_way_only_to_a_backend_in_service(site):
+    unbind(site, 11, 12)
+    site.deploy({80: (10, 11), 81: (11, 12)})
+    site.set_status("offline", 10)
+    assert not site.drop()["changed"]
+    site.set_status(["set", []], 10)
+    assert site.drop(check=True)["changed"] and not site.offline()
+    site.drop()
+    assert site.offline() == {("10.0.1.11", 80)}
+    site.deploy({80: (10, 11), 81: (11, 12), 82: (10, 12)})
+    site.set_status("online", 10)
+    dropper = BackendDropper()
+    dropper.notice(set(), has_unprobed=True)
+    assert not dropper.run(*site.sessions), "no chassis is lost"
+    assert site.offline() == {("10.0.1.11", 80), ("10.0.1.12", 82)}
+
+
+def test_ports_that_answer_without_a_binding_keep_their_traffic(site, northbound):
+    unbind(site, 11, 12)
+    port = "overlay-a1-instance-a1h{}-eth0".format
+    site.deploy({80: HOSTS})
+    nested = f"set Logical_Switch_Port {port(12)} parent_name={port(10)} tag_request=5"
+    control("ovn-nbctl", northbound, f"--wait=sb lsp-set-type {port(11)} localport -- {nested}")
+    site.set_status("online", 10)
+    assert not site.drop()["changed"]
+
+
 @pytest.mark.integration
 @pytest.mark.long
 def test_decommission_changes_the_backends_only_when_confirmed(site, northbound, tmp_path):

@@ -33,6 +33,7 @@ GUARDED_COLUMNS = {
     "prerequisites/rbac.py": {"BFD.chassis_name", "Learned_Route"},
     "reach/equivalence.py": {"Port_Binding.port_security"},
     "reach/tracers.py": {"Port_Binding.port_security"},
+    "health/dead_backends.py": {"Port_Binding.additional_chassis"},
     "host/chassis/southbound.py": {"Port_Binding.additional_chassis"},
     "plugins/plugin_utils/eda/events.py": {"Port_Binding.additional_chassis"},
     "reach/placement.py": {"Port_Binding.additional_chassis"},

@@ -73,7 +73,8 @@ class Model:
             if mapping["protocol"] == request.protocol and request.port in numbers(mapping["listen_port"]):
                 pools = [pool for pool in listener.get("pools", ()) if pool["name"] == mapping.get("target_pool")]
                 backends = [each for each in listener.get("backends", ()) if each["name"] in mapping.get("target_backend", ())]
-                return {(member["name"], pool["target_port"]) for pool in pools for member in pool["instances"]} or {
+                members = [(member, pool["target_port"]) for pool in pools for member in pool["instances"]]
+                return {(member if isinstance(member, str) else member["name"], port) for member, port in members} or {
                     (self._target(each), int(each.get("target_port", request.port))) for each in backends or [mapping]
                 }
         return {(self._target(listener), request.port)} if listener.keys() & {"target_instance", "target_address"} else set()

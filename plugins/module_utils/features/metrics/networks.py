@@ -11,7 +11,7 @@ from typing import Any
 
 from ...cluster.places import Places, places
 from ...health.daemons import select
-from ...model.marks import CONFIG_MARK, KIND_MARK, NETWORK_MARK
+from ...model.marks import CONFIG_MARK, DRAINED_MARK, KIND_MARK, NETWORK_MARK
 from ...network.base.names import Names
 from ...network.gateway.demotion import current_overrides, demoted, normal_priority
 from ...network.state.evacuation import evacuated
@@ -116,20 +116,37 @@ def _network_name(marks: Mapping[str, str]) -> str:
         return marks[NETWORK_MARK]
 
 
+def _in_service(south: Places) -> set[tuple[str, str, str, str]]:
+    """Return the backends that are online, and those without a status whose port is bound."""
+    (monitors,) = _read(
+        south, op.select("Service_Monitor", [["status", "!=", "offline"]], ["logical_port", "ip", "port", "protocol", "status"])
+    )
+    bound = set()
+    if not all(row["status"] for row in monitors):
+        bound = {row["logical_port"] for row in _read(south, op.select("Port_Binding", [["chassis", "!=", EMPTY]], ["logical_port"]))[0]}
+    working = [row for row in monitors if row["status"] == "online" or not row["status"] and row["logical_port"] in bound]
+    return {(row["logical_port"], row["ip"], str(row["port"]), row["protocol"] or "tcp") for row in working}
+
+
 def _backends(north: Places, south: Places) -> Iterator[Sample]:
-    """A backend without a logical port cannot be checked, and counts as up."""
+    """A backend without a logical port cannot be checked, and counts as up. So does one whose first probes are running."""
     balancers, checks = _read(
         north,
-        op.select("Load_Balancer", [["health_check", "!=", EMPTY]], ["name", "protocol", "vips", "ip_port_mappings", "health_check"]),
+        op.select(
+            "Load_Balancer",
+            [["health_check", "!=", EMPTY]],
+            ["name", "protocol", "vips", "ip_port_mappings", "health_check", "external_ids"],
+        ),
         op.select("Load_Balancer_Health_Check", [], ["_uuid", "vip"]),
     )
-    (monitors,) = _read(south, op.select("Service_Monitor", [["status", "==", "online"]], ["logical_port", "ip", "port", "protocol"]))
-    online = {(row["logical_port"], row["ip"], str(row["port"]), row["protocol"] or "tcp") for row in monitors}
+    online = _in_service(south)
     vips = {row["_uuid"][0]: row["vip"] for row in checks}
     for row, vip in ((each, vips[uuid]) for each in balancers for uuid in each["health_check"]):
         protocol = row["protocol"] or "tcp"
-        for backend in filter(None, row["vips"].get(vip, "").split(",")):
+        for backend in dict.fromkeys(filter(None, row["vips"].get(vip, "").split(","))):
             address, _colon, port = backend.rpartition(":")
+            if address in row["external_ids"].get(DRAINED_MARK, "").split():
+                continue
             logical_port = row["ip_port_mappings"].get(address, "").partition(":")[0]
             yield sample(
                 "load_balancer_backend_up",

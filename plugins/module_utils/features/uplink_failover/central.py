@@ -3,7 +3,7 @@
 
 """The service on a central host. It demotes the gateways that report a failed uplink, and restores their priorities afterwards.
 
-It also takes the load balancer backends of the chassis that gateways report as lost out of service.
+It also takes the load balancer backends of the chassis that gateways report as lost, and those of unbound ports, out of service.
 
 All instances are active, so the loss of one needs no election. They cannot contradict each other: the replicas only wake them, and each
 decision uses fresh rows from the RAFT leaders and commits only if the members are unchanged.
@@ -95,7 +95,7 @@ def _watch(connection: Connection, dropper: BackendDropper, northd_lock: NorthdL
         north.idl.set_lock(LOCK)
         northd_lock.resume(sb)
         failures = _failures(south)
-        dropper.notice(credible_reports(south.rows("Chassis")))
+        _notify(dropper, south)
         due: float | None = 0
         while True:
             if due is not None and time.monotonic() >= due and update_priorities(nb, sb):
@@ -105,7 +105,7 @@ def _watch(connection: Connection, dropper: BackendDropper, northd_lock: NorthdL
             northd_lock.run(sb)
             report_working()
             if south.changed(POLL):
-                dropper.notice(credible_reports(south.rows("Chassis")))
+                _notify(dropper, south)
                 if (current := _failures(south)) != failures:
                     due = time.monotonic() + (FAILURE_DELAY if current - failures else RECOVERY_DELAY)
                     failures = current
@@ -115,6 +115,10 @@ def _watch(connection: Connection, dropper: BackendDropper, northd_lock: NorthdL
                 and (failures or any(PRIORITY_MARK in row.external_ids for row in north.rows("HA_Chassis")))
             ):
                 due = 0
+
+
+def _notify(dropper: BackendDropper, south: Watch) -> None:
+    dropper.notice(credible_reports(south.rows("Chassis")), any(not row.status for row in south.rows("Service_Monitor")))
 
 
 def _failures(south: Watch) -> Failures:

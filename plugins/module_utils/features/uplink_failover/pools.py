@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The part of the central service that takes the backends of lost chassis out of service."""
+"""The part of the central service that takes the backends of lost chassis and unbound ports out of service."""
 
 from __future__ import annotations
 
@@ -34,24 +34,29 @@ class BackendDropper:
         self._handled: dict[str, str | None] = {}
         self._outdated = False
 
-    def notice(self, reports: Reports) -> None:
-        """Record the current reports. Call it after every change of a chassis or a backend: a pool's last backend may have got company."""
+    def notice(self, reports: Reports, has_unprobed: bool = False) -> None:
+        """Record the current reports. Call it after every change of a chassis or a backend: a pool's last backend may have got company.
+
+        `has_unprobed` says whether a backend has no status.
+        """
         unchanged = {name for _gateway, name in reports} - {name for _gateway, name in reports - self._reports}
         self._handled = {uuid: name for uuid, name in self._handled.items() if name in unchanged}
-        self._reports, self._outdated = reports, bool(reports)
+        self._reports, self._outdated = reports, bool(reports) or has_unprobed
 
     def run(self, northbound: Session, southbound: Session) -> bool:
-        """Do any pending work. Return whether this or another instance has set a further backend offline."""
+        """Do any pending work. Return whether this or another instance has set a further backend of a lost chassis offline."""
         if not self._outdated:
             return False
         pools = read_pools(northbound, southbound, {name for _gateway, name in self._reports})
-        dropped = pools.droppable(self._handled)
+        dropped, unprobed = pools.droppable(self._handled), pools.unprobed()
         try:
-            set_offline(southbound, pools, dropped)
+            set_offline(southbound, pools, dropped | unprobed)
         except Conflict:
             return False
         for each in dropped:
             log(f"The backend {each.name} is offline, because its chassis {each.dead_chassis} is lost.")
+        for each in unprobed:
+            log(f"The backend {each.name} is offline, because no chassis has bound its port.")
         offline = dropped | {each for each in pools.affected if each.status == OFFLINE and each.uuid not in self._handled}
         self._handled.update({each.uuid: each.dead_chassis for each in offline})
         self._outdated = False

@@ -16,7 +16,7 @@ from typing import Any
 
 from ...errors import Fault, InvalidInput, first_few
 from ...model.edits import Merge
-from ...model.marks import CONFIG_MARK, FORMAT, FORMAT_KINDS, KIND_MARK, MARKED, ORIGIN_MARK, OWNER_MARK, USES_MARK
+from ...model.marks import BASE_FORMAT, CONFIG_MARK, FORMAT, FORMAT_KINDS, KIND_MARK, MARKED, ORIGIN_MARK, OWNER_MARK, USES_MARK
 from ...model.purge import PurgeLimits
 from ...model.rows import Guard, Row, Scope, Want
 from ..acl.members import outdated_acls
@@ -28,6 +28,7 @@ from ..base.memory import Remembered, text
 from ..base.reading import Reading
 from ..base.uses import Address, use_mark
 from ..gateway.member_changes import undo_options
+from ..listener.drain import Drain, drained_nics
 from ..listener.rows import holders
 from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
@@ -105,6 +106,7 @@ class DocumentChange:
     prune: PruneScope | None = None
     # The owner whose resources are compiled again from their stored configuration.
     refresh: str | None = None
+    drain: Drain | None = None
     hosts: HostAddresses = NO_HOSTS
     reserved_ranges: dict[str, list[IPv4Network]] = field(default_factory=dict)
 
@@ -185,6 +187,7 @@ class _Compiler:
         document.absent_instances = frozenset((each["network"], each["instance"]) for kind, each, _path in self.change.absent if kind == "network_nics")
         document.holders = holders(self._all_homes())
         document.publishing = publishing(self.homes)
+        document.drained = drained_nics(self.homes, self.change.drain)
         self.looks.require()
         with self.looks.noted():
             for kind in KINDS if self.renames else ():
@@ -194,6 +197,7 @@ class _Compiler:
             document.notices += traffic_warnings(self.given, self.readings, document)
             rows, scopes = self._rows(document, former, touched)
             rows += self._told_rows(document, former, touched)
+            rows += self._drain_rows(document)
             self.looks.require()
         guards = Guards(document, former, self.homes, touched, self.looks).all() + self._pools() + origin_guards(self.orphans, self.homes)
         self.looks.require()
@@ -316,6 +320,7 @@ class _Compiler:
     def survey(self, chosen: Iterable[Address]) -> Compiled:
         document, former = self._document(self.readings), self._document(self.former)
         document.former = former.entries
+        document.drained = drained_nics(self.homes)
         sound = self._sound(chosen, document)
         self._allocate(document, sound)
         self._check(document, sound)
@@ -505,6 +510,7 @@ class _Compiler:
         """The entries whose rows may change: those that are given, and those that follow from what is given or removed."""
         refreshed = [address for address, homes in self.homes.items() if homes[0].owner == self.change.refresh] if self.change.refresh else []
         touched = dict.fromkeys([*self.given, *self._rewritten(), *refreshed])
+        touched.update({(each.kind, each.identity): None for each in self.change.drain.balancers(document)} if self.change.drain else {})
         for address in [*filter(self._is_news, self.given), *self.removed]:
             for other in KINDS[address[0]].followers(address[1], document, former):
                 touched.setdefault(other)
@@ -580,6 +586,13 @@ class _Compiler:
         self._raise(told)
         return [each for name, identity in told for each in KINDS[name].told_rows(document.entries[name][identity], document)]
 
+    def _drain_rows(self, document: Document) -> list[Row]:
+        """Validate a drain, and return the change to the ports of its instance."""
+        drain = self.change.drain
+        if drain and document.drained - drained_nics(self.homes):
+            drain.require_other_backends(document)
+        return drain.port_rows(document) if drain else []
+
     def _all_networks(self, former: Document, document: Document) -> dict[str, Network]:
         """What goes may be in a network that goes, or that somebody took away by hand; it had the names then that follow from its own."""
         both = Entries("networks", self.looks, by_name=True)
@@ -594,14 +607,13 @@ class _Compiler:
         kind, identity = entry
         marks: dict[str, str | None] = {key: None for home in self.homes.get(entry, ()) for key in home.marks if key.startswith(USES_MARK)}
         marks |= {use_mark(address): "" for address in marked_for(kind, document.entries[kind][identity], document)}
-        if kind in FORMAT_KINDS:
-            marks.update([FORMAT])
+        base = {FORMAT[0]: BASE_FORMAT} if kind in FORMAT_KINDS else {}
         origin = self._origin(entry)
         marks[ORIGIN_MARK] = None if origin == UNKNOWN_ORIGIN else origin
         for row in rows:
             edit = row.columns.get("external_ids")
             if isinstance(edit, Merge) and edit.items.get(KIND_MARK) == kind:
-                row.columns["external_ids"] = Merge({**edit.items, **marks})
+                row.columns["external_ids"] = Merge({**base, **edit.items, **marks})
                 self.written[entry] = edit.items[CONFIG_MARK]
         return rows
 

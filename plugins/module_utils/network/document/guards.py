@@ -23,7 +23,7 @@ from functools import cached_property
 from itertools import chain
 
 from ...errors import sure
-from ...model.marks import ADDRESSES_MARK, CONFIG_MARK, KIND_MARK
+from ...model.marks import ADDRESSES_MARK, CONFIG_MARK, DRAINED_MARK, KIND_MARK
 from ...model.rows import Guard
 from ..base.memory import Remembered
 from ..base.uses import Address, use_mark
@@ -147,4 +147,5 @@ def _unchanged(home: Remembered) -> Guard:
     # A NIC that is deleted and created again has the same UUID and configuration, but may have another address.
     allocated = [(ADDRESSES_MARK, home.marks[ADDRESSES_MARK])] if ADDRESSES_MARK in home.marks else []
     where = (("_uuid", "==", ("uuid", home.uuid)), ("external_ids", "includes", ("map", ((CONFIG_MARK, home.text), *allocated))))
-    return Guard(home.table, where, frozenset([home.uuid]))
+    drained = "external_ids", "includes" if home.marks.get(DRAINED_MARK) == "true" else "excludes", ("map", ((DRAINED_MARK, "true"),))
+    return Guard(home.table, (*where, drained) if home.kind == NICS else where, frozenset([home.uuid]))

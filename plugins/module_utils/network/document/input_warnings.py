@@ -76,7 +76,7 @@ def _listener(listener: Listener, document: Document) -> Iterator[str]:
             f"The listen_address of {listener.title}",
             listen_address(listener, document),
             document,
-            "Choose another address. To publish ports of the host of a managed bridge, use a forward with the host option.",
+            "Choose another address. To publish ports of the host of a managed bridge, set the host option.",
         )
 
 

@@ -13,6 +13,7 @@ from ..base.uses import Address as Resource
 from ..listener.addresses import listen_address
 from ..listener.health import northd_release
 from ..listener.kinds import LISTENERS
+from ..listener.uplink_use import listeners
 from ..nic.route_nat import is_translated
 from ..state.document import Document, Network
 from ..state.listener import Listener
@@ -34,6 +35,7 @@ def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, 
     """Return the warnings for the resources of a task, whose addresses have been allocated."""
     found: list[str] = []
     providers: set[str] = set()
+    listening: set[str] = set()
     for kind, identity in resources:
         if kind == "networks":
             found += _network(document.networks[identity[0]], readings[kind, identity])
@@ -43,9 +45,23 @@ def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, 
                 providers.add(identity[0])
         elif kind in LISTENERS:
             found += _listener(document.entries[kind][identity], document)
+            listening.add(identity[0])
+    for name in sorted(listening):
+        found += _chained_listeners(name, document)
     for name in sorted(providers):
         found += _crowded_hosts(name, document)
     return list(dict.fromkeys(found))
+
+
+def _chained_listeners(network: str, document: Document) -> Iterator[str]:
+    own = listeners(network, document)
+    by_address = {each.address: each for each in own}
+    for listener in own:
+        for target in (each for each in listener.target_addresses if each in by_address):
+            yield (
+                f"The target {target} of {listener.title} receives no traffic, because it is the address of {by_address[target].title}, and "
+                "OVN translates a connection only once. Use a load balancer that lists the instances themselves. It also accepts the host option."
+            )
 
 
 def _crowded_hosts(network: str, document: Document) -> Iterator[str]:

@@ -87,7 +87,7 @@ def _check_external(listener: Listener, address: Address, network: Network, docu
             "Narrow that range so that it excludes this address. Otherwise, use another address, or the one that this network's router has on the uplink."
         ))
     elif not is_router and not _may_be_had(address, network):
-        publish = " If a gateway host has this address, use a forward with the host option instead." if uplink.bridge else ""
+        publish = " If a gateway host has this address, set the host option." if uplink.bridge else ""
         reading.fault("listen_address", (
             f"{address} is not in {_routes(network, version)}, so it is not routed to OVN. "
             f"Use an address within those routes, or add a route for this address to the uplink.{publish}"

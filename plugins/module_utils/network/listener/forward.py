@@ -21,7 +21,7 @@ from ..state.settings import DNAT_AND_SNAT
 from .addresses import is_internal, listen_address, read_addresses
 from .check import check_listener, check_targets
 from .peers import peer_switch_rows
-from .rows import marks, memory, responder, route_rows
+from .rows import marks, memory, responder, route_rows, selection_fields
 from .shared_rows import rows_needed_by
 from .targets import Target, check_named, read_target
 from .uplink_use import listeners
@@ -132,7 +132,8 @@ def forward_rows(forward: Forward, document: Document) -> list[Row]:
     else:
         # LXD and earlier releases have the default target in the TCP row, from which it must be removed.
         required = ("tcp",) if default and not _by_translation(address, network) else ()
-        balancers = Balancers(network.names, address, tuple(vips), *who, responder(address, network), required=required)
+        balancers = Balancers(network.names, address, tuple(vips), *who, responder(address, network), required=required,
+                              selection=selection_fields(forward, document))
         rows = [*balancers.rows(), *route_rows(forward, address, network), *(_default_rows(forward, default, address, document) if default else ())]
     return [*rows, *peer_switch_rows(rows, address, network, document), *rows_needed_by(forward, network, document)]
 
@@ -183,6 +184,9 @@ def listener_absent(listener: Listener, document: Document) -> list[Row]:
     """The load balancers by name, should they lack the mark; the rest goes by it. What another listener takes over stays."""
     network = document.networks.get(listener.network)
     address = listener.picked if listener.is_automatic else listener.address
-    if not (network and address) or any(listen_address(each, document) == address for each in listeners(network.name, document)):
+    if not (network and address):
         return []
-    return balancers_absent(network.names, address)
+    stem = listener.row_stem(address)
+    if any(listen_address(each, document) == address and each.row_stem(address) == stem for each in listeners(network.name, document)):
+        return []
+    return balancers_absent(network.names, stem)

@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from ...errors import Lack, never
 from ...model import northbound as nb
+from ...model.marks import FORMAT
 from ...model.rows import Row, Scope
 from ..base import forms
 from ..base.addresses import Address
@@ -23,7 +24,7 @@ from .check import check_listener, check_targets
 from .forward import listener_absent, listener_scopes, refuse_twice
 from .health import Probe, probe_source, read_probe, require_probe_support, unprobeable
 from .peers import peer_switch_rows
-from .rows import marks, memory, responder, route_rows
+from .rows import AFFINITY_FIELDS, marks, memory, responder, route_rows, selection_fields
 from .shared_rows import rows_needed_by
 from .vips import Balancers, Vip, written
 
@@ -45,7 +46,7 @@ class Backend:
 class Member:
     """An instance in a pool, and the port that it answers at."""
 
-    where: str
+    where: str = field(compare=False)
     instance: str
     port: int
 
@@ -92,7 +93,12 @@ class LoadBalancer(Listener):
         return [backend.address for backend in self.backends]
 
     def listen_ports(self) -> dict[tuple[str, int] | None, object]:
-        return {(each.protocol, port): each for each in self.ports for port in each.listen}
+        behavior = self.probe, bool(self.options.get("session_affinity"))
+        return {(each.protocol, port): (each, behavior) for each in self.ports for port in each.listen}
+
+    def row_stem(self, address: Address) -> str:
+        """A forward can have the same address of a host."""
+        return f"{address}-host" if self.host else str(address)
 
     def instances(self) -> set[str]:
         return {member.instance for pool in self.pools for member in pool.members}
@@ -196,6 +202,9 @@ def check_load_balancer(balancer: LoadBalancer, document: Document, reading: Rea
         return
     check_targets(balancer, [(each.where, each.address) for each in balancer.backends], network, reading)
     _check_instances(balancer, document, reading)
+    if balancer.options.get("session_affinity") and AFFINITY_FIELDS[balancer.address.version] in document.observed.unsupported:
+        reading.fault("session_affinity", f"true needs OVN 25.03 or newer for the IPv6 address {balancer.address}, because earlier releases "
+                                          "would send all clients to one backend. Upgrade OVN, or remove this option.")
     if balancer.is_probed:
         reading.warn_unless("healthcheck" if balancer.probe else "pools", require_probe_support, balancer.address.version, document)
     if balancer.is_probed and probe_source(network, balancer.address.version, document) is None:
@@ -260,12 +269,24 @@ def load_balancer_rows(balancer: LoadBalancer, document: Document) -> list[Row]:
     network = document.networks[balancer.network]
     address = listen_address(balancer, document) or never()
     mappings = _mappings(network, address.version, document) if balancer.is_probed else {}
+    stored = {**memory(balancer, address, network), **dict([FORMAT] if balancer.host else [])}
+    rows = Balancers(
+        network.names, address, load_balancer_vips(balancer, document), marks(balancer, network), stored, document.observed,
+        responder=None if balancer.host else responder(address, network),
+        mappings=mappings,
+        vip_address=network.outer[address.version].ip if balancer.host else None,
+        stem=balancer.row_stem(address),
+        drained=_drained_addresses(network.name, document) if balancer.is_probed else frozenset(),
+        selection=selection_fields(balancer, document),
+    ).rows()
+    routes = [] if balancer.host else route_rows(balancer, address, network)
+    return [*rows, *routes, *peer_switch_rows(rows, address, network, document), *rows_needed_by(balancer, network, document)]
+
+
+def load_balancer_vips(balancer: LoadBalancer, document: Document) -> tuple[Vip, ...]:
+    """Return the VIPs that have backends, each with the health check that OVN gets for it."""
     vips = tuple(vip for port in balancer.ports for vip in _vips(port, balancer, document) if vip.targets)
-    if balancer.is_probed:
-        vips = _with_usable_probes(vips, balancer, mappings, document)
-    who = marks(balancer, network), memory(balancer, address, network), document.observed
-    rows = Balancers(network.names, address, vips, *who, responder(address, network), mappings).rows()
-    return [*rows, *route_rows(balancer, address, network), *peer_switch_rows(rows, address, network, document), *rows_needed_by(balancer, network, document)]
+    return _with_usable_probes(vips, balancer, document) if balancer.is_probed else vips
 
 
 def load_balancer_targets(balancer: LoadBalancer, listen_port: int, document: Document) -> list[tuple[str, Address, int]]:
@@ -274,9 +295,10 @@ def load_balancer_targets(balancer: LoadBalancer, listen_port: int, document: Do
     return [(vip.protocol, address, port or listen_port) for vip in vips for address, port in vip.targets]
 
 
-def _with_usable_probes(vips: tuple[Vip, ...], balancer: LoadBalancer, mappings: dict[str, str], document: Document) -> tuple[Vip, ...]:
+def _with_usable_probes(vips: tuple[Vip, ...], balancer: LoadBalancer, document: Document) -> tuple[Vip, ...]:
     """Omit each health check that all of its backends would fail. Warn about that, and about every backend that OVN cannot check."""
     reasons = unprobeable(document.networks[balancer.network], balancer.address.version, document)
+    mappings = _mappings(document.networks[balancer.network], balancer.address.version, document)
     usable, notices = [], []
     for vip in vips:
         backends = [address for address, _port in vip.targets if vip.probe]
@@ -304,6 +326,11 @@ def _addresses(instance: str, balancer: LoadBalancer, document: Document) -> lis
     """The addresses of an instance in the network, of the balancer's family. OVN takes one that was stopped for one that answers."""
     nics = sorted((nic for nic in document.nics_of(balancer.network) if nic.instance == instance and nic.enabled), key=lambda nic: nic.device)
     return [each for nic in nics for each in addressing(nic, document).known if each.version == balancer.address.version]
+
+
+def _drained_addresses(network: str, document: Document) -> frozenset[Address]:
+    nics = [nic for nic in document.nics_of(network) if nic.identity in document.drained]
+    return frozenset(address for nic in nics for address in addressing(nic, document).known)
 
 
 def _mappings(network: Network, version: int, document: Document) -> dict[str, str]:

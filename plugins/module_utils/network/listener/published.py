@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Validate and list the forwards that publish ports on a host's own address.
+"""Validate and list the forwards and load balancers that publish ports on a host's own address.
 
-The host translates its address to the router's address on the managed bridge and keeps the port. The forward's load balancers listen there.
+The host translates its address to the router's address on the managed bridge and keeps the port. The VIPs are there.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from typing import Any
 
 from ..base.reading import Reading
 from ..state.document import Document, Network
-from ..state.listener import Listener
+from ..state.listener import MARKS, Listener
 from .addresses import is_internal
 from .uplink_use import alone, listeners
 
@@ -22,15 +22,21 @@ OVN_PORTS = (*(("tcp", port) for port in range(6641, 6649)), ("udp", 6081))
 
 def publishing_hosts(network: str, document: Document) -> set[str]:
     """Return the chassis that publish ports of a network."""
-    return {each.host for each in document.forwards_of(network) if each.host}
+    return {each.host for each in listeners(network, document) if each.host}
 
 
 def published_ports(document: Document) -> dict[str, list[dict[str, Any]]]:
     """Return the option C(forwards) of the published_ports module, by chassis."""
     found: dict[str, list[dict[str, Any]]] = {}
-    for forward in sorted(document.all("network_forwards"), key=lambda each: each.identity):
+    for forward in sorted(_all_listeners(document), key=lambda each: each.identity):
         network = document.networks.get(forward.network) if forward.host else None
-        if network and (uplink := network.settings.uplink) and uplink.bridge and (router := network.outer.get(forward.address.version)):
+        if (
+            forward.host
+            and network
+            and (uplink := network.settings.uplink)
+            and uplink.bridge
+            and (router := network.outer.get(forward.address.version))
+        ):
             found.setdefault(forward.host, []).append(
                 {
                     "listen_address": str(forward.address),
@@ -42,8 +48,12 @@ def published_ports(document: Document) -> dict[str, list[dict[str, Any]]]:
     return found
 
 
+def _all_listeners(document: Document) -> list[Listener]:
+    return [each for kind in MARKS for each in document.all(kind)]
+
+
 def check_published(forward: Listener, network: Network, document: Document, reading: Reading) -> None:
-    """Validate a forward that has the option host."""
+    """Validate a forward or load balancer that has the option host."""
     address, uplink, ports = forward.address, network.settings.uplink, forward.listen_ports()
     if not forward.host:
         reading.fault("host", "the name is empty. Set it to the gateway host that has the listen address, or remove this option.")
@@ -87,7 +97,7 @@ def check_published(forward: Listener, network: Network, document: Document, rea
 
 def _check_other_networks(forward: Listener, document: Document, reading: Reading) -> None:
     """Networks can share a host's address, but not a port."""
-    for other in document.all(forward.kind):
+    for other in _all_listeners(document):
         if other.network == forward.network or (other.host, other.address) != (forward.host, forward.address):
             continue
         if shared := min(filter(None, forward.listen_ports().keys() & other.listen_ports().keys()), default=None):
@@ -101,7 +111,8 @@ def check_router_ports(listener: Listener, network: Network, document: Document,
         return
     own = listener.listen_ports()
     for other in listeners(network.name, document):
-        if other.address != listener.address and other.address.version == router.version and (other.host or other.address == router.ip):
+        is_other = other.address != listener.address or other.host and other.kind != listener.kind
+        if is_other and other.address.version == router.version and (other.host or other.address == router.ip):
             theirs = other.listen_ports()
             if clash := min(
                 (port for port in {*own, *theirs} if port and _differ(own.get(port, own.get(None)), theirs.get(port, theirs.get(None)))),

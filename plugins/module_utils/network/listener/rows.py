@@ -20,6 +20,8 @@ from ..state.listener import MARKS, Listener
 from .addresses import PICKED, is_internal, listen_address
 from .vips import PROTOCOLS, balancer
 
+AFFINITY_FIELDS = {4: "ip_src", 6: "ipv6_src"}
+
 
 def marks(listener: Listener, network: Network) -> dict[str, str | None]:
     """What says whose a row is. The address may have been another kind of listener's before."""
@@ -41,11 +43,19 @@ def _taken(listener: Listener, address: Address, network: Network) -> dict[str, 
     return {LISTENER_MARK: f"{network.names.base if inside else sure(uplink).name}/{address}"}
 
 
+def selection_fields(listener: Listener, document: Document) -> frozenset[str] | None:
+    """Return the fields for session affinity. Return None unless that is or was enabled, so that a value set by hand survives."""
+    if listener.options.get("session_affinity"):
+        return frozenset([AFFINITY_FIELDS[listener.address.version]])
+    former = document.former.get("network_load_balancers", {}).get(listener.identity)
+    return frozenset() if former and former.options.get("session_affinity") else None
+
+
 def guards(listener: Listener, document: Document) -> list[Guard]:
     """Nobody else takes the address meanwhile, but for those that this task takes it from: uses() has looked who that is."""
     network, address = document.networks[listener.network], listen_address(listener, document) or never()
     taken = _taken(listener, address, network)
-    own = {("name", "!=", balancer(network.names, address, protocol).key[0]) for protocol in PROTOCOLS}
+    own = {("name", "!=", balancer(network.names, listener.row_stem(address), protocol).key[0]) for protocol in PROTOCOLS}
     known = own | document.holders.get(taken[LISTENER_MARK], set())
     return [Guard(nb.LOAD_BALANCER.name, (("external_ids", "includes", ("map", tuple(taken.items()))), *sorted(known)))]
 

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 
 from ...model import northbound as nb
 from ...model.edits import Members, Merge
-from ...model.marks import ADDRESSES_MARK, CONFIG_MARK, KIND_MARK, NIC_MARK
+from ...model.marks import ADDRESSES_MARK, CONFIG_MARK, DRAINED_MARK, KIND_MARK, NIC_MARK
 from ...model.rows import Ref, Row, Scope, row
 from ...model.table import Table
 from ...model.values import spelt
@@ -71,7 +71,8 @@ def _port(nic: Nic, here: Addressing, refs: Refs, dhcpv4: Ref, document: Documen
         # LXD leaves the column unset, which means the same as true.
         "enabled": None if enabled and not nic.is_incus else enabled,
         "options": Merge(binding_options(nic, document)),
-        "external_ids": Merge({**nic_marks(nic.names, nic.port).items, KIND_MARK: KIND, CONFIG_MARK: nic.text, ADDRESSES_MARK: allocated}),
+        "external_ids": Merge({**nic_marks(nic.names, nic.port).items, KIND_MARK: KIND, CONFIG_MARK: nic.text, ADDRESSES_MARK: allocated,
+                               DRAINED_MARK: "true" if nic.identity in document.drained else None}),
     }, parent=refs.internal_switch)
 
 

@@ -193,6 +193,8 @@ class Document:
     reserved_ranges: dict[str, list[IPv4Network]] = field(default_factory=dict)
     # The network and instance of each NIC that the task lists as absent. Targets may keep naming it, even on a new site.
     absent_instances: frozenset[tuple[str, str]] = frozenset()
+    # The identities of the NICs that get no new connections from load balancers with health checks (listener/drain.py).
+    drained: frozenset[tuple] = frozenset()
 
     def __post_init__(self) -> None:
         self._users: dict[str, dict[Address, list[tuple]]] = {}

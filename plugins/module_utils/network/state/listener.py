@@ -72,6 +72,10 @@ class Listener:
     def title(self) -> str:
         return f"{TITLES[self.kind]} {self.listen_address} of network {self.network}"
 
+    def row_stem(self, address: Address) -> str:
+        """Return the part of its load balancers' names that follows from its listen address."""
+        return str(address)
+
     def mark(self, names: Names) -> tuple[str, str]:
         """What every row of its own carries; the same whatever address is chosen for it."""
         return MARKS[self.kind], names.load_balancer(str(self.address))

@@ -29,7 +29,12 @@ def assumed_result(kind: str, options: dict, faults: Iterable[Fault]) -> tuple[d
     entry = KINDS[kind].read(Reading(options), {each: {} for each in KINDS})
     document = Document({kind: {identity: entry}}, networks={entry.name: Network(entry)} if kind == "networks" else {})
     change = EntryChange("add", title, " ".join([title, *map(str, identity)]), {}, given(options))
-    return {**result_without_rows([change]), "warnings": [_warning(fault) for fault in faults]}, Compiled(Want(), document, ())
+    return assumed_change([change], faults), Compiled(Want(), document, ())
+
+
+def assumed_change(changes: list[EntryChange], faults: Iterable[Fault]) -> dict:
+    """Return a changed result with a warning for each missing resource."""
+    return {**result_without_rows(changes), "warnings": [_warning(fault) for fault in faults]}
 
 
 def _warning(fault: Fault) -> str:

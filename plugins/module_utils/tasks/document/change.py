@@ -31,6 +31,7 @@ from .replaced_switches import check_replaced_switches
 from .staging import STAGED, StagingNeeded, can_stage, stage, staging_rows
 from .stale_neighbours import forget_stale
 from .stale_udp import stale_streams
+from .unprobed_backends import drop_unprobed
 
 # Who failed so often looks at everything: marks that somebody took away by hand, say, are no other writers.
 NARROW_ATTEMPTS = 3
@@ -124,8 +125,9 @@ def run_one(entry: Entry, params: dict, check_mode: bool, change: DocumentChange
             previous["previous"] = last.back()
 
     try:
-        result, last = run_change(TaskOptions.of(params, check_mode), change, adopt=bool(params.get("base_name")), landed=landed)
-        return {**result, **previous}, last
+        options = TaskOptions.of(params, check_mode)
+        result, last = run_change(options, change, adopt=bool(params.get("base_name")), landed=landed)
+        return {**drop_unprobed(options, last, result), **previous}, last
     except InvalidInput as exc:
         if check_mode and entry in change.present and only_lacks_references(exc):
             return assumed_result(*entry[:2], exc.faults)

@@ -70,11 +70,13 @@ COLUMNS = {NETWORKS: (*HOME, "name", "ports"), NICS: (*HOME, "name", "addresses"
 Choose = Callable[[Remembered], bool]
 # The option keys that are omitted on older servers, and the release that introduced each.
 OPTIONAL_KEYS = {"mac_binding_age_threshold": "22.09", "ct_flush": "23.03", "northd-backoff-interval-ms": "23.09", "ovn-owned": "24.03"}
+# The values of selection_fields that older servers reject.
+OPTIONAL_FIELDS = {"ipv6_src": "25.03"}
 
 
 def unsupported_keys(database: Database) -> frozenset[str]:
     """Return the optional keys that the server's release does not support."""
-    return frozenset(key for key, release in OPTIONAL_KEYS.items() if is_older(database.schema, release))
+    return frozenset(key for key, release in {**OPTIONAL_KEYS, **OPTIONAL_FIELDS}.items() if is_older(database.schema, release))
 
 
 def compiled(database: Database, change: DocumentChange, adopt: bool = False, *, whole: bool = False) -> Compiled:

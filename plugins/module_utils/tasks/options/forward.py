@@ -12,6 +12,7 @@ from .common import TEXT, TEXTS
 LISTEN_OPTIONS = {
     "network": {"type": "str", "required": True},
     "listen_address": {"type": "str", "required": True},
+    "host": TEXT,
     "volatile_listen_address": TEXT,
     "description": TEXT,
     "user": {"type": "dict"},
@@ -23,7 +24,6 @@ PORT_OPTIONS = {
 }
 TARGET_OPTIONS = {"target_address": TEXT, "target_instance": TEXT, "target_device": TEXT}
 OPTIONS = merge(LISTEN_OPTIONS, TARGET_OPTIONS, {
-    "host": TEXT,
     "ports": {"type": "list", "elements": "dict", "options": merge(PORT_OPTIONS, TARGET_OPTIONS, {
         "target_port": TEXTS,
     })},

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from ...arguments import merge
 from ...network.listener.vips import PROTOCOLS
-from .common import NUMBER, TEXT, TEXTS
+from .common import FLAG, NUMBER, TEXT, TEXTS
 from .forward import LISTEN_OPTIONS, PORT_OPTIONS
 
 
@@ -43,6 +43,7 @@ POOL_OPTIONS = merge(
 OPTIONS = merge(
     LISTEN_OPTIONS,
     {
+        "session_affinity": FLAG,
         "backends": {"type": "list", "elements": "dict", "options": BACKEND_OPTIONS},
         "pools": {"type": "list", "elements": "dict", "options": POOL_OPTIONS},
         "ports": {"type": "list", "elements": "dict", "options": merge(PORT_OPTIONS, {

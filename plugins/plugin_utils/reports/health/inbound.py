@@ -12,6 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import Names, shared_switch_name
 
+from ...inventory.lists import host_listeners
 from ..status import nic_locations, table
 from . import inbound_plan, rules
 from .locations import family, path_location
@@ -73,7 +74,7 @@ class Inbound:
                 _label(each["network"], each["listener"]) for each in self.legs if each["works"] is None
             },
             "published ports of {} before the managed bridge: test packets bypass the host's firewall and DNAT rules": {
-                each["host"] for each in self._site.info.get("document", {}).get("network_forwards", ()) if each.get("host") and self.legs
+                each["host"] for each in host_listeners(self._site.info.get("document", {})) if self.legs
             },
         }
         yield from (text.format(first_few(sorted(names))) for text, names in omissions.items() if names)

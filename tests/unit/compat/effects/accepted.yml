@@ -74,3 +74,5 @@
 0.7.0:
   - corrects: While apt waited for another updater, the service policy forbade that updater's restarts.
     differences: ['host \S+ apt\[\S*\] gained lock_timeout=0$']
+  - corrects: A pool sent connections to a member that was stopped when its health check was created.
+    differences: ['^\S+: added host \S+ _drop_backends\[\]: chassis=\[\],']

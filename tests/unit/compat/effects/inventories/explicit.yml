@@ -405,3 +405,11 @@
   all:
     vars:
       ovn_pki_certificate_days: 365
+
+0.7.0:
+  all:
+    vars:
+      ovn_network_load_balancers:
+        - {network: apps, host: h0, listen_address: 198.18.0.1, session_affinity: true,
+           pools: [{name: shop, target_port: 8081, instances: [{name: shop}]}],
+           ports: [{protocol: tcp, listen_port: 82, target_pool: shop}]}
