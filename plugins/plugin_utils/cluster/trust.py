@@ -10,16 +10,13 @@ so the CA host may be lost. Chassis are not consulted, because one may be compro
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ...module_utils.errors import Fault, first_few
-from ...module_utils.pki.clocks import is_early
+from ...module_utils.pki.clocks import is_early, reference_clocks
 from ...module_utils.pki.info import NAMES
 from ...module_utils.pki.openssl import certificates
-
-# The key of the controller among the hosts' clocks.
-CONTROLLER = ""
 
 
 def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, missed: list[str], force: bool) -> tuple[list[Fault], dict]:
@@ -71,12 +68,6 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
         "trusted": {name: "".join(trusted[name]) for name in NAMES},
         "former_keepers": [host for host, look in seen.items() if host != ca_host and _is_generated(look["authorities"])],
     }
-
-
-def reference_clocks(results: Mapping[str, Mapping[str, Any]], central: Sequence[str]) -> dict[str, int]:
-    """Return the time of each central host, because these verify the certificates. The controller helps fewer than three to a majority."""
-    clocks = {host: results[host]["time"] for host in central if "time" in results.get(host, {})}
-    return {**clocks, CONTROLLER: int(time.time())} if 0 < len(clocks) < 3 else clocks
 
 
 def _early_cas(result: Mapping[str, Any], clocks: Mapping[str, int]) -> list[str]:

@@ -9,10 +9,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
-from ansible_collections.overlay.ovn.plugins.module_utils.pki.clocks import is_early
+from ansible_collections.overlay.ovn.plugins.module_utils.pki.clocks import CONTROLLER, is_early
 
 from ..cluster.plans import pki_plan
-from ..cluster.trust import CONTROLLER
 from ..contract.step import Context, PlanError, Result, StepResult
 from ..runtime import run_state
 from ..runtime.survey import without_nulls

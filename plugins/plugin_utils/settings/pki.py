@@ -12,8 +12,8 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import BACKDATE
+from ansible_collections.overlay.ovn.plugins.module_utils.pki.clocks import reference_clocks
 
-from ..cluster.trust import reference_clocks
 from ..runtime import run_state
 from ..runtime.survey import Check, checks, without_nulls
 from . import contributions
