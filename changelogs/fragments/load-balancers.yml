@@ -12,8 +12,8 @@ minor_changes:
     its traffic.
 bugfixes:
   - network_load_balancer - a pool no longer sends connections to a member that was stopped when its health check was created. ``site``, the
-    modules and the uplink failover services take it out of service if another backend remains, and report that as a change. It returns with
-    its first successful probe.
+    modules and the uplink failover services take it out of service if another backend remains, and report that as a change. It returns when
+    its health check succeeds.
   - uplink_failover role - take the backends of a host that does not boot after a power cut out of service.
   - status playbook, metrics role - a running backend whose first probes have no result yet causes only a warning, and its metric
     ``ovn_load_balancer_backend_up`` is 1.

@@ -22,7 +22,8 @@ description:
     version 25.09.90 or later, they are sent from the router's address instead, as they are with C(l3only). ACLs do not block them.
 notes:
   - No chassis probes a stopped instance whose port is unbound. The task takes such a backend out of service if another one is in service.
-    It returns with its first successful health check. This needs a southbound endpoint without an RBAC role, which is O(sb_connection) or
+    It returns when its health check succeeds. A NIC that the same task creates is left to a later one, because it may be attached next.
+    This needs a southbound endpoint without an RBAC role, which is O(sb_connection) or
     the Unix socket beside that of O(nb_connection). If a port is down, a task that changes something waits up to 5 seconds for ovn-northd.
   - On an uplink with C(ovn_ingress_mode=l2proxy), the router answers ARP and neighbor discovery requests for O(listen_address), even if the
     address is outside the uplink's subnet.

@@ -23,6 +23,7 @@ description:
     and DHCP ranges, even if the NIC is moved, is disabled or gets another MAC address.
   - Each task must specify the complete NIC. An omitted option is reset to its default, even if an earlier task set it.
 notes:
+  - Like M(overlay.ovn.network_load_balancer), the task takes the stopped members of the NIC's load balancers out of service.
   - Automatic IPv4 allocation skips the first host address and the broadcast address of the subnet. It also skips the addresses of the
     router, other ports, port forwards, load balancers and health checks. If no address is free, the task fails without changing anything.
   - The logical switch port is named C(BASE-instance-ID-NAME). BASE is the network's name prefix, ID is O(instance_id), and NAME is O(name).

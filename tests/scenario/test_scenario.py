@@ -14,23 +14,30 @@ from ansible.utils.vars import merge_hash
 
 from ..support.guides import examples
 
+USER_TESTS = Path(__file__).with_name("user_tests")
 
-def enable_testinfra(project):
-    """Merge the manual's settings into molecule.yml, and add more tests and an application's play."""
+
+def use_testinfra(project):
+    """Merge the manual's settings into molecule.yml."""
     (documented,) = (each for each in examples("inventory_tests") if "verifier" in each)
-    scenario, additions = project.path / "molecule/default", Path(__file__).with_name("user_tests")
-    settings = merge_hash(yaml.safe_load((scenario / "molecule.yml").read_text()), documented)
-    (scenario / "molecule.yml").write_text(yaml.safe_dump(settings))
+    file = project.path / "molecule/default/molecule.yml"
+    file.write_text(yaml.safe_dump(merge_hash(yaml.safe_load(file.read_text()), documented)))
+
+
+def add_tests(project):
+    """Add more tests and an application's play."""
+    scenario = project.path / "molecule/default"
     for name in ("contact", "idioms"):
-        shutil.copy(additions / f"{name}.py", scenario / f"tests/test_{name}.py")
-    shutil.copy(additions / "application.yml", scenario)
+        shutil.copy(USER_TESTS / f"{name}.py", scenario / f"tests/test_{name}.py")
+    shutil.copy(USER_TESTS / "application.yml", scenario)
     project.edit("molecule/default/converge.yml", "overlay.ovn.site\n", "overlay.ovn.site\n- import_playbook: application.yml\n")
 
 
 def test_example_inventory_with_testinfra(project):
     shutil.copytree(project.collection / "playbooks/inventory.example", project.path / "production")
     project.edit("molecule/default/molecule.yml", "inventory.yml", "production")
-    enable_testinfra(project)
+    use_testinfra(project)
+    add_tests(project)
 
     # Without conftest.py, the tests do reach the decoy. With it, they do not start before the lab.
     project.run("pytest", "--noconftest", "molecule/default/tests/test_contact.py")
@@ -50,6 +57,28 @@ def test_quick_start(project):
     output = project.run("molecule", "test")
     assert re.search(r"Tests passed: .*outbound paths \([1-9]", output) and "Not tested: the kernel datapath" in output
     assert re.search(r"container (ovn-\w+)-host1", output)[1] not in project.run("podman", "ps", "--all")
+    assert project.contacted() == set()
+
+
+def test_load_balancer_on_the_address_of_a_host(project):
+    inventory = yaml.safe_load(re.search(r"```yaml\n(.*?)```", (project.collection / "README.md").read_text(), re.DOTALL)[1])
+    variables = inventory["all"]["vars"]
+    variables["ovn_instances"].append(
+        {"name": "c2", "host": "host1", "nics": [{"network": "net1", "netns": "c2", "configure_netns": True}]}
+    )
+    variables["ovn_network_load_balancers"] = [
+        {
+            "network": "net1",
+            "host": "host1",
+            "listen_address": "198.18.0.21",
+            "pools": [{"name": "web", "target_port": 80, "instances": ["c1", "c2"]}],
+            "ports": [{"protocol": "tcp", "listen_port": 8080, "target_pool": "web"}],
+        }
+    ]
+    (project.path / "inventory.yml").write_text(yaml.safe_dump(inventory))
+    use_testinfra(project)
+    shutil.copy(USER_TESTS / "host_balancer.py", project.path / "molecule/default/tests/test_site.py")
+    assert "= 1 passed" in project.run("molecule", "test")
     assert project.contacted() == set()
 
 

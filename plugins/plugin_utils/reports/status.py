@@ -330,8 +330,8 @@ def _backend_findings(info: dict) -> Iterator[Finding]:
         message = f"load balancer backend {check['ip']} port {check['port']} is {check['status']}."
         if nic := nics.get(check["logical_port"]):
             message += f" It is instance {nic['instance']} of network {nic['network']}."
-        if check["status"] == "unknown":
-            message += " No chassis probes it, so it still receives connections before OVN 26.09, until site takes it out of service."
+        if check["status"] == "unknown" and nic:
+            message += " No chassis probes it, so before OVN 26.09 it still receives connections. If another backend is online, run site."
         is_routine = check["logical_port"] in info.get("stopped", ()) and backend not in dead
         message += "".join(sorted(effects.get(backend, ()))[:3])
         yield Finding("backend-offline", message, severity=WARNING if is_routine else "", related=nic_locations(nic) if nic else ())

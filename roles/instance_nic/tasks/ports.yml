@@ -3,6 +3,7 @@
 ---
 - name: Create, update or delete the logical switch ports of the NICs
   overlay.ovn.networks:
+    drop_backends: false  # the NICs are attached next
   module_defaults:
     overlay.ovn.networks: "{{ __instance_nic_planned.arguments }}"
   register: __instance_nic_made

@@ -9,5 +9,6 @@
     sb_connection: "{{ __common_db.central.admin.southbound if __common_db.rbac else __common_db.southbound }}"
   run_once: true
   ignore_errors: true  # noqa: ignore-errors
+  ignore_unreachable: true
   delegate_to: "{{ (__common_db.rbac and __common_db.central_host) or __common_db.host }}"
   environment: "{{ __common_db.admin_credentials if __common_db.rbac else __common_db.credentials }}"

@@ -97,3 +97,13 @@ def test_backends(site):
             "backend",
             {"10.10.1.11:80": value, "[fd42:1::11]:80": value, "10.10.1.12:80": 0, "[fd42:1::12]:80": 0},
         )
+    for each in site.chassis:
+        appctl(each.folder, "ovn-controller", "debug/pause")
+    with site.southbound.session() as session:
+        (chassis, *_others) = session.read([op.select("Chassis", [], ["_uuid"])])[0]
+        second = [["logical_port", "==", "overlay-net1-instance-c2-eth0"]]
+        session.commit([op.update("Port_Binding", second, {"chassis": ["uuid", chassis["_uuid"]]})])
+    # The first probes of c2 are running, and a drained backend has no sample.
+    drain = {"network": "net1", "instance": "c1", "state": "drained", "force": True, "wait": "none"}
+    run("network_backend", nb_connection=[site.northbound.endpoint], **drain)
+    expect(site, "load_balancer_backend_up", "backend", {"10.10.1.12:80": 1, "[fd42:1::12]:80": 1})

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import subprocess
+import time
 from types import SimpleNamespace
 
 import pytest
@@ -139,7 +140,7 @@ def unbind(site, *hosts):
     control("ovn-sbctl", site.southbound, " -- ".join(f"lsp-unbind overlay-a1-instance-a1h{each}-eth0" for each in hosts))
 
 
-def test_unbound_ports_give_way_only_to_a_backend_in_service(site):
+def test_unbound_ports_give_way_only_to_a_backend_in_service(site, monkeypatch):
     unbind(site, 11, 12)
     site.deploy({80: (10, 11), 81: (11, 12)})
     site.set_status("offline", 10)
@@ -152,6 +153,8 @@ def test_unbound_ports_give_way_only_to_a_backend_in_service(site):
     site.set_status("online", 10)
     dropper = BackendDropper()
     dropper.notice(set(), has_unprobed=True)
+    assert not dropper.run(*site.sessions) and site.offline() == {("10.0.1.11", 80)}, "a new NIC gets time to be attached"
+    monkeypatch.setattr(f"{BackendDropper.__module__}.time", SimpleNamespace(monotonic=lambda: time.monotonic() + 31))
     assert not dropper.run(*site.sessions), "no chassis is lost"
     assert site.offline() == {("10.0.1.11", 80), ("10.0.1.12", 82)}
 

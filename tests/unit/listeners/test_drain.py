@@ -163,6 +163,15 @@ def test_a_module_finds_the_local_southbound_socket_or_warns(site, short_path):
     assert site.selected("198.18.2.1") == {ONE}
 
 
+def test_replacing_the_members_one_by_one_never_empties_the_pool(site):
+    south, port = {"sb_connection": [site.southbound.endpoint], "wait": "sb", "wait_timeout": 60}, "overlay-net1-instance-www1-eth0"
+    for nic in ({**NICS[0], "state": "absent"}, NICS[0]):
+        site.tasks.networks({"network_nics": [nic]}, **south)
+    control("ovn-sbctl", site.southbound, f"lsp-bind {port} hv0 -- set Port_Binding {port} up=true")
+    site.tasks.networks({"network_nics": [{**NICS[1], "state": "absent"}]}, **south)
+    assert site.selected("198.18.2.1") == {ONE}
+
+
 def test_deleting_the_nic_ends_the_drain(site):
     site.backend("www1", "drained")
     site.tasks.networks({"network_nics": [{**NICS[0], "instance_id": "other"}]})

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterable
 from typing import Any
 
@@ -16,6 +17,8 @@ from .peers import lost_chassis
 
 # Pairs of a gateway and a chassis that it has lost.
 Reports = set[tuple[str, str]]
+# The time that a new NIC has to be attached. Once it is offline, it gets no traffic until its first probes have succeeded.
+ATTACH_SECONDS = 30
 
 
 def credible_reports(chassis: Iterable[Any]) -> Reports:
@@ -33,6 +36,8 @@ class BackendDropper:
         # The UUIDs of the backends that have been offline since the last report of their chassis, with that chassis.
         self._handled: dict[str, str | None] = {}
         self._outdated = False
+        # By UUID: when to set the backend of an unbound port offline.
+        self._due: dict[str, float] = {}
 
     def notice(self, reports: Reports, has_unprobed: bool = False) -> None:
         """Record the current reports. Call it after every change of a chassis or a backend: a pool's last backend may have got company.
@@ -45,10 +50,13 @@ class BackendDropper:
 
     def run(self, northbound: Session, southbound: Session) -> bool:
         """Do any pending work. Return whether this or another instance has set a further backend of a lost chassis offline."""
-        if not self._outdated:
+        now = time.monotonic()
+        if not self._outdated and all(due > now for due in self._due.values()):
             return False
         pools = read_pools(northbound, southbound, {name for _gateway, name in self._reports})
-        dropped, unprobed = pools.droppable(self._handled), pools.unprobed()
+        dropped, unbound = pools.droppable(self._handled), pools.unprobed()
+        self._due = {each.uuid: self._due.get(each.uuid, now + (0 if each.status else ATTACH_SECONDS)) for each in unbound}
+        unprobed = {each for each in unbound if self._due[each.uuid] <= now}
         try:
             set_offline(southbound, pools, dropped | unprobed)
         except Conflict:

@@ -27,10 +27,12 @@ def drop_unprobed(options: TaskOptions, compiled: Compiled, result: dict[str, An
     """Return the task's `result` with that change. A failure is only a warning."""
     balancers = [row.columns for row in compiled.want.rows if row.ref.table is nb.LOAD_BALANCER]
     members = {mapping.partition(":")[0] for row in balancers for mapping in row.get("ip_port_mappings", {}).values()}
+    # A port that the task has created is usually attached next, and would then have to wait for its first probes.
+    members = members and members & compiled.document.former_nic_ports
     if not (members and compiled.document.observed.northd):
         return result
     down: set[str] = set()
-    problem = "sb_connection is not set."
+    problem = "the task has no southbound connection."
     try:
         down = members & _down_ports(options.connection)
         connection = _with_southbound(options.connection)
@@ -38,10 +40,9 @@ def drop_unprobed(options: TaskOptions, compiled: Compiled, result: dict[str, An
             return _reported(result, _drop(replace(options, connection=connection), down, result["changed"]))
     except OvnError as exc:
         problem = exc.reason
-    # A port that the task has created is usually attached next.
-    if result["changed"] and (stopped := sorted(down & compiled.document.former_nic_ports)):
+    if result["changed"] and down:
         warning = (
-            f"Load balancers may send connections to {first_few(stopped)}, which no chassis has bound, because their health status cannot "
+            f"Load balancers may send connections to {first_few(sorted(down))}, which no chassis has bound, because their health status cannot "
             f"be set: {problem} Run the task on a central host with the default connections, or run the site playbook."
         )
         return {**result, "warnings": [*result.get("warnings", ()), warning]}
