@@ -20,7 +20,7 @@ from .world import PATIENCE
 
 LONG = pytest.mark.skipif(not rounds(0, 1), reason="runs with every release in make test-long")
 ADDRESSES = {4: "198.18.1.200", 6: "fd42:18:1::200"}
-MEMBERS = ["a1h11", "a1h12", "a1h13"]
+MEMBERS = ("a1h11", "a1h12", "a1h13")
 CLIENT = "a1h10"
 
 
