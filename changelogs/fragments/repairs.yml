@@ -24,3 +24,4 @@ bugfixes:
   - networks - choosing hundreds of automatic listen addresses is much faster.
   - uplink_failover role - on a large or busy site, a crash no longer disconnects both the active ovn-northd and its standby.
   - validate playbook - reject an invalid ``ovn_pki_certificate_days``, as ``site`` does.
+  - Molecule scenario - the upstream router now reaches ports that a host publishes on another address than its ``ansible_host``.

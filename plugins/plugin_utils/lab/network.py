@@ -87,6 +87,14 @@ def add_addresses(container: Container, addresses: Iterable[str]) -> None:
         container.shell("\n".join(commands))
 
 
+def route_to_host(router: Container, addresses: Iterable[str], underlay: Sequence[str]) -> None:
+    """Let the router reach further addresses of a host, through the host's first `underlay` address of the same IP version."""
+    next_hops = {":" in each: each for each in reversed(underlay)}
+    routed = [each for each in addresses if each not in underlay and (":" in each) in next_hops]
+    if routed:
+        router.shell("\n".join(f"ip route replace {each} via {next_hops[':' in each]} dev {UNDERLAY} onlink" for each in routed))
+
+
 def serve_dns(router: Container, servers: Sequence[str]) -> None:
     """Answer DNS queries at these addresses and the router's own. A server on the link also needs answers to neighbor solicitations."""
     add_addresses(router, servers)

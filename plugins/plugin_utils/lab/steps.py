@@ -122,11 +122,13 @@ class Lab:
             substitutes, optional = Substitutes(site), site.variables.optional
             for uplink in (each for each in site.resources.uplinks if each["name"] in substitutes.parents):
                 network.connect_uplink(self._router, self._hosts[host], substitutes.parents[uplink["name"]], uplink)
+            published = list(usable(each.get("listen_address") for each in site.resources.host_listeners.values() if each["host"] == host))
+            network.route_to_host(self._router, published, self._underlay.addresses[host])
             network.add_addresses(
                 self._hosts[host],
                 usable(
                     [
-                        *(each.get("listen_address") for each in site.resources.host_listeners.values() if each["host"] == host),
+                        *published,
                         *names(optional("ovn_bgp_source_addresses") if host in site.hosts.gateways else None),
                         *names(optional("ovn_dns_addresses") if host in site.hosts.dns else None),
                     ]
