@@ -11,7 +11,9 @@ from conftest import link, output, run
 
 @pytest.mark.parametrize("host", ["host1", "host2"])
 def test_no_row_interface_or_unit_is_left(host):
-    assert "overlay_" not in output(host, "ovsdb-client dump unix:/run/openvswitch/db.sock Open_vSwitch")
+    """The bridges in ovn_ovs_bridges stay, because other software may have ports on them."""
+    rows = output(host, "ovsdb-client dump unix:/run/openvswitch/db.sock Open_vSwitch").splitlines()
+    assert not [row for row in rows if "overlay_" in row and "br-bond" not in row]
     assert "overlay.ovn" not in output(host, "ip -json -details link show")
     assert "overlay-ovn-" not in output(host, "ls -R /etc/systemd/system")
     assert "ovn-localnet-port" not in output(host, "ovs-vsctl --bare --columns=external_ids list port")
