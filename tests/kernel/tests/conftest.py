@@ -39,9 +39,9 @@ def link(host: str, name: str) -> dict[str, Any]:
 
 
 def address(host: str, netns: str, family: str) -> str | None:
-    """The address that an instance was given."""
-    links = json.loads(output(host, f"ip -n {netns} -json address show dev eth0"))
-    found = [each for entry in links for each in entry.get("addr_info", []) if each["family"] == family and each["scope"] == "global"]
+    """Return an instance's address, once it has passed duplicate address detection."""
+    links = json.loads(output(host, f"ip -n {netns} -json address show dev eth0 -tentative"))
+    found = [each for entry in links for each in entry.get("addr_info", []) if each.get("family") == family and each["scope"] == "global"]
     return found[0]["local"] if found else None
 
 

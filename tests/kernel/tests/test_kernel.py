@@ -31,6 +31,8 @@ def pings(host: str, netns: str, target: str, options: str = "") -> bool:
     """Whether most of some packets are answered: the first may wait for an address to be learnt."""
     done = run(host, f"ip netns exec {netns} ping -n -q -c 5 -i 0.3 -W 3 {options} {target}")
     lost = re.search(r"([\d.]+)% packet loss", done.stdout)
+    if lost is None or float(lost[1]) > 0:
+        print(f"{netns} on {host}: {done.stdout}{done.stderr}")
     return lost is not None and float(lost[1]) <= 20
 
 
