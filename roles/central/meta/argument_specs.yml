@@ -45,6 +45,7 @@ argument_specs:
         description:
           - RAFT election timeout in milliseconds. If the leader is silent for this long, the other members elect a new leader.
           - Use the same value, from 100 to 600000, on all central hosts. Changing it restarts nothing.
+          - If the leader is also a gateway, its crash can occasionally delay the gateway failover by up to 2.33 times this value.
           - If this variable is not set, a new or restored cluster gets the default, and an existing cluster keeps its value.
         type: int
         default: 4000
