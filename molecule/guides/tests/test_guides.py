@@ -35,7 +35,6 @@ REFUSED = {
     "dns": "ovn_dns",
     "undo": "no change is selected",
     "explain -e ovn_from=c1 -e ovn_to=www -e ovn_port=443": "'www' is not a known",
-    "instances -e ovn_only=web": "ovn_instances: web",
 }
 # These run before the commands in the guides' code blocks, while the site is as the tutorial left it.
 FIRST = (
@@ -218,7 +217,7 @@ def test_the_tutorial_gateway_and_pool_fail_over_and_return(reader: Reader) -> N
 def test_the_host_commands_of_the_guides_succeed(reader: Reader) -> None:
     for command in commands_of_all():
         if command.startswith("# "):
-            assert reader.types(f"host1{command}".replace("ADDRESS", "10.10.1.1").replace("lxd-net5", "overlay-net1")).strip(), command
+            assert reader.types(f"host1{command}".replace("ADDRESS", "10.10.1.1")).strip(), command
 
 
 def other_playbook_commands() -> list[str]:
