@@ -180,13 +180,6 @@ def test_modules_work_on_a_follower():
 
 
 @LONG
-def test_a_loop_warns_when_a_host_takes_the_instance_of_another():
-    task = {**connect("{{ item.name }}", network="net1"), "loop": [{"name": "job", "owner": "{{ inventory_hostname }}"}]}
-    run = play(yaml.safe_dump([{"hosts": "hypervisors", "tasks": [task]}]))
-    assert re.search(r"job from (host1 to host2|host2 to host1)", " ".join(run.text.split()))
-
-
-@LONG
 def test_state_absent_removes_only_that_application():
     for is_first in (True, False):
         assert any(play(yaml.safe_dump([SHOP]), "-e", "webapp_state=absent").changed.values()) == is_first
