@@ -24,3 +24,14 @@ all:
     ovn_networks:
       - {name: net1, network: ovnbr0, ipv4_address: 10.173.1.1/24, ipv4_nat: true, ipv6_address: none, dns_zone_forward: [lab.example],
          chassis_order: [host1, host2, host3]}
+    ovn_network_load_balancers:
+      - network: net1
+        host: host1
+        listen_address: 198.18.0.11
+        pools: [{name: shop, target_port: 8080, instances: [c1, c2]}]
+        ports: [{protocol: tcp, listen_port: "8000", target_pool: shop}]
+      - network: net1
+        host: host2
+        listen_address: 198.18.0.12
+        pools: [{name: shop, target_port: 8080, instances: [c1, c2]}]
+        ports: [{protocol: tcp, listen_port: "8000", target_pool: shop}]

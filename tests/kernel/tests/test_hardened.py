@@ -38,6 +38,11 @@ INSTANCES = [
     }
     for number in (1, 2, 3)
 ]
+CLIENT = """import http.client, sys
+for _ in range(20):
+    connection = http.client.HTTPConnection(sys.argv[1], 8000, timeout=10)
+    connection.request("GET", "/")
+    print(connection.getresponse().read().decode())"""
 ORIGINAL = Path(os.environ.get("KERNEL_STATE", "")) / "original-settings"
 OFF = dict.fromkeys(("ovn_host_firewall", "ovn_package_holds", "ovn_dns_auto_update"), False)
 
@@ -49,9 +54,16 @@ def sh(host, command):
 
 
 def play(name, *options, **variables):
-    command = ["ansible-playbook", f"--inventory={HERE}/hardened", "--timeout=60", f"overlay.ovn.{name}", *options]
+    return ansible("ansible-playbook", f"overlay.ovn.{name}", *options, "-e", json.dumps({"ovn_instances": INSTANCES} | variables))
+
+
+def set_backend(instance, state):
+    ansible("ansible", "host3", "-m", "overlay.ovn.network_backend", "-a", f"network=net1 instance={instance} state={state}")
+
+
+def ansible(program, *arguments):
     done = subprocess.run(
-        [*command, "-e", json.dumps({"ovn_instances": INSTANCES} | variables)],
+        [program, f"--inventory={HERE}/hardened", "--timeout=60", *arguments],
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
@@ -79,9 +91,19 @@ def resolves(number):
     return f"10.173.1.1{number}" in run("host2", f"busybox nslookup -type=a c{number}.lab.example 198.18.0.12").stdout
 
 
+def on_router(*command):
+    return ["nsenter", f"--net=/run/netns/{os.environ['LAB_NAME']}-kernel", *command]
+
+
+def servers(address):
+    """Return the instances that answer 20 requests to a published port, or nothing if one request fails."""
+    done = subprocess.run(on_router(sys.executable, "-c", CLIENT, address), capture_output=True, text=True, check=False)
+    return set(done.stdout.split()) if done.returncode == 0 else set()
+
+
 @pytest.fixture(scope="module", autouse=True)
 def _router():
-    inside = ["nsenter", f"--net=/run/netns/{os.environ['LAB_NAME']}-kernel"]
+    inside = on_router()
     subprocess.run([*inside, "ip", "address", "replace", "198.18.0.1/24", "dev", "wire1"], check=True)
     with ExitStack() as stack:
         for server in (["-m", "http.server", "--bind", "198.18.0.1", "80"], [HERE.parents[1] / "extensions/lab/resolver.py", "198.18.0.1"]):
@@ -123,13 +145,29 @@ def test_a_new_instance_gets_a_dns_record():
     assert_connected(3)
 
 
+def test_a_load_balancer_on_a_hosts_address_can_be_drained():
+    for number in (1, 2):
+        page = f"mkdir -p /run/shop; echo c{number} > /run/shop/index.html"
+        sh(f"host{number}", f"{page}; ip netns exec c{number} busybox httpd -p 8080 -h /run/shop")
+    assert comes_true(lambda: servers("198.18.0.11") == {"c1", "c2"}, 180)
+    set_backend("c1", "drained")
+    assert servers("198.18.0.11") == {"c2"}
+
+
 def test_a_second_run_changes_nothing():
     assert not re.search("changed=[1-9]", play("site"))
+    assert servers("198.18.0.11") == {"c2"}
     stored_data.record("hardened", FIREWALLS)
 
 
 def test_status_finds_no_problem():
-    assert "No problems found" in play("status")
+    report = " ".join(play("status").split())
+    assert "No problems found" in report and "c1 in network net1" in report
+
+
+def test_the_drained_instance_returns():
+    set_backend("c1", "active")
+    assert comes_true(lambda: servers("198.18.0.11") == {"c1", "c2"})
 
 
 def test_the_election_timer_changes():
@@ -142,6 +180,7 @@ def test_the_gateway_with_firewalld_takes_over():
     play("evacuate", ovn_hosts="host1", ovn_evacuate_nics="stop")
     sh("host1", "sysctl -w net.ipv4.conf.ovnbr0.forwarding=0")
     assert_connected(2, 3)
+    assert comes_true(lambda: "c2" in servers("198.18.0.12"))
     sh("host1", "sysctl -w net.ipv4.conf.ovnbr0.forwarding=1")
     play("return_to_service", ovn_hosts="host1")
 
@@ -154,6 +193,7 @@ def test_turning_the_features_off_restores_the_settings():
 def test_turning_them_on_again_restores_the_traffic():
     play("site")
     assert_connected(1, 2, 3)
+    assert comes_true(lambda: servers("198.18.0.11") == {"c1", "c2"}, 180)
 
 
 def test_teardown_keeps_the_ports_of_running_databases():
