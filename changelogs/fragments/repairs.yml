@@ -14,8 +14,8 @@ minor_changes:
   - network_forward, network_load_balancer - the error for a listen address inside an uplink's range advises narrowing that range.
 bugfixes:
   - >-
-    roles - a play for only evacuated hosts again skips a host that is down or whose ovn-controller is stopped, unless it runs the
-    ``chassis`` role.
+    roles - a play for only evacuated hosts again skips a host that is down. The ``instance_nic`` role also skips a host whose
+    ovn-controller is stopped, instead of waiting for it and failing.
   - >-
     pki role - a fast clock on the CA host no longer disconnects the site. Hosts keep their working certificates, ``rotate`` fails before
     any change, and ``site`` replaces certificates and generated CAs that are not valid yet.

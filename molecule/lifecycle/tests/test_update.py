@@ -105,6 +105,21 @@ def test_a_routine_play_leaves_a_stopped_evacuated_host_alone(stop):
     assert host(adaptations.EVACUATED).run(f"ip -n {adaptations.WORKER['name']} link show eth0").rc == 0
 
 
+def test_a_maintenance_play_configures_the_uplinks_of_a_stopped_host():
+    stopped, file = host(adaptations.EVACUATED), STATE / "maintenance-play.yml"
+    roles = [f"overlay.ovn.{name}" for name in ("uplink", "external_ports", "published_ports", "instance_nic")]
+    file.write_text(json.dumps([{"hosts": adaptations.EVACUATED, "roles": roles}]))
+    read = "ovs-vsctl get Open_vSwitch . external_ids:ovn-bridge-mappings | tr -d '\"' | tr , '\\n' | sort"
+    mappings = stopped.check_output(read)
+    stopped.check_output("systemctl stop ovn-controller && ovs-vsctl remove Open_vSwitch . external_ids ovn-bridge-mappings")
+    try:
+        controller.run(str(file))
+        assert mappings and stopped.check_output(read) == mappings
+        assert not stopped.service("ovn-controller").is_running
+    finally:
+        stopped.check_output("systemctl restart ovn-controller")
+
+
 def test_the_updated_site_is_healthy_and_has_no_drift(site):
     assert status() == 0
     controller.run("drift")

@@ -32,8 +32,10 @@ TIMEOUT = 5
 MEMBERSHIP: run_state.Key[dict[str, Any]] = run_state.Key("run/roles.membership")
 MAINTAINED: run_state.Log[str] = run_state.Log("run/roles.maintained")
 CANDIDATES: run_state.Key[dict[str, bool]] = run_state.Key("run/roles.candidates")
-# By host: whether its ovn-controller runs, or None if that is unknown.
-RUNNING: run_state.Key[bool | None] = run_state.Key("run/roles.running")
+# By site: whether the current role waits for ovn-controller, and would fail on a host where that is stopped.
+WAITS: run_state.Key[bool] = run_state.Key("run/roles.waits")
+# By host: "running" or "stopped" for its ovn-controller, "down", or None if that is unknown.
+STATE: run_state.Key[str | None] = run_state.Key("run/roles.state")
 ONLY_EVACUATED = "This play selects only evacuated hosts"
 
 
@@ -44,7 +46,7 @@ def membership(site: Site) -> dict[str, Any] | None:
 
 def must_read(site: Site) -> bool:
     """One read serves the whole run, unless hosts are skipped: any task could end their evacuation."""
-    return not site.run.removing and (membership(site) is None or bool(site.hosts.skipped))
+    return not site.run.removing and (membership(site) is None or bool(site.hosts.skipped or candidates(site)))
 
 
 def enter(site: Site) -> None:
@@ -71,17 +73,17 @@ def read(context: Context, role: str) -> None:
     elif pending and (reason := maintenance_reason(playbook_tasks.calls())):
         _maintain(pending, reason)
     skipped = evacuated - _maintained()
-    # Only the chassis role starts ovn-controller. The other roles would fail on a host where it does not run.
+    run_state.save(WAITS.of(hosts.site_id), role == "instance_nic" and site.run.wait != "none")
     undecided = skipped.intersection(hosts.batch) if only_evacuated and _skips(site, role) else set()
     unregistered = {each["name"] for each in state.get("chassis", ()) if not each["registered"]}
     run_state.save(CANDIDATES.of(hosts.site_id), {host: hosts.system_ids_of([host])[host] not in unregistered for host in undecided})
-    run_state.save(SKIPPED.of(hosts.site_id), sorted(skipped.difference(_running_candidates(site))))
+    run_state.save(SKIPPED.of(hosts.site_id), sorted(skipped.difference(_usable_candidates(site))))
     for host in sorted(skipped.intersection(hosts.batch) - undecided) if _skips(site, role) else ():
         journal.warn(EVACUATED.format(host))
 
 
 def candidates(site: Site) -> dict[str, bool]:
-    """Return the evacuated hosts that the role configures if their ovn-controller runs, and whether each is registered."""
+    """Return the evacuated hosts that the role configures if they are up, and whether each is registered."""
     return run_state.load(CANDIDATES.of(site.hosts.site_id), {})
 
 
@@ -92,24 +94,29 @@ def inspect(context: Context) -> None:
     except AnsibleError:
         result = {"unreachable": True}
     chassis = next((each["result"].get("chassis") for each in result.get("checks", ())), None) or {}
-    run_state.save(RUNNING.of(context.site.host.name), False if result.get("unreachable") else chassis.get("running"))
+    states: dict[bool | None, str] = {True: "running", False: "stopped"}
+    run_state.save(STATE.of(context.site.host.name), "down" if result.get("unreachable") else states.get(chassis.get("running")))
 
 
 def admit(context: Context) -> None:
-    """Let the roles configure the candidates that are running, and skip the others."""
+    """Let all roles configure the running candidates. Decide on the others for this role only."""
     site = context.site
-    running = _running_candidates(site)
-    if running:
+    usable = _usable_candidates(site)
+    stopped = [host for host in usable if run_state.load(STATE.of(host)) == "stopped"]
+    if running := [host for host in usable if host not in stopped]:
         _maintain(running, ONLY_EVACUATED)
-    for host in sorted(candidates(site).keys() - running):
+    if stopped:
+        journal.warn(f"{ONLY_EVACUATED}, so the roles configure {first_few(stopped)}, although ovn-controller is stopped there.")
+    for host in sorted(candidates(site).keys() - usable):
         journal.warn(EVACUATED.format(host))
-    run_state.save(SKIPPED.of(site.hosts.site_id), sorted({*site.hosts.skipped, *candidates(site)} - _maintained()))
+    run_state.save(SKIPPED.of(site.hosts.site_id), sorted({*site.hosts.skipped, *candidates(site)} - _maintained() - set(usable)))
 
 
-def _running_candidates(site: Site) -> list[str]:
+def _usable_candidates(site: Site) -> list[str]:
     """Without the result of an inspection, the registration decides, because a stopped ovn-controller normally deletes its chassis."""
-    inspected = {host: run_state.load(RUNNING.of(host)) for host in candidates(site)}
-    return sorted(host for host, registered in candidates(site).items() if (registered if inspected[host] is None else inspected[host]))
+    accepted = ["running"] if run_state.load(WAITS.of(site.hosts.site_id)) else ["running", "stopped"]
+    states = {host: run_state.load(STATE.of(host)) for host in candidates(site)}
+    return sorted(host for host, registered in candidates(site).items() if (states[host] in accepted if states[host] else registered))
 
 
 def maintenance_reason(calls: Iterable[playbook_tasks.Call]) -> str:

@@ -6,7 +6,7 @@
     step: plan.evacuated_hosts.inspect
   ignore_unreachable: true
 
-- name: Skip the evacuated hosts that are stopped or down
+- name: Skip the evacuated hosts that the role cannot configure
   overlay.ovn._plan:
     step: plan.evacuated_hosts.admit
   run_once: true

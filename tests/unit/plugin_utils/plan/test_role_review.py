@@ -185,10 +185,21 @@ def inspect(play, **states):
 @pytest.mark.parametrize("role", ["instance_nic", "uplink", "containers", "chassis"])
 @pytest.mark.parametrize("registered", [True, False])
 @pytest.mark.parametrize("state", ["running", "stopped", "down"])
-def test_only_the_chassis_role_configures_a_stopped_host(role, registered, state):
+def test_a_role_skips_the_evacuated_hosts_on_which_it_would_fail(role, registered, state):
     play = Play({"evacuated": ["h0", "h1"], "chassis": [{"name": "h0", "registered": True}, {"name": "h1", "registered": registered}]})
     play.run(role, patterns=["h0,h1"])
-    assert inspect(play, h0="running", h1=state) == ([] if role == "chassis" or state == "running" else ["h1"])
+    would_fail = state == "down" or (state, role) == ("stopped", "instance_nic")
+    assert inspect(play, h0="running", h1=state) == (["h1"] if would_fail and role != "chassis" else [])
+
+
+@pytest.mark.parametrize("wait", ["sb", "none"])
+def test_each_role_decides_on_a_stopped_host(wait):
+    play = Play({"evacuated": ["h1"]}, ovn_wait=wait)
+    play.hosts = play.active = ["h1"]
+    for role in ("uplink", "instance_nic", "published_ports", "instance_nic"):
+        assert role == "uplink" or evacuated_hosts.must_read(play.site())
+        play.run(role)
+        assert inspect(play, h1="stopped") == (["h1"] if (role, wait) == ("instance_nic", "sb") else [])
 
 
 def test_a_host_that_a_task_has_started_gets_its_nics():
