@@ -12,7 +12,7 @@ from typing import Any
 from ansible import constants as C
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.package_manager import run_unlocked
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.package_manager import ENGLISH, run_unlocked
 from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.subtask import run_subtask, subtask
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import PlanError, succeeded
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state
@@ -49,6 +49,7 @@ class ActionModule(ActionBase):
             task.args = arguments
             return succeeded(run_subtask(self, task, task_vars))
 
+        task.environment = [*(task.environment or ()), ENGLISH]
         try:
             return run_unlocked(attempt, str(task.delegate_to or task_vars["inventory_hostname"]), task.args)
         except PlanError as exc:

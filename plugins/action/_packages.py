@@ -17,7 +17,7 @@ from ansible.vars.clean import namespace_facts
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.system import package_lock, pypi
-from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.package_manager import run_unlocked
+from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.package_manager import ENGLISH, run_unlocked
 from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.subtask import run_subtask, subtask
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import PlanError, Result, succeeded
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import PACKAGES
@@ -132,9 +132,10 @@ class ActionModule(ActionBase):
             raise
 
     def _run_package_manager(self, module: Callable[..., Result], host: Host, names: list[str]) -> Result:
+        self._task.environment = [*(self._task.environment or ()), ENGLISH]
         if host.distribution.package_manager != "apt":
             return run_unlocked(partial(module, "ansible.builtin.package"), host.name, {"name": names, "state": "present"})
-        self._task.environment = [*(self._task.environment or ()), {"NEEDRESTART_SUSPEND": "1"}]
+        self._task.environment = [*self._task.environment, {"NEEDRESTART_SUSPEND": "1"}]
         policy = {} if self._task.args.get("start", True) else {"policy_rc_d": 101}
         apt = subtask(
             self, "ansible.builtin.apt", {"name": names, "state": "present", "install_recommends": False, "update_cache": True, **policy}

@@ -12,6 +12,9 @@ from ansible.utils.display import Display
 
 from ...module_utils.system import package_lock
 
+# The package modules reset the locale, but LANGUAGE still translates the messages by which a lock is recognized.
+ENGLISH = {"LANGUAGE": "C"}
+
 
 def run_unlocked(module: Callable[..., dict[str, Any]], host: str, arguments: Mapping[str, Any]) -> dict[str, Any]:
     """Call `module` with these arguments, which include the play's module_defaults, until it no longer raises an error about a lock.

@@ -48,6 +48,7 @@ def install_nftables(monkeypatch, errors, forwards=False, family="Debian", **var
     def run(_action, task, _variables):
         if task.name not in ("ansible.builtin.apt", "ansible.builtin.package"):
             return {"checks": [{"result": {}}]}
+        assert {"LANGUAGE": "C"} in action._task.environment
         attempts.append(task.name)
         return {"failed": True, "msg": errors[len(attempts) - 1]} if len(attempts) <= len(errors) else {"changed": True}
 
@@ -84,10 +85,10 @@ def test_apt_does_not_wait_while_service_restarts_are_forbidden(monkeypatch, def
 
     def run(_action, task, _variables):
         timeouts.append(task.args["lock_timeout"])
-        return {"failed": True, "msg": LOCKED}
+        return {"failed": True, "msg": LOCKED if task.environment[-1]["LANGUAGE"] == "C" else "Sperre konnte nicht erlangt werden"}
 
     monkeypatch.setattr(_builtin, "run_subtask", run)
-    task = SimpleNamespace(args={"policy_rc_d": 101, **defaults}, delegate_to=None)
+    task = SimpleNamespace(args={"policy_rc_d": 101, **defaults}, delegate_to=None, environment=[{"LANGUAGE": "de_DE:de"}])
     assert _builtin.ActionModule.__new__(_builtin.ActionModule)._run_apt(task, {"inventory_hostname": "h0"})["failed"]
     assert timeouts == [0] * attempts
 
