@@ -14,7 +14,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ...module_utils.errors import Fault, first_few
-from ...module_utils.pki.clocks import is_early, reference_clocks
+from ...module_utils.pki.clocks import CONTROLLER, is_early, reference_clocks
 from ...module_utils.pki.info import NAMES
 from ...module_utils.pki.openssl import certificates
 
@@ -29,7 +29,10 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
     before = {name: sorted({each for look in asked for each in look["trusted"][name]} - retired) for name in NAMES}
     ca_host = named or _select_ca_host({host: look for host, look in seen.items() if not _is_retired(look, retired)} or seen, dead)
     kept = seen[ca_host]["authorities"] if ca_host in seen else {}
-    early = _early_cas(seen[ca_host], reference_clocks(seen, central)) if kept else []
+    clocks = reference_clocks(seen, central)
+    future = _early_cas(seen[ca_host], clocks) if kept else []
+    # The controller may be a central host itself, so only three of these can show that no single clock is slow.
+    early = [] if CONTROLLER in clocks else future
     signing = {name: certificates(kept[name]["certificate"]) if name in kept and name not in early else [] for name in NAMES}
     trusted = {name: certificates(*before[name], *signing[name]) for name in NAMES}
     missing = ca_host in seen and not all(signing.values())
@@ -61,7 +64,7 @@ def pki_plan(looks: dict[str, dict | None], central: list[str], named: str, miss
     return faults, {
         "keeper": ca_host if ca_host in seen else "",
         "missing": missing,
-        **({"early": early} if early else {}),
+        **({"early" if early else "doubtful": future} if future else {}),
         "dead": dead,
         "given": [name for name in kept if kept[name]["given"]],
         "signing": {name: "".join(signing[name]) for name in NAMES},

@@ -39,6 +39,11 @@ def select_ca_host(context: Context) -> None:
             "No reachable host stores the certificate authorities (CAs). Run the site playbook first. It creates the CAs or "
             f"reports why it cannot. {UNTOUCHED}"
         )
+    if plan.get("doubtful"):
+        journal.warn(
+            f"The CAs on {plan['keeper']} are not valid yet. Check the clocks of that host and of the controller. If they are correct, "
+            f"rename {context.site.run.ca_dir} on {plan['keeper']}, and run the site playbook, which creates new CAs."
+        )
     if rotation:
         _require_correct_ca_clock(pki)
     if rotation == "authorities" and plan["given"] and plan["trusted"] == plan["signing"]:

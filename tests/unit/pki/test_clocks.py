@@ -15,6 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import obj
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.pki import inspect, select_ca_host
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings import pki as settings
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
 from ...support.aged_certificates import age
 from ...support.pki import Pki, filled
@@ -128,6 +129,18 @@ def test_a_slow_host_works_as_before(cluster, host, days):
 def test_slow_central_hosts_keep_their_cas(cluster):
     cluster.errors = dict.fromkeys(HOSTS, -400)
     assert not cluster.plan()["missing"]
+
+
+def test_one_clock_replaces_no_cas(tmp_path):
+    """Ansible runs on the only central host, whose clock was reset. The warning's remedy serves if that clock is right."""
+    cluster = Cluster(tmp_path, HOSTS[:1])
+    cluster.site()
+    age(-400, tmp_path)
+    trusted = cluster.certificates("ca.pem")
+    assert cluster.site()[0] == [] and cluster.certificates("ca.pem") == trusted
+    assert "host1 are not valid yet" in str(journal.read().notices)
+    (tmp_path / "host1/authorities").rename(tmp_path / "host1/renamed")
+    assert cluster.site() == (list(HOSTS), []) and cluster.has_quorum()
 
 
 @pytest.mark.parametrize("is_fast", [True, False], ids=["fast CA host", "slow controller"])
