@@ -113,6 +113,14 @@ def set_offline(southbound: Session, pools: Pools, backends: Collection[Backend]
     )
 
 
+def require_write_access(southbound: Session, backends: Collection[Backend]) -> None:
+    """Raise Refused if RBAC would forbid setting the backends offline. The transaction changes nothing."""
+    statuses = {each.uuid: each.status or EMPTY for each in backends}
+    southbound.commit_repeatable(
+        [op.update("Service_Monitor", [op.by_uuid(uuid), ["status", "==", value]], {"status": value}) for uuid, value in statuses.items()]
+    )
+
+
 def drop_with_retries(
     northbound: Session, southbound: Session, dead: Collection[str], select: Callable[[Pools], set[Backend]]
 ) -> set[Backend]:

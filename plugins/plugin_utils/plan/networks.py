@@ -133,7 +133,8 @@ def validate(context: Context) -> None:
 def _has_unprobed_backends(context: Context, networks: Networks) -> bool:
     """Return whether a load balancer uses a stopped instance. The memberships are known only if the southbound database is available."""
     site = context.site
-    if not (networks.work.play_name and site.stored.membership and networks.has_health_checks):
+    # An instance can stop at any time, which must not fail a verification.
+    if site.run.verifies_plan or not (networks.work.play_name and site.stored.membership and networks.has_health_checks):
         return False
     return bool(context.try_module("_drop_backends", {"chassis": [], **site.db.connections}).get("changed"))
 

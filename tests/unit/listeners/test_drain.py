@@ -163,6 +163,21 @@ def test_a_module_finds_the_local_southbound_socket_or_warns(site, short_path):
     assert site.selected("198.18.2.1") == {ONE}
 
 
+def test_a_dry_run_predicts_no_change_that_rbac_forbids(site, short_path):
+    control("ovn-sbctl", site.southbound, f"set-connection role=ovn-controller punix:{short_path}/rbac.sock")
+    remote = ["ovsdb-server/add-remote", "db:OVN_Southbound,SB_Global,connections"]
+    subprocess.run(["ovs-appctl", "-t", site.southbound.file.with_suffix(".ctl"), *remote], check=True)
+    control("ovn-sbctl", site.southbound, "lsp-unbind overlay-net1-instance-www2-eth0")
+    control("ovn-nbctl", site.tasks.server, "wait-until Logical_Switch_Port overlay-net1-instance-www2-eth0 up=false")
+    pool = {**POOL, "pools": [{**POOL["pools"][0], "target_port": 8081}]}
+    restricted = {"sb_connection": [f"unix:{short_path}/rbac.sock"]}
+    assert "permission" in site.tasks.balancer(**pool, **restricted)["warnings"][0]
+    for check in (True, False):
+        assert not site.tasks.balancer(check, **pool, **restricted)["changed"]
+    assert site.tasks.balancer(True, **pool, sb_connection=[site.southbound.endpoint])["changed"]
+    assert site.selected("198.18.2.1") == {ONE, TWO}
+
+
 def test_replacing_the_members_one_by_one_never_empties_the_pool(site):
     south, port = {"sb_connection": [site.southbound.endpoint], "wait": "sb", "wait_timeout": 60}, "overlay-net1-instance-www1-eth0"
     for nic in ({**NICS[0], "state": "absent"}, NICS[0]):

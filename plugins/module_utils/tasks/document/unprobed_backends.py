@@ -13,7 +13,7 @@ from typing import Any
 from ...apply import TaskOptions
 from ...connect import Connection
 from ...errors import OvnError, first_few
-from ...health.dead_backends import Backend, Pools, drop_with_retries, read_pools
+from ...health.dead_backends import Backend, Pools, drop_with_retries, read_pools, require_write_access
 from ...model import northbound as nb
 from ...network.document.compiler import Compiled
 from ...ovsdb import operations as op
@@ -71,7 +71,11 @@ def _drop(options: TaskOptions, ports: set[str], is_changed: bool) -> set[Backen
         while ports & (pools := read_pools(northbound, southbound)).unmonitored and time.monotonic() < deadline:
             time.sleep(POLL)
         found = select(pools)
-        return drop_with_retries(northbound, southbound, (), select) if found and not options.check_mode else found
+        if found and options.check_mode:
+            require_write_access(southbound, found)
+        elif found:
+            return drop_with_retries(northbound, southbound, (), select)
+        return found
 
 
 def _reported(result: dict[str, Any], backends: set[Backend]) -> dict[str, Any]:
