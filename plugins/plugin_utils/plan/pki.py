@@ -40,9 +40,13 @@ def select_ca_host(context: Context) -> None:
             f"reports why it cannot. {UNTOUCHED}"
         )
     if plan.get("doubtful"):
+        folders = " and ".join(f"{context.site.run.ca_dir}/{name}" for name in plan["doubtful"])
+        remedy = (
+            "run the site playbook when all central hosts are up" if plan["dead"] else f"rename {folders} there, and run the site playbook"
+        )
         journal.warn(
-            f"The CAs on {plan['keeper']} are not valid yet. Check the clocks of that host and of the controller. If they are correct, "
-            f"rename {context.site.run.ca_dir} on {plan['keeper']}, and run the site playbook, which creates new CAs."
+            f"The generated CAs on {plan['keeper']} are not valid yet. Check the clocks of that host and of the controller. If they are "
+            f"correct, {remedy}, which creates new CAs."
         )
     if rotation:
         _require_correct_ca_clock(pki)

@@ -139,7 +139,9 @@ def test_one_clock_replaces_no_cas(tmp_path):
     trusted = cluster.certificates("ca.pem")
     assert cluster.site()[0] == [] and cluster.certificates("ca.pem") == trusted
     assert "host1 are not valid yet" in str(journal.read().notices)
-    (tmp_path / "host1/authorities").rename(tmp_path / "host1/renamed")
+    for name in info.NAMES:
+        assert f"authorities/{name} " in str(journal.read().notices)
+        (tmp_path / "host1/authorities" / name).rename(tmp_path / "host1/authorities" / f"{name}.old")
     assert cluster.site() == (list(HOSTS), []) and cluster.has_quorum()
 
 
