@@ -13,11 +13,14 @@ from typing import Any
 from ansible.errors import AnsibleError
 from jinja2 import UndefinedError
 
-from ...module_utils.errors import UNTOUCHED, first_few
+from ...module_utils.errors import UNTOUCHED, OvnError, first_few
+from ...module_utils.inventory.nics import PRESENT
+from ...module_utils.inventory.places import nic_hosts
 from ..contract.registry import features
 from ..contract.step import Context, Result
 from ..runtime import missing_roles, run_state
-from ..settings.hosts import SKIPPED
+from ..settings.hosts import BLOCKED, INSPECTED, SKIPPED
+from ..settings.nics import Nics
 from ..settings.site import Site
 from ..sources import playbook_tasks
 from ..summary import journal
@@ -32,10 +35,6 @@ TIMEOUT = 5
 MEMBERSHIP: run_state.Key[dict[str, Any]] = run_state.Key("run/roles.membership")
 MAINTAINED: run_state.Log[str] = run_state.Log("run/roles.maintained")
 CANDIDATES: run_state.Key[dict[str, bool]] = run_state.Key("run/roles.candidates")
-# By site: whether the current role waits for ovn-controller, and would fail on a host where that is stopped.
-WAITS: run_state.Key[bool] = run_state.Key("run/roles.waits")
-# By host: "running" or "stopped" for its ovn-controller, "down", or None if that is unknown.
-STATE: run_state.Key[str | None] = run_state.Key("run/roles.state")
 ONLY_EVACUATED = "This play selects only evacuated hosts"
 
 
@@ -45,8 +44,8 @@ def membership(site: Site) -> dict[str, Any] | None:
 
 
 def must_read(site: Site) -> bool:
-    """One read serves the whole run, unless hosts are skipped: any task could end their evacuation."""
-    return not site.run.removing and (membership(site) is None or bool(site.hosts.skipped or candidates(site)))
+    """One read serves the whole run, unless hosts are skipped or stopped: any task could end their evacuation or start them."""
+    return not site.run.removing and (membership(site) is None or bool(site.hosts.skipped or _stopped()))
 
 
 def enter(site: Site) -> None:
@@ -73,7 +72,6 @@ def read(context: Context, role: str) -> None:
     elif pending and (reason := maintenance_reason(playbook_tasks.calls())):
         _maintain(pending, reason)
     skipped = evacuated - _maintained()
-    run_state.save(WAITS.of(hosts.site_id), role == "instance_nic" and site.run.wait != "none")
     undecided = skipped.intersection(hosts.batch) if only_evacuated and _skips(site, role) else set()
     unregistered = {each["name"] for each in state.get("chassis", ()) if not each["registered"]}
     run_state.save(CANDIDATES.of(hosts.site_id), {host: hosts.system_ids_of([host])[host] not in unregistered for host in undecided})
@@ -83,40 +81,67 @@ def read(context: Context, role: str) -> None:
 
 
 def candidates(site: Site) -> dict[str, bool]:
-    """Return the evacuated hosts that the role configures if they are up, and whether each is registered."""
+    """Return the evacuated hosts that the role configures if it can, and whether each is registered."""
     return run_state.load(CANDIDATES.of(site.hosts.site_id), {})
 
 
-def inspect(context: Context) -> None:
-    """Record whether this host's ovn-controller runs. A crashed host stays registered, and one that is starting is not registered yet."""
+def must_inspect(site: Site) -> bool:
+    """Each role inspects a stopped host again, because it may not wait for ovn-controller, or a task may have started that."""
+    return bool(candidates(site) or _stopped())
+
+
+def inspect(context: Context, role: str) -> None:
+    """Record the state of this host. A crashed host stays registered, and one that is starting is not registered yet."""
+    site = context.site
+    if site.host.name not in {*candidates(site), *_stopped()}:
+        return
     try:
-        result = context.try_module("survey", {"checks": [deployment.check(context.site)]})
+        result = context.try_module("survey", {"checks": [deployment.check(site)]})
     except AnsibleError:
         result = {"unreachable": True}
     chassis = next((each["result"].get("chassis") for each in result.get("checks", ())), None) or {}
-    states: dict[bool | None, str] = {True: "running", False: "stopped"}
-    run_state.save(STATE.of(context.site.host.name), "down" if result.get("unreachable") else states.get(chassis.get("running")))
+    if result.get("unreachable"):
+        state = "down"
+    elif chassis.get("running") is False:
+        state = BLOCKED if role == "instance_nic" and _waits_for_nics(site) else "stopped"
+    else:
+        state = "running" if chassis.get("running") else ""
+    run_state.append(INSPECTED, (site.host.name, state))
 
 
 def admit(context: Context) -> None:
-    """Let all roles configure the running candidates. Decide on the others for this role only."""
+    """Let the roles configure the usable candidates, and skip the others."""
     site = context.site
     usable = _usable_candidates(site)
-    stopped = [host for host in usable if run_state.load(STATE.of(host)) == "stopped"]
-    if running := [host for host in usable if host not in stopped]:
-        _maintain(running, ONLY_EVACUATED)
-    if stopped:
-        journal.warn(f"{ONLY_EVACUATED}, so the roles configure {first_few(stopped)}, although ovn-controller is stopped there.")
-    for host in sorted(candidates(site).keys() - usable):
+    if usable:
+        _maintain(usable, ONLY_EVACUATED)
+    for host in sorted({*candidates(site), *set(site.hosts.skipped).intersection(site.hosts.batch)}.difference(usable)):
         journal.warn(EVACUATED.format(host))
-    run_state.save(SKIPPED.of(site.hosts.site_id), sorted({*site.hosts.skipped, *candidates(site)} - _maintained() - set(usable)))
+    skipped = run_state.load(SKIPPED.of(site.hosts.site_id), [])
+    run_state.save(SKIPPED.of(site.hosts.site_id), sorted({*skipped, *candidates(site)} - _maintained()))
+
+
+def _waits_for_nics(site: Site) -> bool:
+    """Return whether the instance_nic role would wait for this host's ovn-controller. If the input is invalid, assume so."""
+    with suppress(OvnError, UndefinedError):
+        return site.run.wait != "none" and any(
+            each["state"] == PRESENT and site.host.name in nic_hosts(each) for each in Nics(site).entries
+        )
+    return True
+
+
+def _stopped() -> list[str]:
+    return [host for host, state in dict(run_state.items(INSPECTED)).items() if state in ("stopped", BLOCKED)]
 
 
 def _usable_candidates(site: Site) -> list[str]:
     """Without the result of an inspection, the registration decides, because a stopped ovn-controller normally deletes its chassis."""
-    accepted = ["running"] if run_state.load(WAITS.of(site.hosts.site_id)) else ["running", "stopped"]
-    states = {host: run_state.load(STATE.of(host)) for host in candidates(site)}
-    return sorted(host for host, registered in candidates(site).items() if (states[host] in accepted if states[host] else registered))
+    states = dict(run_state.items(INSPECTED))
+    return sorted(
+        host
+        for host, registered in candidates(site).items()
+        if states.get(host) in ("running", "stopped") or registered and not states.get(host)
+    )
 
 
 def maintenance_reason(calls: Iterable[playbook_tasks.Call]) -> str:

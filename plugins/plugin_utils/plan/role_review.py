@@ -80,7 +80,7 @@ class Preparation(RoleSettings):
 
     @property
     def inspects_hosts(self) -> bool:
-        return bool(evacuated_hosts.candidates(self.site))
+        return evacuated_hosts.must_inspect(self.site)
 
     @property
     def files(self) -> list[str]:
@@ -92,6 +92,11 @@ def read_site_state(context: Context) -> None:
     """Find the evacuated hosts, and the settings that contradict the databases."""
     evacuated_hosts.read(context, context.site.variables[ENTERED]["role"])
     _warn_of_risks(context.site)
+
+
+def inspect_evacuated(context: Context) -> None:
+    """Find out whether the role can configure this evacuated host."""
+    evacuated_hosts.inspect(context, context.site.variables[ENTERED]["role"])
 
 
 def warn_references(site: Site) -> None:

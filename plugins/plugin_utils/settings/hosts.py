@@ -20,6 +20,10 @@ from .variables import Variables
 
 CHOSEN: run_state.Key[list[str]] = run_state.Key("run/chosen")
 SKIPPED: run_state.Key[list[str]] = run_state.Key("run/roles.skipped")
+# The latest state of each evacuated host that a role has inspected. Each host writes its own, because hosts may be in different roles.
+INSPECTED: run_state.Log[tuple[str, str]] = run_state.Log("run/roles.inspected")
+# The state of a host whose current role would wait for its stopped ovn-controller.
+BLOCKED = "blocked"
 
 
 class Hosts:
@@ -111,7 +115,8 @@ class Hosts:
     @cached_property
     def skipped(self) -> list[str]:
         """The evacuated hosts that the roles skip in a user's play. The collection's plays do not select such hosts."""
-        found = run_state.load(SKIPPED.of(self.site_id), [])
+        blocked = [host for host, state in dict(run_state.items(INSPECTED)).items() if state == BLOCKED]
+        found = sorted({*run_state.load(SKIPPED.of(self.site_id), []), *blocked})
         return found if found and self._variables.value("ovn_state") != "absent" else []
 
     @cached_property

@@ -3,7 +3,7 @@
 ---
 - name: Check whether ovn-controller runs on the evacuated host
   overlay.ovn._plan:
-    step: plan.evacuated_hosts.inspect
+    step: plan.role_review.inspect_evacuated
   ignore_unreachable: true
 
 - name: Skip the evacuated hosts that the role cannot configure

@@ -8,6 +8,6 @@
   delegate_to: "{{ __common_db.host or inventory_hostname }}"
   environment: "{{ lookup('overlay.ovn._settings', 'db.current.credentials') }}"
 
-- name: Find the selected evacuated hosts that are running
+- name: Find the selected evacuated hosts that the role can configure
   ansible.builtin.include_tasks: inspect_evacuated.yml
   when: lookup('overlay.ovn._settings', 'plan.role_review:Preparation.inspects_hosts')

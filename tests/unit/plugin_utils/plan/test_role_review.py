@@ -177,7 +177,7 @@ def inspect(play, **states):
 
     if role_review.Preparation(play.site()).inspects_hosts:
         for host, state in states.items():
-            evacuated_hosts.inspect(Context(play.site(host), partial(survey, state)))
+            role_review.inspect_evacuated(Context(play.site(host), partial(survey, state)))
         evacuated_hosts.admit(Context(play.site(), None))
     return play.site().hosts.skipped
 
@@ -200,6 +200,32 @@ def test_each_role_decides_on_a_stopped_host(wait):
         assert role == "uplink" or evacuated_hosts.must_read(play.site())
         play.run(role)
         assert inspect(play, h1="stopped") == (["h1"] if (role, wait) == ("instance_nic", "sb") else [])
+
+
+def test_a_stopped_host_loses_a_deleted_nic():
+    play = Play({"evacuated": ["h1"]}, ovn_instances=[{**instance(1, 2, 1), "state": "absent"}])
+    play.hosts = play.active = ["h1"]
+    play.run("instance_nic")
+    assert inspect(play, h1="stopped") == []
+
+
+@pytest.mark.parametrize(("first", "skipped"), [("uplink", []), ("instance_nic", ["h1"])])
+def test_a_later_play_starts_a_stopped_host_only_if_a_role_has_configured_it(first, skipped):
+    play = Play({"evacuated": ["h1"]})
+    for role, hosts, expected in ((first, ["h1"], skipped), ("chassis", ["h0", "h1"], skipped)):
+        play.hosts = play.active = hosts
+        play.run(role)
+        assert inspect(play, **dict.fromkeys(hosts, "stopped")) == expected
+
+
+def test_hosts_in_different_roles_keep_their_own_decisions():
+    play = Play({"evacuated": ["h0", "h1"]})
+    play.run("uplink", patterns=["h0,h1"])
+    inspect(play, h0="stopped", h1="stopped")
+    play.run("instance_nic", patterns=["h0,h1"])
+    assert inspect(play, h1="stopped") == ["h1"]
+    play.run("external_ports", patterns=["h0,h1"])
+    assert inspect(play, h0="stopped") == ["h1"]
 
 
 def test_a_host_that_a_task_has_started_gets_its_nics():
