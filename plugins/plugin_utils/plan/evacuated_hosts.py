@@ -115,7 +115,8 @@ def admit(context: Context) -> None:
     usable = _usable_candidates(site)
     if usable:
         _maintain(usable, ONLY_EVACUATED)
-    for host in sorted({*candidates(site), *set(site.hosts.skipped).intersection(site.hosts.batch)}.difference(usable)):
+    inspected = dict(run_state.items(INSPECTED)).keys() & site.hosts.batch
+    for host in sorted(inspected.intersection([*candidates(site), *site.hosts.skipped]).difference(usable)):
         journal.warn(EVACUATED.format(host))
     skipped = run_state.load(SKIPPED.of(site.hosts.site_id), [])
     run_state.save(SKIPPED.of(site.hosts.site_id), sorted({*skipped, *candidates(site)} - _maintained()))
