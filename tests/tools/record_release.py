@@ -109,6 +109,9 @@ class Recorder:
             self._add_resources(self.facts["format_7"]["document"])
         if (self.source / "plugins/module_utils/network/nic/unfiltered.py").exists():
             self._add_resources(self.facts["format_8"]["document"])
+        self.has_format_9 = (self.source / "plugins/modules/network_backend.py").exists()
+        if self.has_format_9:
+            self._add_resources(self.facts["format_9"]["document"])
 
     def _add_resources(self, document: dict) -> None:
         for kind, resources in document.items():
@@ -148,6 +151,8 @@ class Recorder:
         has_origins = any((self.source / "plugins/plugin_utils").rglob("prune.py"))
         self.run("networks", **self.facts["document"], **({"origin": "inventory"} if has_origins else {}))
         self.run("topology", topology=self.facts["topology"], owner="topology", wait="sb")
+        if self.has_format_9:
+            self.run("network_backend", **self.facts["format_9"]["drain"])
         self.facts["before_evacuation"] = self.run("networks_info")["networks"]
         # A cold standby takes over only while it is registered.
         subprocess.run(["ovn-sbctl", "chassis-add", "host1", "geneve", "198.18.0.11"], check=True)

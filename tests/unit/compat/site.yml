@@ -241,6 +241,18 @@ format_8:
       - {network: lan, instance: vpn, ipv4_address: 198.18.1.17, port_security: false}
       - {network: lan, instance: printer, ipv4_address: 198.18.1.18}
 
+# Since 0.7.0: a load balancer on a host's address, session affinity and a drained member.
+format_9:
+  document:
+    network_load_balancers:
+      - network: secure
+        host: host1
+        listen_address: 198.18.0.11
+        session_affinity: true
+        pools: [{name: app, target_port: 8080, instances: [{name: s1}, {name: s2}]}]
+        ports: [{protocol: tcp, listen_port: "8000", target_pool: app}]
+  drain: {network: secure, instance: s2, state: drained, force: true, wait: none}
+
 # Only 7779d40 accepted all of these.
 questionable:
   uplinks:
