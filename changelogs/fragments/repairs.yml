@@ -19,6 +19,9 @@ bugfixes:
   - >-
     pki role - a fast clock on the CA host no longer disconnects the site. Hosts keep their working certificates, ``rotate`` fails before
     any change, and ``site`` replaces certificates and generated CAs that are not valid yet.
+  - >-
+    roles - start a service that has reached systemd's start limit. The first run of ``dns_zone`` could fail on a fast host where another
+    DNS server, such as systemd-resolved or the one of a managed bridge, uses port 53.
   - roles, upgrade playbook - waiting for apt no longer forbids the service restarts of the updater that holds the lock.
   - central role, chassis - understand the version strings of RPM builds, such as ``26.03.4-57.el9fdp``.
   - networks - choosing hundreds of automatic listen addresses is much faster.

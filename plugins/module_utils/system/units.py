@@ -85,7 +85,8 @@ class Systemd:
         self._run("disable", *(["--now"] if stop else []), *units)
 
     def start(self, *units: str) -> None:
-        """Start the units that are not running."""
+        """Start the units that are not running, even if they have reached their start limit."""
+        self._run("reset-failed", *units, check=False)
         self._run("start", *units)
 
     def stop(self, *units: str) -> None:

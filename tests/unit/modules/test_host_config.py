@@ -45,6 +45,21 @@ def test_only_new_content_changes_the_modification_time(tmp_path: Path) -> None:
     assert apply(files=[{"path": str(path.parent)}]) == [f"delete {path.parent}"]
 
 
+def test_a_unit_that_has_reached_its_start_limit_is_started(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Debian starts NSD on all addresses, so it fails five times beside another DNS server before it gets its configuration."""
+    (tmp_path / "systemctl").write_text(f"""#!/bin/sh
+cd {tmp_path}
+case $1 in
+    show) [ -e started ] && echo ActiveState=active || echo ActiveState=failed ;;
+    reset-failed) touch reset ;;
+    start) rm reset && touch started ;;
+esac
+""")
+    (tmp_path / "systemctl").chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
+    assert apply(units=[{"name": "nsd"}]) == ["start nsd"]
+
+
 @pytest.fixture
 def rules(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[dict[str, Any]]:
     """Yield the rules file of a central host, and make nft run in a network namespace of its own."""
