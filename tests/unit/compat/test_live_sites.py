@@ -21,6 +21,7 @@ from ...support.northd import Northd
 from .conftest import DATA, Release
 
 pytestmark = pytest.mark.once
+VERSIONS = sorted(each.name for each in (DATA / "live").iterdir())
 NETWORKS = {"hardened": {"net1"}, "lan": {"lan", "iot", "office", "nat"}}
 
 
@@ -28,7 +29,7 @@ def of_sites(*names):
     return pytest.mark.parametrize("name", names)
 
 
-@pytest.fixture(params=sorted(each.name for each in (DATA / "live").iterdir()))
+@pytest.fixture(params=VERSIONS)
 def hosts(request, name, tmp_path):
     """Return a directory that contains the files of each host."""
     subprocess.run(["tar", "--no-same-owner", "-xf", DATA / "live" / request.param / f"{name}.tar.xz", "-C", tmp_path], check=True)
@@ -69,6 +70,19 @@ def test_the_whole_history_can_be_undone(hosts, document, database, run):
     history = hosts / "host1/var/lib/overlay-ovn/backups"
     assert run("networks", restore=min(history.glob("*.json")).stem, restore_since=True, backup_dir=str(history))["changed"]
     assert not [row for table in ("Logical_Switch", "Logical_Router", "Port_Group") for row in database.rows(table)]
+
+
+@of_sites("hardened")
+@pytest.mark.parametrize("hosts", VERSIONS[VERSIONS.index("0.7.0") :], indirect=True)
+def test_a_drain_survives_on_the_load_balancers_of_two_hosts(hosts, document, database, run):
+    def members():
+        return [sorted(row["ip_port_mappings"]) for row in database.rows("Load_Balancer")]
+
+    assert sorted(each["host"] for each in document["network_load_balancers"]) == ["host1", "host2"]
+    run("networks", **document)
+    assert members() == [["10.173.1.12"]] * 2
+    run("network_backend", network="net1", instance="c1", state="active", wait="none", wait_online=False)
+    assert members() == [["10.173.1.11", "10.173.1.12"]] * 2
 
 
 @of_sites("lan")
