@@ -36,7 +36,7 @@ test: ## run Ruff, mypy and most unit tests, without root or containers
 test-integration: ## run the other linters and unit tests, and the short molecule scenarios, as root
 	@$(T)/run-tests integration
 
-test-release: ## run the parts that each release must pass, which deploy every feature (up to nine hours)
+test-release: ## run the parts that each release must pass, which deploy every feature (seven hours)
 	@$(T)/run-tests "release-$(PARTS)"
 
 test-long: ## run the other long scenarios and the extended property tests, oldest pass first
