@@ -95,12 +95,33 @@ def run_jobs(checkout: str = "") -> dict[str, int]:
         statuses[name], statuses[f"{name}-ping"] = output.rc, _ping_status(instances)
         if statuses[name] or statuses[f"{name}-ping"]:
             print(output.text[-2000:])
-    return statuses
+    return {**statuses, "stopped-play": _run_play_that_needs_no_controller(checkout)}
+
+
+def _run_play_that_needs_no_controller(checkout: str) -> int:
+    """On the stopped evacuated host, one NIC is still attached, one is disabled, and one is the link of a stopped instance."""
+    idle = [
+        _instance("disabled", EVACUATED, 35, enabled=False),
+        {"name": "lxc", "host": EVACUATED, "nics": [{"network": "net1", "type": "link", "host_name": "lxc0"}]},
+    ]
+    play = {"hosts": EVACUATED, "gather_facts": False, "roles": ["overlay.ovn.instance_nic"]}
+    use = {"ansible.builtin.assert": {"that": [f"ovn_attached_nics.{name}.eth0.hwaddr is string" for name in ("worker", "lxc")]}}
+    create = {**play, "vars": {"ovn_instances": [WORKER, *idle]}, "tasks": [use]}
+    delete = {**play, "vars": {"ovn_instances": [{**each, "state": "absent"} for each in idle]}}
+    file = STATE / "stopped-play.yml"
+    file.write_text(json.dumps([create, delete]))
+    host(EVACUATED).check_output("systemctl stop ovn-controller")
+    try:
+        output = controller.run(str(file), may_fail=True, checkout=checkout)
+    finally:
+        host(EVACUATED).check_output("systemctl restart ovn-controller")
+    if output.rc:
+        print(output.text[-2000:])
+    return output.rc
 
 
 def run_play_for_stopped_host(stop: str) -> tuple[int, bool]:
-    """Stop the evacuated host's ovn-controller with a command. Return the exit status of its play, and whether that attached the NIC."""
-    restart_instances(WORKER)
+    """Stop ovn-controller and restart WORKER with a command. Return the exit status of the play, and whether it attached the NIC."""
     host(EVACUATED).check_output(stop)
     try:
         status = controller.run(str(STATE / "evacuated-play.yml"), may_fail=True).rc

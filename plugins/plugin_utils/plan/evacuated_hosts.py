@@ -14,13 +14,14 @@ from ansible.errors import AnsibleError
 from jinja2 import UndefinedError
 
 from ...module_utils.errors import UNTOUCHED, OvnError, first_few
-from ...module_utils.inventory.nics import PRESENT
+from ...module_utils.host.links.names import nic_link
+from ...module_utils.inventory.nics import PRESENT, nics_to_attach
 from ...module_utils.inventory.places import nic_hosts
 from ..contract.registry import features
 from ..contract.step import Context, Result
 from ..runtime import missing_roles, run_state
 from ..settings.hosts import BLOCKED, INSPECTED, SKIPPED
-from ..settings.nics import Nics
+from ..settings.nics import Nic, Nics
 from ..settings.site import Site
 from ..sources import playbook_tasks
 from ..summary import journal
@@ -31,6 +32,8 @@ from .stored import EVACUATED
 CORE_ROLES = ("chassis", "uplink", "instance_nic")
 LONG_RESULTS = ("chassis", "gateways", "tunnel_addresses", "attached_uplinks", "failed_uplinks", "invocation", "warnings", "deprecations")
 TIMEOUT = 5
+# For a dry run before the logical ports are read. The MAC address does not decide whether a NIC is down.
+PLACEHOLDER_MAC = "02:00:00:00:00:01"
 # By site. It is separate from site.stored, which influences what the roles write.
 MEMBERSHIP: run_state.Key[dict[str, Any]] = run_state.Key("run/roles.membership")
 MAINTAINED: run_state.Log[str] = run_state.Log("run/roles.maintained")
@@ -103,7 +106,7 @@ def inspect(context: Context, role: str) -> None:
     if result.get("unreachable"):
         state = "down"
     elif chassis.get("running") is False:
-        state = BLOCKED if role == "instance_nic" and _waits_for_nics(site) else "stopped"
+        state = BLOCKED if role == "instance_nic" and _waits_for_nics(context) else "stopped"
     else:
         state = "running" if chassis.get("running") else ""
     run_state.append(INSPECTED, (site.host.name, state))
@@ -122,13 +125,32 @@ def admit(context: Context) -> None:
     run_state.save(SKIPPED.of(site.hosts.site_id), sorted({*skipped, *candidates(site)} - _maintained()))
 
 
-def _waits_for_nics(site: Site) -> bool:
-    """Return whether the instance_nic role would wait for this host's ovn-controller. If the input is invalid, assume so."""
-    with suppress(OvnError, UndefinedError):
-        return site.run.wait != "none" and any(
-            each["state"] == PRESENT and site.host.name in nic_hosts(each) for each in Nics(site).entries
-        )
+def _waits_for_nics(context: Context) -> bool:
+    """Return whether the instance_nic role would wait for this host's ovn-controller. If a dry run fails, assume so."""
+    site = context.site
+    with suppress(OvnError, UndefinedError, AnsibleError):
+        if site.run.wait == "none":
+            return False
+        own = [each for each in Nics(site).entries if each["state"] == PRESENT and site.host.name in nic_hosts(each)]
+        return bool(own) and _any_nic_is_down(context, own)
     return True
+
+
+def _any_nic_is_down(context: Context, nics: list[Nic]) -> bool:
+    """Disabled NICs and the links of stopped instances do not count. A stopped ovn-controller leaves even a deleted interface marked as up."""
+    site = context.site
+    ports = [{"lsp": each["lsp"], "hwaddr": PLACEHOLDER_MAC, "mtu": None} for each in nics]
+    arguments = {
+        "nics": nics_to_attach(nics, ports, False)[site.host.name]["here"],
+        "integration_bridge": site.variables.value("ovn_integration_bridge"),
+        "ovs_connection": site.host.ovs_connection,
+        "report_rows": -1,
+    }
+    result = context.try_module("nics", arguments)
+    if result.get("down") != []:
+        return True
+    created = {each["after_header"] for each in result["diff"] if not each["before"]}
+    return any(f"link {nic_link(each['lsp'])}" in created for each in nics)
 
 
 def _stopped() -> list[str]:

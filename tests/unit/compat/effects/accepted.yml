@@ -59,7 +59,7 @@
   - corrects: Each retry of a failed backup unit deleted an older backup.
     differences: ['^update: \S+ \S+/overlay-ovn-backup\.service gained RuntimeDirectory(Preserve)?=']
   - corrects: The instance_nic role skipped an evacuated host in a play for only that host.
-    differences: ['^update: evacuated-play-ping: exit status 1 became 0$']
+    differences: ['^update: (evacuated-play-ping|stopped-play): exit status [12] became 0$']
   - corrects: The instance_nic role rejected a shared list that was built from parts.
     differences: ['^update: templated-play(-ping)?: exit status [12] became 0$']
   - corrects: In a provider network, the ACL of one NIC dropped one-way TCP through a NIC without ACLs.
