@@ -99,7 +99,7 @@ def run_jobs(checkout: str = "") -> dict[str, int]:
 
 
 def _run_play_that_needs_no_controller(checkout: str) -> int:
-    """On the stopped evacuated host, one NIC is still attached, one is disabled, and one is the link of a stopped instance."""
+    """On the stopped evacuated host, one NIC is still marked as up, one is disabled, and one is the link of a stopped instance."""
     idle = [
         _instance("disabled", EVACUATED, 35, enabled=False),
         {"name": "lxc", "host": EVACUATED, "nics": [{"network": "net1", "type": "link", "host_name": "lxc0"}]},
@@ -112,16 +112,20 @@ def _run_play_that_needs_no_controller(checkout: str) -> int:
     file.write_text(json.dumps([create, delete]))
     host(EVACUATED).check_output("systemctl stop ovn-controller")
     try:
+        restart_instances(WORKER)
         output = controller.run(str(file), may_fail=True, checkout=checkout)
     finally:
         host(EVACUATED).check_output("systemctl restart ovn-controller")
     if output.rc:
         print(output.text[-2000:])
-    return output.rc
+    return output.rc or _ping_status([WORKER])
 
 
 def run_play_for_stopped_host(stop: str) -> tuple[int, bool]:
-    """Stop ovn-controller and restart WORKER with a command. Return the exit status of the play, and whether it attached the NIC."""
+    """Stop the evacuated host's ovn-controller with a command. Return the exit status of its play, and whether that attached the NIC."""
+    restart_instances(WORKER)
+    find = "ovs-vsctl find Interface external_ids:iface-id=overlay-net1-instance-worker-eth0 external_ids:ovn-installed=true"
+    assert comes_true(lambda: not host(EVACUATED).check_output(find))
     host(EVACUATED).check_output(stop)
     try:
         status = controller.run(str(STATE / "evacuated-play.yml"), may_fail=True).rc

@@ -96,12 +96,8 @@ def test_the_jobs_of_the_administrator_work(old, before):
 
 @pytest.mark.parametrize(
     "stop",
-    [
-        "systemctl restart instance@worker && systemctl stop ovn-controller",
-        "systemctl restart instance@worker && ovn-appctl -t ovn-controller exit --restart && systemctl stop ovn-controller",
-        "systemctl stop ovn-controller && systemctl restart instance@worker",
-    ],
-    ids=["unregistered", "registered", "interface-marked-as-up"],
+    ["systemctl stop ovn-controller", "ovn-appctl -t ovn-controller exit --restart && systemctl stop ovn-controller"],
+    ids=["unregistered", "registered"],
 )
 def test_a_routine_play_leaves_a_stopped_evacuated_host_alone(stop):
     assert adaptations.run_play_for_stopped_host(stop) == (0, False)

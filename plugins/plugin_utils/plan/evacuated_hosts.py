@@ -14,30 +14,24 @@ from ansible.errors import AnsibleError
 from jinja2 import UndefinedError
 
 from ...module_utils.errors import UNTOUCHED, OvnError, first_few
-from ...module_utils.host.links.names import nic_link
-from ...module_utils.inventory.nics import PRESENT, nics_to_attach
-from ...module_utils.inventory.places import nic_hosts
 from ..contract.registry import features
-from ..contract.step import Context, Result
+from ..contract.step import Context, PlanError, Result
 from ..runtime import missing_roles, run_state
 from ..settings.hosts import BLOCKED, INSPECTED, SKIPPED
-from ..settings.nics import Nic, Nics
 from ..settings.site import Site
 from ..sources import playbook_tasks
 from ..summary import journal
 from ..summary.failures import connection_error, module_error
-from . import deployment
-from .stored import EVACUATED
+from . import deployment, nic_waits, stored
 
 CORE_ROLES = ("chassis", "uplink", "instance_nic")
 LONG_RESULTS = ("chassis", "gateways", "tunnel_addresses", "attached_uplinks", "failed_uplinks", "invocation", "warnings", "deprecations")
 TIMEOUT = 5
-# For a dry run before the logical ports are read. The MAC address does not decide whether a NIC is down.
-PLACEHOLDER_MAC = "02:00:00:00:00:01"
 # By site. It is separate from site.stored, which influences what the roles write.
 MEMBERSHIP: run_state.Key[dict[str, Any]] = run_state.Key("run/roles.membership")
 MAINTAINED: run_state.Log[str] = run_state.Log("run/roles.maintained")
-CANDIDATES: run_state.Key[dict[str, bool]] = run_state.Key("run/roles.candidates")
+CANDIDATES: run_state.Key[list[str]] = run_state.Key("run/roles.candidates")
+UNREGISTERED: run_state.Key[list[str]] = run_state.Key("run/roles.unregistered")
 ONLY_EVACUATED = "This play selects only evacuated hosts"
 
 
@@ -60,7 +54,8 @@ def enter(site: Site) -> None:
 def read(context: Context, role: str) -> None:
     """Record and name the hosts that the roles skip. If the databases cannot be read again, those hosts stay skipped."""
     site, hosts = context.site, context.site.hosts
-    state = _read_membership(context) or membership(site) or {}
+    current = _read_membership(context)
+    state = current or membership(site) or {}
     run_state.save(MEMBERSHIP.of(hosts.site_id), {key: value for key, value in state.items() if key not in LONG_RESULTS})
     evacuated = set()
     for host in {*hosts.chassis, *hosts.selected} if state.get("evacuated") else ():
@@ -77,15 +72,23 @@ def read(context: Context, role: str) -> None:
     skipped = evacuated - _maintained()
     undecided = skipped.intersection(hosts.batch) if only_evacuated and _skips(site, role) else set()
     unregistered = {each["name"] for each in state.get("chassis", ()) if not each["registered"]}
-    run_state.save(CANDIDATES.of(hosts.site_id), {host: hosts.system_ids_of([host])[host] not in unregistered for host in undecided})
+    run_state.save(CANDIDATES.of(hosts.site_id), sorted(undecided))
+    run_state.save(UNREGISTERED.of(hosts.site_id), [host for host in evacuated if hosts.system_ids_of([host])[host] in unregistered])
     run_state.save(SKIPPED.of(hosts.site_id), sorted(skipped.difference(_usable_candidates(site))))
     for host in sorted(skipped.intersection(hosts.batch) - undecided) if _skips(site, role) else ():
-        journal.warn(EVACUATED.format(host))
+        journal.warn(stored.EVACUATED.format(host))
+    if role == "instance_nic" and current.get("chassis") and must_inspect(site):
+        with suppress(OvnError, AnsibleError, PlanError):
+            stored.networks(context)  # the ports of a renamed network keep their names
 
 
-def candidates(site: Site) -> dict[str, bool]:
-    """Return the evacuated hosts that the role configures if it can, and whether each is registered."""
-    return run_state.load(CANDIDATES.of(site.hosts.site_id), {})
+def candidates(site: Site) -> list[str]:
+    """Return the evacuated hosts that the role configures if it can."""
+    return run_state.load(CANDIDATES.of(site.hosts.site_id), [])
+
+
+def _is_registered(site: Site, host: str) -> bool:
+    return host not in run_state.load(UNREGISTERED.of(site.hosts.site_id), [])
 
 
 def must_inspect(site: Site) -> bool:
@@ -106,7 +109,7 @@ def inspect(context: Context, role: str) -> None:
     if result.get("unreachable"):
         state = "down"
     elif chassis.get("running") is False:
-        state = BLOCKED if role == "instance_nic" and _waits_for_nics(context) else "stopped"
+        state = BLOCKED if role == "instance_nic" and nic_waits.would_wait(context, _is_registered(site, site.host.name)) else "stopped"
     else:
         state = "running" if chassis.get("running") else ""
     run_state.append(INSPECTED, (site.host.name, state))
@@ -120,37 +123,9 @@ def admit(context: Context) -> None:
         _maintain(usable, ONLY_EVACUATED)
     inspected = dict(run_state.items(INSPECTED)).keys() & site.hosts.batch
     for host in sorted(inspected.intersection([*candidates(site), *site.hosts.skipped]).difference(usable)):
-        journal.warn(EVACUATED.format(host))
+        journal.warn(stored.EVACUATED.format(host))
     skipped = run_state.load(SKIPPED.of(site.hosts.site_id), [])
     run_state.save(SKIPPED.of(site.hosts.site_id), sorted({*skipped, *candidates(site)} - _maintained()))
-
-
-def _waits_for_nics(context: Context) -> bool:
-    """Return whether the instance_nic role would wait for this host's ovn-controller. If a dry run fails, assume so."""
-    site = context.site
-    with suppress(OvnError, UndefinedError, AnsibleError):
-        if site.run.wait == "none":
-            return False
-        own = [each for each in Nics(site).entries if each["state"] == PRESENT and site.host.name in nic_hosts(each)]
-        return bool(own) and _any_nic_is_down(context, own)
-    return True
-
-
-def _any_nic_is_down(context: Context, nics: list[Nic]) -> bool:
-    """Disabled NICs and the links of stopped instances do not count. A stopped ovn-controller leaves even a deleted interface marked as up."""
-    site = context.site
-    ports = [{"lsp": each["lsp"], "hwaddr": PLACEHOLDER_MAC, "mtu": None} for each in nics]
-    arguments = {
-        "nics": nics_to_attach(nics, ports, False)[site.host.name]["here"],
-        "integration_bridge": site.variables.value("ovn_integration_bridge"),
-        "ovs_connection": site.host.ovs_connection,
-        "report_rows": -1,
-    }
-    result = context.try_module("nics", arguments)
-    if result.get("down") != []:
-        return True
-    created = {each["after_header"] for each in result["diff"] if not each["before"]}
-    return any(f"link {nic_link(each['lsp'])}" in created for each in nics)
 
 
 def _stopped() -> list[str]:
@@ -162,8 +137,8 @@ def _usable_candidates(site: Site) -> list[str]:
     states = dict(run_state.items(INSPECTED))
     return sorted(
         host
-        for host, registered in candidates(site).items()
-        if states.get(host) in ("running", "stopped") or registered and not states.get(host)
+        for host in candidates(site)
+        if states.get(host) in ("running", "stopped") or _is_registered(site, host) and not states.get(host)
     )
 
 

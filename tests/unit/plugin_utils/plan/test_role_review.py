@@ -10,7 +10,6 @@ from ansible.errors import AnsibleConnectionFailure
 
 pytest.importorskip("ansible.cli")
 
-from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.feature import ROLES, Event, role_defaults
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import central, evacuated_hosts, role_review
@@ -168,14 +167,14 @@ def test_maintenance_plays_reach_an_evacuated_host(hosts, role, variables, skipp
     assert play.site("h1").host.skipped == skipped
 
 
-def inspect(play, nics=None, **states):
+def inspect(play, up=(), **states):
     """Run the tasks that follow the read. A host's ovn-controller is running or stopped, or the host is down."""
 
     def survey(state, module, arguments):
         if state == "down":
             raise AnsibleConnectionFailure("No route to host")
         if module == "nics":
-            return nics or {"down": [each["iface_id"] for each in arguments["nics"]]}
+            return {"down": [each["iface_id"] for each in arguments["nics"] if each["iface_id"] not in up], "diff": []}
         return {"checks": [{"result": {"chassis": {"running": state == "running"}}}]}
 
     if role_review.Preparation(play.site()).inspects_hosts:
@@ -205,20 +204,21 @@ def test_each_role_decides_on_a_stopped_host(wait):
         assert inspect(play, h1="stopped") == (["h1"] if (role, wait) == ("instance_nic", "sb") else [])
 
 
-@pytest.mark.parametrize(
-    ("dry_run", "skipped"),
-    [
-        ({"down": [], "diff": []}, []),
-        ({"down": [], "diff": [{"after_header": "link eth0 in c1", "before": {"address": "00:16:3e:00:00:01"}}]}, []),
-        ({"down": [], "diff": [{"after_header": f"link {nic_link('overlay-net0-instance-c1-eth0')}", "before": {}}]}, ["h1"]),
-        ({"failed": True}, ["h1"]),
-    ],
-)
-def test_a_stopped_host_is_skipped_only_if_a_nic_must_come_up(dry_run, skipped):
-    play = Play({"evacuated": ["h1"]})
+@pytest.mark.parametrize(("wait", "registered", "skipped"), [("sb", True, []), ("hv", False, []), ("hv", True, ["h1"])])
+def test_a_stopped_host_whose_nics_are_up(wait, registered, skipped):
+    play = Play({"evacuated": ["h1"], "chassis": [{"name": "h1", "registered": registered}]}, ovn_wait=wait)
+    play.hosts = play.active = ["h1"]
+    for _repetition in range(2):
+        play.run("instance_nic")
+        assert inspect(play, ["overlay-net0-instance-c1-eth0"], h1="stopped") == skipped
+
+
+def test_the_nics_of_a_renamed_network_are_found_on_a_stopped_host():
+    document = {"networks": [{"name": "net0", "base_name": "overlay-old"}]}
+    play = Play({"evacuated": ["h1"], "chassis": [{"name": "h1", "registered": False}], "document": document})
     play.hosts = play.active = ["h1"]
     play.run("instance_nic")
-    assert inspect(play, dry_run, h1="stopped") == skipped
+    assert inspect(play, ["overlay-old-instance-c1-eth0"], h1="stopped") == []
 
 
 def test_a_stopped_host_loses_a_deleted_nic():
