@@ -124,8 +124,9 @@ def _run_play_that_needs_no_controller(checkout: str) -> int:
 def run_play_for_stopped_host(stop: str) -> tuple[int, bool]:
     """Stop the evacuated host's ovn-controller with a command. Return the exit status of its play, and whether that attached the NIC."""
     restart_instances(WORKER)
-    find = "ovs-vsctl find Interface external_ids:iface-id=overlay-net1-instance-worker-eth0 external_ids:ovn-installed=true"
-    assert comes_true(lambda: not host(EVACUATED).check_output(find))
+    # ovn_evacuate_nics=stop deletes the port too. It would otherwise stay marked as up, and the role would have nothing to wait for.
+    find = "ovs-vsctl --bare --columns=name find Interface external_ids:iface-id=overlay-net1-instance-worker-eth0"
+    host(EVACUATED).check_output(f"ovs-vsctl del-port $({find})")
     host(EVACUATED).check_output(stop)
     try:
         status = controller.run(str(STATE / "evacuated-play.yml"), may_fail=True).rc
