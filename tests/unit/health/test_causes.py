@@ -51,6 +51,30 @@ def test_a_dead_host_explains_only_what_involves_it() -> None:
     assert "error tunnel-down c" in summary(site_status(INFO, observed, ["a"], HOSTS, ignore=["host-unreachable"])["health"])
 
 
+@pytest.mark.parametrize("leader, inactive, other_causes", [("c", "a", []), ("a", "c", []), ("b", "a", ["a"]), ("c", "b", ["b"])])
+def test_a_partition_explains_only_a_member_that_it_separates_from_the_leader(leader, inactive, other_causes) -> None:
+    """Host c receives nothing from host a."""
+
+    def members(host, *messages):
+        database = {"name": "OVN_Northbound", "model": "clustered", "running": True, "leader": "6a8e", "status": "cluster member"}
+        if host == inactive:
+            database.update(leader="", status="disconnected from the cluster (election timeout)")
+            messages = (f"the server is not an active RAFT member: {database['status']}", *messages)
+        return {
+            "databases": [{**database, "role": "leader" if host == leader else "follower"}],
+            "checks": [{"id": "raft-member", "message": text, "evaluated": True} for text in messages],
+        }
+
+    observed = {
+        "a": {"health": tunnels(b="up", c="down"), "members": members("a", "no connection to the server at ssl:198.18.0.3:6643")},
+        "b": {"health": tunnels(a="up", c="up"), "members": members("b")},
+        "c": {"health": tunnels(a="down", b="up"), "members": members("c", "no connection to the server at ssl:198.18.0.1:6643")},
+    }
+    observed["c"]["frames"] = {"running": True, "tunnels": {"a": {"receiving": False, "answers_ping": False}}}
+    report = site_status(INFO, observed, HOSTS, HOSTS)
+    assert summary(report["health"]) == ["error host-network c", *(f"error raft-member {host}" for host in other_causes)]
+
+
 @pytest.mark.parametrize(
     "gateways, stage, expected",
     [

@@ -11,6 +11,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.cluster.info import HA
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, UNKNOWN, WARNING, Finding
 
 from .catalog import SITE
+from .data_plane import broken_tunnels
 from .site import Result, Site, not_evaluated, reason
 
 # The site playbook starts a stopped server, but never kills one, because it may only be busy.
@@ -55,9 +56,19 @@ def databases(site: Site) -> Iterator[Finding]:
                 HUNG.get(each["message"], ""),
                 "" if each["evaluated"] else UNKNOWN,
                 host,
+                related=_unreachable_leaders(site, host) if each["id"] == "raft-member" else (),
             )
     if not site.is_readable:
         yield Finding("database-unreadable", f"cannot read the databases: {reason(site.info)}", related=(site.info.get("host", ""),))
+
+
+def _unreachable_leaders(site: Site, host: str) -> tuple[str, ...]:
+    """Return the hosts of the RAFT leaders to which `host` has no working tunnel. A member that loses its leader becomes inactive."""
+    return tuple(
+        other
+        for other, result in site.results("members").items()
+        if any(each["role"] == "leader" for each in result.get("databases", ())) and frozenset((host, other)) in broken_tunnels(site)
+    )
 
 
 def daemons(site: Site) -> Iterator[Finding]:
