@@ -13,7 +13,9 @@ minor_changes:
   - nic, nics - if NICs do not come up because the ``openvswitch`` kernel module is missing, the error says so.
   - network_forward, network_load_balancer - the error for a listen address inside an uplink's range advises narrowing that range.
 bugfixes:
-  - status playbook - a RAFT member that a network fault separates from its leader is listed under that fault, not as a second problem.
+  - >-
+    status playbook - a RAFT member that a network fault separates from its leader is no longer listed as a second problem. Its finding
+    names that fault in ``caused_by``.
   - >-
     roles - a play for only evacuated hosts again skips a host that is down. The ``instance_nic`` role also skips a host whose
     ovn-controller is stopped, instead of waiting for it and failing.

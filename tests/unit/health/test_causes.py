@@ -23,6 +23,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import 
 from .conftest import EMPTY, UPLINK, run, site_status, summary
 
 pytestmark = pytest.mark.once
+DISCONNECTED = "disconnected from the cluster (election timeout)"
 HOSTS = ["a", "b", "c"]
 INFO = {
     **EMPTY,
@@ -51,18 +52,29 @@ def test_a_dead_host_explains_only_what_involves_it() -> None:
     assert "error tunnel-down c" in summary(site_status(INFO, observed, ["a"], HOSTS, ignore=["host-unreachable"])["health"])
 
 
-@pytest.mark.parametrize("leader, inactive, other_causes", [("c", "a", []), ("a", "c", []), ("b", "a", ["a"]), ("c", "b", ["b"])])
-def test_a_partition_explains_only_a_member_that_it_separates_from_the_leader(leader, inactive, other_causes) -> None:
-    """Host c receives nothing from host a."""
+@pytest.mark.parametrize(
+    "leader, inactive, state, other_causes",
+    [
+        ("c", "a", DISCONNECTED, []),
+        ("a", "c", DISCONNECTED, []),
+        (None, "a", DISCONNECTED, []),
+        ("b", "a", DISCONNECTED, ["a"]),
+        ("c", "b", DISCONNECTED, ["b"]),
+        ("c", "a", "left cluster", ["a"]),
+    ],
+)
+def test_a_partition_explains_only_a_member_that_it_separates_from_the_leader(leader, inactive, state, other_causes) -> None:
+    """Host c receives nothing from host a, and always leads the southbound database."""
 
     def members(host, *messages):
         database = {"name": "OVN_Northbound", "model": "clustered", "running": True, "leader": "6a8e", "status": "cluster member"}
+        southbound = {**database, "name": "OVN_Southbound", "role": "leader" if host == "c" else "follower"}
         if host == inactive:
-            database.update(leader="", status="disconnected from the cluster (election timeout)")
-            messages = (f"the server is not an active RAFT member: {database['status']}", *messages)
+            database.update(leader="", status=state)
+            messages = (f"the server is not an active RAFT member: {state}", *messages)
         return {
-            "databases": [{**database, "role": "leader" if host == leader else "follower"}],
-            "checks": [{"id": "raft-member", "message": text, "evaluated": True} for text in messages],
+            "databases": [{**database, "role": "leader" if host == leader else "follower"}, southbound],
+            "checks": [{"id": "raft-member", "message": f"OVN_Northbound: {text}", "evaluated": True} for text in messages],
         }
 
     observed = {

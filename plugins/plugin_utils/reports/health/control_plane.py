@@ -56,19 +56,24 @@ def databases(site: Site) -> Iterator[Finding]:
                 HUNG.get(each["message"], ""),
                 "" if each["evaluated"] else UNKNOWN,
                 host,
-                related=_unreachable_leaders(site, host) if each["id"] == "raft-member" else (),
+                related=_lost_leaders(site, host, each["message"]) if each["id"] == "raft-member" else (),
             )
     if not site.is_readable:
         yield Finding("database-unreadable", f"cannot read the databases: {reason(site.info)}", related=(site.info.get("host", ""),))
 
 
-def _unreachable_leaders(site: Site, host: str) -> tuple[str, ...]:
-    """Return the hosts of the RAFT leaders to which `host` has no working tunnel. A member that loses its leader becomes inactive."""
-    return tuple(
+def _lost_leaders(site: Site, host: str, message: str) -> tuple[str, ...]:
+    """If the message says that a RAFT member has lost its leader, return the possible leaders to which it has no working tunnel."""
+    database, _separator, problem = message.partition(": ")
+    if "disconnected from the cluster" not in problem and "has no leader" not in problem:
+        return ()
+    leaders = [
         other
         for other, result in site.results("members").items()
-        if any(each["role"] == "leader" for each in result.get("databases", ())) and frozenset((host, other)) in broken_tunnels(site)
-    )
+        if any(each["name"] == database and each["role"] == "leader" for each in result.get("databases", ()))
+    ]
+    broken = broken_tunnels(site)
+    return tuple(other for other in leaders or site.central if frozenset((host, other)) in broken)
 
 
 def daemons(site: Site) -> Iterator[Finding]:
