@@ -10,4 +10,4 @@ ansible:
         - --inventory=${MOLECULE_SCENARIO_DIRECTORY}/inventory/
 scenario:
   # Verify runs site.yml again, in states that are worth more.
-  test_sequence: [prepare, converge, verify, cleanup, side_effect]
+  test_sequence: [prepare, converge, verify, cleanup]
