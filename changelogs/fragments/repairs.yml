@@ -14,6 +14,9 @@ minor_changes:
   - network_forward, network_load_balancer - the error for a listen address inside an uplink's range advises narrowing that range.
 bugfixes:
   - >-
+    published_ports - a UDP stream, such as a WireGuard tunnel, no longer stays cut off if it keeps sending while the host boots. Hosts
+    that publish a UDP port get a second unit, which loads the rules before the network starts.
+  - >-
     status playbook - a RAFT member that a network fault separates from its leader is no longer listed as a second problem. Its finding
     names that fault in ``caused_by``.
   - >-

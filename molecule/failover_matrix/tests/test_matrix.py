@@ -7,12 +7,22 @@ from contextlib import ExitStack
 
 import pytest
 from hardware import powered_off, set_ports, switch_port, unplugged
-from lab import host
+from lab import comes_true, host
 from matrix_lab import DOWN, LAYOUTS, VARIES, databases_stopped, suspended, use_southbound_on
 
 # Limits in seconds, with a margin for a busy machine. SLOW includes the time that a chassis needs to abandon a dead database server.
 NONE, PLANNED, FAILOVER, SLOW = 0, 4, 8, 30
 CLUSTERS = ["witness", "three_gateways"]
+# Sends from one port, and creates a file after each reply.
+STREAM = """
+import pathlib, select, socket, time
+client = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+while True:
+    client.sendto(b"stream", ("198.18.0.12", 7003))
+    time.sleep(0.1)
+    while select.select([client], [], [], 0)[0]:
+        pathlib.Path("/run/stream-reply").write_bytes(client.recv(64))
+"""
 in_clusters = pytest.mark.parametrize("layout", CLUSTERS)
 in_recommended_layouts = pytest.mark.parametrize("layout", ["cold_standby", *CLUSTERS])
 
@@ -55,6 +65,22 @@ def test_power_loss_and_evacuation(site):
     with site.measuring("return_to_service", PLANNED, NONE):
         site.play("return_to_service", "-e", "ovn_hosts=host2")
         site.await_health()
+
+
+@pytest.mark.parametrize("layout", ["no_witness"])
+def test_a_udp_stream_to_a_published_port_resumes_after_a_slow_boot(site):
+    outside, directory = host("outside"), "/etc/systemd/system/overlay-ovn-bridge-published.service.d"
+    with ExitStack() as cleanup:
+        host("host2").check_output(f"mkdir {directory} && echo '[Service]\nExecStartPre=sleep 5' > {directory}/slow.conf")
+        cleanup.callback(lambda: host("host2").check_output(f"rm -r {directory} && systemctl daemon-reload"))
+        outside.check_output("systemd-run --unit=stream python3 -c %s", STREAM)
+        cleanup.callback(outside.check_output, "systemctl stop stream")
+        assert comes_true(lambda: outside.file("/run/stream-reply").exists)
+        with powered_off("host2"):
+            pass
+        site.await_health()
+        outside.check_output("rm /run/stream-reply")
+        assert comes_true(lambda: outside.file("/run/stream-reply").exists)
 
 
 @in_clusters

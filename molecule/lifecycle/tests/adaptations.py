@@ -28,6 +28,12 @@ ADD_SANDBOX_DROP_IN = (
 # The instance "client" sends its outside traffic to a3, which stands for a VPN gateway that does not forward pings.
 VPN_ROUTE = "128.0.0.0/1 via 10.10.1.13"
 EVACUATED = "host1"
+VPN_PORT = {
+    "network": "net4",
+    "host": "host2",
+    "listen_address": "198.18.0.12",
+    "ports": [{"protocol": "udp", "listen_port": "1194", "target_address": "10.10.4.10"}],
+}
 
 
 def _instance(name: str, place: str, number: int, **options: Any) -> dict[str, Any]:
@@ -48,11 +54,13 @@ PLAYS = {
 
 @dataclass(frozen=True)
 class AdaptedModel(Model):
-    """A site with two more instances, which the model's traffic does not use."""
+    """A site with two more instances and a published port, which the model's traffic does not use."""
 
     def inventory(self) -> dict[str, Any]:
         inventory = super().inventory()
         inventory["all"]["vars"]["ovn_instances"] += [CLIENT, WORKER]
+        if self.managed_bridge:
+            inventory["all"]["vars"]["ovn_network_forwards"] += [VPN_PORT]
         return inventory
 
 

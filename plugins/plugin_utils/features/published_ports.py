@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
+from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge.firewall.published import EARLY_UNIT
 
 from ..contract.feature import Event, Feature
 from ..contract.record import line_for
@@ -95,7 +96,7 @@ class PublishedPorts(Feature):
             return None
         result = context.module(self.name, {"forwards": self.forwards})
         findings = list(self._gateway_findings())
-        if result["changed"]:
+        if _has_drift(result):
             findings.append(
                 Finding(
                     "published-port-drift",
@@ -127,8 +128,14 @@ class PublishedPorts(Feature):
 
     def drift(self, context: Context) -> Iterator[str]:
         result = context.try_module(self.name, {"forwards": self.forwards})
-        if result.get("failed") or result["changed"]:
+        if result.get("failed") or _has_drift(result):
             yield f"published ports: {result.get('msg') or 'the rules differ from the forwards in the northbound database'}"
+
+
+def _has_drift(result: Result) -> bool:
+    """A host of release 0.6.0 or earlier lacks the early unit until the site playbook runs, and its ports work."""
+    pending = [each["after_header"] for each in result.get("diff", ())]
+    return bool(result["changed"]) and pending != [f"unit {EARLY_UNIT}"]
 
 
 def _has_managed_bridge(uplinks: Any) -> bool:

@@ -15,6 +15,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.published_ports import run_published_ports
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.published_ports import _has_drift
 
 from ...support.host_system import sh
 from .conftest import Host, Namespaces
@@ -102,6 +103,20 @@ def test_port_of_the_host_is_rejected(protocol: str, bound: str) -> None:
         with pytest.raises(InvalidInput, match=r"forwards\[0\].ports.*port 81"):
             publish(protocol=protocol)
     assert not sh("nft list ruleset")
+
+
+@pytest.mark.usefixtures("spaces")
+def test_the_early_unit_is_only_for_udp_and_its_absence_is_no_drift(host: Host) -> None:
+    publish()
+    for file in list(host.folder.rglob("*published-early.service")):
+        file.unlink()
+    pending = publish(check=True)
+    assert pending["changed"] and not _has_drift(pending)
+    sh("nft flush ruleset")
+    assert _has_drift(publish(check=True))
+    publish()
+    publish(protocol="tcp")
+    assert not list(host.folder.rglob("*published-early.service"))
 
 
 @pytest.mark.usefixtures("spaces")

@@ -38,7 +38,7 @@ class Unit:
     """A unit that runs `actions` at boot. A nested tuple of actions stops at its first failure.
 
     `title` is the description, `before` and `after` order the unit, and `needs` is an interface to wait for. With `repeats`,
-    the unit runs again whenever that interface is recreated.
+    the unit runs again whenever that interface is recreated. An `early` unit starts before the host configures its network.
     """
 
     name: str
@@ -48,6 +48,7 @@ class Unit:
     after: str = "network.target"
     needs: str | None = None
     repeats: bool = False
+    early: bool = False
 
     @property
     def devices(self) -> list[str]:
@@ -96,6 +97,7 @@ def unit_text(unit: Unit) -> str:
             f"Description={_description(unit.title)}",
             f"After={unit.after}",
             f"Before={unit.before}",
+            *(("DefaultDependencies=no", "Wants=network-pre.target", "Before=network-pre.target") if unit.early else ()),
             "",
             "[Service]",
             "Type=oneshot",

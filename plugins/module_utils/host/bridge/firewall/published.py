@@ -35,6 +35,7 @@ class PublishedNames(Names):
 
 
 NAMES = PublishedNames("")
+EARLY_UNIT = f"{NAMES.boot_unit}-early"
 
 
 @dataclass(frozen=True)
@@ -112,9 +113,21 @@ def publication_steps(publications: Sequence[Publication]) -> list[Step]:
     if rules:
         rules[-1] = replace(rules[-1], actions=(*rules[-1].actions, *_udp_cleanup(publications)))
     if not publications:
-        return [*unit_removal_steps(NAMES.boot_unit), *rules, *recording]
+        return [*unit_removal_steps(NAMES.boot_unit), *unit_removal_steps(EARLY_UNIT), *rules, *recording]
     unit = Unit(NAMES.boot_unit, "Published ports of OVN instances", (Run(NAMES.table.load),), after="network.target nftables.service")
-    return [*recording, *rules, *unit_steps(unit)]
+    return [*recording, *rules, *unit_steps(unit), *_early_unit_steps(publications)]
+
+
+def _early_unit_steps(publications: Sequence[Publication]) -> list[Step]:
+    """Return the steps that load the rules before the first packet of a boot, because a UDP stream would otherwise stay untranslated.
+
+    The main unit loads them again, because a firewall may flush all tables in between. It also reports any failure.
+    """
+    if not any(each.protocol == "udp" for each in publications):
+        return unit_removal_steps(EARLY_UNIT)
+    optional_load = (Run(NAMES.table.load),)
+    title = "Published ports of OVN instances, before the network starts"
+    return unit_steps(Unit(EARLY_UNIT, title, (optional_load,), after="local-fs.target", early=True))
 
 
 def _udp_cleanup(publications: Sequence[Publication]) -> list[DeleteStaleUdp]:
