@@ -15,7 +15,8 @@ minor_changes:
 bugfixes:
   - >-
     published_ports - a UDP stream, such as a WireGuard tunnel, no longer stays cut off if it keeps sending while the host boots. Hosts
-    that publish a UDP port get a second unit, which loads the rules before the network starts.
+    that publish a UDP port get the unit ``overlay-ovn-bridge-published-early.service``. Until ``site`` has installed it, dry runs and
+    ``ovn_plan_verify`` report it as a change, but ``status`` and ``drift`` do not.
   - >-
     status playbook - a RAFT member that a network fault separates from its leader is no longer listed as a second problem. Its finding
     names that fault in ``caused_by``.

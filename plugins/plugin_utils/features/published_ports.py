@@ -133,7 +133,7 @@ class PublishedPorts(Feature):
 
 
 def _has_drift(result: Result) -> bool:
-    """A host of release 0.6.0 or earlier lacks the early unit until the site playbook runs, and its ports work."""
+    """Return whether anything but the early unit differs. Working hosts of release 0.6.0 lack that unit until the site playbook runs."""
     pending = [each["after_header"] for each in result.get("diff", ())]
     return bool(result["changed"]) and pending != [f"unit {EARLY_UNIT}"]
 

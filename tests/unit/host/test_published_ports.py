@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import shlex
 import shutil
 import socket
 import subprocess
@@ -103,6 +104,30 @@ def test_port_of_the_host_is_rejected(protocol: str, bound: str) -> None:
         with pytest.raises(InvalidInput, match=r"forwards\[0\].ports.*port 81"):
             publish(protocol=protocol)
     assert not sh("nft list ruleset")
+
+
+@pytest.mark.parametrize("outer", ["198.18.0.", "fd42:18::"])
+def test_a_udp_stream_that_starts_during_the_boot_is_translated(host: Host, spaces: tuple[str, str], outer: str) -> None:
+    def start(unit):
+        text = next(host.folder.rglob(f"overlay-ovn-bridge-{unit}.service")).read_text()
+        subprocess.run(shlex.split(text.partition("ExecStart=")[2].splitlines()[0].removeprefix("-")), check=False)
+
+    def send():
+        script = f"""import socket
+s = socket.socket(socket.AF_INET{"6" if ":" in outer else ""}, socket.SOCK_DGRAM); s.bind(("", 5000)); s.settimeout(20)
+s.connect(("{outer}11", 81)); s.send(b"x"); s.recv(99)"""
+        return subprocess.run(["ip", "netns", "exec", spaces[0], sys.executable, "-c", script], capture_output=True, text=True, check=False)
+
+    publish(f"{outer}11")
+    sh("nft 'flush ruleset; table inet own { chain in { type filter hook input priority 0; ct state established accept; }; }'")
+    start("published-early")
+    assert "Connection refused" in send().stderr
+    start("published")
+    start("published-early")
+    with subprocess.Popen(["ip", "netns", "exec", spaces[1], sys.executable, "-c", SERVER], stdout=subprocess.PIPE) as server:
+        assert server.stdout and server.stdout.readline()
+        assert send().returncode == 0
+    assert not publish(f"{outer}11", check=True)["changed"]
 
 
 @pytest.mark.usefixtures("spaces")

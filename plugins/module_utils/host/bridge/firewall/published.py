@@ -119,15 +119,25 @@ def publication_steps(publications: Sequence[Publication]) -> list[Step]:
 
 
 def _early_unit_steps(publications: Sequence[Publication]) -> list[Step]:
-    """Return the steps that load the rules before the first packet of a boot, because a UDP stream would otherwise stay untranslated.
+    """Return the steps that exempt the UDP ports from connection tracking during a boot, until the NAT rules replace the table.
 
-    The main unit loads them again, because a firewall may flush all tables in between. It also reports any failure.
+    A stream that is tracked before the NAT rules exist stays untranslated. Loading those rules early instead would bypass the drop-ins
+    of the main unit, and would cause the same problem for the host's other NAT rules.
     """
-    if not any(each.protocol == "udp" for each in publications):
+    table = f"inet {NAMES.table.name}"
+    rules = [
+        f"add rule {table} boot {'ip' if each.address.version == 4 else 'ip6'} daddr {each.address} udp dport {{ {_ranges(each.ports)} }} notrack"
+        for each in publications
+        if each.protocol == "udp"
+    ]
+    if not rules:
         return unit_removal_steps(EARLY_UNIT)
-    optional_load = (Run(NAMES.table.load),)
-    title = "Published ports of OVN instances, before the network starts"
-    return unit_steps(Unit(EARLY_UNIT, title, (optional_load,), after="local-fs.target", early=True))
+    # "create" fails the whole transaction if the NAT rules are already loaded.
+    script = [f"create table {table}", f"add chain {table} boot {{ type filter hook prerouting priority raw; }}", *rules]
+    # An older release can delete the rules without deleting this unit.
+    commands = (Run(("test", "-e", str(NAMES.table.file))), Run(("nft", "; ".join(script))))
+    title = "Keep published UDP ports untracked during the boot"
+    return unit_steps(Unit(EARLY_UNIT, title, (commands,), after="systemd-journald.socket", early=True))
 
 
 def _udp_cleanup(publications: Sequence[Publication]) -> list[DeleteStaleUdp]:
