@@ -10,11 +10,13 @@ import shutil
 import socket
 import subprocess
 import sys
+import time
 from typing import Any
 
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge.firewall import published
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.published_ports import run_published_ports
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.published_ports import _has_drift
 
@@ -106,12 +108,13 @@ def test_port_of_the_host_is_rejected(protocol: str, bound: str) -> None:
     assert not sh("nft list ruleset")
 
 
+def start_unit(host: Host, name: str) -> None:
+    text = next(host.folder.rglob(f"overlay-ovn-bridge-{name}.service")).read_text()
+    subprocess.run(shlex.split(text.partition("ExecStart=")[2].splitlines()[0].removeprefix("-")), check=False)
+
+
 @pytest.mark.parametrize("outer", ["198.18.0.", "fd42:18::"])
 def test_a_udp_stream_that_starts_during_the_boot_is_translated(host: Host, spaces: tuple[str, str], outer: str) -> None:
-    def start(unit):
-        text = next(host.folder.rglob(f"overlay-ovn-bridge-{unit}.service")).read_text()
-        subprocess.run(shlex.split(text.partition("ExecStart=")[2].splitlines()[0].removeprefix("-")), check=False)
-
     def send():
         script = f"""import socket
 s = socket.socket(socket.AF_INET{"6" if ":" in outer else ""}, socket.SOCK_DGRAM); s.bind(("", 5000)); s.settimeout(20)
@@ -120,14 +123,28 @@ s.connect(("{outer}11", 81)); s.send(b"x"); s.recv(99)"""
 
     publish(f"{outer}11")
     sh("nft 'flush ruleset; table inet own { chain in { type filter hook input priority 0; ct state established accept; }; }'")
-    start("published-early")
+    start_unit(host, "published-early")
     assert "Connection refused" in send().stderr
-    start("published")
-    start("published-early")
+    start_unit(host, "published")
+    start_unit(host, "published-early")
     with subprocess.Popen(["ip", "netns", "exec", spaces[1], sys.executable, "-c", SERVER], stdout=subprocess.PIPE) as server:
         assert server.stdout and server.stdout.readline()
         assert send().returncode == 0
     assert not publish(f"{outer}11", check=True)["changed"]
+
+
+@pytest.mark.parametrize("main_unit", ["disabled", "failed"])
+def test_other_nat_works_without_the_main_unit(host: Host, spaces: tuple[str, str], monkeypatch, main_unit: str) -> None:
+    if main_unit == "failed":
+        monkeypatch.setattr(published, "EXEMPTION_SECONDS", 1)
+    publish()
+    if main_unit == "disabled":
+        next(host.folder.rglob("*.wants/*published.service")).unlink()
+    sh("nft 'flush ruleset; table ip own { chain in { type nat hook prerouting priority -100; udp dport 81 dnat to 10.9.0.100; }; }'")
+    start_unit(host, "published-early")
+    assert ("notrack" in sh("nft list ruleset")) == (main_unit == "failed")
+    time.sleep(1.1)
+    assert seen_as(*spaces) == "198.18.0.100"
 
 
 @pytest.mark.usefixtures("spaces")

@@ -61,7 +61,7 @@ class Unit:
 
 def unit_steps(unit: Unit) -> list[Step]:
     """Return the steps that write and enable the unit, or delete it if it has no actions. Skip hosts without a writable unit directory."""
-    path, wanted = f"{UNITS}/{unit.name}.service", f"{UNITS}/{WANTED_BY}.wants/{unit.name}.service"
+    path, wanted = f"{UNITS}/{unit.name}.service", enabling_link(unit.name)
     now, text = read_text(path).rstrip("\n"), unit_text(unit) if unit.actions else ""
     old = sorted(Path(UNITS).glob(f"*.device.wants/{unit.name}.service")) if ".device" in now else []
     new = [Path(UNITS, f"{each}.wants", f"{unit.name}.service") for each in unit.devices]
@@ -74,6 +74,11 @@ def unit_steps(unit: Unit) -> list[Step]:
         # A device cannot start a unit that is still active from the last boot. Stopping it runs no command.
         actions += (Run(systemctl_command("daemon-reload")), Run(systemctl_command("stop", f"{unit.name}.service")))
     return [Step(f"unit {unit.name}", before, after, actions, undo)]
+
+
+def enabling_link(name: str) -> str:
+    """Return the path of the link that starts a unit at boot."""
+    return f"{UNITS}/{WANTED_BY}.wants/{name}.service"
 
 
 def has_unit(name: str) -> bool:

@@ -16,7 +16,7 @@ from ....errors import Fault
 from ....network.base.addresses import Address
 from ....system.commands import run
 from ...links.actions import Step
-from ...links.boot import Unit, unit_steps
+from ...links.boot import Unit, enabling_link, unit_steps
 from ...links.config_files import read_record, record_steps
 from ...links.programs import Run
 from ..sockets import listening_sockets
@@ -36,6 +36,7 @@ class PublishedNames(Names):
 
 NAMES = PublishedNames("")
 EARLY_UNIT = f"{NAMES.boot_unit}-early"
+EXEMPTION_SECONDS = 120
 
 
 @dataclass(frozen=True)
@@ -124,18 +125,24 @@ def _early_unit_steps(publications: Sequence[Publication]) -> list[Step]:
     A stream that is tracked before the NAT rules exist stays untranslated. Loading those rules early instead would bypass the drop-ins
     of the main unit, and would cause the same problem for the host's other NAT rules.
     """
-    table = f"inet {NAMES.table.name}"
-    rules = [
-        f"add rule {table} boot {'ip' if each.address.version == 4 else 'ip6'} daddr {each.address} udp dport {{ {_ranges(each.ports)} }} notrack"
+    matches = [
+        f"{'ip' if each.address.version == 4 else 'ip6'} daddr {each.address} udp dport {{ {_ranges(each.ports)} }}"
         for each in publications
         if each.protocol == "udp"
     ]
-    if not rules:
+    if not matches:
         return unit_removal_steps(EARLY_UNIT)
-    # "create" fails the whole transaction if the NAT rules are already loaded.
-    script = [f"create table {table}", f"add chain {table} boot {{ type filter hook prerouting priority raw; }}", *rules]
-    # An older release can delete the rules without deleting this unit.
-    commands = (Run(("test", "-e", str(NAMES.table.file))), Run(("nft", "; ".join(script))))
+    table = f"inet {NAMES.table.name}"
+    script = [
+        # This fails the whole transaction if the NAT rules are already loaded.
+        f"create table {table}",
+        # The exemption also suspends the NAT of other software, so it expires in case the main unit never runs.
+        f"add set {table} boot {{ type inet_proto; flags timeout; elements = {{ udp timeout {EXEMPTION_SECONDS}s }}; }}",
+        f"add chain {table} boot {{ type filter hook prerouting priority raw; }}",
+        *(f"add rule {table} boot {match} meta l4proto @boot notrack" for match in matches),
+    ]
+    # An administrator or an older release can disable the main unit alone.
+    commands = (Run(("test", "-e", enabling_link(NAMES.boot_unit))), Run(("nft", "; ".join(script))))
     title = "Keep published UDP ports untracked during the boot"
     return unit_steps(Unit(EARLY_UNIT, title, (commands,), after="systemd-journald.socket", early=True))
 
