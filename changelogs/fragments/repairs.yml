@@ -14,6 +14,9 @@ minor_changes:
   - network_forward, network_load_balancer - the error for a listen address inside an uplink's range advises narrowing that range.
 bugfixes:
   - >-
+    upgrade playbook - a fail-safe upgrade or a rollback restarts ovn-controller on the active gateways first. Other hosts could lose
+    external traffic from their own restart until that of the gateway.
+  - >-
     published_ports - a UDP stream, such as a WireGuard tunnel, no longer stays cut off if it keeps sending while the host boots. Hosts
     that publish a UDP port get the unit ``overlay-ovn-bridge-published-early.service``. Until ``site`` has installed it, dry runs and
     ``ovn_plan_verify`` report it as a change, but ``status`` and ``drift`` do not.

@@ -298,10 +298,25 @@ class Planner:
         """Return a sort key: stopped servers first, then followers, then leaders."""
         return sum(each["leader"] for each in self.states[host]["databases"].values()) if host in self.serving else -1
 
+    @cached_property
+    def _active_gateways(self) -> set[str]:
+        """Return the hosts that are the active gateway of one of the collection's networks."""
+        names = {port.get("active_chassis") for port in self.membership["gateways"] if port["managed"]}
+        return {host for host, name in self.chassis.items() if name in names}
+
+    def _controller_order(self) -> list[str]:
+        """Return the hosts whose ovn-controller must restart.
+
+        The MAC binding of the upstream router can expire during pinning, and only the active gateway can learn it again. A chassis that
+        restarts before that gateway has no external connectivity in between.
+        """
+        hosts = self._pending("ovn-", CONTROLLER)
+        return hosts if self.procedure[0] == ROLLING else sorted(hosts, key=lambda host: host not in self._active_gateways)
+
     def phases(self, name: str) -> dict[str, list[list[str]]]:
         """Return the batches of hosts that each phase still has to process, in order."""
         work = {
-            "controllers": self._batches(self._pending("ovn-", CONTROLLER)),
+            "controllers": self._batches(self._controller_order()),
             "databases": [[host] for host in sorted(self._pending("openvswitch-", *DATABASE_SERVERS), key=self._leadership)],
             "schemas": [self.serving[:1]] if any(database["convert"] for _name, database in self._databases()) else [],
             # All at once, so that the active role cannot return to the previous version.
@@ -406,6 +421,8 @@ class Planner:
     def _notes(self, phases: dict[str, list[list[str]]]) -> Iterator[str]:
         if self.procedure[0] != ROLLING and self._ovn_pending:
             yield "After ovn-northd has restarted, a chassis ignores ACL changes, new ports and gateway failover until its ovn-controller restarts."
+            if len(self._active_gateways) > 1:
+                yield "The active gateways restart ovn-controller first. Their own instances can lose external traffic until all of them have."
             if self.frozen:
                 yield (
                     f"ovn-controller on {', '.join(self.frozen)} does not run exactly the same version as ovn-northd. On these hosts, ACL changes, "

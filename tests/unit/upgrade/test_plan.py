@@ -105,6 +105,16 @@ def test_a_plan_has_hosts_in_its_steps_and_system_ids_for_the_databases() -> Non
     assert plan["chassis"] == ["d", "e"] and plan["handovers"] == expected["handovers"] != []
 
 
+@pytest.mark.parametrize(
+    ("old", "new", "order"), [("23.03.1", "25.03.0", "efdg"), ("25.03.0", "23.03.1", "efdg"), ("25.03.0", "26.03.1", "defg")]
+)
+def test_pinned_controllers_restart_on_the_active_gateways_first(old: str, new: str, order: str) -> None:
+    planned = planner(site(old, new, "a", "defg"), gateways="df de", unmanaged="dg", rollback=new < old)
+    for port in planned.membership["gateways"]:
+        port["active_chassis"] = port["chassis"][-1]["name"]
+    assert planned.phases("name")["controllers"] == [[host] for host in order]
+
+
 def test_batches_protect_the_quorum_and_the_gateways() -> None:
     phases = planner(site(chassis="abcdefgh"), gateways="ef", batch_size=3).phases("name")
     assert phases["databases"] == [["b"], ["c"], ["a"]]

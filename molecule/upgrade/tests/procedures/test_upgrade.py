@@ -162,6 +162,8 @@ def test_phase_loses_no_packet(site: Site, position: int) -> None:
     assert (new_port_works(), failover_works()) == (not pinned, not pinned)
     if pinned:
         assert_changes_are_rejected(site)
+        # ovn-northd does this within five minutes.
+        host("host1").check_output("ovn-sbctl --no-leader-only --all destroy MAC_Binding")
     loss.require_below(PACE)
 
 
