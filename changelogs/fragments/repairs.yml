@@ -15,7 +15,8 @@ minor_changes:
 bugfixes:
   - >-
     upgrade playbook - a fail-safe upgrade or a rollback restarts ovn-controller on the active gateways first. Other hosts could lose
-    external traffic from their own restart until that of the gateway.
+    external traffic from their own restart until that of the gateway. An active gateway is therefore the first chassis to run the new
+    version. With several active gateways, their own instances can lose external traffic until the last of these restarts.
   - >-
     published_ports - a UDP stream, such as a WireGuard tunnel, no longer stays cut off if it keeps sending while the host boots. Hosts
     that publish a UDP port get the unit ``overlay-ovn-bridge-published-early.service``. Until ``site`` has installed it, dry runs and

@@ -299,10 +299,10 @@ class Planner:
         return sum(each["leader"] for each in self.states[host]["databases"].values()) if host in self.serving else -1
 
     @cached_property
-    def _active_gateways(self) -> set[str]:
-        """Return the hosts that are the active gateway of one of the collection's networks."""
-        names = {port.get("active_chassis") for port in self.membership["gateways"] if port["managed"]}
-        return {host for host, name in self.chassis.items() if name in names}
+    def _outdated_gateways(self) -> set[str]:
+        """Return the hosts that are the active gateway of any router, and whose ovn-controller does not run the target version."""
+        names = {port.get("active_chassis") for port in self.membership["gateways"]}
+        return {host for host, name in self.chassis.items() if name in names and self.states[host]["running"][CONTROLLER] != self.target}
 
     def _controller_order(self) -> list[str]:
         """Return the hosts whose ovn-controller must restart.
@@ -311,7 +311,7 @@ class Planner:
         restarts before that gateway has no external connectivity in between.
         """
         hosts = self._pending("ovn-", CONTROLLER)
-        return hosts if self.procedure[0] == ROLLING else sorted(hosts, key=lambda host: host not in self._active_gateways)
+        return hosts if self.procedure[0] == ROLLING else sorted(hosts, key=lambda host: host not in self._outdated_gateways)
 
     def phases(self, name: str) -> dict[str, list[list[str]]]:
         """Return the batches of hosts that each phase still has to process, in order."""
@@ -421,8 +421,8 @@ class Planner:
     def _pinning_notes(self) -> Iterator[str]:
         if self.procedure[0] != ROLLING and self._ovn_pending:
             yield "After ovn-northd has restarted, a chassis ignores ACL changes, new ports and gateway failover until its ovn-controller restarts."
-            if len(self._active_gateways) > 1:
-                yield "The active gateways restart ovn-controller first. Their own instances can lose external traffic until all of them have."
+            if len(self._outdated_gateways) > 1:
+                yield "Instances on an active gateway can lose external traffic until ovn-controller has restarted on all active gateways."
             if self.frozen:
                 yield (
                     f"ovn-controller on {', '.join(self.frozen)} does not run exactly the same version as ovn-northd. On these hosts, ACL changes, "

@@ -106,13 +106,24 @@ def test_a_plan_has_hosts_in_its_steps_and_system_ids_for_the_databases() -> Non
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "order"), [("23.03.1", "25.03.0", "efdg"), ("25.03.0", "23.03.1", "efdg"), ("25.03.0", "26.03.1", "defg")]
+    ("old", "new", "order"), [("23.03.1", "25.03.0", "efgd"), ("25.03.0", "23.03.1", "efgd"), ("25.03.0", "26.03.1", "defg")]
 )
 def test_pinned_controllers_restart_on_the_active_gateways_first(old: str, new: str, order: str) -> None:
     planned = planner(site(old, new, "a", "defg"), gateways="df de", unmanaged="dg", rollback=new < old)
     for port in planned.membership["gateways"]:
         port["active_chassis"] = port["chassis"][-1]["name"]
     assert planned.phases("name")["controllers"] == [[host] for host in order]
+    assert any("all active gateways" in line for line in planned._pinning_notes()) == (order != "defg")
+
+
+def test_gateways_that_run_the_target_version_keep_their_place() -> None:
+    states = site("23.03.1", "25.03.0", "a", "def")
+    planned = planner(states, gateways="e f")
+    for host, port in zip("ef", planned.membership["gateways"]):
+        port["active_chassis"] = host
+        states[host]["running"]["ovn-controller"] = "25.03.0"
+    assert planned.phases("name")["controllers"] == [["d"], ["e"], ["f"]]
+    assert not any("all active gateways" in line for line in planned._pinning_notes())
 
 
 def test_batches_protect_the_quorum_and_the_gateways() -> None:
