@@ -14,9 +14,8 @@ minor_changes:
   - network_forward, network_load_balancer - the error for a listen address inside an uplink's range advises narrowing that range.
 bugfixes:
   - >-
-    upgrade playbook - a fail-safe upgrade or a rollback restarts ovn-controller on the active gateways first. Other hosts could lose
-    external traffic from their own restart until that of the gateway. An active gateway is therefore the first chassis to run the new
-    version. With several active gateways, their own instances can lose external traffic until the last of these restarts.
+    upgrade playbook - during a fail-safe upgrade or a rollback, the learned MAC address of the upstream router no longer expires. A host
+    could lose external traffic from the restart of its ovn-controller until that of the gateway.
   - >-
     published_ports - a UDP stream, such as a WireGuard tunnel, no longer stays cut off if it keeps sending while the host boots. Hosts
     that publish a UDP port get the unit ``overlay-ovn-bridge-published-early.service``. Until ``site`` has installed it, dry runs and

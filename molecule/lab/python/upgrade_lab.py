@@ -88,6 +88,9 @@ class Site:
                 assert ovs in ask(f"ovn-appctl -t /run/ovn/ovn{short}_db.ctl version")
                 assert ask(f"ovsdb-client needs-conversion unix:/run/ovn/ovn{short}_db.sock /usr/share/ovn/ovn-{short}.ovsschema") == "no"
         assert "overlay_upgrade" not in rows("ovn-nbctl", "NB_Global", "external_ids")[0]["external_ids"]
+        for router in rows("ovn-nbctl", "Logical_Router", "options", "external_ids"):
+            assert "mac_binding_age_threshold=300" in router["options"].replace('"', "")
+            assert "overlay_paused_aging" not in router["external_ids"]
         assert gateway_members() == set(CHASSIS)
         (role,) = rows("ovn-sbctl", "RBAC_Role", "permissions")
         assert all(row["_uuid"] in role["permissions"] for row in rows("ovn-sbctl", "RBAC_Permission", "_uuid"))

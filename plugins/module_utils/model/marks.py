@@ -46,6 +46,10 @@ DRAINED_MARK = "overlay_drained"
 DHCP_KEYS_MARK = "overlay_dhcp_keys"
 # On an HA_Chassis row whose priority the uplink failover service has overridden: its normal priority.
 PRIORITY_MARK = "overlay_priority"
+# On a router whose default MAC_AGING option an upgrade has disabled temporarily.
+PAUSED_AGING = ("overlay_paused_aging", "true")
+# Seconds until a learned MAC address expires. Before OVN 24.03.6, that of the gateway expires even while in use, which costs packets.
+MAC_AGING = ("mac_binding_age_threshold", "300")
 # The network that a NIC's or an ACL's row belongs to.
 NIC_NETWORK_MARK = "overlay_nic_network"
 ACL_NETWORK_MARK = "overlay_acl_network"

@@ -23,7 +23,7 @@ from ..ovsdb.transport import TIMEOUTS, RpcError
 from ..prerequisites import pinning
 from ..system import flow_restore
 from ..system.files import create_directory, write_file
-from . import holds, packages
+from . import holds, mac_aging, packages
 from .daemons import (
     CONTROLLER,
     NORTHD,
@@ -68,6 +68,8 @@ STEPS = [
     "finish",
     "remove",
     "record_pinning",
+    "pause_aging",
+    "resume_aging",
 ]
 ARGUMENTS = {
     **HOST_ARGUMENTS,
@@ -191,8 +193,20 @@ class Host:
     def record_pinning(self) -> None:
         """Store in the northbound database which chassis may ignore changes because of version pinning."""
         wanted = sorted(self.params["pinned_chassis"])
+        if not wanted:
+            self.resume_aging()
         if self.servers and pinned_chassis(self.servers[0]) != wanted:
             self._do("Record the pinned chassis", partial(record_pinned_chassis, self.servers[0], wanted))
+
+    def pause_aging(self) -> None:
+        """Keep the MAC addresses that the routers have learned."""
+        if self.servers and (routers := mac_aging.aging_routers(self.servers[0])):
+            self._do("Pause the aging of MAC bindings", partial(mac_aging.pause_aging, self.servers[0], routers))
+
+    def resume_aging(self) -> None:
+        """Let learned MAC addresses expire again."""
+        if self.servers and mac_aging.is_aging_paused(self.servers[0]):
+            self._do("Resume the aging of MAC bindings", partial(mac_aging.resume_aging, *self.servers))
 
     def _probe_pinned_chassis(self) -> None:
         """Increment nb_cfg, so that even a dry run can tell which chassis have stopped applying changes."""

@@ -298,25 +298,10 @@ class Planner:
         """Return a sort key: stopped servers first, then followers, then leaders."""
         return sum(each["leader"] for each in self.states[host]["databases"].values()) if host in self.serving else -1
 
-    @cached_property
-    def _outdated_gateways(self) -> set[str]:
-        """Return the hosts that are the active gateway of any router, and whose ovn-controller does not run the target version."""
-        names = {port.get("active_chassis") for port in self.membership["gateways"]}
-        return {host for host, name in self.chassis.items() if name in names and self.states[host]["running"][CONTROLLER] != self.target}
-
-    def _controller_order(self) -> list[str]:
-        """Return the hosts whose ovn-controller must restart.
-
-        The MAC binding of the upstream router can expire during pinning, and only the active gateway can learn it again. A chassis that
-        restarts before that gateway has no external connectivity in between.
-        """
-        hosts = self._pending("ovn-", CONTROLLER)
-        return hosts if self.procedure[0] == ROLLING else sorted(hosts, key=lambda host: host not in self._outdated_gateways)
-
     def phases(self, name: str) -> dict[str, list[list[str]]]:
         """Return the batches of hosts that each phase still has to process, in order."""
         work = {
-            "controllers": self._batches(self._controller_order()),
+            "controllers": self._batches(self._pending("ovn-", CONTROLLER)),
             "databases": [[host] for host in sorted(self._pending("openvswitch-", *DATABASE_SERVERS), key=self._leadership)],
             "schemas": [self.serving[:1]] if any(database["convert"] for _name, database in self._databases()) else [],
             # All at once, so that the active role cannot return to the previous version.
@@ -389,6 +374,15 @@ class Planner:
             return []
         return [self.chassis[host] for batch in batches for host in batch if host in self.gateways[0]]
 
+    def _pauses_aging(self, step: str) -> bool:
+        """Return whether pinning can keep a gateway from renewing and learning MAC addresses during a phase."""
+        if self.procedure[0] == ROLLING or self._versions(CONTROLLER, NORTHD) == {self.target}:
+            return False
+        if step == "install":
+            active = {port.get("active_chassis") for port in self.membership["gateways"]}
+            return any(self.chassis[host] in active for host in self.frozen)
+        return step in ("northd", "controllers")
+
     def _phase(self, step: str, batches: list[list[str]]) -> dict[str, Any]:
         """Describe a phase for the playbook. The health check of a batch is listed under its first host."""
         return {
@@ -399,6 +393,8 @@ class Planner:
             "verify": {batch[0]: self._verified_chassis(step, batch) for batch in batches},
             "label": f"({step})",
             "northd_version": self.target if step == "northd" else "",
+            "pause_aging": self._pauses_aging(step),
+            "resume_aging_after": batches[-1] if batches and step == "controllers" and self.procedure[0] != ROLLING else [],
         }
 
     def _version_lines(self) -> Iterator[str]:
@@ -418,18 +414,15 @@ class Planner:
         if hosts := [host for host, state in self.states.items() if state["outdated"]]:
             yield f"Daemons on {first_few(hosts)} need a restart, because they do not run the installed programs or libraries."
 
-    def _pinning_notes(self) -> Iterator[str]:
+    def _notes(self, phases: dict[str, list[list[str]]]) -> Iterator[str]:
         if self.procedure[0] != ROLLING and self._ovn_pending:
             yield "After ovn-northd has restarted, a chassis ignores ACL changes, new ports and gateway failover until its ovn-controller restarts."
-            if len(self._outdated_gateways) > 1:
-                yield "Instances on an active gateway can lose external traffic until ovn-controller has restarted on all active gateways."
+            yield "Meanwhile, gateways learn no MAC addresses, so a network that was idle before can lack external connectivity."
             if self.frozen:
                 yield (
                     f"ovn-controller on {', '.join(self.frozen)} does not run exactly the same version as ovn-northd. On these hosts, ACL changes, "
                     "new ports and gateway failover do not work from the install phase until both daemons run the target version."
                 )
-
-    def _notes(self, phases: dict[str, list[list[str]]]) -> Iterator[str]:
         if len(self.central) < 3 and phases["databases"]:
             yield "With fewer than three central hosts, the databases are unavailable while a server restarts. Traffic is not affected."
         for host in sorted(self.gateways[1]) if phases["hosts"] else ():
@@ -482,7 +475,6 @@ class Planner:
                     if batches
                 ),
                 *self._package_notes(),
-                *self._pinning_notes(),
                 *self._notes(phases),
             ]
             if needed

@@ -39,6 +39,7 @@ GUARDED_COLUMNS = {
     "reach/placement.py": {"Port_Binding.additional_chassis"},
     "tasks/networks_info.py": {"Port_Binding.additional_chassis"},
     "upgrade/databases.py": {"DNS.options"},
+    "upgrade/mac_aging.py": {"MAC_Binding.timestamp"},
 }
 OPTIONS_OF_OTHER_PROGRAMS = {"system/repositories.py": {"--config-file"}}
 

@@ -106,24 +106,30 @@ def test_a_plan_has_hosts_in_its_steps_and_system_ids_for_the_databases() -> Non
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "order"), [("23.03.1", "25.03.0", "efgd"), ("25.03.0", "23.03.1", "efgd"), ("25.03.0", "26.03.1", "defg")]
+    ("old", "new", "frozen", "paused"),
+    [
+        ("23.03.1", "25.03.0", "", ["northd", "controllers"]),
+        ("23.03.1", "25.03.0", "d", ["northd", "controllers"]),
+        ("23.03.1", "25.03.0", "f", ["install", "northd", "controllers"]),
+        ("25.03.0", "23.03.1", "", ["northd", "controllers"]),
+        ("25.03.0", "25.03.0", "", []),
+    ],
 )
-def test_pinned_controllers_restart_on_the_active_gateways_first(old: str, new: str, order: str) -> None:
-    planned = planner(site(old, new, "a", "defg"), gateways="df de", unmanaged="dg", rollback=new < old)
-    for port in planned.membership["gateways"]:
-        port["active_chassis"] = port["chassis"][-1]["name"]
-    assert planned.phases("name")["controllers"] == [[host] for host in order]
-    assert any("all active gateways" in line for line in planned._pinning_notes()) == (order != "defg")
+def test_aging_pauses_while_a_gateway_is_pinned_and_the_order_stays(old, new, frozen, paused):
+    states = site(old, new, "a", "defg")
+    for host in frozen:
+        states[host]["running"]["ovn-controller"] = "23.03.0"
+    planned = planner(states, gateways="ef", rollback=new < old, procedure="fail-safe", batch_size=2)
+    planned.membership["gateways"][0]["active_chassis"] = "f"
+    phases = {step: planned._phase(step, batches) for step, batches in planned.phases("name").items()}
+    assert [step for step, phase in phases.items() if phase["pause_aging"]] == paused
+    assert {step: phase["resume_aging_after"] for step, phase in phases.items() if phase["resume_aging_after"]} == {"controllers": ["g"]}
+    assert (phases["controllers"]["hosts"], phases["controllers"]["serial"]) == (list("defg"), [1, 2, 1])
 
 
-def test_gateways_that_run_the_target_version_keep_their_place() -> None:
-    states = site("23.03.1", "25.03.0", "a", "def")
-    planned = planner(states, gateways="e f")
-    for host, port in zip("ef", planned.membership["gateways"]):
-        port["active_chassis"] = host
-        states[host]["running"]["ovn-controller"] = "25.03.0"
-    assert planned.phases("name")["controllers"] == [["d"], ["e"], ["f"]]
-    assert not any("all active gateways" in line for line in planned._pinning_notes())
+def test_a_rolling_upgrade_leaves_aging_alone():
+    phases = planner(site("25.03.0", "26.03.1")).plan("now")["phases"]
+    assert not any(phase["pause_aging"] or phase["resume_aging_after"] for phase in phases)
 
 
 def test_batches_protect_the_quorum_and_the_gateways() -> None:

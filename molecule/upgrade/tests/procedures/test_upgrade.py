@@ -52,6 +52,17 @@ def assert_changes_are_rejected(site: Site) -> None:
     assert policies() == before
 
 
+def age_mac_bindings(site: Site) -> None:
+    """Make the MAC bindings as old as after a long pause. ovn-northd looks for expired ones when it starts."""
+    bindings = rows("ovn-sbctl", "MAC_Binding", "_uuid")
+    assert bindings
+    for row in bindings:
+        host("host1").check_output(f"ovn-sbctl --no-leader-only set MAC_Binding {row['_uuid']} timestamp=1")
+    for name in site.central:
+        host(name).check_output("systemctl restart ovn-northd")
+    host("host1").check_output("ovn-nbctl --no-leader-only --timeout=60 --wait=sb sync")
+
+
 @contextmanager
 def health_check_adapted(site: Site) -> Iterator[None]:
     """Check that a load balancer follows a change of release without the site playbook. OVN 26.03 probes from another address."""
@@ -162,8 +173,7 @@ def test_phase_loses_no_packet(site: Site, position: int) -> None:
     assert (new_port_works(), failover_works()) == (not pinned, not pinned)
     if pinned:
         assert_changes_are_rejected(site)
-        # ovn-northd does this within five minutes.
-        host("host1").check_output("ovn-sbctl --no-leader-only --all destroy MAC_Binding")
+        age_mac_bindings(site)
     loss.require_below(PACE)
 
 

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from ...errors import sure
 from ...model import northbound as nb
 from ...model.edits import Default, Merge, defaults
+from ...model.marks import MAC_AGING
 from ...model.rows import Row, row
 from ..base.addresses import Interface, Prefix
 from ..base.refs import Refs, flag, network_marks
@@ -19,8 +20,6 @@ from ..state.settings import Settings
 ANYWHERE = {4: "0.0.0.0/0", 6: "::/0"}
 ALLOW_PRIORITY = 600
 DROP_PRIORITY = 500
-# Seconds until a learned MAC address expires. Before OVN 24.03.6, that of the gateway expires even while in use, which costs packets.
-NEIGHBOR_LIFETIME = Default("300")
 ADVERTISEMENT_KEYS = ("address_mode", "send_periodic", "min_interval", "max_interval", "mtu", "dnssl", "rdnss")
 
 
@@ -41,7 +40,7 @@ def _router(settings: Settings, refs: Refs, observed: Observed) -> Row:
             "always_learn_from_arp_request": "false",
             "dynamic_neigh_routers": "true",
             "mcast_relay": flag(relay),
-            **observed.supported({"mac_binding_age_threshold": NEIGHBOR_LIFETIME}),
+            **observed.supported({MAC_AGING[0]: Default(MAC_AGING[1])}),
         }),
         "external_ids": network_marks(settings.names),
     })
