@@ -24,6 +24,7 @@ from ...support.host_system import sh
 from .conftest import Host, Namespaces
 
 pytestmark = pytest.mark.once
+MAIN, EARLY = "overlay-ovn-bridge-published", "early-overlay-ovn-bridge-published"
 
 # Replies to one datagram with the address of its sender.
 SERVER = """import socket
@@ -109,7 +110,7 @@ def test_port_of_the_host_is_rejected(protocol: str, bound: str) -> None:
 
 
 def start_unit(host: Host, name: str) -> None:
-    text = next(host.folder.rglob(f"overlay-ovn-bridge-{name}.service")).read_text()
+    text = next(host.folder.rglob(f"{name}.service")).read_text()
     subprocess.run(shlex.split(text.partition("ExecStart=")[2].splitlines()[0].removeprefix("-")), check=False)
 
 
@@ -123,10 +124,10 @@ s.connect(("{outer}11", 81)); s.send(b"x"); s.recv(99)"""
 
     publish(f"{outer}11")
     sh("nft 'flush ruleset; table inet own { chain in { type filter hook input priority 0; ct state established accept; }; }'")
-    start_unit(host, "published-early")
+    start_unit(host, EARLY)
     assert "Connection refused" in send().stderr
-    start_unit(host, "published")
-    start_unit(host, "published-early")
+    start_unit(host, MAIN)
+    start_unit(host, EARLY)
     with subprocess.Popen(["ip", "netns", "exec", spaces[1], sys.executable, "-c", SERVER], stdout=subprocess.PIPE) as server:
         assert server.stdout and server.stdout.readline()
         assert send().returncode == 0
@@ -139,18 +140,52 @@ def test_other_nat_works_without_the_main_unit(host: Host, spaces: tuple[str, st
         monkeypatch.setattr(published, "EXEMPTION_SECONDS", 1)
     publish()
     if main_unit == "disabled":
-        next(host.folder.rglob("*.wants/*published.service")).unlink()
+        next(host.folder.rglob(f"*.wants/{MAIN}.service")).unlink()
     sh("nft 'flush ruleset; table ip own { chain in { type nat hook prerouting priority -100; udp dport 81 dnat to 10.9.0.100; }; }'")
-    start_unit(host, "published-early")
+    start_unit(host, EARLY)
     assert ("notrack" in sh("nft list ruleset")) == (main_unit == "failed")
     time.sleep(1.1)
     assert seen_as(*spaces) == "198.18.0.100"
 
 
+def test_the_host_gets_replies_on_a_published_port_during_the_boot(host, spaces):
+    publish(ports=[{"protocol": "udp", "listen_port": ["49152-65535"]}])
+    sh("nft 'flush ruleset; table inet own { chain in { type filter hook input priority 0; ct state untracked drop; }; }'")
+    start_unit(host, EARLY)
+    assert "notrack" in sh("nft list ruleset")
+    with subprocess.Popen(["ip", "netns", "exec", spaces[0], sys.executable, "-c", SERVER], stdout=subprocess.PIPE) as server:
+        assert server.stdout.readline()
+        with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as client:
+            client.settimeout(20)
+            client.bind(("", 50000))
+            client.sendto(b"query", ("198.18.0.100", 81))
+            assert client.recv(99)
+
+
+@pytest.mark.skipif(not shutil.which("systemd-analyze"), reason="needs systemd")
+@pytest.mark.usefixtures("spaces")
+@pytest.mark.parametrize(
+    ("directory", "setting"),
+    [
+        ("overlay-ovn-", "Wants=network-online.target\nAfter=network-online.target"),
+        ("overlay-ovn-bridge-", "Wants=network-online.target\nAfter=network-online.target"),
+        (MAIN, "Before=network-pre.target"),
+    ],
+)
+def test_drop_ins_cause_no_ordering_cycle(host, directory, setting):
+    publish()
+    units = next(host.folder.rglob("multi-user.target.wants")).parent
+    (units / f"{directory}.service.d").mkdir()
+    (units / f"{directory}.service.d/own.conf").write_text(f"[Unit]\n{setting}\n")
+    (units / "own.target").write_text(f"[Unit]\nWants={EARLY}.service {MAIN}.service network.target\n")
+    output = sh(f"SYSTEMD_UNIT_PATH={units}: systemd-analyze verify --man=no own.target 2>&1")
+    assert "cycle" not in output
+
+
 @pytest.mark.usefixtures("spaces")
 def test_the_early_unit_is_only_for_udp_and_its_absence_is_no_drift(host: Host) -> None:
     publish()
-    for file in list(host.folder.rglob("*published-early.service")):
+    for file in list(host.folder.rglob(f"{EARLY}.service")):
         file.unlink()
     pending = publish(check=True)
     assert pending["changed"] and not _has_drift(pending)
@@ -158,7 +193,7 @@ def test_the_early_unit_is_only_for_udp_and_its_absence_is_no_drift(host: Host) 
     assert _has_drift(publish(check=True))
     publish()
     publish(protocol="tcp")
-    assert not list(host.folder.rglob("*published-early.service"))
+    assert not list(host.folder.rglob(f"{EARLY}.service"))
 
 
 @pytest.mark.usefixtures("spaces")

@@ -25,6 +25,8 @@ from .programs import Run
 
 UNITS = "/etc/systemd/system"
 WANTED_BY = "multi-user.target"
+# Nothing here is pulled in, because starting network-pre.target could activate an ordering cycle among the host's own units.
+NETWORK_SETUP = "sysinit.target network-pre.target systemd-networkd.service networking.service"
 # Device units exist only while both systemd and udev run.
 DEVICE_MANAGERS = ("/run/systemd/system", "/run/udev/control")
 # Actions whose failure is ignored: the interface or namespace may already exist, and the kernel may lack IPv6.
@@ -102,7 +104,7 @@ def unit_text(unit: Unit) -> str:
             f"Description={_description(unit.title)}",
             f"After={unit.after}",
             f"Before={unit.before}",
-            *(("DefaultDependencies=no", "Wants=network-pre.target", "Before=network-pre.target") if unit.early else ()),
+            *(("DefaultDependencies=no", f"Before={NETWORK_SETUP}") if unit.early else ()),
             "",
             "[Service]",
             "Type=oneshot",

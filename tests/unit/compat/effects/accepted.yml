@@ -77,4 +77,4 @@
   - corrects: A pool sent connections to a member that was stopped when its health check was created.
     differences: ['^\S+: added host \S+ _drop_backends\[\]: chassis=\[\],']
   - corrects: A UDP stream to a published port stayed untranslated if it arrived early in the host's boot.
-    differences: ['^update: added host2 \S+/overlay-ovn-bridge-published-early\.service']
+    differences: ['^update: added host2 \S+/early-overlay-ovn-bridge-published\.service']

@@ -35,7 +35,8 @@ class PublishedNames(Names):
 
 
 NAMES = PublishedNames("")
-EARLY_UNIT = f"{NAMES.boot_unit}-early"
+# With the usual prefix, it would inherit drop-ins such as those in overlay-ovn-.service.d, which may order it after the network.
+EARLY_UNIT = f"early-{NAMES.boot_unit}"
 EXEMPTION_SECONDS = 120
 
 
@@ -139,6 +140,8 @@ def _early_unit_steps(publications: Sequence[Publication]) -> list[Step]:
         # The exemption also suspends the NAT of other software, so it expires in case the main unit never runs.
         f"add set {table} boot {{ type inet_proto; flags timeout; elements = {{ udp timeout {EXEMPTION_SECONDS}s }}; }}",
         f"add chain {table} boot {{ type filter hook prerouting priority raw; }}",
+        # A published range can include the source ports of the host's own DNS and NTP queries, whose replies its firewall must recognize.
+        f"add rule {table} boot udp sport 0-1023 udp dport 1024-65535 accept",
         *(f"add rule {table} boot {match} meta l4proto @boot notrack" for match in matches),
     ]
     # An administrator or an older release can disable the main unit alone.
