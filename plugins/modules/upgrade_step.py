@@ -31,7 +31,7 @@ options:
       - Between V(begin_maintenance) and V(end_maintenance), stopping ovn-controller or rebooting keeps the chassis record.
       - V(record_pinning) stores O(pinned_chassis) in the northbound database of a central host.
       - On a central host, V(pause_aging) keeps the MAC addresses that the collection's routers have learned from expiring. V(resume_aging)
-        ends that, as does V(record_pinning) without any chassis. Both steps were added in version 0.7.0.
+        ends that, as does V(record_pinning) without any chassis. V(pause_aging) and V(resume_aging) require version 0.7.0.
       - V(verify) waits on a central host until the databases are healthy.
       - V(remove) deletes the record and the temporary files of upgrades from a host that leaves the site. With O(central=true), the host
         remains a central host, so only the progress of its chassis is discarded.

@@ -10,12 +10,14 @@ connectivity from its own restart until that of the gateway.
 from __future__ import annotations
 
 import time
+from contextlib import suppress
 from typing import Any
 
 from ..cluster.places import Places
+from ..errors import OvnError
 from ..model.marks import MAC_AGING, NETWORK_MARK, PAUSED_AGING
 from ..ovsdb import operations as op
-from .databases import transact
+from .databases import transact, wait_for_propagation
 
 ROUTERS = "Logical_Router"
 DISABLED = (MAC_AGING[0], "0")
@@ -29,15 +31,10 @@ def _set_threshold(item: tuple[str, str]) -> list[Any]:
     return [["options", "delete", item[0]], ["options", "insert", ["map", [item]]]]
 
 
-def _network_rows(northbound: Places, table: str, where: list[Any]) -> list[dict[str, Any]]:
-    """Return the matching rows that belong to a network of the collection."""
-    rows = transact(northbound, op.select(table, where, ["_uuid", "name", "external_ids"]))
-    return [row for row in rows if NETWORK_MARK in dict(row["external_ids"][1])]
-
-
 def aging_routers(northbound: Places) -> list[str]:
     """Return the UUIDs of the collection's routers that have the default threshold. Any other value is the user's."""
-    return [row["_uuid"][1] for row in _network_rows(northbound, ROUTERS, [_includes("options", MAC_AGING)])]
+    rows = transact(northbound, op.select(ROUTERS, [_includes("options", MAC_AGING)], ["_uuid", "external_ids"]))
+    return [row["_uuid"][1] for row in rows if NETWORK_MARK in dict(row["external_ids"][1])]
 
 
 def pause_aging(northbound: Places, routers: list[str]) -> None:
@@ -46,14 +43,17 @@ def pause_aging(northbound: Places, routers: list[str]) -> None:
     transact(northbound, *(op.mutate(ROUTERS, [op.by_uuid(uuid), _includes("options", MAC_AGING)], mutations) for uuid in routers))
 
 
-def is_aging_paused(northbound: Places) -> bool:
-    """Return whether pause_aging() has left a router to restore."""
-    return bool(transact(northbound, op.select(ROUTERS, [_includes("external_ids", PAUSED_AGING)], ["_uuid"])))
+def paused_routers(northbound: Places) -> list[dict[str, Any]]:
+    """Return the rows of the routers that pause_aging() has changed."""
+    return transact(northbound, op.select(ROUTERS, [_includes("external_ids", PAUSED_AGING)], ["_uuid", "ports"]))
 
 
 def resume_aging(northbound: Places, southbound: Places) -> None:
     """Restore the default threshold, except where the user has set another one since."""
-    _renew_bindings(northbound, southbound)
+    _renew_bindings(southbound, _paused_ports(northbound))
+    # ovn-northd must read the new timestamps before the threshold. In a rollback it may be down, and then reads both when it starts.
+    with suppress(OvnError):
+        wait_for_propagation(northbound, southbound, [], "")
     paused = _includes("external_ids", PAUSED_AGING)
     transact(
         northbound,
@@ -62,12 +62,21 @@ def resume_aging(northbound: Places, southbound: Places) -> None:
     )
 
 
-def _renew_bindings(northbound: Places, southbound: Places) -> None:
-    """Give the routers' bindings a full lifetime. Nothing has renewed them, so even those in use would expire at once."""
+def _paused_ports(northbound: Places) -> set[str]:
+    """Return the names of the paused routers' ports."""
+    uuids: set[str] = set()
+    for router in paused_routers(northbound):
+        kind, value = router["ports"]
+        uuids |= {each[1] for each in value} if kind == "set" else {value}
+    rows = transact(northbound, op.select("Logical_Router_Port", [], ["_uuid", "name"]))
+    return {row["name"] for row in rows if row["_uuid"][1] in uuids}
+
+
+def _renew_bindings(southbound: Places, ports: set[str]) -> None:
+    """Give the bindings of the ports a full lifetime. Nothing has renewed them, so even those in use would expire at once."""
     schema = southbound.call("get_schema") or {}
     if "timestamp" not in schema.get("tables", {}).get("MAC_Binding", {}).get("columns", ()):
         return
-    ports = {row["name"] for row in _network_rows(northbound, "Logical_Router_Port", [])}
     bindings = transact(southbound, op.select("MAC_Binding", [], ["_uuid", "logical_port"]))
     now = {"timestamp": int(time.time() * 1000)}
     if renewals := [op.update("MAC_Binding", [op.by_uuid(row["_uuid"][1])], now) for row in bindings if row["logical_port"] in ports]:

@@ -205,7 +205,7 @@ class Host:
 
     def resume_aging(self) -> None:
         """Let learned MAC addresses expire again."""
-        if self.servers and mac_aging.is_aging_paused(self.servers[0]):
+        if self.servers and mac_aging.paused_routers(self.servers[0]):
             self._do("Resume the aging of MAC bindings", partial(mac_aging.resume_aging, *self.servers))
 
     def _probe_pinned_chassis(self) -> None:

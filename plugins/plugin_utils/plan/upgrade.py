@@ -28,6 +28,8 @@ def validate(context: Context) -> None:
 
 class UpgradePlan(StepResult):
     handovers: list[str]
+    # If there is nothing to upgrade, the central hosts whose databases run.
+    idle_central: list[str]
 
 
 def plan(context: Context) -> UpgradePlan:
@@ -63,7 +65,7 @@ def plan(context: Context) -> UpgradePlan:
     for host in predicted:
         phases = [phase["step"] for phase in planned["phases"] if host in phase["hosts"]]
         journal.predict(host, f"run the upgrade phases {', '.join(phases)}" if phases else "record the progress of the upgrade")
-    return {"changed": bool(predicted), "handovers": planned["handovers"]}
+    return {"changed": bool(predicted), "handovers": planned["handovers"], "idle_central": [] if planned["hosts"] else planned["serving"]}
 
 
 def require_successors(context: Context) -> None:

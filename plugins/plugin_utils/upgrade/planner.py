@@ -414,15 +414,21 @@ class Planner:
         if hosts := [host for host, state in self.states.items() if state["outdated"]]:
             yield f"Daemons on {first_few(hosts)} need a restart, because they do not run the installed programs or libraries."
 
-    def _notes(self, phases: dict[str, list[list[str]]]) -> Iterator[str]:
+    def _pinning_notes(self) -> Iterator[str]:
         if self.procedure[0] != ROLLING and self._ovn_pending:
             yield "After ovn-northd has restarted, a chassis ignores ACL changes, new ports and gateway failover until its ovn-controller restarts."
-            yield "Meanwhile, gateways learn no MAC addresses, so a network that was idle before can lack external connectivity."
+            if self._pauses_aging("northd"):
+                yield (
+                    "Meanwhile, gateways learn no MAC addresses, so the playbook sets mac_binding_age_threshold to 0 on the collection's "
+                    "routers. A network that has not learned the upstream router's address by then has no external connectivity."
+                )
             if self.frozen:
                 yield (
                     f"ovn-controller on {', '.join(self.frozen)} does not run exactly the same version as ovn-northd. On these hosts, ACL changes, "
                     "new ports and gateway failover do not work from the install phase until both daemons run the target version."
                 )
+
+    def _notes(self, phases: dict[str, list[list[str]]]) -> Iterator[str]:
         if len(self.central) < 3 and phases["databases"]:
             yield "With fewer than three central hosts, the databases are unavailable while a server restarts. Traffic is not affected."
         for host in sorted(self.gateways[1]) if phases["hosts"] else ():
@@ -475,6 +481,7 @@ class Planner:
                     if batches
                 ),
                 *self._package_notes(),
+                *self._pinning_notes(),
                 *self._notes(phases),
             ]
             if needed

@@ -37,3 +37,10 @@
   vars:
     common_change: leave_in_turn
     common_chassis: "{{ __upgrade_planned.handovers | default([]) }}"
+
+# A backup from the middle of an upgrade may have been restored, or an earlier release may have finished the upgrade.
+- name: Let learned MAC addresses expire again if an earlier upgrade has kept them
+  overlay.ovn.upgrade_step:
+    step: resume_aging
+    central: true
+  when: inventory_hostname in (__upgrade_planned.idle_central | default([]))[:1]

@@ -3,7 +3,9 @@
 
 """Learned MAC addresses outlast version pinning, with a real ovn-northd."""
 
+import signal
 import subprocess
+import threading
 from pathlib import Path
 
 import pytest
@@ -46,10 +48,11 @@ class Site:
     def thresholds(self):
         return [self.ctl("nb", f"get Logical_Router {router} {THRESHOLD}")[0] for router in (OURS, TUNED, EDITED, FOREIGN)]
 
-    def learn_long_ago(self, address):
-        port = f"{OURS}-lrp-ext"
+    def learn_long_ago(self, *addresses, port=f"{OURS}-lrp-ext"):
         (datapath,) = self.ctl("sb", f"--bare --columns=datapath find Port_Binding logical_port={port}")
-        self.ctl("sb", f"create MAC_Binding logical_port={port} datapath={datapath} ip={address} timestamp=1")
+        row = {"logical_port": port, "datapath": ["uuid", datapath], "timestamp": 1}
+        with self.servers["sb"].session() as session:
+            session.commit([{"op": "insert", "table": "MAC_Binding", "row": {**row, "ip": address}} for address in addresses])
         self.recompute()
 
     def recompute(self):
@@ -88,6 +91,28 @@ def test_a_binding_outlasts_the_pause_and_its_end(site, last_step):
     site.recompute()
     assert (site.thresholds(), site.learned()) == (["300", "600", "900", "300"], ["198.18.1.1"])
     assert not site.apply()
+
+
+def test_many_bindings_outlast_a_busy_northd(site):
+    site.step("pause_aging")
+    site.ctl("nb", f"--wait=sb lrp-add {OURS} own 02:00:00:00:00:01 fd42:99::1/64")
+    addresses = [f"fd42:99::1:{number:x}" for number in range(1000)]
+    site.learn_long_ago(*addresses, port="own")
+    northd = site.cloud.northd.process
+    northd.send_signal(signal.SIGSTOP)
+    threading.Timer(2, northd.send_signal, [signal.SIGCONT]).start()
+    site.step("resume_aging")
+    site.recompute()
+    assert len(site.learned()) == len(addresses)
+
+
+def test_bindings_of_other_routers_are_not_renewed(site):
+    site.step("pause_aging")
+    site.ctl("nb", f"--wait=sb set Logical_Router {TUNED} {THRESHOLD}=0")
+    site.learn_long_ago("198.18.1.1", port=f"{TUNED}-lrp-ext")
+    site.step("resume_aging")
+    assert site.ctl("sb", "--bare --columns=timestamp list MAC_Binding") == ["1"]
+    assert site.thresholds() == ["300", "0", "300", "300"]
 
 
 def test_bindings_expire_again_afterwards(site):

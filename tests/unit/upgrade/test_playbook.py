@@ -14,7 +14,7 @@ import pytest
 import yaml
 
 from ...support.cloud import PLACE, Cloud, Run
-from ...support.upgrade_states import membership, site
+from ...support.upgrade_states import States, membership, site
 
 pytestmark = pytest.mark.once
 
@@ -27,9 +27,10 @@ def cloud(tmp_path_factory: pytest.TempPathFactory, schema_root: Path) -> Iterat
     created.stop()
 
 
-def upgrade(cloud: Cloud, *options: str, **variables: Any) -> Run:
-    states = site("25.03.0", "26.03.1", central="a", chassis="de")
-    states["a"]["changes"] = {}
+def upgrade(cloud: Cloud, *options: str, states: States | None = None, **variables: Any) -> Run:
+    if states is None:
+        states = site("25.03.0", "26.03.1", central="a", chassis="de")
+        states["a"]["changes"] = {}
     answers = {
         "overlay.ovn.upgrade_info": {host: {"state": state} for host, state in states.items()},
         "overlay.ovn.chassis_membership_info": dict.fromkeys(states, membership(states)),
@@ -61,6 +62,26 @@ def test_a_complete_upgrade_evacuates_one_gateway_at_a_time(cloud: Cloud) -> Non
     assert run.status == 0 and sorted(steps[-3:]) == [(host, "finish") for host in "ade"], run.text
     for host in "de":
         assert steps[steps.index((host, maintenance[0])) :][: len(maintenance)] == [(host, step) for step in maintenance]
+
+
+def aging_steps(run):
+    steps = [each["args"]["step"] for each in run.modules if each["module"].endswith("upgrade_step")]
+    return [step for step in steps if step in ("northd", "controllers", "pause_aging", "resume_aging")]
+
+
+def test_aging_pauses_from_northd_until_the_last_controller(cloud):
+    run = upgrade(cloud, states=site("23.03.1", "25.03.0", central="a", chassis="de"), ovn_upgrade_stop_after="controllers")
+    assert run.status == 0, run.text
+    assert aging_steps(run) == ["pause_aging", "northd", "pause_aging", "controllers", "pause_aging", "controllers", "resume_aging"]
+
+
+def test_aging_resumes_if_there_is_nothing_to_upgrade(cloud):
+    states = site("25.03.0", "25.03.0", central="a", chassis="de")
+    for state in states.values():
+        state["changes"] = {}
+    states["a"]["databases"]["OVN_Northbound"]["convert"] = False
+    run = upgrade(cloud, "--check", states=states)
+    assert (run.status, aging_steps(run)) == (0, ["resume_aging"]), run.text
 
 
 def test_check_mode_rejects_a_playbook_as_task_file_and_an_unknown_group(cloud: Cloud) -> None:
