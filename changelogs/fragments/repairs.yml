@@ -22,8 +22,8 @@ bugfixes:
     upgrade playbook - during a fail-safe upgrade or a rollback, the learned MAC address of the upstream router no longer expires. A host
     could lose external traffic from the restart of its ovn-controller until that of the gateway.
   - >-
-    published_ports - a UDP stream, such as a WireGuard tunnel, no longer stays cut off if it keeps sending while the host boots, unless
-    a firewall script flushes all tables meanwhile. Hosts that publish a UDP port get the unit ``early-overlay-ovn-bridge-published.service``.
+    published_ports - a UDP stream, such as a WireGuard tunnel, no longer stays cut off if it keeps sending while the host boots. The
+    manual names two exceptions. Hosts that publish a UDP port get the unit ``early-overlay-ovn-bridge-published.service``.
     Until ``site`` has installed it, dry runs and ``ovn_plan_verify`` report it as a change, but ``status`` and ``drift`` do not.
   - >-
     status playbook - a RAFT member that a network fault separates from its leader is no longer listed as a second problem. Its finding

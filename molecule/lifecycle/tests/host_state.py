@@ -14,7 +14,7 @@ FILES = r"""
 """
 # The links show which units are enabled or masked.
 LINKS = r"find /etc/systemd/system -type l -printf '%p\0target=%l\n'"
-ACTIVE_UNITS = r"systemctl list-units --plain --no-legend --state=active 'overlay-*' 'ov[ns]*' 'openvswitch*' | cut -d ' ' -f 1"
+ACTIVE_UNITS = r"systemctl list-units --plain --no-legend --state=active '*overlay-*' 'ov[ns]*' 'openvswitch*' | cut -d ' ' -f 1"
 TABLES = COMMANDS["Firewall"]
 
 

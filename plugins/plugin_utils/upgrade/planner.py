@@ -420,7 +420,7 @@ class Planner:
             if self._pauses_aging("northd"):
                 yield (
                     "Meanwhile, gateways learn no MAC addresses, so the playbook sets mac_binding_age_threshold to 0 on the collection's "
-                    "routers. A network that has not learned the upstream router's address by then has no external connectivity."
+                    "routers. A network that has not learned the upstream router's MAC address by then has no external connectivity."
                 )
             if self.frozen:
                 yield (

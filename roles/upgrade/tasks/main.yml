@@ -43,4 +43,5 @@
   overlay.ovn.upgrade_step:
     step: resume_aging
     central: true
+    timeout: "{{ ovn_upgrade_timeout }}"
   when: inventory_hostname in (__upgrade_planned.idle_central | default([]))[:1]

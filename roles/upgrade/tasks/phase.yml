@@ -27,6 +27,7 @@
   overlay.ovn.upgrade_step:
     step: resume_aging
     central: true
+    timeout: "{{ ovn_upgrade_timeout }}"
   when: inventory_hostname in __upgrade_phase.resume_aging_after
   run_once: true
   delegate_to: "{{ __upgrade_plan.serving | first }}"
@@ -35,6 +36,7 @@
   overlay.ovn.upgrade_step:
     step: record_pinning
     central: true
+    timeout: "{{ ovn_upgrade_timeout }}"
     pinned_chassis: []
   when: __upgrade_phase.step == 'settings'
   run_once: true

@@ -40,6 +40,7 @@
   overlay.ovn.upgrade_step:
     step: record_pinning
     central: true
+    timeout: "{{ ovn_upgrade_timeout }}"
     pinned_chassis: "{{ __upgrade_plan.pinned }}"
   run_once: true
   delegate_to: "{{ __upgrade_plan.serving | first }}"

@@ -26,7 +26,8 @@ from .programs import Run
 UNITS = "/etc/systemd/system"
 WANTED_BY = "multi-user.target"
 # Nothing here is pulled in, because starting network-pre.target could activate an ordering cycle among the host's own units.
-NETWORK_SETUP = "sysinit.target network-pre.target systemd-networkd.service networking.service"
+# ifup@.service, which starts hotplug interfaces, waits for local-fs.target but not for sysinit.target.
+NETWORK_SETUP = "local-fs.target sysinit.target network-pre.target systemd-networkd.service networking.service"
 # Device units exist only while both systemd and udev run.
 DEVICE_MANAGERS = ("/run/systemd/system", "/run/udev/control")
 # Actions whose failure is ignored: the interface or namespace may already exist, and the kernel may lack IPv6.
