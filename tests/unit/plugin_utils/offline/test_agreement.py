@@ -24,6 +24,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import chas
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import external_ports as host_ports  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features import external_ports  # noqa: E402
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp import feature as bgp  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.offline import validate  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import control_plane, networks, site, survey, uplinks, validation  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state  # noqa: E402
@@ -91,6 +92,7 @@ class Playbooks(Inventory):
                 uplinks.validate,
                 external_ports.assign,
                 external_ports.validate,
+                validate_bgp,
             ]
         )
 
@@ -125,6 +127,12 @@ class Playbooks(Inventory):
         for warning in self.result.get("warnings", ()):
             journal.notice(warning)
         return self.result
+
+
+def validate_bgp(context):
+    """site runs this step only on the hosts that use BGP."""
+    if context.site.host.name in bgp.Bgp(context.site).speakers:
+        bgp.validate(context)
 
 
 def run_module(name, arguments, check_mode=True):
@@ -188,6 +196,13 @@ def test_the_steps_of_both_playbooks_agree(cloud, page):
         if not verdict.error and not deployed.result["orphans"] and not any("receives no traffic" in text for text in verdict.warnings):
             differences.append(f"{edit}\n  only a deployed site accepts: {deployed.validate()}")
     assert not differences, "\n".join(differences)
+
+
+def test_both_reject_invalid_bgp_peers(cloud):
+    variables = manual_inventory("quick_start")
+    variables["ovn_uplinks"][0]["bgp_peers"] = "x"
+    for verdict in (Playbooks(cloud, variables).validate(), Playbooks(cloud, variables).check()):
+        assert "ovn_uplinks[0].bgp_peers" in verdict.error
 
 
 @pytest.mark.long
