@@ -117,6 +117,24 @@ def test_the_first_gateways_are_rolled_back_together_with_an_earlier_change(site
     assert site.rows() == before
 
 
+@pytest.mark.parametrize(
+    "first",
+    [{}, {"chassis": ["host1", "host2"]}, {"chassis": ["host3"], "chassis_standby": ["host1"]}, {"network": "none"}],
+    ids=["no gateways", "other gateways", "another standby", "isolated"],
+)
+def test_a_deletion_is_rolled_back_together_with_a_recreation(site, tmp_path, first):
+    site.apply({"uplinks": [UPLINK], "networks": [network(**first)]})
+    before = site.rows()
+    changes = (
+        network(state="absent"),
+        network(chassis=["host1", "host3"], chassis_standby=["host4"], chassis_witnesses=["host5"]),
+        network(chassis=["host6"], chassis_absent=["host1"]),
+    )
+    files = [site.apply({"networks": [each]}, backup=True, backup_dir=str(tmp_path))["backup_file"] for each in changes]
+    site.apply({}, restore=files[0], restore_since=True, backup_dir=str(tmp_path))
+    assert site.rows() == before
+
+
 def test_an_instance_that_has_moved_since_keeps_its_host(site, tmp_path):
     """Its interface is on the new host, so requesting the previous chassis would disconnect it."""
     site.apply(WHOLE)

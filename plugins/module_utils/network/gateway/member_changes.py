@@ -71,6 +71,10 @@ def undo_options(network: Network, former: Settings, observed: Observed) -> dict
 
 def combine_undo_options(later: dict, earlier: dict) -> dict[str, list[str]]:
     """Combine the undo options of two consecutive gateway changes."""
+    if later.get("state") == "absent":
+        # The later change created the network again. It lists the gateways that the network gained, not those that it had before.
+        gained = [*later.get("chassis", ()), *later.get("chassis_absent", ())]
+        later = {"chassis_absent": gained, **{option: [] for option in RESERVE_OPTIONS if option in later}}
     joining = {*later.get("chassis", ()), *earlier.get("chassis", ())} - {*earlier.get("chassis_absent", ())}
     leaving = {*later.get("chassis_absent", ()), *earlier.get("chassis_absent", ())} - joining
     reserves = {option: each[option] for each in (later, earlier) for option in RESERVE_OPTIONS if option in each}
