@@ -135,6 +135,18 @@ def test_a_deletion_is_rolled_back_together_with_a_recreation(site, tmp_path, fi
     assert site.rows() == before
 
 
+@pytest.mark.parametrize("change", [{"bridge_mtu": 1400}, {"chassis_absent": ["host3"]}], ids=["another option", "a gateway less"])
+def test_an_unrecorded_deletion_costs_no_gateway(site, tmp_path, change):
+    recorded = {"backup": True, "backup_dir": str(tmp_path)}
+    site.apply({"uplinks": [UPLINK], "networks": [network(chassis=["host1", "host2", "host3"])]})
+    first = site.apply({"networks": [network(**change)]}, **recorded)["backup_file"]
+    site.apply({"networks": [network(state="absent")]})
+    site.apply({"networks": [network(chassis=["host1", "host2"])]}, **recorded)
+    site.apply({"networks": [network(state="absent")]}, **recorded)
+    site.apply({}, restore=first, restore_since=True, backup_dir=str(tmp_path))
+    assert {row["chassis_name"] for row in site.rows("HA_Chassis")["HA_Chassis"].values()} >= {"host1", "host2"}
+
+
 def test_an_instance_that_has_moved_since_keeps_its_host(site, tmp_path):
     """Its interface is on the new host, so requesting the previous chassis would disconnect it."""
     site.apply(WHOLE)
