@@ -161,11 +161,9 @@ def _taking_back(params: dict) -> dict:
 def _earliest(kind: str, kept: list[dict]) -> list[dict]:
     """Each entry as the last of these ways back has it. Of the gateways of a network, each knows a part."""
     found: dict[tuple, dict] = {}
-    for document in (each["document"] for each in kept):
-        for entry in document.get(kind, ()):
-            identity = KINDS[kind].identity({"name": "eth0", **entry})
-            released_address = entry.get("name") in document.get(UPLINK_ADDRESSES, {})
-            found[identity] = {**entry, **combine_undo_options(found.get(identity, {}), entry, released_address)}
+    for entry in (entry for each in kept for entry in each["document"].get(kind, ())):
+        identity = KINDS[kind].identity({"name": "eth0", **entry})
+        found[identity] = {**entry, **combine_undo_options(found.get(identity, {}), entry)}
     return list(found.values())
 
 

@@ -69,14 +69,8 @@ def undo_options(network: Network, former: Settings, observed: Observed) -> dict
     return {**back, **stored.options(desired_reserves(network.settings, former, observed))}
 
 
-def combine_undo_options(later: dict, earlier: dict, released_address: bool) -> dict[str, list[str]]:
-    """Combine the undo options of two gateway changes. C(released_address) is whether the earlier one freed the router's uplink address."""
-    # A task without backup leaves no record, so the change before a creation is not always the deletion.
-    is_deletion = released_address and "chassis" in earlier and "chassis_absent" not in earlier
-    if is_deletion and later.get("state") == "absent":
-        # The later change created the network again. It lists the gateways that the network gained, not those that it had before.
-        gained = [*later.get("chassis", ()), *later.get("chassis_absent", ())]
-        later = {"chassis_absent": gained, **{option: [] for option in RESERVE_OPTIONS if option in later}}
+def combine_undo_options(later: dict, earlier: dict) -> dict[str, list[str]]:
+    """Combine the undo options of two consecutive gateway changes."""
     joining = {*later.get("chassis", ()), *earlier.get("chassis", ())} - {*earlier.get("chassis_absent", ())}
     leaving = {*later.get("chassis_absent", ()), *earlier.get("chassis_absent", ())} - joining
     reserves = {option: each[option] for each in (later, earlier) for option in RESERVE_OPTIONS if option in each}
