@@ -3,6 +3,7 @@
 
 """On a large and busy site, the short probe evicts a crashed ovn-northd, and always leaves an active one."""
 
+import re
 import signal
 import threading
 import time
@@ -77,7 +78,9 @@ def slowed(*hosts):
 
 
 def lost_locks(host):
-    return (host.folder / "journal").read_text().count("ovn-northd lock lost")
+    """Count the losses on the leader's TCP listener. While ovn-northd looks for the leader, it briefly gets each follower's own lock."""
+    connections = re.split(r"(?=(?:tcp:\S+|ovnsb_db\.sock): connected\n)", (host.folder / "journal").read_text())
+    return sum(each.count("ovn-northd lock lost") for each in connections if each.startswith("tcp:"))
 
 
 @pytest.mark.parametrize("active", ["leader", "follower", "victim"])
