@@ -33,13 +33,19 @@ def test_two_hundred_in_one_task(ready, namespaces):
     assert max(seconds for _changed, seconds in times) < BOUND
 
 
+def open_files():
+    paths = [f"/proc/self/fd/{number}" for number in os.listdir("/proc/self/fd")]
+    return {(path, os.readlink(path)) for path in paths if os.path.lexists(path)}
+
+
 @pytest.mark.long
 def test_thirty_nics_come_and_go_again_and_again_and_leave_nothing(ready, namespaces):
     def counts() -> dict:
         rows = {table: len(ready.rows(table, "_uuid")) for table in ("Bridge", "Port", "Interface")}
         spaces = len(used & set(os.listdir("/run/netns")))
-        return {**rows, "links": len(links()), "namespaces": spaces, "files": len(os.listdir("/proc/self/fd"))}
+        return {**rows, "links": len(links()), "namespaces": spaces, "files": open_files() - inherited}
 
+    inherited = open_files()  # A file that an earlier test left open can be closed at any time.
     used: set[str] = set()
     before = counts()
     for number in range(rounds(6, 20)):
