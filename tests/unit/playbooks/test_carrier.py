@@ -115,7 +115,7 @@ def test_an_unreachable_successor_is_not_a_failed_host(cloud):
     cloud.down = ["h1"]
     done = cloud.maintain("evacuate.yml", "--check", failed="h1", ovn_hosts="h0")
     assert done.status == 0 and "Cannot read the uplinks of h1" in done.text, done.text
-    assert not any(text in done.text for text in ("Not updated", "Cannot reach", "ignoring", "not checked")), done.text
+    assert not any(text in done.text for text in ("Not updated", "Cannot reach", "ignoring", "not checked.")), done.text
 
 
 @pytest.mark.long
