@@ -27,9 +27,11 @@ def test_following_the_warning(short_path, schema_root, request):
 
     def state():
         options = rows("NB_Global")[0]["options"]
+        witnesses = sum(len(each["ha_chassis"]) for each in rows("HA_Chassis_Group") if each["name"].endswith("witness"))
         return (
             len(rows("Logical_Switch")),
-            len(rows("HA_Chassis")),
+            len(rows("HA_Chassis")) - witnesses,
+            witnesses,
             options.get("northd_probe_interval"),
             options.get("northd-backoff-interval-ms"),
         )
@@ -42,8 +44,8 @@ def test_following_the_warning(short_path, schema_root, request):
         ovn_northd_backoff_interval=300,
         ovn_gateway_detection_time=600,
     )
-    assert "northd_probe_interval" in site("--check") and state() == (102, 153, None, None)
-    assert "move network" not in site() and state() == (52, 102, "60000", "300")
+    assert "northd_probe_interval" in site("--check") and state() == (102, 153, 0, None, None)
+    assert "move network" not in site() and state() == (52, 102, 51, "60000", "300")
     assert {"bfd-min-rx": "200", "bfd-min-tx": "200", "bfd-mult": "3"}.items() <= rows("NB_Global")[0]["options"].items()
     unchanged = site()
     assert not any(word in unchanged for word in ("northd", "UPLINK", "net0"))
