@@ -16,6 +16,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
+import ansible
 from pyroute2 import netns
 
 from ..chassis import Vswitchd
@@ -64,9 +65,10 @@ def _start_site(stack: ExitStack, directory: Path, root: Path) -> dict[str, str]
 def returned_keys(tree: Path, root: Path) -> Keys:
     """Run the calls with the collection in `tree` and the OVN in `root`. Raise RuntimeError if one fails."""
     with TemporaryDirectory(prefix="k") as directory, ExitStack() as stack:
-        environment = {**os.environ, **_start_site(stack, Path(directory), root)}
+        # The path has Ansible, which the lab's Python lacks, but not the collection of the checkout.
+        environment = {**os.environ, "PYTHONPATH": str(Path(ansible.__file__).parents[1]), **_start_site(stack, Path(directory), root)}
         output = subprocess.check_output(
-            [sys.executable, "-I", Path(__file__).with_name("module_runner.py"), tree.parents[2]],
+            [sys.executable, "-P", Path(__file__).with_name("module_runner.py"), tree.parents[2]],
             input=json.dumps([inputs.load("calls"), {"directory": directory, "schemas": str(root / "usr/share/ovn")}]),
             env=environment,
             text=True,
