@@ -41,6 +41,9 @@ bugfixes:
   - roles, upgrade playbook - waiting for apt no longer forbids the service restarts of the updater that holds the lock.
   - roles - also wait for the package lock on hosts that set ``LANGUAGE``, and when installing the interconnection databases.
   - central role, chassis - understand the version strings of RPM builds, such as ``26.03.4-57.el9fdp``.
+  - >-
+    reachability module - a broadcast or multicast path that an ACL blocks is no longer reported as undecided because of a rule for ``@external``.
+    This could fail an expectation with ``reachable: false`` between instances on different hosts.
   - networks - choosing hundreds of automatic listen addresses is much faster.
   - uplink_failover role - on a large or busy site, a crash no longer disconnects both the active ovn-northd and its standby.
   - validate playbook - reject an invalid ``ovn_pki_certificate_days``, as ``site`` does.

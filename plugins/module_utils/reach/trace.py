@@ -8,7 +8,7 @@ from __future__ import annotations
 import math
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from itertools import groupby
 
 LOCALNET = "localnet"
@@ -59,6 +59,12 @@ class Pipeline:
     port: str
     is_tracked: bool
     is_committed: bool
+    details: str = field(default="", compare=False, repr=False)
+
+    @property
+    def acl(self) -> Flow | None:
+        """The last ACL flow of this pipeline."""
+        return _way(self.details).acl
 
 
 @dataclass(frozen=True)
@@ -159,7 +165,7 @@ def _way(details: str) -> Trace:
         has_common_zone="_in_czone" in details,
         path=tuple(name for name, _same in groupby(ON_THE_WAY.findall(details))),
         pipelines=tuple(
-            Pipeline(port, "ct_next" in text or "ct_lb" in text, "ct_commit" in text or "(backends=" in text)
+            Pipeline(port, "ct_next" in text or "ct_lb" in text, "ct_commit" in text or "(backends=" in text, text)
             for port, text in zip(parts[1::2], parts[2::2])
         ),
         flows=tuple(flow for flow in flows if flow.priority > 1 and flow.match != "1" and DECIDING.fullmatch(flow.stage)),

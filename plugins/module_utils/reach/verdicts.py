@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
+from ..network.base.addresses import Address
 from ..system.progress import PROGRESS
 from .detours import Detour, unknown_sender
 from .endpoints import ANYWHERE, Spot
@@ -268,20 +269,28 @@ class VerdictEvaluator:
     def _remote_sender(self, pair: Pair, trace: Trace) -> Obstacle | None:
         """Detect an ACL that matches only in ovn-trace. The receiver's chassis knows only its own members of a port group."""
         sender, receiver, acl = pair.source.port, pair.target.port, trace.acl
-        if not (sender and receiver and acl and acl.stage.startswith("ls_out") and "inport == @" in acl.match):
-            return None
         address = pair.as_sent.source.address
-        if self.reasons.names_port(acl, sender.name) or (address in sender.addresses and f"|| ip{address.version}.src == $" in acl.match):
-            return None  # the ACL also matches the sender by name or by address
+        if not (sender and receiver and acl and self._needs_port_group(acl, sender, address)):
+            return None
         if sender.switch == receiver.switch and trace.pipelines[1].port not in self.topology.router_macs:
             self.log.located.update((sender.name, receiver.name))
         if trace.pipelines[1].port != receiver.name or self.placement.place(sender) == self.placement.place(receiver):
+            return None
+        # The last ACL in the trace of a flooded packet can belong to another port's copy.
+        acl = trace.pipelines[1].acl
+        if not (acl and self._needs_port_group(acl, sender, address)):
             return None
         return Obstacle(
             f"the deciding ACL does not recognize a sender on another chassis ({acl.match})",
             "Match the sender by its address, or use the direction from-lport.",
             caveat=UNDECIDED,
         )
+
+    def _needs_port_group(self, acl: Flow, sender: Port, address: Address) -> bool:
+        """Return whether a to-lport ACL matches the sender by a port group, and not also by its name or address."""
+        if not (acl.stage.startswith("ls_out") and "inport == @" in acl.match) or self.reasons.names_port(acl, sender.name):
+            return False
+        return not (address in sender.addresses and f"|| ip{address.version}.src == $" in acl.match)
 
     def _offline_backend(self, pair: Pair, traces: list[Trace]) -> Obstacle | None:
         """Detect a backend that is missing from the logical flows because it fails its health check."""

@@ -101,6 +101,20 @@ def test_acls_of_other_nics_do_not_change_a_verdict(site, fabric, flavor):
     assert Comparison(fabric, model).disagreements([probe for probe, _verdict in probes]) == []
 
 
+def test_the_routers_copy_of_a_broadcast_does_not_decide_for_a_nic(site, fabric):
+    receiver, sender = nic("a1", 10), nic("a1", 11, "out")
+    rules = [{"action": "drop", "destination": ["@internal"]}, {**ALLOW, "destination": ["@external"]}]
+    config = {
+        "networks": [network("a1", flavor="incus")],
+        "network_peers": [],
+        "network_acls": [{"name": "out", "flavor": "incus", "egress": rules}],
+        "network_nics": [receiver, sender],
+    }
+    site.document(**config)
+    model = Model(config)
+    assert Comparison(fabric, model).disagreements([replace(plain(model, sender, receiver, 4), protocol="udp")]) == []
+
+
 def test_reachability_agrees_with_hairpin_packets(site: Site, fabric: Fabric) -> None:
     """Each NIC connects to its own forward, so the packet returns with the listen address as its source."""
     dropped = {10: "@internal", 11: "@external", 12: "10.0.1.0/24", 13: "198.18.1.0/24", 14: "acl14"}
