@@ -105,7 +105,9 @@ def test_a_second_import_reports_only_its_own_changes(cloud):
     cloud.variables["scale_converged"] = ["central", *cloud.hosts]
     imported = {"ansible.builtin.import_playbook": "overlay.ovn.site"}
     run = cloud.play([imported, imported])
-    assert run.status == 0 and run.text.count("Networks: No changes.") == 1 and run.text.count("network net0") == 1, run.text
+    assert run.status == 0 and run.text.count("Networks: No changes.") == 1, run.text
+    _start, first, second = run.text.split("Show the summary")
+    assert "add uplink UPLINK, network net0" in first and "network net0" not in second, run.text
 
 
 def check(kind, **arguments):
