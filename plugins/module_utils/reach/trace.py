@@ -62,9 +62,9 @@ class Pipeline:
     details: str = field(default="", compare=False, repr=False)
 
     @property
-    def acl(self) -> Flow | None:
-        """The last ACL flow of this pipeline."""
-        return _way(self.details).acl
+    def acls(self) -> list[Flow]:
+        """The ACL flows of this pipeline, one for each tier."""
+        return [flow for flow in _way(self.details).flows if RULES.fullmatch(flow.stage)]
 
 
 @dataclass(frozen=True)

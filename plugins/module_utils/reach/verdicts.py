@@ -277,8 +277,8 @@ class VerdictEvaluator:
         if trace.pipelines[1].port != receiver.name or self.placement.place(sender) == self.placement.place(receiver):
             return None
         # The last ACL in the trace of a flooded packet can belong to another port's copy.
-        acl = trace.pipelines[1].acl
-        if not (acl and self._needs_port_group(acl, sender, address)):
+        acl = next((each for each in trace.pipelines[1].acls if self._needs_port_group(each, sender, address)), None)
+        if not acl:
             return None
         return Obstacle(
             f"the deciding ACL does not recognize a sender on another chassis ({acl.match})",

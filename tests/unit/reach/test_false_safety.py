@@ -137,6 +137,24 @@ def test_a_port_group_does_not_block_a_sender_on_another_chassis(site: Site) -> 
     assert UNDECIDED in remote and not local
 
 
+def test_a_port_group_does_not_pass_a_broadcast_from_another_chassis_to_the_next_tier(site: Site) -> None:
+    if "tier" not in site.northbound.session().schema["ACL"].columns:
+        pytest.skip("tiers need OVN 23.06")
+    add, to_c1 = "acl-add overlay-front-ls-int to-lport", f'outport == "{C1}"'
+    site.networks(wait="sb", network_nics=[{"network": "front", "instance": "www", "ipv4_address": "10.10.1.20", "security_acls": []}])
+    nbctl(
+        site,
+        f"pg-add senders {C3}",
+        *(f"set Logical_Switch_Port {port} options:requested-chassis={host}" for port, host in ((C3, "h1"), (C1, "h2"))),
+        "acl-del overlay-front-ls-int",
+        f"{add} 990 '{to_c1} && !eth.mcast' drop",
+        f"{add} 900 'inport == @senders && eth.mcast' pass",
+        f"{add} 800 '{to_c1} && eth.mcast' allow",
+        f"--tier=1 {add} 900 '{to_c1}' drop",
+    )
+    assert UNDECIDED in failures(site, forbid("c3", "c1", 514, protocol="udp"))[0]
+
+
 def test_port_security_hides_no_routed_prefix_shared_address_or_hairpin(site: Site) -> None:
     secured = {"network": "front", "port_security": True, "shared_addresses": ["10.10.1.50"]}
     site.networks(
