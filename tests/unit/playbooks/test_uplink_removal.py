@@ -93,8 +93,8 @@ def taken_off(run: Run) -> list[str]:
 
 def test_a_gateway_that_loses_one_uplink_leaves_only_its_networks(cloud):
     """This also holds for a run of only uplinks and networks, in which no host reports its attached uplinks."""
-    bind_ports(cloud)
     assert cloud.play("site.yml", *STAGES).status == 0
+    bind_ports(cloud)
     both = set(cloud.hosts)
     assert gateways(cloud, "net0") == gateways(cloud, "net1") == both
     cloud.variables["ovn_uplink_parents"] = "{{ {'OTHER': 'none'} if inventory_hostname == 'h1' else {} }}"
@@ -108,8 +108,8 @@ def test_a_gateway_that_loses_one_uplink_leaves_only_its_networks(cloud):
 
 
 def test_a_host_that_becomes_another_chassis_leaves_under_its_old_name(cloud):
-    bind_ports(cloud)
     assert cloud.play("site.yml", *STAGES).status == 0
+    bind_ports(cloud)
     cloud.variables["ovn_system_id"] = "{{ 'node1' if inventory_hostname == 'h1' else inventory_hostname }}"
     renamed = cloud.play("site.yml", "-e", json.dumps({"scale_answers": {"overlay.ovn.chassis": {"h1": {"replaced": ["h1"]}}}}))
     assert renamed.status == 0 and gateways(cloud, "net0") == gateways(cloud, "net1") == {"h0", "node1"}, renamed.text
