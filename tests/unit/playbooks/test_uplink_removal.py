@@ -111,6 +111,7 @@ def test_a_host_that_becomes_another_chassis_leaves_under_its_old_name(cloud):
     assert cloud.play("site.yml", *STAGES).status == 0
     bind_ports(cloud)
     cloud.variables["ovn_system_id"] = "{{ 'node1' if inventory_hostname == 'h1' else inventory_hostname }}"
+    cloud.variables["ovn_gateway_tunnel_test"] = False  # The simulated hosts have no tunnels.
     renamed = cloud.play("site.yml", "-e", json.dumps({"scale_answers": {"overlay.ovn.chassis": {"h1": {"replaced": ["h1"]}}}}))
     assert renamed.status == 0 and gateways(cloud, "net0") == gateways(cloud, "net1") == {"h0", "node1"}, renamed.text
 
