@@ -76,5 +76,7 @@
     differences: ['host \S+ apt\[\S*\] gained lock_timeout=0$']
   - corrects: A pool sent connections to a member that was stopped when its health check was created.
     differences: ['^\S+: added host \S+ _drop_backends\[\]: chassis=\[\],']
+  - corrects: The upgrade playbook ignored ovn_upgrade_timeout while it recorded the pinned chassis.
+    differences: ['upgrade_step\[record_pinning\] gained timeout=']
   - corrects: A UDP stream to a published port stayed untranslated if it arrived early in the host's boot.
     differences: ['^update: added host2 \S+/early-overlay-ovn-bridge-published\.service']
