@@ -13,6 +13,9 @@ security_fixes:
     the first variable was stored in a world-readable file on the database hosts, and shown in the diff. If you supplied one, replace that CA.
 minor_changes:
   - >-
+    site and return_to_service playbooks - warn before a network gets its second gateway, because established connections that use NAT can
+    break while BFD starts.
+  - >-
     pki_certificate - add the option ``clocks``. The module requests a certificate again if it is not valid yet, and warns instead of
     replacing a working certificate with such a one. pki_info returns ``time``, and the start date of each CA.
   - nic, nics - if NICs do not come up because the ``openvswitch`` kernel module is missing, the error says so.

@@ -61,6 +61,17 @@ class Run:
                     joining -= set(group.get("standby", ())).difference(promoted.get(group["network"], ()))
                 yield from ((name, group["active_chassis"], members) for name in joining)
 
+    def second_gateways(self) -> list[str]:
+        """Return the chassis that join a single gateway with which they have no BFD session. A cold standby never has one."""
+        groups = [{each["name"] for each in group["chassis"]} for group in self.membership.get("gateways", ())]
+        standbys = {name for each in self.networks for name in listed(each, "chassis_standby")}
+        found = set()
+        for joiner, active, members in self.joins():
+            pair = {joiner, active}
+            if len(members) == 1 and pair.isdisjoint(standbys) and not any(pair <= group for group in groups):
+                found.add(joiner)
+        return sorted(found)
+
 
 def tunnel_test_plan(hostvars: HostVars, state: Result) -> dict[str, Any]:
     """Return the C(joins) to evaluate, the chassis to test (C(peers)), and the C(probes) that each host of the play runs or delegates."""

@@ -19,7 +19,7 @@ from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
 from .deployment import REPORT
-from .gateway_admission import tunnel_test_plan, tunnel_test_verdict
+from .gateway_admission import Run, tunnel_test_plan, tunnel_test_verdict
 
 
 class TunnelTest(StepResult):
@@ -30,21 +30,20 @@ def plan_tunnel_test(context: Context) -> TunnelTest:
     """Return the tunnel `test` for hosts that become gateways of working networks. It is empty if there are none."""
     site = context.site
     run_state.save(REJECTED_GATEWAYS, [])
-    if not site.variables.flag("ovn_gateway_tunnel_test"):
-        return {"test": {}}
-    return {
-        "test": tunnel_test_plan(
-            site.hostvars,
-            {
-                "networks": _with_gateways(site),
-                "membership": site.stored.membership,
-                "system_ids": site.hosts.system_ids,
-                "hosts": Work(site).participants,
-                "check_mode": site.run.check_mode,
-                "returning": "network_returning" in site.variables,
-            },
-        )
+    state: dict[str, Any] = {
+        "networks": _with_gateways(site),
+        "membership": site.stored.membership,
+        "system_ids": site.hosts.system_ids,
+        "hosts": Work(site).participants,
+        "check_mode": site.run.check_mode,
+        "returning": "network_returning" in site.variables,
     }
+    if joining := Run(**state).second_gateways():
+        journal.warn(
+            f"When a network with one gateway gets another ({first_few(joining)}), its external traffic pauses for about a second while "
+            "BFD starts. Established connections that use NAT can break."
+        )
+    return {"test": tunnel_test_plan(site.hostvars, state) if site.variables.flag("ovn_gateway_tunnel_test") else {}}
 
 
 def _with_gateways(site: Site) -> list[dict[str, Any]]:

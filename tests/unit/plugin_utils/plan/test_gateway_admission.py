@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.required_ports import required_ports
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.gateway_admission import tunnel_test_plan, tunnel_test_verdict
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.gateway_admission import Run, tunnel_test_plan, tunnel_test_verdict
 
 # a is the active gateway, c has only instances, and n is new.
 HOSTS = ["a", "c", "n"]
@@ -143,3 +143,27 @@ def test_ports_are_required_only_between_different_hosts() -> None:
         "a": {"198.18.0.2": ["6642/tcp"], "198.19.0.2": ["6081/udp"]},
         "n": {"198.19.0.1": ["6081/udp"]},
     }
+
+
+@pytest.mark.parametrize(
+    ("groups", "network", "returning", "expected"),
+    [
+        (["a"], {"chassis": ["a", "n"]}, False, ["n"]),
+        (["a"], {"chassis": ["a"]}, True, ["n"]),
+        (["ac"], {"chassis": ["a", "c", "n"]}, False, []),
+        (["a", "an"], {"chassis": ["a", "n"]}, False, []),
+        (["a"], {"chassis": ["a"], "chassis_standby": ["n"]}, False, []),
+        (["a"], {"chassis": ["n"], "chassis_standby": ["a"]}, True, []),
+    ],
+    ids=["new", "returning", "third gateway", "BFD is running", "new cold standby", "cold standby steps back"],
+)
+def test_second_gateways(groups, network, returning, expected):
+    membership = {
+        "chassis": [{"name": "n", "evacuated": returning, "left": ["group0"]}],
+        "gateways": [
+            {"network": f"net{number}", "group": f"group{number}", "active_chassis": "a", "chassis": [{"name": name} for name in members]}
+            for number, members in enumerate(groups)
+        ],
+    }
+    run = Run([{"name": "net0", **network}], membership, dict(zip(HOSTS, HOSTS)), HOSTS, returning=returning)
+    assert run.second_gateways() == expected

@@ -222,6 +222,18 @@ def test_the_tunnels_of_a_new_gateway_are_tested(site):
     assert {probe["host"]: probe["chassis"] for probes in test["probes"].values() for probe in probes} == site.ids
 
 
+@pytest.mark.parametrize("tunnel_test", [True, False])
+@pytest.mark.parametrize(("limit", "warns"), [({}, True), ({"ovn_max_gateways": 1}, False), ({"ovn_max_gateways": 2}, True)])
+def test_a_second_gateway_gets_a_warning(site, tunnel_test, limit, warns):
+    site.variables.update(limit, ovn_gateway_tunnel_test=tunnel_test)
+    gateways.plan_tunnel_test(site.context())
+    assert not journal.read().notices
+    site.add_group("ovn_gateways", ["h2"])
+    site.set("h2", __uplink_wired={"results": [{"item": UPLINK}]})
+    assert bool(gateways.plan_tunnel_test(site.context())["test"]) == tunnel_test
+    assert [f"({site.ids['h2']})" in each for each in journal.read().notices] == [True] * warns
+
+
 def test_the_databases_must_serve_the_chassis_of_the_inventory(site):
     """The registered address is an old one, so only the name can match."""
     contents = {"newer_format": "", "origins": {}}
