@@ -62,9 +62,12 @@ class Run:
                 yield from ((name, group["active_chassis"], members) for name in joining)
 
     def second_gateways(self) -> list[str]:
-        """Return the chassis that join a single gateway with which they have no BFD session. A cold standby never has one."""
-        groups = [{each["name"] for each in group["chassis"]} for group in self.membership.get("gateways", ())]
+        """Return the chassis that join a group whose only member has no BFD session with them. Cold standbys do not use BFD."""
+        stored = self.membership.get("gateways", ())
+        groups = [{each["name"] for each in group["chassis"]} for group in stored]
         standbys = {name for each in self.networks for name in listed(each, "chassis_standby")}
+        if self.returning:
+            standbys.update(name for group in stored for name in group.get("standby", ()))
         found = set()
         for joiner, active, members in self.joins():
             pair = {joiner, active}

@@ -30,6 +30,8 @@ def plan_tunnel_test(context: Context) -> TunnelTest:
     """Return the tunnel `test` for hosts that become gateways of working networks. It is empty if there are none."""
     site = context.site
     run_state.save(REJECTED_GATEWAYS, [])
+    if not site.variables.flag("ovn_gateway_tunnel_test"):
+        return {"test": {}}
     state: dict[str, Any] = {
         "networks": _with_gateways(site),
         "membership": site.stored.membership,
@@ -40,10 +42,10 @@ def plan_tunnel_test(context: Context) -> TunnelTest:
     }
     if joining := Run(**state).second_gateways():
         journal.warn(
-            f"When a network with one gateway gets another ({first_few(joining)}), its external traffic pauses for about a second while "
-            "BFD starts. Established connections that use NAT can break."
+            f"Adding {first_few(joining)} as a second gateway pauses the external traffic of the affected networks for about a second "
+            "while BFD starts. Established connections that use NAT can break."
         )
-    return {"test": tunnel_test_plan(site.hostvars, state) if site.variables.flag("ovn_gateway_tunnel_test") else {}}
+    return {"test": tunnel_test_plan(site.hostvars, state)}
 
 
 def _with_gateways(site: Site) -> list[dict[str, Any]]:

@@ -146,24 +146,28 @@ def test_ports_are_required_only_between_different_hosts() -> None:
 
 
 @pytest.mark.parametrize(
-    ("groups", "network", "returning", "expected"),
+    ("groups", "standby", "network", "returning", "expected"),
     [
-        (["a"], {"chassis": ["a", "n"]}, False, ["n"]),
-        (["a"], {"chassis": ["a"]}, True, ["n"]),
-        (["ac"], {"chassis": ["a", "c", "n"]}, False, []),
-        (["a", "an"], {"chassis": ["a", "n"]}, False, []),
-        (["a"], {"chassis": ["a"], "chassis_standby": ["n"]}, False, []),
-        (["a"], {"chassis": ["n"], "chassis_standby": ["a"]}, True, []),
+        pytest.param(["a"], "", {"chassis": ["a", "n"]}, False, ["n"], id="new"),
+        pytest.param(["a"], "", {"chassis": ["a"]}, True, ["n"], id="returning"),
+        pytest.param(["a"], "n", {"chassis": ["a", "n"]}, False, ["n"], id="promoted cold standby"),
+        pytest.param(["ac"], "", {"chassis": ["a", "c", "n"]}, False, [], id="third gateway"),
+        pytest.param(["a", "an"], "", {"chassis": ["a", "n"]}, False, [], id="BFD is running"),
+        pytest.param(["a"], "", {"chassis": ["a"], "chassis_standby": ["n"]}, False, [], id="new cold standby"),
+        pytest.param(["a"], "a", {"name": "other"}, True, [], id="return to an unlisted network with a cold standby"),
     ],
-    ids=["new", "returning", "third gateway", "BFD is running", "new cold standby", "cold standby steps back"],
 )
-def test_second_gateways(groups, network, returning, expected):
-    membership = {
-        "chassis": [{"name": "n", "evacuated": returning, "left": ["group0"]}],
-        "gateways": [
-            {"network": f"net{number}", "group": f"group{number}", "active_chassis": "a", "chassis": [{"name": name} for name in members]}
-            for number, members in enumerate(groups)
-        ],
-    }
+def test_second_gateways(groups, standby, network, returning, expected):
+    gateways = [
+        {
+            "network": f"net{number}",
+            "group": f"group{number}",
+            "active_chassis": "a",
+            "chassis": [{"name": name} for name in members],
+            "standby": list(standby),
+        }
+        for number, members in enumerate(groups)
+    ]
+    membership = {"chassis": [{"name": "n", "evacuated": returning, "left": ["group0"]}], "gateways": gateways}
     run = Run([{"name": "net0", **network}], membership, dict(zip(HOSTS, HOSTS)), HOSTS, returning=returning)
-    assert run.second_gateways() == expected
+    assert list(run.joins()) and run.second_gateways() == expected

@@ -7,6 +7,7 @@ Each test has an input that passes and one that does not, because a confusion of
 """
 
 import pytest
+from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
@@ -35,7 +36,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.serving_gatew
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
 from ....support.cloud import UPLINK, network
-from ....support.planning import AUTHORITIES, CLUSTER, Inventory
+from ....support.planning import AUTHORITIES, CLUSTER, Inventory, trusted
 
 pytestmark = pytest.mark.once
 HOSTS = ("h0", "h1", "h2")
@@ -222,16 +223,24 @@ def test_the_tunnels_of_a_new_gateway_are_tested(site):
     assert {probe["host"]: probe["chassis"] for probes in test["probes"].values() for probe in probes} == site.ids
 
 
-@pytest.mark.parametrize("tunnel_test", [True, False])
 @pytest.mark.parametrize(("limit", "warns"), [({}, True), ({"ovn_max_gateways": 1}, False), ({"ovn_max_gateways": 2}, True)])
-def test_a_second_gateway_gets_a_warning(site, tunnel_test, limit, warns):
-    site.variables.update(limit, ovn_gateway_tunnel_test=tunnel_test)
+def test_a_second_gateway_gets_a_warning(site, limit, warns):
+    site.variables.update(limit, ovn_gateway_tunnel_test=True)
     gateways.plan_tunnel_test(site.context())
     assert not journal.read().notices
     site.add_group("ovn_gateways", ["h2"])
     site.set("h2", __uplink_wired={"results": [{"item": UPLINK}]})
-    assert bool(gateways.plan_tunnel_test(site.context())["test"]) == tunnel_test
-    assert [f"({site.ids['h2']})" in each for each in journal.read().notices] == [True] * warns
+    assert gateways.plan_tunnel_test(site.context())["test"]
+    assert [site.ids["h2"] in each for each in journal.read().notices] == [True] * warns
+
+
+def test_a_disabled_tunnel_test_needs_no_system_ids(site):
+    site.variables["ovn_gateway_tunnel_test"] = True
+    site.set("h2", ovn_system_id=trusted("{{ ansible_facts.hostname }}"))
+    with pytest.raises(UndefinedError, match="ovn_system_id"):
+        gateways.plan_tunnel_test(site.context("h1"))
+    site.variables["ovn_gateway_tunnel_test"] = False
+    assert gateways.plan_tunnel_test(site.context("h1")) == {"test": {}}
 
 
 def test_the_databases_must_serve_the_chassis_of_the_inventory(site):
