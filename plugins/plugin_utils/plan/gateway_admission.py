@@ -62,7 +62,7 @@ class Run:
                 yield from ((name, group["active_chassis"], members) for name in joining)
 
     def second_gateways(self) -> list[str]:
-        """Return the chassis that join a group whose only member has no BFD session with them. Cold standbys do not use BFD."""
+        """Return the chassis that join a group whose only member has no BFD session with them. Cold standbys are excluded."""
         stored = self.membership.get("gateways", ())
         groups = [{each["name"] for each in group["chassis"]} for group in stored]
         standbys = {name for each in self.networks for name in listed(each, "chassis_standby")}

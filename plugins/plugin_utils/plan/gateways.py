@@ -42,7 +42,7 @@ def plan_tunnel_test(context: Context) -> TunnelTest:
     }
     if joining := Run(**state).second_gateways():
         journal.warn(
-            f"Adding {first_few(joining)} as a second gateway pauses the external traffic of the affected networks for about a second "
+            f"Adding {first_few(joining)} as a second gateway would pause the external traffic of the affected networks for about a second "
             "while BFD starts. Established connections that use NAT can break."
         )
     return {"test": tunnel_test_plan(site.hostvars, state)}
