@@ -3,7 +3,7 @@
 ---
 namespace: overlay
 name: ovn
-version: 0.6.0
+version: 0.7.0
 readme: README.md
 authors:
   - overlay.ovn contributors

@@ -696,10 +696,10 @@ releases:
       - validate - with ``ovn_validate_expectations=required``, fail if ``ovn_expectations``
         is misspelt, and warn if it is empty.
       known_issues:
-      - Release 0.3.0 and earlier do not check the format of the rows, and would revert them. After
-        a return to 0.3.0, its ``status`` fails on gateway witnesses until its ``site`` has run. The
-        underlay firewall and the units ``overlay-ovn-pool-*`` and ``overlay-ovn-docker-networks``
-        stay on the hosts, unmanaged.
+      - Release 0.3.0 and earlier do not check the format of the rows, and would revert
+        them. After a return to 0.3.0, its ``status`` fails on gateway witnesses until
+        its ``site`` has run. The underlay firewall and the units ``overlay-ovn-pool-*``
+        and ``overlay-ovn-docker-networks`` stay on the hosts, unmanaged.
       minor_changes:
       - A task sends only the files that its module can import, instead of the code
         of all modules.
@@ -1010,11 +1010,11 @@ releases:
       - validate playbook - an instance on an unknown host no longer causes false
         errors in the forwards and load balancers that name it.
       known_issues:
-      - After an update from 0.4.0, ``drift`` fails on a managed bridge with NAT until ``site`` has
-        applied the security fix to its firewall file.
-      - If you update from 0.3.0 or earlier and skip 0.4.0, NAT on a managed bridge still omits the
-        routes of NICs, and ``site`` warns about that. Set ``ipv4_nat_routes`` or
-        ``ipv6_nat_routes`` on the network to choose.
+      - After an update from 0.4.0, ``drift`` fails on a managed bridge with NAT until
+        ``site`` has applied the security fix to its firewall file.
+      - If you update from 0.3.0 or earlier and skip 0.4.0, NAT on a managed bridge
+        still omits the routes of NICs, and ``site`` warns about that. Set ``ipv4_nat_routes``
+        or ``ipv6_nat_routes`` on the network to choose.
       minor_changes:
       - The first run of ``site`` updates the format of the database rows, so ``ovn_plan_verify``
         reports changes until then. Afterwards, release 0.4.0 changes the site only
@@ -1184,10 +1184,11 @@ releases:
       - underlay_firewall role - a temporary failure to install nftables no longer
         leaves a managed bridge without the firewall while ``site`` succeeds.
       known_issues:
-      - provider networks - NICs without ACLs no longer use connection tracking. If you add ``drop``
-        or ``reject`` rules or a load balancer to the switch with another tool, such as
-        ``ovn-nbctl``, these NICs can lose replies or bypass the load balancer. Run ``site``
-        afterwards, which turns the tracking on again. Rows that exist at the update keep working.
+      - provider networks - NICs without ACLs no longer use connection tracking. If
+        you add ``drop`` or ``reject`` rules or a load balancer to the switch with
+        another tool, such as ``ovn-nbctl``, these NICs can lose replies or bypass
+        the load balancer. Run ``site`` afterwards, which turns the tracking on again.
+        Rows that exist at the update keep working.
       minor_changes:
       - The guide to roles shows an application role that owns its NICs, ACL and load
         balancer.
@@ -1272,3 +1273,123 @@ releases:
       name: _drop_backends
       namespace: ''
     release_date: '2027-01-02'
+  0.7.0:
+    changes:
+      bugfixes:
+      - Molecule scenario - the upstream router now reaches ports that a host publishes
+        on another address than its ``ansible_host``.
+      - central role, chassis - understand the version strings of RPM builds, such
+        as ``26.03.4-57.el9fdp``.
+      - load_balancer - document that ``affinity_timeout`` defeats health checks.
+      - modules - a task that deletes a forward, load balancer, network ACL or port
+        group no longer waits for ovn-northd, which made a loop of deletions slow
+        on a large site. Instead, a task that creates such a resource waits while
+        ovn-northd has not processed a deletion.
+      - network_load_balancer - a pool no longer sends connections to a member that
+        was stopped when its health check was created. ``site``, the modules and the
+        uplink failover services take it out of service if another backend remains,
+        and report that as a change. It returns when its health check succeeds. The
+        modules need a southbound endpoint without an RBAC role for this, and return
+        ``dropped_backends``. To turn it off in ``networks``, set ``drop_backends=false``.
+      - networks - choosing hundreds of automatic listen addresses is much faster.
+      - pki role - a fast clock on the CA host no longer disconnects the site. Hosts
+        keep their working certificates, ``rotate`` fails before any change, and ``site``
+        replaces certificates that are not valid yet. It also replaces such generated
+        CAs if it reaches three central hosts, and otherwise warns.
+      - published_ports - a UDP stream, such as a WireGuard tunnel, no longer stays
+        cut off if it keeps sending while the host boots. The manual names two exceptions.
+        Hosts that publish a UDP port get the unit ``early-overlay-ovn-bridge-published.service``.
+        Until ``site`` has installed it, dry runs and ``ovn_plan_verify`` report it
+        as a change, but ``status`` and ``drift`` do not.
+      - 'reachability module - a broadcast or multicast path that an ACL blocks is
+        no longer reported as undecided because of a rule for ``@external``. This
+        could fail an expectation with ``reachable: false`` between instances on different
+        hosts.'
+      - roles - a play for only evacuated hosts again skips a host that is down. The
+        ``instance_nic`` role also skips an evacuated host if it would have to wait
+        for its stopped ovn-controller, instead of failing.
+      - roles - also wait for the package lock on hosts that set ``LANGUAGE``, and
+        when installing the interconnection databases.
+      - roles - start a service that has reached systemd's start limit. The first
+        run of ``dns_zone`` could fail on a fast host where another DNS server, such
+        as systemd-resolved or the one of a managed bridge, uses port 53.
+      - roles, upgrade playbook - waiting for apt no longer forbids the service restarts
+        of the updater that holds the lock.
+      - status playbook - a RAFT member that a network fault separates from its leader
+        is no longer listed as a second problem. Its finding names that fault in ``caused_by``.
+      - status playbook, metrics role - a running backend whose first probes have
+        no result yet causes only a warning, and its metric ``ovn_load_balancer_backend_up``
+        is 1.
+      - upgrade playbook - during a fail-safe upgrade or a rollback, the learned MAC
+        address of the upstream router no longer expires. A host could lose external
+        traffic from the restart of its ovn-controller until that of the gateway.
+      - uplink_failover role - on a large or busy site, a crash no longer disconnects
+        both the active ovn-northd and its standby.
+      - uplink_failover role - take the backends of a host that does not boot after
+        a power cut out of service.
+      - validate playbook - reject an invalid ``ovn_pki_certificate_days``, as ``site``
+        does.
+      minor_changes:
+      - For each version tag, a GitHub workflow attaches the tarball to a release
+        and publishes the HTML manual.
+      - Molecule scenario - it includes tests for pytest-testinfra, which address
+        the hosts, instances and upstream router by name, and cannot connect to real
+        hosts. To use them in an existing copy, add the directory ``tests``, and end
+        ``converge.yml`` with an import of ``overlay.ovn.lab.prepare_tests``.
+      - The descriptions of internal modules, filters and role entry points begin
+        with ``(internal)``. Their names keep working.
+      - The example inventory turns on ``ovn_uplink_failover``, and has an instance
+        with an ACL as the target of its forward.
+      - The guide "What you can rely on" names the parts that most sites need, how
+        each feature is tested, and what stays compatible.
+      - network_backend - the new module drains an instance for a rolling update.
+        Load balancers with health checks send it no new connections, and keep its
+        open ones. ``networks_info`` and ``status`` show the drain, and ``ovn_load_balancer_backend_up``
+        omits the backend.
+      - network_forward, network_load_balancer - the error for a listen address inside
+        an uplink's range advises narrowing that range.
+      - network_forward, network_load_balancer - warn about a target that is the address
+        of another forward or load balancer, because OVN drops its traffic.
+      - network_load_balancer - the ``instances`` of a pool can be plain names.
+      - network_load_balancer - the option ``host`` publishes a load balancer on a
+        host's own address, also beside a forward. Release 0.6.0 rejects changes while
+        a load balancer has a ``host`` or a drained backend. The guide to updating
+        says how to return to it.
+      - network_load_balancer - the option ``session_affinity`` sends all connections
+        of a client to one backend.
+      - nic, nics - if NICs do not come up because the ``openvswitch`` kernel module
+        is missing, the error says so.
+      - pki_certificate - add the option ``clocks``. The module requests a certificate
+        again if it is not valid yet, and warns instead of replacing a working certificate
+        with such a one. pki_info returns ``time``, and the start date of each CA.
+      - site and return_to_service playbooks - warn before a network gets its second
+        gateway, because established connections that use NAT can break while BFD
+        starts.
+      release_summary: This release is the candidate for 1.0. Load balancers can drain
+        a backend, keep a client on one backend, and listen on a host's own address.
+        Inventories and playbooks need no changes. If you keep a private key in the
+        same file as a certificate, read the security fixes. On hosts that publish
+        a UDP port, ``ovn_plan_verify`` reports a change until ``site`` has run.
+      security_fixes:
+      - interconnect role - a private key in ``ovn_interconnect_trusted_sites`` or
+        ``ovn_interconnect_ca_cert`` is no longer passed on. One in the first variable
+        was stored in a world-readable file on the database hosts, and shown in the
+        diff. If you supplied one, replace that CA.
+      - pki_certificate - a private key in ``certificate_file`` is no longer copied
+        into the world-readable ``cert.pem``. If you use such a combined file, and
+        untrusted users can log in to the host, replace the key.
+      - pki_info, pki_authority, interconnect_database_info - if a CA's ``cert.pem``
+        also contains its private key, the modules return only the certificates. The
+        key used to appear in verbose output and AWX job events. If you kept such
+        output, replace the CA.
+    fragments:
+    - deletions.yml
+    - load-balancers.yml
+    - repairs.yml
+    - summary.yml
+    - testinfra-and-stability.yml
+    modules:
+    - description: Drain an instance, or return it to its load balancers
+      name: network_backend
+      namespace: ''
+    release_date: '2027-01-03'
