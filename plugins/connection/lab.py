@@ -2,7 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""Enter the namespaces of a lab container. Tests also load this file beside older releases, so it imports nothing from the collection."""
+"""Enter the namespaces of a lab container.
+
+extensions/lab/pytest_plugin.py and the tests of older releases load this file by its path, so it imports nothing from the collection.
+"""
 
 from __future__ import annotations
 
@@ -71,6 +74,26 @@ def _is_systemd(pid: int) -> bool:
         time.sleep(0.1)
 
 
+def container_pid(pidfile: str) -> int:
+    """Return the ID of a container's first process. Raise AnsibleConnectionFailure if the container is not running."""
+    with suppress(OSError, ValueError), open(pidfile, encoding="ascii") as file:
+        pid = int(file.read())
+        # The ID in a stale file may now belong to one of the controller's own systemd processes.
+        if not os.path.samefile(f"/proc/{pid}/ns/pid", "/proc/self/ns/pid") and _is_systemd(pid):
+            return pid
+    raise AnsibleConnectionFailure(f"{pidfile} names no running container. Destroy the lab and create it again.")
+
+
+def command_line(pidfile: str, netns: str | None, command: str) -> list[str]:
+    """Return the arguments that run a shell command in a container, or in its network namespace `netns`."""
+    namespaces = ["--mount", "--uts", "--ipc", "--net", "--pid"]
+    instance = ["ip", "netns", "exec", netns] if netns else []
+    return [
+        "nsenter", f"--target={container_pid(pidfile)}", *namespaces, "--",
+        "env", "-i", *ENVIRONMENT, *instance, "/bin/sh", "-c", f"cd /root && {command}",
+    ]  # fmt: skip
+
+
 class Connection(ConnectionBase):
     transport = "lab"
     has_pipelining = True
@@ -88,21 +111,7 @@ class Connection(ConnectionBase):
                 "This host has no container in the lab, and the real host is never contacted. "
                 "Import overlay.ovn.lab.enter first, and check that the inventory and ovn_lab_groups include the host."
             )
-        try:
-            with open(pidfile, encoding="ascii") as file:
-                pid = int(file.read())
-            # The ID in a stale file may now belong to one of the controller's own systemd processes.
-            running = _is_systemd(pid) and not os.path.samefile(f"/proc/{pid}/ns/pid", "/proc/self/ns/pid")
-        except (OSError, ValueError):
-            running = False
-        if not running:
-            raise AnsibleConnectionFailure(f"{pidfile} names no running container. Destroy the lab and create it again.")
-        namespaces = ["--mount", "--uts", "--ipc", "--net", "--pid"]
-        instance = ["ip", "netns", "exec", netns] if (netns := self.get_option("netns")) else []
-        return [
-            "nsenter", f"--target={pid}", *namespaces, "--",
-            "env", "-i", *ENVIRONMENT, *instance, "/bin/sh", "-c", f"cd /root && {command}",
-        ]  # fmt: skip
+        return command_line(pidfile, self.get_option("netns"), command)
 
     def exec_command(self, cmd: str, in_data: bytes | None = None, sudoable: bool = True) -> tuple[int, bytes, bytes]:
         super().exec_command(cmd, in_data=in_data, sudoable=sudoable)

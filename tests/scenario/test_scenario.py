@@ -7,14 +7,18 @@ from __future__ import annotations
 
 import re
 import shutil
+import subprocess
 from pathlib import Path
 
 import yaml
 from ansible.utils.vars import merge_hash
 
+from ..support.ansible_without_tree import REJECTION, path_without_tree
 from ..support.guides import examples
+from .conftest import ROOT, Project
 
 USER_TESTS = Path(__file__).with_name("user_tests")
+RELEASE_0_7_0 = "e14d8ea1"
 
 
 def use_testinfra(project):
@@ -57,6 +61,44 @@ def test_quick_start(project):
     output = project.run("molecule", "test")
     assert re.search(r"Tests passed: .*outbound paths \([1-9]", output) and "Not tested: the kernel datapath" in output
     assert re.search(r"container (ovn-\w+)-host1", output)[1] not in project.run("podman", "ps", "--all")
+    assert project.contacted() == set()
+
+
+def test_copy_from_0_7_0_and_pytest_by_hand(project: Project) -> None:
+    scenario, conftest = project.path / "molecule/default", project.path / "molecule/default/tests/conftest.py"
+    current = conftest.read_text()
+    release = subprocess.check_output([ROOT / "tests/tools/previous-release", "--export", RELEASE_0_7_0], text=True).strip()
+    shutil.rmtree(scenario)
+    shutil.copytree(Path(release, "extensions/molecule/default"), scenario)
+    inventory = re.search(r"```yaml\n(.*?)```", (project.collection / "README.md").read_text(), re.DOTALL)[1]
+    (project.path / "inventory.yml").write_text(inventory)
+    use_testinfra(project)
+    shutil.copy(USER_TESTS / "by_hand.py", scenario / "tests/test_site.py")
+    router = re.search(r"container (ovn-\w+)-host1", project.run("molecule", "converge"))[1] + ".router"
+    assert "= 3 passed" in project.run("molecule", "verify")
+
+    # The old copy follows the user's variables to the controller, and needs --tree.
+    by_hand = ("pytest", "molecule/default/tests")
+    without_tree = ("env", f"PATH={path_without_tree(project.path / 'bin')}", *by_hand, "-k", "commands")
+    assert REJECTION in project.run(*without_tree, succeeds=False)
+    for directory in ("host_vars", "group_vars"):
+        (project.path / directory).mkdir()
+    (project.path / "host_vars/host1.yml").write_text("ansible_connection: local")
+    assert "= 2 failed, 1 passed" in project.run(*by_hand, succeeds=False)
+
+    conftest.write_text(current)
+    assert "= 3 passed" in project.run(*by_hand)
+    (project.path / "host_vars/host1.yml").unlink()
+    (project.path / "group_vars/all.yml").write_text("{ansible_connection: ssh, ansible_host: 198.18.0.11}")
+    assert "= 3 passed" in project.run(*by_hand)
+    assert "= 2 passed" in project.run(*without_tree)
+
+    project.run("podman", "stop", router)
+    assert "names no running container" in project.run(*by_hand, succeeds=False)
+    project.run("molecule", "destroy")
+    assert "The lab is not ready" in project.run(*by_hand, succeeds=False)
+    project.run("molecule", "converge")
+    assert "= 3 passed" in project.run(*by_hand)
     assert project.contacted() == set()
 
 

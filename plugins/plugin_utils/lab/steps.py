@@ -31,6 +31,7 @@ from .underlay import Underlay, usable, with_prefix
 
 CONNECTION = "overlay.ovn.lab"
 BUILD_IMAGE = Path(__file__).parents[3] / "extensions/lab/build-image"
+PYTEST_PLUGIN = Path(__file__).parents[3] / "extensions/lab/pytest_plugin.py"
 PROGRAMS = {"podman": "podman", "runc": "runc", "nsenter": "util-linux", "ip": "iproute2"}
 # The packages that the roles may install, besides those of the base image.
 PACKAGES = ("dnsmasq-base", "frr")
@@ -156,12 +157,18 @@ class Lab:
         return {}
 
     def write_inventory(self) -> Result:
-        """Write the inventory of the hosts, the router and the instances of the option `nics`. Copies of conftest.py rely on its path."""
+        """Write the inventory of the hosts, the router and the instances of the option `nics`, and link the pytest plugin.
+
+        Users' copies of conftest.py rely on both paths.
+        """
         found = inventory.find_instances(self._hosts.values(), self.options["nics"])
         instances = {name: each for name, each in found.items() if name not in self.site.hosts.certified}
         groups = inventory.build(self._router, self._hosts, instances, self.site.variables["groups"])
         groups["all"]["vars"] = {"ansible_connection": CONNECTION}
         (self._directory / "inventory.json").write_text(json.dumps(groups), encoding="utf-8")
+        link = self._directory / "overlay_ovn_lab.py"
+        link.unlink(missing_ok=True)
+        link.symlink_to(PYTEST_PLUGIN.resolve())
         return {}
 
     def _image(self) -> str:

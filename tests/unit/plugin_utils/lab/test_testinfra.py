@@ -22,6 +22,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names impor
 from ansible_collections.overlay.ovn.plugins.plugin_utils.lab import inventory  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.lab.steps import Lab  # noqa: E402
 
+from ....support.ansible_without_tree import path_without_tree  # noqa: E402
 from ....support.example import example_site  # noqa: E402
 
 pytestmark = [pytest.mark.once, pytest.mark.root]
@@ -54,6 +55,44 @@ def test_inventory():
 def test_contact():
     with pytest.raises(OSError):
         socket.create_connection(("127.0.0.1", int(os.environ["DECOY_PORT"])), timeout=1)
+"""
+COMMAND_TESTS = r"""
+import os, pathlib, pytest, testinfra
+from ansible.errors import AnsibleConnectionFailure
+
+testinfra_hosts = ["host1", "lab_instances"]
+
+def test_container(host):
+    assert host.check_output("cat /proc/1/cmdline").startswith("/run/systemd")
+    assert host.check_output("pwd; echo ${PYTEST_CURRENT_TEST-clean}") == "/root\nclean"
+
+def test_results_are_those_of_the_shell_module():
+    result = testinfra.get_host("ansible://host1").run("echo %s; echo b >&2; exit 3", "\u00e4 %")
+    assert (result.rc, result.stdout, result.stderr) == (3, "\u00e4 %", "b")
+
+def test_background_job():
+    host = testinfra.get_host("ansible://host1")
+    assert host.run("kill %s", host.check_output("sleep 60 & echo $!")).succeeded
+
+def test_unknown_name():
+    with pytest.raises(RuntimeError, match="'host9'"):
+        testinfra.get_host("ansible://host9").run("true")
+
+def test_stale_pid_file():
+    host = testinfra.get_host("ansible://host2")
+    assert host.run("true").succeeded
+    pathlib.Path(host.ansible.get_variables()["lab_pidfile"]).write_text(str(os.getpid()))
+    with pytest.raises(AnsibleConnectionFailure):
+        host.run("true")
+"""
+MODULE_TESTS = """
+import testinfra
+
+def test_module():
+    host = testinfra.get_host("ansible://host1")
+    assert host.ansible("command", "cat {{ file }}", check=False, extra_vars={"file": "/proc/1/cmdline"})["stdout"].startswith("/run/systemd")
+    assert "marker" in testinfra.get_host("ansible://web?force_ansible=true").check_output("ip -brief link")
+    assert host.ansible.get_variables()["origin"] == "scenario"
 """
 
 
@@ -99,3 +138,43 @@ def test_pytest_reaches_the_lab_and_nothing_else(lab, tmp_path):
 
         run("--noconftest", "--hosts=local://", "-k", "contact")
         assert select.select([decoy], [], [], 0)[0]
+
+
+def run_pytest(directory: Path, **environment: str) -> str:
+    """Run pytest in `directory`, assert that it succeeds, and return its output."""
+    command = [sys.executable, "-m", "pytest"]
+    done = subprocess.run(command, cwd=directory, env={**os.environ, **environment}, input="", capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+def write_variables(directory: Path, text: str) -> None:
+    (directory / "host_vars").mkdir(parents=True)
+    for name in ("host1", "web"):
+        (directory / f"host_vars/{name}.yml").write_text(text)
+
+
+def test_commands_need_no_tree_option_and_ignore_host_vars(lab: Lab, tmp_path: Path) -> None:
+    lab.write_inventory()
+    lab.write_inventory()  # as in the idempotence step
+    shutil.copy(SCENARIO / "tests/conftest.py", tmp_path)
+    (tmp_path / "test_user.py").write_text(COMMAND_TESTS)
+    write_variables(tmp_path, "ansible_connection: local")
+    assert "6 passed" in run_pytest(tmp_path, PATH=path_without_tree(tmp_path / "bin"))
+
+
+def test_modules_run_in_the_lab_with_the_variables_of_the_scenario(lab: Lab, tmp_path: Path) -> None:
+    lab.write_inventory()
+    project = tmp_path / "project"
+    write_variables(tmp_path, "{ansible_connection: local, origin: scenario}")
+    write_variables(project, "{ansible_connection: local, origin: project}")
+    shutil.copy(SCENARIO / "tests/conftest.py", project)
+    (project / "test_user.py").write_text(MODULE_TESTS)
+    assert "1 passed" in run_pytest(project)
+
+
+def test_conftest_of_0_7_0(lab: Lab, tmp_path: Path) -> None:
+    lab.write_inventory()
+    shutil.copy(Path(__file__).with_name("conftest_0_7_0.py"), tmp_path / "conftest.py")
+    (tmp_path / "test_user.py").write_text(TESTS)
+    assert "2 passed" in run_pytest(tmp_path, PYTEST_ADDOPTS="-k 'not contact'")
