@@ -133,3 +133,22 @@ def test_a_play_for_all_hosts_can_end_an_evacuation(cloud, module):
     end = membership(cloud, "present") if module else {**PLAY, "hosts": "h0", "tasks": [join]}
     run = cloud.play([membership(cloud, "evacuated"), play, end], "-e", json.dumps({"ovn_networks": []}))
     assert (run.status, run.on("chassis"), run.on("uplink")) == (0, ["h0", "h1"], ["h0", "h1"]), run.text
+
+
+@pytest.mark.parametrize(
+    ("job", "variable"),
+    [
+        ("return_to_service", "ovn_network_load_balancers"),
+        pytest.param("host_firewall", "ovn_network_load_balancers", marks=pytest.mark.long),
+        pytest.param("host_firewall", "ovn_network_forwards", marks=pytest.mark.long),
+    ],
+)
+def test_a_job_warns_about_a_list_that_it_cannot_evaluate_and_does_not_apply(cloud, job, variable):
+    cloud.variables["ovn_max_gateways"] = 1
+    assert cloud.play([membership(cloud, "evacuated")]).status == 0
+    cloud.variables.update({variable: "{{ lists[colour] }}", "lists": {"blue": []}})
+    if job == "host_firewall":
+        run = cloud.play([{**PLAY, "roles": [{"role": "overlay.ovn.host_firewall", "ovn_host_firewall": True}]}])
+    else:
+        run = cloud.play("return_to_service.yml", "-e", "ovn_hosts=h0")
+    assert run.status == 0 and re.search(rf"\[WARNING\]: .*{variable} cannot be evaluated", run.text), run.text[-5000:]

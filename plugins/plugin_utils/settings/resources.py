@@ -8,6 +8,8 @@ from __future__ import annotations
 from functools import cached_property
 from typing import Any
 
+from jinja2 import UndefinedError
+
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTENERS, LISTS
@@ -16,6 +18,7 @@ from ..inventory.container_pools import VARIABLE as POOLS
 from ..inventory.container_pools import Pool, read_pools
 from ..inventory.role_input import resource_list
 from ..runtime import run_state
+from ..summary import journal
 from .hosts import Hosts
 from .variables import Variables
 
@@ -79,10 +82,22 @@ class Resources:
         """The lists of forwards and load balancers, by variable."""
         return {f"ovn_{kind}": self.canonical(f"ovn_{kind}") for kind in LISTENERS}
 
-    @property
+    @cached_property
     def host_listeners(self) -> dict[str, Resource]:
-        """The forwards and load balancers that have the option host, by their path in the inventory."""
-        return {f"{name}[{index}]": each for name, items in self.listeners.items() for index, each in enumerate(items) if "host" in each}
+        """The forwards and load balancers that have the option host, by their path in the inventory.
+
+        Jobs that do not apply these lists use this too, so a list that cannot be evaluated causes only a warning.
+        """
+        found: dict[str, Resource] = {}
+        for name in (f"ovn_{kind}" for kind in LISTENERS):
+            try:
+                found |= {f"{name}[{index}]": each for index, each in enumerate(self.canonical(name)) if "host" in each}
+            except UndefinedError:
+                journal.warn(
+                    f"{name} cannot be evaluated, so this run may miss the ports that it publishes with the option host. It keeps those "
+                    "that are deployed. To include the others, define the variables that the template needs."
+                )
+        return found
 
     @cached_property
     def pools(self) -> list[Pool]:
