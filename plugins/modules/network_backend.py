@@ -18,6 +18,7 @@ description:
 notes:
   - Before OVN 26.09, a returned instance gets connections until its first health check fails. Start its service before you return it.
   - The task does not wait for open connections to end. A running UDP stream also stays with the instance.
+  - With C(session_affinity), returning an instance can move running UDP streams to another backend.
   - While a load balancer has a drained backend, releases of the collection before 0.7.0 reject changes to it and to its network.
 author:
   - overlay.ovn contributors (@overlay-ovn)
@@ -57,16 +58,18 @@ options:
     default: true
   wait:
     description:
-      - V(hv) waits until every chassis has applied the change. If a chassis is down, use V(sb), which waits only for ovn-northd. V(none)
-        does not wait.
+      - V(hv) waits until every chassis has applied the change. V(sb) waits only for ovn-northd, and V(none) does not wait.
+      - With V(hv), a drain first tests the chassis, and fails without a change if one does not respond. Run the C(evacuate) playbook for a
+        host that is down. The task waits only ten seconds longer for an evacuated chassis than for the others, and then regards its
+        backends as offline.
       - V(sb) and V(hv) require the Python libraries C(ovs) and C(ovsdbapp). The module does not wait in check mode.
     type: str
     choices: [none, sb, hv]
     default: hv
   wait_timeout:
     description:
-      - The maximum time, in seconds, for each of O(wait) and O(wait_online). After a timeout the task fails, but the change is not rolled
-        back.
+      - The maximum time, in seconds, for each wait of O(wait) and O(wait_online). After a timeout the task fails, and reports whether the
+        instance is drained. The change is not rolled back.
     type: int
     default: 180
 seealso:

@@ -135,8 +135,16 @@ def test_the_last_usable_member_needs_force(site):
     assert refuses("www1")
     assert site.backend("www1", "drained", force=True)["changed"] and not site.selected("198.18.2.1")
     assert not site.backend("www1", "drained")["changed"]
-    with pytest.raises(NotReached, match=ONE):
+    with pytest.raises(NotReached, match=f"{ONE}.*wait_online"):
         site.backend("www1", "active", wait_online=True, wait="none", wait_timeout=1)
+
+
+def test_the_refusal_names_only_the_drained_backends_of_that_port(site):
+    site.tasks.networks({"network_nics": [{"network": "net1", "instance": "other"}]})
+    for name in ("other", "www2"):
+        site.backend(name, "drained")
+    with pytest.raises(InvalidInput, match=r"drained: www2\..*state: active"):
+        site.backend("www1", "drained")
 
 
 def test_concurrent_drains_leave_one_member(site):

@@ -87,15 +87,24 @@ class Drain:
         own = _ports(self.nics(document), document)
         others = _ports([nic for nic in document.nics_of(self.network) if nic.identity not in document.drained], document)
         last = [
-            f"{vip.protocol} port {vip.port} of {balancer.title}"
+            (balancer, vip)
             for balancer, vip in self.vips(document)
             if can_drain(vip, document)
             and any(self.statuses.get(key) != "offline" for key in _keys(vip, own))
             and not any(self.statuses.get(key) == "online" for key in _keys(vip, others))
         ]
         if last:
-            problem = f"{self.instance!r} is the last usable backend of {first_few(last)}, which would then drop all new connections."
-            raise InvalidInput([Fault("instance", f"{problem} Wait until another backend is online, or set force: true.")])
+            ports = first_few(f"{vip.protocol} port {vip.port} of {balancer.title}" for balancer, vip in last)
+            problem = f"{self.instance!r} is the last usable backend of {ports}, which would then drop all new connections."
+            raise InvalidInput([Fault("instance", f"{problem} {self._remedy(last, document)}")])
+
+    def _remedy(self, vips: list[tuple[LoadBalancer, Vip]], document: Document) -> str:
+        """Return how to get another backend for these VIPs. Waiting does not help for a drained one."""
+        targets = {address for _balancer, vip in vips for address, _port in vip.targets}
+        nics = [nic for nic in document.nics_of(self.network) if nic.identity in document.drained and nic.instance != self.instance]
+        if drained := sorted({nic.instance for nic in nics if targets.intersection(addressing(nic, document).known)}):
+            return f"These backends are drained: {first_few(drained)}. Return one with state: active, or set force: true."
+        return "Wait until another backend is online, or set force: true."
 
     def port_rows(self, document: Document) -> list[Row]:
         """Return the change to the instance's ports."""
