@@ -49,7 +49,8 @@ HEALTHY = {
     "network_gateway_active": "1x30",
     "gateway_registered": "1x30",
     "gateway_demoted": "0x30",
-    'load_balancer_backend_up,vip="a",backend="1"': "1x30",
+    'load_balancer_backend_up,vip="a",backend="1",logical_port="one"': "1x30",
+    'load_balancer_backend_drained,vip="a",backend="1"': "0x30",
 }
 # The only alert that must be firing at the end, if any, and the series that differs from the healthy host.
 CASES = [
@@ -84,6 +85,8 @@ CASES = [
     ("OVNGatewayDemoted", "gateway_demoted", "1x30"),
     ("OVNBackendOffline", 'load_balancer_backend_up,vip="a",backend="2"', "0x30"),
     ("OVNLoadBalancerDown", 'load_balancer_backend_up,vip="b",backend="2"', "1x26 0x4"),
+    ("", 'load_balancer_backend_drained,vip="a",backend="2"', "1x30"),
+    ("OVNLoadBalancerDown", 'load_balancer_backend_drained,vip="b",backend="2"', "1x30"),
     ("OVNCertificateExpiring", "certificate_expiry_timestamp_seconds", "2500000x30"),
     ("OVNBackupOverdue", "backup_deadline_timestamp_seconds", "600x30"),
     ("OVNDiskLow", "disk_free_bytes", "9x30"),
@@ -91,26 +94,36 @@ CASES = [
 
 
 def test_every_rule_has_a_case() -> None:
-    assert {rule["alert"] for rule in RULES} == {case[0] for case in CASES if case[0]}
+    assert {rule["alert"] for rule in RULES} == {"OVNBackendDrained", *(case[0] for case in CASES if case[0])}
 
 
 def test_the_hosts_export_every_metric_that_the_rules_use() -> None:
-    """This site has no load balancer. tests/unit/health/test_network_metrics.py covers that metric."""
-    used = {name for rule in RULES for name in re.findall(r"ovn_\w+", rule["expr"])} - {"ovn_load_balancer_backend_up"}
+    """This site has no load balancer. tests/unit/health/test_network_metrics.py covers their metrics."""
+    used = {name for rule in RULES for name in re.findall(r"ovn_(?!load_balancer_)\w+", rule["expr"])}
     textfile = host("host1").file("/var/lib/prometheus/node-exporter/ovn.prom")
     assert comes_true(lambda: used <= set(re.findall(r"ovn_\w+", textfile.content_string))), textfile.content_string
 
 
 @pytest.mark.parametrize("alert, metric, values", CASES)
 def test_rule(alert: str, metric: str, values: str) -> None:
+    assert_firing(alert, {**HEALTHY, metric: values}, "30m")
+
+
+@pytest.mark.parametrize("alert, time", [("", "69m"), ("OVNBackendDrained", "72m")])
+def test_a_drain_alerts_after_an_hour(alert: str, time: str) -> None:
+    metrics = {'load_balancer_backend_up,vip="a",backend="1"': "1x80", 'load_balancer_backend_drained,vip="a",backend="2"': "0x10 1x70"}
+    assert_firing(alert, metrics, time)
+
+
+def assert_firing(alert: str, metrics: dict[str, str], time: str) -> None:
     series = [
         {"series": f'ovn_{name}{{job="ovn",instance="host1"{comma}{labels}}}', "values": each}
-        for key, each in {**HEALTHY, metric: values}.items()
+        for key, each in metrics.items()
         for name, comma, labels in [key.partition(",")]
     ]
     firing = {
         "expr": 'count by (alertname) (ALERTS{alertstate="firing"})',
-        "eval_time": "30m",
+        "eval_time": time,
         "exp_samples": [{"labels": f'{{alertname="{alert}"}}', "value": 1}] if alert else [],
     }
     test = {

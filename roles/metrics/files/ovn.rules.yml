@@ -182,13 +182,25 @@ groups:
           summary: "The load balancer backend {{ $labels.backend }} on {{ $labels.logical_port }} fails its health check."
           description: Start the service on the backend, and check that its ACLs allow the health check.
 
+      - alert: OVNBackendDrained
+        expr: max by (job, load_balancer, backend) (ovn_load_balancer_backend_drained) == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "The backend {{ $labels.backend }} of load balancer {{ $labels.load_balancer }} has been drained for an hour."
+          description: The status playbook names the instance. Finish its update, and return it with the network_backend module.
+
+      # A drained backend has no sample of ovn_load_balancer_backend_up.
       - alert: OVNLoadBalancerDown
-        expr: min by (job, load_balancer, vip) (max without (backend, logical_port) (ovn_load_balancer_backend_up)) == 0
+        expr: >-
+          min by (job, load_balancer, vip) (
+            max without (backend, logical_port) (ovn_load_balancer_backend_up or 0 * ovn_load_balancer_backend_drained)
+          ) == 0
         for: 2m
         labels: {severity: critical}
         annotations:
           summary: "Load balancer {{ $labels.load_balancer }} has no working backend for {{ $labels.vip }}."
-          description: Start the service on the backends, and check that their ACLs allow the health check.
+          description: Return drained backends, start the service on the others, and check that their ACLs allow the health check.
 
       - alert: OVNCertificateExpiring
         expr: ovn_certificate_expiry_timestamp_seconds - time() < 30 * 86400

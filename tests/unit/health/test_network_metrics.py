@@ -107,3 +107,5 @@ def test_backends(site):
     drain = {"network": "net1", "instance": "c1", "state": "drained", "force": True, "wait": "none"}
     run("network_backend", nb_connection=[site.northbound.endpoint], **drain)
     expect(site, "load_balancer_backend_up", "backend", {"10.10.1.12:80": 1, "[fd42:1::12]:80": 1})
+    drained = {"10.10.1.11:80": 1, "[fd42:1::11]:80": 1, "10.10.1.12:80": 0, "[fd42:1::12]:80": 0}
+    expect(site, "load_balancer_backend_drained", "backend", drained)

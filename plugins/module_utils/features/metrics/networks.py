@@ -145,15 +145,16 @@ def _backends(north: Places, south: Places) -> Iterator[Sample]:
         protocol = row["protocol"] or "tcp"
         for backend in dict.fromkeys(filter(None, row["vips"].get(vip, "").split(","))):
             address, _colon, port = backend.rpartition(":")
-            if address in row["external_ids"].get(DRAINED_MARK, "").split():
+            labels = {"load_balancer": row["name"], "vip": vip, "backend": backend}
+            is_drained = address in row["external_ids"].get(DRAINED_MARK, "").split()
+            yield sample("load_balancer_backend_drained", "Whether a backend of a load balancer is drained.", is_drained, **labels)
+            if is_drained:
                 continue
             logical_port = row["ip_port_mappings"].get(address, "").partition(":")[0]
             yield sample(
                 "load_balancer_backend_up",
                 "Whether a backend of a load balancer passes its health check.",
                 not logical_port or (logical_port, address.strip("[]"), port, protocol) in online,
-                load_balancer=row["name"],
-                vip=vip,
-                backend=backend,
+                **labels,
                 logical_port=logical_port,
             )
