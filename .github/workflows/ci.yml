@@ -7,6 +7,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  # The release workflow publishes nothing until these tests pass.
+  workflow_call:
   # New releases of ansible-core and Debian's packages can break an unchanged collection.
   schedule:
     - cron: "17 4 * * 1"
@@ -22,7 +24,7 @@ jobs:
   test:
     name: make ${{ matrix.target }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
@@ -38,6 +40,9 @@ jobs:
           # The unit tests create network namespaces and mounts, and need an init process to reap the daemons that they stop.
           - target: unit
             options: --init --privileged
+          # The lab's hosts are Podman containers with systemd. They need cgroups, and storage outside the job's overlay file system.
+          - target: molecule
+            options: --init --privileged --cgroupns=host --volume /var/lib/containers
     # The test tools download OVN from Debian.
     container:
       image: debian:12

@@ -14,6 +14,10 @@ env:
   TARBALL: overlay-ovn-${{ github.ref_name }}.tar.gz
 
 jobs:
+  test:
+    name: Test the tagged commit
+    uses: ./.github/workflows/ci.yml
+
   build:
     name: Build the tarball and the manual
     runs-on: ubuntu-24.04
@@ -51,7 +55,7 @@ jobs:
 
   release:
     name: Attach the tarball to a release
-    needs: build
+    needs: [build, test]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
@@ -76,7 +80,7 @@ jobs:
 
   pages:
     name: Publish the manual
-    needs: build
+    needs: [build, test]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
