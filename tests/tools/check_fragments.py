@@ -1,25 +1,40 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Fail if a changelog fragment announces a break that is no security fix. The argument is the directory of the fragments."""
+"""Fail if a changelog fragment announces a break that the compatibility promise does not allow.
+
+The arguments are the directory of the fragments and, for a release, its version.
+"""
 
 from __future__ import annotations
 
+import re
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 
 import yaml
 
+# A component such as "ansible-core 2.16", "OVN 22.03" or "Debian 12".
+PLATFORM = re.compile(r"(ansible-core|[A-Z][A-Za-z ]*) \d+(\.\d+)*")
 
-def breaks(directory: Path) -> Iterator[Path]:
-    """Yield the fragments that announce a break or removal without a security fix for the same component."""
+
+def breaks(directory: Path, is_patch: bool = False) -> Iterator[Path]:
+    """Yield the fragments that announce a break or removal, except for a security fix or the announced end of a platform's support."""
+    ended = set() if is_patch else _deprecated_platforms(directory.parent / "changelog.yaml")
     for file in sorted(directory.glob("[!.]*")):
         sections = yaml.safe_load(file.read_text(encoding="utf-8")) or {}
         fixed = set(map(_component, sections.get("security_fixes") or ()))
         notes = [*(sections.get("breaking_changes") or ()), *(sections.get("removed_features") or ())]
-        if not fixed.issuperset(map(_component, notes)):
+        if not (fixed | ended).issuperset(map(_component, notes)):
             yield file
+
+
+def _deprecated_platforms(changelog: Path) -> set[str]:
+    """Return the platforms whose end of support a published release has announced."""
+    releases = yaml.safe_load(changelog.read_text(encoding="utf-8"))["releases"].values() if changelog.exists() else ()
+    notes = [note for release in releases for note in release.get("changes", {}).get("deprecated_features", ())]
+    return set(filter(PLATFORM.fullmatch, map(_component, notes)))
 
 
 def _component(entry: str) -> str:
@@ -27,8 +42,9 @@ def _component(entry: str) -> str:
 
 
 if __name__ == "__main__":
-    if files := list(breaks(Path(sys.argv[1]))):
+    if files := list(breaks(Path(sys.argv[1]), is_patch=any(not version.endswith(".0") for version in sys.argv[2:]))):
         sys.exit(
             f"{', '.join(map(str, files))}: only a security fix may break a working site. Restore the former behavior, or describe the "
-            "vulnerability under security_fixes in the same fragment, for the same component. Nothing was changed."
+            "vulnerability under security_fixes in the same fragment, for the same component. A minor release may also drop a platform, "
+            "such as 'Debian 12', that an earlier release listed under deprecated_features. Nothing was changed."
         )

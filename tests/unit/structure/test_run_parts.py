@@ -118,6 +118,19 @@ def test_a_release_needs_a_clean_pass_after_the_previous_one(project):
     assert printed.split() == ["old", "same", "edited", "none", "lost"]
 
 
+def test_a_release_shows_the_product_commits_after_each_pass(project):
+    commits = []
+    for directory in ("plugins", "docs", "roles", "tests"):
+        (project.tree / directory).mkdir()
+        (project.tree / directory / "file").touch()
+        commits.append(project.commit())
+    passes = {"release:a": project.first, "release:b": commits[0], "long:c": commits[2], "long:d": f"{commits[3]}+abc", "long:e": "never"}
+    lines = [f"{part} {commit} 2027-01-01T00:00+00:00 5 min" for part, commit in passes.items()]
+    (project.tree / "parts.txt").write_text("\n".join(["# release: a comment", "", *lines, ""]))
+    printed = subprocess.check_output([CHECKOUT / "tests/tools/pass-ages", "parts.txt"], cwd=project.tree, text=True)
+    assert [line.split()[-1] for line in printed.splitlines()[1:]] == ["2", "1", "0", "unknown", "unknown"]
+
+
 def test_every_scenario_runs_in_ci_or_in_a_part():
     runner = (CHECKOUT / "tests/tools/run-tests").read_text()
     listed = re.findall(r"\n(?:release|long):(\w+)", (CHECKOUT / "tests/tools/parts.txt").read_text())
