@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 from .arguments import PREVIOUS
 from .connect import Connection
-from .errors import first_few, having_done
+from .errors import NotReached, first_few, having_done
 from .input.table_arguments import parent_rules, table_arguments
 from .model.builder import entry_want
 from .model.entries import EntryChange
@@ -57,6 +57,8 @@ class TaskOptions:
     most_rows: int | None
     # Whether to reject a change that chassis would ignore during an upgrade. This needs the southbound database.
     check_pinning: bool = False
+    # Repairs what keeps a chassis from confirming a change, and returns whether it found anything.
+    unblock_chassis: Callable[[], bool] | None = None
 
     @classmethod
     def of(cls, params: dict, check_mode: bool) -> TaskOptions:
@@ -143,7 +145,7 @@ def apply_northbound(
                 warnings += _resume_tracking(options, conflicting_groups(outcome.plan, session))
         if wait and not options.check_mode:
             with after_writing(outcome.changed):
-                wait(outcome.count or _count_now(session))
+                _wait_with_repairs(wait, outcome.count or _count_now(session), options)
         result = outcome.result()
         return {**result, "warnings": [*result.get("warnings", ()), *warnings]} if warnings else result
 
@@ -188,6 +190,19 @@ def _prepare_wait(session: Session, options: TaskOptions) -> Callable[[int], Non
     require_library()
     southbound = options.connection.southbound() if options.connection.sb else None
     return lambda count: wait_for_northbound(session, southbound, options.waiting.until, count, options.waiting.timeout)
+
+
+def _wait_with_repairs(wait: Callable[[int], None], count: int, options: TaskOptions) -> None:
+    """Wait for a change. A chassis can be blocked before the wait, or become blocked by the change itself."""
+    unblock = options.unblock_chassis if options.waiting.until == "hv" else None
+    if unblock:
+        unblock()
+    try:
+        wait(count)
+    except NotReached:
+        if not (unblock and unblock()):
+            raise
+        wait(count)
 
 
 def _count_now(session: Session) -> int:

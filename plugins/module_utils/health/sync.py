@@ -15,6 +15,7 @@ from ..ovsdb.database import Database
 from .listen_addresses import read_checked_vips, read_listeners
 from .rules import read_extra_rules
 from .southbound import contested_chassis, read_acl_flows, read_encaps, read_routing
+from .stale_monitors import stale_monitors
 
 ARGUMENTS = {
     **CONNECTION,
@@ -60,6 +61,7 @@ def _diagnostics(northbound: Database, southbound: Database) -> dict[str, Any]:
         **read_routing(southbound),
         **read_listeners(northbound),
         "checked_vips": read_checked_vips(northbound),
+        "stale_monitors": stale_monitors(northbound, southbound),
         "contested": contested_chassis(southbound, encaps),
         "tunnel_addresses": {address: name for name, address, _uuid in encaps},
     }

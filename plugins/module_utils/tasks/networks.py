@@ -31,6 +31,7 @@ from .document.stale_udp import flush_arguments
 from .document.unprobed_backends import drop_unprobed
 from .gateway_moves import gateway_moves
 from .mac_bindings import delete_wrong_bindings
+from .monitor_repair import MonitorRepair
 from .multicast_groups import repair_multicast_groups
 from .options.checked import Checker
 from .options.entries import DOCUMENT, ENTRIES
@@ -96,8 +97,9 @@ def _apply(params: dict, check_mode: bool) -> dict:
     whole = bool(params.get("return_bgp_routes") or params.get("return_published_ports") or params.get("delete_wrong_mac_bindings"))
     run = partial(run_change, change=_change(params), adopt=params["adopt"], whole=whole)
     options = TaskOptions.of(params, check_mode)
+    monitors = MonitorRepair(options, is_enabled=bool(options.connection.sb) and params["state"] == "present")
     # A teardown remains possible during an upgrade.
-    live = replace(options, check_pinning=bool(options.connection.sb) and params["state"] == "present")
+    live = replace(options, check_pinning=bool(options.connection.sb) and params["state"] == "present", unblock_chassis=monitors.run)
     simulates = bool(params["expectations"] or params["graph"])
     result, compiled = run(replace(options, check_mode=True) if simulates and not check_mode else live, landed=landed)
     foreseen = simulate(options, lambda copies: run(copies)[0], result, params) if simulates else {}
@@ -118,6 +120,7 @@ def _apply(params: dict, check_mode: bool) -> dict:
     result = {**result, **foreseen, **kept, **({"warnings": warnings} if warnings else {}),
               "networks": _networks(params, compiled), nic.KIND: _nics(params, compiled)}
     result = drop_unprobed(options, compiled, result) if params.get("drop_backends") else result
+    result = monitors.finish(result)
     result = repair_multicast_groups(options, result) if params["state"] == "present" else result
     return delete_wrong_bindings(options.connection, compiled, check_mode, result) if params.get("delete_wrong_mac_bindings") else result
 

@@ -122,7 +122,7 @@ def validate(context: Context) -> None:
         context.lines.append(f"{cause}, so only the inventory was validated.")
     digest = approval.digest(sorted(approval.digest(row["before"]) for row in result.get("diff", ()) if row.get("before")))
     hooks.record_prediction(site, result)
-    repairs = "deleted_mac_bindings" in result or "repaired_ports" in result
+    repairs = any(key in result for key in ("deleted_mac_bindings", "repaired_ports", "repaired_health_checks"))
     run_state.save(
         VALIDATION,
         asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest, repairs, drops)),

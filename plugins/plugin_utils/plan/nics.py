@@ -138,6 +138,7 @@ def predict(context: Context) -> StepResult:
 class RemainingWork(StepResult):
     moving: list[dict[str, Any]]
     left: list[dict[str, Any]]
+    checks_monitors: bool
     report: bool
     unfinished: bool
 
@@ -170,9 +171,17 @@ def settle(context: Context) -> RemainingWork:
     return {
         "moving": moves["moving"],
         "left": moves["left"],
+        "checks_monitors": bool(moves["moving"]) and not site.run.check_mode and _has_health_checks(Networks(site)),
         "report": report,
         "unfinished": any((unfinished, report, moves["moving"], moves["left"])),
     }
+
+
+def _has_health_checks(networks: Networks) -> bool:
+    """Return whether a load balancer may have a health check. Only the site playbook reads those of the inventory."""
+    stored_balancers = networks.site.stored.document.get("network_load_balancers", ())
+    is_stored = any(each.get("healthcheck") or each.get("pools") for each in stored_balancers)
+    return is_stored or (networks.work.play_name == "networks" and networks.has_health_checks)
 
 
 def _located(nics: Nics, left_out: Sequence[dict[str, Any]], wanted: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:

@@ -35,6 +35,20 @@
       delegate_to: "{{ __common_db.host }}"
       environment: "{{ __common_db.credentials }}"
   always:
+    # Without resources, the module only repairs the southbound database. A blocked host may be the reason for a failure above.
+    - name: Assign the health checks of moved NICs to their new chassis
+      overlay.ovn.networks:
+        drop_backends: false
+        nb_connection: "{{ __common_db.northbound }}"
+        sb_connection: "{{ __common_db.southbound }}"
+        wait: none
+      when: __instance_nic_settled.checks_monitors
+      run_once: true
+      ignore_errors: true  # noqa: ignore-errors
+      ignore_unreachable: true
+      delegate_to: "{{ __common_db.host }}"
+      environment: "{{ __common_db.credentials }}"
+
     - name: Report NICs that could not be attached
       ansible.builtin.import_tasks: report_unserved.yml
       when: __instance_nic_settled.report

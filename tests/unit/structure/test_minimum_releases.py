@@ -34,6 +34,7 @@ GUARDED_COLUMNS = {
     "reach/equivalence.py": {"Port_Binding.port_security"},
     "reach/tracers.py": {"Port_Binding.port_security"},
     "health/dead_backends.py": {"Port_Binding.additional_chassis"},
+    "health/stale_monitors.py": {"Port_Binding.additional_chassis", "Service_Monitor.chassis_name"},
     "host/chassis/southbound.py": {"Port_Binding.additional_chassis"},
     "plugins/plugin_utils/eda/events.py": {"Port_Binding.additional_chassis"},
     "reach/placement.py": {"Port_Binding.additional_chassis"},

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.info import HANGS
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, UNKNOWN, WARNING, Finding
 
 from .catalog import SITE
@@ -92,12 +93,27 @@ def daemons(site: Site) -> Iterator[Finding]:
                     related=tuple(site.central) if subset == "northd" else (),
                 )
             elif "rejected" in daemon:
-                yield from _rejections(host, subject, daemon)
+                yield from _rejections(host, subject, daemon, _moved_members(site, host) if subset == "controller" else [])
 
 
-def _rejections(host: str, subject: str, daemon: Result) -> Iterator[Finding]:
+def _moved_members(site: Site, host: str) -> list[str]:
+    """Return the ports on a host whose health checks are assigned to another chassis."""
+    return sorted(port for port, chassis in site.diagnostics.get("stale_monitors", {}).items() if chassis == site.system_ids.get(host))
+
+
+def _rejections(host: str, subject: str, daemon: Result, moved: list[str]) -> Iterator[Finding]:
     error = daemon["last_error"]
-    if error and "RBAC" in error:
+    # When a pool member starts, its chassis may report the status before ovn-northd has assigned the health check to it.
+    is_harmless = not daemon["rejected"] and '"Service_Monitor"' in (error or "")
+    if moved:
+        yield Finding(
+            "rbac-rejected",
+            f"{subject} cannot write to the southbound database, because the health checks of {first_few(moved)} name another chassis",
+            f"Run {SITE}, or repeat an overlay.ovn.networks task with sb_connection.",
+            ERROR if daemon["rejected"] else WARNING,
+            host,
+        )
+    elif error and "RBAC" in error and not is_harmless:
         when = "is being" if daemon["rejected"] else "was recently"
         yield Finding(
             "rbac-rejected", f"{subject} {when} denied write access: {error}", severity=ERROR if daemon["rejected"] else WARNING, host=host

@@ -1,0 +1,53 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Find the chassis that cannot write to the southbound database because a health-checked port has moved to them.
+
+RBAC lets only the chassis in Service_Monitor.chassis_name write the status, which ovn-controller adds to each of its transactions.
+ovn-northd updates that column only when it recomputes. It does so when it sees the port go down or up, which it can miss in a move.
+"""
+
+from __future__ import annotations
+
+import time
+
+from ..ovsdb import operations as op
+from ..ovsdb.database import Database
+from ..prerequisites.rbac import RESTRICTED
+from .dead_backends import EMPTY
+
+POLL_SECONDS = 0.2
+
+
+def stale_monitors(northbound: Database, southbound: Database, timeout: float = 0) -> dict[str, str]:
+    """Return the chassis of each port whose Service_Monitor row names another one. Without health checks, `southbound` is not used.
+
+    Wait up to `timeout` seconds for the destination of a completed live migration to become the port's main chassis.
+    """
+    (balancers,) = northbound.read([op.select("Load_Balancer", [["health_check", "!=", EMPTY]], ["ip_port_mappings"])])
+    members = {mapping.partition(":")[0] for row in balancers for mapping in row["ip_port_mappings"].values()}
+    if not (members and _is_restricted(southbound)):
+        return {}
+    queries = [
+        op.select("Service_Monitor", [], ["logical_port", "chassis_name"]),
+        op.select("Chassis", [], ["_uuid", "name"]),
+        op.select("Port_Binding", [["type", "==", ""]], ["logical_port", "chassis", "additional_chassis", "requested_chassis"]),
+    ]
+    deadline = time.monotonic() + timeout
+    while True:
+        monitors, chassis, bindings = southbound.read(queries)
+        is_moving = any(row["requested_chassis"] in row["additional_chassis"] for row in bindings if row["logical_port"] in members)
+        if not is_moving or time.monotonic() >= deadline:
+            break
+        time.sleep(POLL_SECONDS)
+    names = {row["_uuid"]: row["name"] for row in chassis}
+    bound = {row["logical_port"]: names[row["chassis"]] for row in bindings if row["chassis"] and row["logical_port"] in members}
+    stale = {port for row in monitors if (port := row["logical_port"]) in bound and row["chassis_name"] != bound[port]}
+    # If ovn-northd has yet to mark a port as up, it will then recompute by itself.
+    up = northbound.read([op.select("Logical_Switch_Port", [["up", "==", True]], ["name"])])[0] if stale else []
+    return {row["name"]: bound[row["name"]] for row in up if row["name"] in stale}
+
+
+def _is_restricted(southbound: Database) -> bool:
+    has_column = "chassis_name" in southbound.schema["Service_Monitor"].columns
+    return has_column and bool(southbound.read([op.select("Connection", [RESTRICTED], ["_uuid"])])[0])
