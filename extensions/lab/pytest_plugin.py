@@ -68,7 +68,7 @@ def _redirect_testinfra(inventory: str, hosts: dict[str, dict[str, Any]]) -> Non
             options["extra_vars"] = {**options.get("extra_vars", {}), "ansible_connection": "overlay.ovn.lab"}
         return original_run_module(runner, *arguments, **options)
 
-    AnsibleRunner.get_host, AnsibleRunner.run_module = get_host, run_module  # type: ignore[method-assign, assignment]
+    AnsibleRunner.get_host, AnsibleRunner.run_module = get_host, run_module
 
 
 class LabBackend(BaseBackend):
@@ -82,7 +82,7 @@ class LabBackend(BaseBackend):
 
     def run(self, command: str, *args: str, **kwargs: Any) -> CommandResult:
         command = self.get_command(command, *args)
-        arguments = connection.command_line(self._pidfile, self._netns, f"/bin/sh -c {shlex.quote(command)}")
+        arguments = connection.command_line(self._pidfile, self._netns, f"exec /bin/sh -c {shlex.quote(command)}")
         with subprocess.Popen(arguments, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
             try:
                 stdout, stderr = (each.rstrip(b"\r\n") for each in _read_output(process))
