@@ -67,6 +67,7 @@ options:
   session_affinity:
     description:
       - Whether all connections from one client address go to the same backend. IPv6 needs OVN 25.03 or newer.
+      - A client gets the same backend on different ports only if these ports list the same backends in the same order.
       - Draining a backend moves only its own clients. If a backend fails or is removed, clients of the backends listed after it can move too.
       - V(true) sets the column C(selection_fields), and removing the option or setting V(false) clears it again. Otherwise, the task keeps a
         value that was set by hand.
