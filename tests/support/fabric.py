@@ -9,6 +9,7 @@ Unlike ovn-trace, this shows what depends on the chassis of a sender, and what h
 
 from __future__ import annotations
 
+import errno
 import json
 import socket
 import struct
@@ -32,6 +33,7 @@ GATEWAY, UPLINK, OUTSIDE = "hv0", "UPLINK", "outside"
 # Long enough for hundreds of networks on a busy machine.
 TIMEOUT = 300
 PCAP_HEADER, PCAP_RECORD = 24, 16
+LOG_LINES = 40
 
 
 def wait_for_chassis(northbound: Server) -> None:
@@ -54,6 +56,7 @@ class DummyChassis:
             f"set Open_vSwitch . external_ids:ovn-encap-type=geneve external_ids:ovn-encap-ip={self.address}",
         )
         stack.callback(Vswitchd(self.folder, root, self.server, ("--enable-dummy", "--disable-system-route")).stop)
+        stack.callback(self._report_crash)
         self.vsctl("add-br br-int", "set Bridge br-int datapath_type=dummy fail_mode=secure")
         self._control = stack.enter_context(socket.socket(socket.AF_UNIX))
         self._control.settimeout(TIMEOUT)
@@ -74,6 +77,13 @@ class DummyChassis:
         )
         self.controller = Controller(self.server.endpoint, self.folder)
         stack.callback(self.controller.stop)
+
+    def _report_crash(self) -> None:
+        """Print the end of the log if ovs-vswitchd has died, which leaves its socket without a listener. Pytest shows it for a failed test."""
+        with socket.socket(socket.AF_UNIX) as probe:
+            if probe.connect_ex(str(self.folder / "vswitchd.ctl")) == errno.ECONNREFUSED:
+                lines = (self.folder / "vswitchd.log").read_text(errors="replace").splitlines()
+                print(f"ovs-vswitchd of {self.name} has died. Its log ends with:", *lines[-LOG_LINES:], sep="\n")
 
     def vsctl(self, *commands: str) -> None:
         """Run ovs-vsctl commands in one transaction."""
@@ -159,6 +169,13 @@ class Fabric:
         for chassis, other in self._cabling:
             chassis.appctl("tnl/neigh/set", "br-phys", other.address, other.mac)
             chassis.appctl("revalidator/purge")
+
+    def set_encapsulation(self, first: str, second: str, tunnel: str) -> None:
+        """Set the tunnel types of the two chassis, and wait until they have a tunnel of the type `tunnel`. Call it before attach()."""
+        for chassis, types in zip(self._cabling[0], (first, second)):
+            chassis.vsctl(f"set Open_vSwitch . external_ids:ovn-encap-type={types}")
+        for chassis, other in self._cabling:
+            chassis.vsctl(f"wait-until Interface ovn-{other.name}-0 type={tunnel}")
 
     def extend_uplink(self) -> None:
         """Connect the second chassis to the physical network of the first one's uplink."""

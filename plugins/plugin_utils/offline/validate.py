@@ -10,6 +10,7 @@ from functools import partial
 from itertools import chain
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.host.chassis.encapsulation import ACL_LIMIT
 from ansible_collections.overlay.ovn.plugins.module_utils.run import uncollected
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import find_program
 
@@ -57,7 +58,9 @@ def run(context: Context) -> None:
         )
     report.skip(ALWAYS_UNCHECKED)
     warnings = journal.read().notices
-    unaccepted = [text for text in warnings if not any(phrase in text for phrase in names(site.variables.value(ACCEPTED)))]
+    # Strict validation has always accepted a site without Geneve.
+    fatal = [text for text in warnings if ACL_LIMIT not in text]
+    unaccepted = [text for text in fatal if not any(phrase in text for phrase in names(site.variables.value(ACCEPTED)))]
     if unaccepted and not report.errors and site.variables.flag(STRICT):
         raise PlanError(
             f"Warnings are errors because {STRICT} is set. Correct the inventory, or add a phrase of each warning to {ACCEPTED}.",
@@ -145,6 +148,8 @@ class Validator:
             site.hostvars[host].value("ovn_central_backup_schedule") for host in site.hosts.central
         ):
             self._report.skip("ovn_central_backup_schedule, because the controller lacks systemd-analyze")
+        for warning in hosts.encapsulation_warnings(site):
+            journal.warn(warning)
         for host, faults in chain(hosts.role_faults(replace(self._context, site=site)), hosts.feature_faults(site, self._snapshot.hosts)):
             self._report.add(
                 self._snapshot.independent(faults if self._remaining.complete else located(faults, self._remaining.paths())), host

@@ -8,6 +8,8 @@ from __future__ import annotations
 from functools import cached_property
 from typing import Any
 
+from ansible_collections.overlay.ovn.plugins.module_utils.host.chassis import encapsulation
+
 from ..inventory.addresses import tunnel_addresses
 from ..runtime.survey import Check, checks, without_nulls
 from . import contributions
@@ -89,6 +91,13 @@ class Chassis(RoleSettings):
                 }
             ),
         }
+
+    def encapsulation_warnings(self) -> list[str]:
+        """Return the chassis module's warning about missing Geneve without reading the host. Templates that fail are ignored."""
+        settings = self.variables.optional("ovn_chassis_settings")
+        given = settings.get("external_ids") if isinstance(settings, dict) else None
+        external_ids = {**(given if isinstance(given, dict) else {}), encapsulation.KEY: self.variables.optional("ovn_encap_type")}
+        return encapsulation.encapsulation_warnings(external_ids, str(self.variables.optional("ovn_system_id", self.site.host.name)))
 
     def checks(self) -> list[Check]:
         """Return the checks that the survey runs. The site playbook skips the role on a host that passes them."""

@@ -14,6 +14,7 @@ from ...errors import InvalidInput, Unreachable, having_done
 from ...firewall.firewalld import firewalld_warnings
 from ...firewall.ports import TUNNEL_PORTS
 from ...host.chassis import keys as chassis_keys
+from ...host.chassis.encapsulation import encapsulation_warnings
 from ...host.chassis.identity import file_steps, host_warnings, identity_faults, override_faults, rivals, stale_rows, was_chassis
 from ...host.chassis.integration import moving_faults
 from ...host.chassis.release import installed_version, pinning_faults, release_faults, release_warnings, shadow_warnings
@@ -117,6 +118,7 @@ def _present(session: Session, chassis: Chassis, row: dict, params: dict, check_
     encap_types = Merge(chassis.external_ids).apply(now).get("ovn-encap-type", "")
     peers = sorted(address for each in known or () if each.name != chassis.system_id for address in each.ips)
     warnings += firewalld_warnings(dict.fromkeys(peers, [port for name, port in TUNNEL_PORTS.items() if name in encap_types]))
+    warnings += encapsulation_warnings(Merge(chassis.external_ids).apply(now), chassis.system_id)
     warnings += _underlay_warnings(session, connection, chassis, params["datapath_type"])
     told = {"system_id": chassis.system_id, "replaced": sorted(replaced), "ovn_version": version, "restart_needed": bool(restart)}
     return {**result, **told, "registered": registered, "stale": sorted(stale), "uplinks": _uplinks(now), "warnings": warnings}
