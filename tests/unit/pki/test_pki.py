@@ -17,7 +17,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.pki import info
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import in_use
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.generations import KEY
-from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import openssl
+from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import openssl, without_keys
 from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster import trust
 
 from ...support.pki import Pki, filled
@@ -205,6 +205,12 @@ def test_a_host_with_a_slow_clock_accepts_new_certificates(pki):
     pki.served()
     earlier = str(int(time.time()) - 23 * 3600)
     assert openssl("verify", "-attime", earlier, "-trusted", str(pki.current / "ca.pem"), str(pki.current / "cert.pem")).endswith("OK\n")
+
+
+@pytest.mark.parametrize("label", ["PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY", "ENCRYPTED PRIVATE KEY"])
+def test_every_form_of_private_key_is_removed_from_a_certificate_file(label: str) -> None:
+    certificate, key = (f"-----BEGIN {name}-----\nAAAA\n-----END {name}-----\n" for name in ("CERTIFICATE", label))
+    assert without_keys(key + certificate) == without_keys(certificate + key) == certificate
 
 
 def test_no_result_has_a_private_key_that_is_stored_with_a_certificate(pki):
