@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Clients that send constant requests and slow downloads to load balancers."""
+"""Clients that send constant requests and slow downloads to load balancers, or keep one connection open."""
 
 from collections import Counter
 from contextlib import contextmanager
@@ -9,11 +9,9 @@ from contextlib import contextmanager
 from lab import comes_true, host
 
 LINES = 8
-# The server prints the download slowly, so that its end is not already in the socket buffers.
-DOWNLOAD = f"#!/bin/sh\necho; for line in $(seq {LINES}); do echo $line; sleep 0.5; done\n"
 CHECKS = {
     "request": "curl -sfm 5 http://{address}/ >/dev/null",
-    "download": f'[ "$(curl -sfm 30 http://{{address}}/cgi-bin/download | tail -n 1)" = {LINES} ]',
+    "download": f'[ "$(curl -sfm 30 http://{{address}}/download | tail -n 1)" = {LINES} ]',
 }
 RUNNING, RESULTS = "/run/clients.running", "/run/clients.results"
 LIFETIME = 900
@@ -39,3 +37,18 @@ def constant_load(clients, addresses):
     for name in clients:
         assert comes_true(lambda name=name: host(name).run(f"flock -n {RESULTS} true").rc == 0)
         results.update((name, *line.split()) for line in host(name).check_output(f"cat {RESULTS}").splitlines())
+
+
+@contextmanager
+def keepalive_client(name, address):
+    """Yield a list, which afterwards has the server and the number of new connections of each request. curl reuses its connection."""
+    answers, log = [], "/run/keepalive.log"
+    curl = f"curl -sS --no-buffer --fail --rate 1/s -w '%{{stderr}}%{{num_connects}}\\n' 'http://{address}/?[1-{LIFETIME}]'"
+    host(name).check_output("systemd-run --unit=keepalive --collect sh -c %s", f"exec {curl} > {log} 2>&1")
+    try:
+        assert comes_true(lambda: host(name).run(f"grep -qx 0 {log}").rc == 0)
+        yield answers
+    finally:
+        host(name).check_output("systemctl stop keepalive")
+    lines = host(name).check_output(f"cat {log}").splitlines()
+    answers += zip(lines[::2], lines[1::2])

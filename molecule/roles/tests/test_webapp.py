@@ -7,15 +7,18 @@ The short form continues on the site of test_roles.py. The long form starts from
 """
 
 import re
+from collections import Counter
+from pathlib import Path
 
 import pytest
 import yaml
-from clients import CHECKS, DOWNLOAD, constant_load
+from clients import CHECKS, LINES, constant_load, keepalive_client
 from lab import PROJECT, comes_true, host, rows
 from project import APPLICATION, INVENTORY, IS_LONG, UPDATE, play
 
 LONG = pytest.mark.skipif(not IS_LONG, reason="part of make test-long")
 HYPERVISORS = ("host1", "host2")
+ADDRESSES = ("198.18.1.50", "198.18.1.53")
 SITE, SHOP = yaml.safe_load(APPLICATION)
 DATABASES = {"nb": "OVN_Northbound", "sb": "OVN_Southbound"}
 STAGE = {"name": "stage", "network": "UPLINK", "ipv4_address": "10.10.2.1/24", "ipv4_nat": True, "ipv6_address": "none"}
@@ -134,14 +137,39 @@ def test_site_takes_a_member_that_never_started_out_of_service():
 
 @LONG
 def test_a_rolling_update_loses_no_request():
+    server = Path(__file__).with_name("keepalive_server.py").read_text(encoding="utf-8")
     for name in HYPERVISORS:
-        host(name).check_output("mkdir -p /srv/shop/cgi-bin; cd /srv/shop/cgi-bin; printf %%s %s > download; chmod +x download", DOWNLOAD)
+        host(name).check_output("printf %%s %s > /srv/server.py; systemctl stop shop; systemctl reset-failed", server)
+        host(name).check_output(f"systemd-run --unit=shop --working-directory=/srv/shop ip netns exec shop python3 /srv/server.py {LINES}")
+    for address in ADDRESSES:
+        assert_both_instances_answer(address)
     clients = {"outside": "", "host2": "ip netns exec client"}
-    with constant_load(clients, ("198.18.1.50", "198.18.1.53")) as results:
+    with constant_load(clients, ADDRESSES) as results, keepalive_client("outside", ADDRESSES[0]) as answers:
         run = play(UPDATE, inventory=with_pool())
-    print(results)
+    print(results, Counter(answers))
     assert [run.changed[name] for name in HYPERVISORS] == [3, 3]
     assert set(results) == {(name, kind, "0") for name in clients for kind in CHECKS}, results
+    # The connection outlasted the deadline, and only the restart moved it.
+    assert '"attempts": 12' in run.text and {server for server, _connects in answers} == set(HYPERVISORS), answers
+    assert_both_instances_answer()
+
+
+@LONG
+def test_a_dry_run_of_the_rolling_update_passes():
+    before = stored_rows()
+    play(UPDATE, "--check")
+    assert stored_rows() == before
+    assert_both_instances_answer()
+
+
+@LONG
+def test_a_rolling_update_stops_at_a_member_that_answers_with_errors():
+    host("host2").check_output("touch /srv/shop/broken")
+    assert "shop-host2 stays drained" in play(UPDATE, rc=2).text
+    assert {curl(ADDRESSES[0]) for _request in range(20)} == {"host1"}
+    host("host2").check_output("rm /srv/shop/broken")
+    assert "drained: shop-host2" in play(UPDATE, rc=2).text
+    play(UPDATE, "--limit", "host2")
     assert_both_instances_answer()
 
 
