@@ -30,9 +30,9 @@ def evidence(title):
     return set(re.findall(r"\(``([\w-]+)``\)", section(title)))
 
 
-def test_the_list_for_each_commit_has_the_scenarios_of_ci():
+def test_the_first_list_has_the_scenarios_of_ci():
     (scenarios,) = re.findall(r"^scenarios=\((.+)\)$", (ROOT / "tests/tools/run-tests").read_text(), re.MULTILINE)
-    assert evidence("Deployed for every commit") == set(scenarios.split())
+    assert evidence("Deployed in every CI run") == set(scenarios.split())
 
 
 def test_the_other_lists_have_the_parts_of_the_release_check():
@@ -40,7 +40,7 @@ def test_the_other_lists_have_the_parts_of_the_release_check():
     assert evidence("Deployed for every release") | evidence("Never run on the real thing") == parts - PARTS_WITHOUT_FEATURE
 
 
-@pytest.mark.parametrize("title", ["Deployed for every commit", "Deployed for every release"])
+@pytest.mark.parametrize("title", ["Deployed in every CI run", "Deployed for every release"])
 def test_each_deployed_feature_names_its_test(title):
     items = re.findall(r"^\* .+(?:\n  .+)*", section(title), re.MULTILINE)
     assert items and not [each for each in items if not each.endswith("``)")]
