@@ -8,29 +8,36 @@ sections:
       - guide_quick_start
       - guide_tutorial
       - guide_containers
-  - title: Configuration
+  - title: Networks
     toctree:
       - guide_networks
-      - guide_peering
       - guide_uplinks
       - guide_managed_bridge
       - guide_shared_interface
-      - guide_external_ports
-      - guide_gateways
-      - guide_failure_detection
-      - guide_instances
-      - guide_virtual_machines
-      - guide_instance_access
-      - guide_acls
-      - guide_untrusted
-      - guide_forwards
-      - guide_lan
+      - guide_peering
       - guide_dns
       - guide_dns_zones
+      - guide_external_ports
       - guide_bgp
       - guide_ipsec
       - guide_interconnect
       - guide_large_sites
+  - title: Workloads
+    toctree:
+      - guide_instances
+      - guide_virtual_machines
+      - guide_lan
+      - guide_forwards
+      - guide_acls
+      - guide_untrusted
+      - guide_instance_access
+  - title: Availability
+    toctree:
+      - guide_failover
+      - guide_failure_detection
+      - guide_cluster
+  - title: Integrations
+    toctree:
       - guide_roles
       - guide_modules
       - guide_existing_ovn
@@ -48,7 +55,6 @@ sections:
       - guide_drift
       - guide_years
       - guide_maintenance
-      - guide_cluster
       - guide_backup
       - guide_recovery
       - guide_upgrades
@@ -65,11 +71,8 @@ sections:
     toctree:
       - guide_concepts
       - guide_layouts
-      - guide_failover
       - guide_security
-      - guide_underlay_firewall
       - guide_acl_evaluation
-      - guide_tracing
       - guide_ownership
   - title: Reference
     toctree:
@@ -84,7 +87,6 @@ sections:
       - guide_downtime
       - guide_requirements
       - guide_host_changes
-      - guide_ports
       - guide_limits
       - guide_sizing
       - guide_lxd
