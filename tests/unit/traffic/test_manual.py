@@ -87,7 +87,9 @@ def check_expectations(world: World, expectations: list[dict]) -> None:
 )
 def test_examples_carry_traffic(world, pages, flavor):
     world.machines[OUTSIDE].call("serve_dns")
-    for example in (examples("tutorial")[0]["all"]["vars"], *(each for page in pages for each in examples(page))):
+    # An example that is a list has tasks instead of variables.
+    variables = [each for page in pages for each in examples(page) if isinstance(each, dict)]
+    for example in (examples("tutorial")[0]["all"]["vars"], *variables):
         config = resources(example, flavor, world.model)
         if any(config.values()):
             world.apply(**config)
