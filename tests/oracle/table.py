@@ -11,6 +11,7 @@ from __future__ import annotations
 import textwrap
 from collections import Counter
 from collections.abc import Sequence
+from itertools import groupby
 
 from .amended import AMENDMENTS
 from .cases import cases
@@ -36,37 +37,25 @@ on this page. For equivalent commands and configuration keys, see :ref:`ansible_
 METHOD = """\
 ``make oracle`` replays recorded LXD and Incus commands through the collection. After each step, the tests compare the columns, names and
 references of all northbound rows with the recording, and check that repeating the step changes nothing. For uplinks, the tests also
-compare the host's bridges, ports, interfaces and bridge mappings.
-The following table shows the number of recorded test cases in ``tests/oracle/recordings``.
+compare the host's bridges, ports, interfaces and bridge mappings, with veth interfaces in place of VLAN interfaces.
 
-The test cases for VLANs were recorded with veth interfaces in place of VLAN interfaces.
+``tests/oracle/recordings`` has {cases}.
+They cover uplinks, networks, NICs, ACLs, forwards, peerings and DNS zones, and for Incus also load balancers.
 """
-# The subjects of the recorded cases, by the first digit of their names.
-SUBJECTS = {
-    "0": "Uplinks: physical interfaces, Open vSwitch and Linux bridges, VLANs and routed ingress",
-    **dict.fromkeys("12", "Networks: subnets, NAT, DHCP, DNS and MTU. Incus only: l3only, no uplink, external interfaces, multicast, "
-                          "router advertisements and tunnels"),
-    "3": "Network ACLs. Incus only: stateless rules and address sets",
-    "4": "Forwards, peering and DNS zones. Incus only: load balancers",
-    **dict.fromkeys("56", "NICs: addresses, ACLs, routes, DNS and MTU. Incus only: nesting, bandwidth limits, promiscuous mode, "
-                          "external addresses and gateway settings"),
-}
 # How those begin that only level what the recordings cannot show.
 NONE = "No deviation"
-LAZY = ("Port_Group, ACL", "The collection creates the port groups of an ACL as soon as the ACL is defined, because the port groups "
-        "store the ACL's configuration. LXD and Incus create the port groups when the ACL is first applied to a network or NIC. If an "
-        "ACL is only referenced by another ACL, LXD and Incus create its port groups without rules.")
+LAZY = ("Port_Group, ACL", "An ACL's port groups store its configuration, so they exist as soon as it is defined. LXD and Incus create "
+        "them when the ACL is first used, and without rules if only another ACL references it.")
 # Upstream report: canonical/lxd#17672
 HUSHED = ("ACL, Logical_Switch", "With `ovn_ingress_mode: l2proxy`, `dnat_and_snat` rules make the router answer address resolution "
           "requests on behalf of instances. In LXD, the router also answers inside the network, so the instances' duplicate address "
           "detection fails. The collection adds an ACL that keeps ARP requests for these addresses from reaching the router.")
 # What is chosen, allowed or refused: no row of a recording shows it, or all of them do.
 BESIDE = [
-    ("Port_Group, ACL", "The collection writes a separate copy of some ACL rules for each network, in a port group named "
-     "`GROUP__NETWORK`. The copied rules are egress rules, stateless rules and rules that name an ACL. Each copy "
-     "matches only the addresses of NICs in its own network and in peered networks. The ACL's fallback rule, at priority 0, matches "
-     "logical ports instead of addresses. Incus matches the addresses of all NICs that use the ACL, which can match the wrong NIC if two "
-     "unrelated networks have overlapping subnets."),
+    ("Port_Group, ACL", "Egress rules, stateless rules and rules that name an ACL have a copy for each network, in the port group "
+     "`GROUP__NETWORK`. A copy matches only the addresses of NICs in its own network and its peers, and the fallback rule at priority 0 "
+     "matches logical ports. Incus matches the addresses of all NICs that use the ACL, which can select the wrong NIC if unrelated "
+     "networks overlap."),
     ("ACL", "With `flavor: incus`, each ACL rule has a second copy for NICs that allow traffic by default. The collection gives these "
      "copies priority 499 for allow rules and 301 for drop rules. Incus uses 500 and 300, so an allow rule and a drop rule can have the "
      "same priority, and OVN may apply either one."),
@@ -81,55 +70,45 @@ BESIDE = [
     ("NAT", "On a managed bridge, or with `ipv4_nat_routes` and `ipv6_nat_routes`, the internal routes of NICs have SNAT rules."),
     ("Logical_Router_Port", "A router without an IPv6 uplink advertises a low preference if its network has external interfaces or tunnels."),
     ("Logical_Switch_Port", "`port_security` and `shared_addresses` have no equivalent on the OVN networks of LXD and Incus."),
-    ("Logical_Switch", "If a peered network cannot reach a forward or load balancer through the uplink, the collection also attaches the "
-     "OVN load balancer to the peered network's switch."),
-    ("Load_Balancer, NAT", "With `flavor: incus`, a forward normally uses a NAT rule to send all traffic to its `target_address`. If the "
-     "listen address is inside the network's own subnet, a NAT rule would never match, so the collection uses a load balancer, as it "
-     "does with `flavor: lxd`."),
-    ("Logical_Router_Port", "In the collection, a single peering definition connects two networks in both directions. LXD and Incus "
-     "require a peer definition on each network."),
+    ("Logical_Switch", "A forward or load balancer is also attached to the switch of a peer that cannot reach it through the uplink."),
+    ("Load_Balancer, NAT", "With `flavor: incus`, a forward's `target_address` normally uses a NAT rule. That would never match a "
+     "listen address inside the network's own subnet, so such a forward uses a load balancer."),
+    ("Logical_Router_Port", "One peering definition connects two networks. LXD and Incus require one on each network."),
     ("Load_Balancer_Health_Check", "A load balancer backend whose address does not belong to a NIC gets no health check, because OVN "
      "needs a logical port for the probes. A health check that no backend can pass is omitted."),
-    ("HA_Chassis", "The collection derives gateway priorities from the network and chassis names, so that check mode can predict them. "
-     "LXD and Incus choose gateway priorities at random."),
-    ("Logical_Router_Port", "The collection derives router MAC addresses and automatic subnets from the network name. LXD and Incus "
-     "choose MAC addresses and subnets at random."),
+    ("HA_Chassis", "Gateway priorities are derived from the network and chassis names instead of being random, so that check mode can "
+     "predict them."),
+    ("Logical_Router_Port", "Router MAC addresses and automatic subnets are derived from the network name instead of being random."),
     ("Load_Balancer", "A forward's default target has its own load balancer. It forwards every protocol but is declared as `sctp`, because "
      "LXD's `tcp` blocks outbound TCP from the same address on some OVN releases."),
     ("ACL", "Rules at priority 700 allow health checks from the router, and hide the internal listen addresses of NAT networks from the uplink."),
     ("DNS", "Before OVN 24.03, an IPv4-only name also has an IPv4-mapped IPv6 address if the router is the DNS server."),
-    ("Logical_Router", "A network without the `network` option has no uplink. LXD automatically uses the uplink if exactly one exists, "
-     "so the same LXD command behaves differently after a second uplink is added."),
+    ("Logical_Router", "A network without the `network` option has no uplink. LXD uses the uplink if exactly one exists."),
     ("Logical_Switch", "A network can refer to a DNS zone that does not exist yet, because zones are stored on the name servers instead "
      "of in OVN. LXD and Incus require the zone to exist."),
-    ("Logical_Router_Port", "A bridge uplink can have `ipv4_ovn_ranges` without `ipv4_dhcp_ranges`, because the collection, unlike LXD, "
-     "then serves no DHCPv4 on the bridge. If you set both `ipv4_ovn_ranges` and `ipv4_dhcp_ranges`, the ranges must not overlap, as in "
-     "LXD."),
+    ("Logical_Router_Port", "Unlike in LXD, a bridge uplink can have `ipv4_ovn_ranges` without `ipv4_dhcp_ranges`, and then serves no "
+     "DHCPv4. If you set both, they must not overlap."),
     ("Load_Balancer", "Unlike Incus, the collection rejects a listen address inside the uplink's OVN ranges. Narrow the range instead."),
     ("Static_MAC_Binding", "A bridge uplink accepts `ovn_ingress_mode`, `dns_nameservers` and the gateway's MAC address. LXD supports "
      "those settings only on physical uplinks."),
-    ("Logical_Router_Port", "A network with an IPv6 prefix longer than /64 requires `ipv6_dhcp: false`. LXD enables SLAAC on such a "
-     "network, although SLAAC works only with a /64. For a prefix shorter than /64, the collection prints a warning if the network uses "
-     "stateless DHCPv6. NICs get automatic IPv6 addresses only in a /64 subnet."),
-    ("Logical_Router_Port", "Unlike LXD and Incus, the collection rejects multicast, loopback, link-local IPv6 and 0.0.0.0/8 subnets. "
-     "The collection also rejects a subnet's broadcast address as the router address. A router is never allocated the network or "
-     "broadcast address of its uplink. In a /31 or /127 subnet, both addresses are usable."),
-    ("Logical_Router_Port", "An uplink with an IPv6 prefix longer than /64 needs `ipv6_ovn_ranges`, and the collection warns if that "
-     "option is missing. LXD and Incus derive an EUI-64 router address, which does not fit in a prefix longer than /64."),
+    ("Logical_Router_Port", "A network with an IPv6 prefix longer than /64 requires `ipv6_dhcp: false`, whereas LXD enables SLAAC, "
+     "which cannot work there. A shorter prefix with stateless DHCPv6 causes a warning. NICs get automatic IPv6 addresses only in a /64."),
+    ("Logical_Router_Port", "Unlike LXD and Incus, the collection rejects multicast, loopback, link-local IPv6 and 0.0.0.0/8 subnets, "
+     "and a broadcast address as the router address. A router is never allocated its uplink's network or broadcast address, except in a "
+     "/31 or /127."),
+    ("Logical_Router_Port", "An uplink with an IPv6 prefix longer than /64 causes a warning without `ipv6_ovn_ranges`. LXD and Incus "
+     "derive an EUI-64 router address, which does not fit there."),
     ("Logical_Router_Port, DHCP_Options", "The default MTU of a network is the underlay MTU minus the tunnel overhead, up to 1500; an "
      "underlay MTU of 1400 gives 1342. LXD uses either 1500 or 1442 (1422 over IPv6), even if the underlay MTU is too small."),
     ("Logical_Switch_Port", "If a network has no free IP address, the collection rejects a new NIC before writing anything. LXD and "
      "Incus create the port and then delete it."),
     ("Logical_Router", "A network without NAT can use an uplink that defines no routes. LXD requires the network's subnet to be within "
      "the uplink's routes."),
-    ("DHCP_Options", "The collection omits the DHCP option `dns_server` for IPv4 or IPv6 if the network has no name server of that IP "
-     "version. LXD may instead set `dns_server` to the empty list `{}`."),
-    ("Bridge", "The collection creates an uplink's Open vSwitch bridge as soon as the uplink is configured. The bridge name is `ovn` "
-     "followed by eight characters derived from the uplink name. LXD and Incus number their bridges and create them when the first "
-     "network uses the uplink."),
+    ("DHCP_Options", "The option `dns_server` is omitted if the network has no name server of that IP version. LXD may set it to `{}`."),
+    ("Bridge", "An uplink's Open vSwitch bridge is created with the uplink, and named `ovn` plus eight characters derived from the "
+     "uplink name. LXD and Incus number their bridges, and create them for the first network."),
     ("Bridge", "The collection does not delete an uplink's bridge while the bridge has ports that the collection did not create."),
-    ("Open_vSwitch", "When the collection adds an existing bridge to `ovn-bridge-mappings`, it records that it added the mapping. The "
-     "collection later changes or removes only the bridge mappings that it added."),
+    ("Open_vSwitch", "The collection changes or removes only those `ovn-bridge-mappings` that it added."),
     ("Interface", "The veth pair that connects an uplink to a Linux bridge has at least the bridge's MTU. LXD and Incus give the veth "
      "pair an MTU of 1500, which can lower the MTU of the bridge. If the uplink has a VLAN, the Linux bridge must have VLAN filtering "
      "enabled. As in Incus, the uplink's port on the bridge then carries only that VLAN."),
@@ -141,20 +120,17 @@ def table() -> str:
     # A difference that is declared for each daemon is listed once.
     recorded = dict.fromkeys((each.table or "Several", each.reason) for each in (*DEVIATIONS, *AMENDMENTS, *HOST_DEVIATIONS)
                              if not each.reason.startswith(NONE))
-    titles = ("Database table", "Difference")
     return "\n".join([
         HEAD,
-        _heading("Differences in defaults, validation and behavior"), _table(titles, sorted(BESIDE)),
-        _heading("Differences in database rows"), _table(titles, sorted([*recorded, LAZY, HUSHED])),
-        _heading("How compatibility is tested"), METHOD, _cases(),
+        _heading("Differences in defaults, validation and behavior"), _differences(sorted(BESIDE)),
+        _heading("Differences in database rows"), _differences(sorted([*recorded, LAZY, HUSHED])),
+        _heading("How compatibility is tested"), METHOD.format(cases=_cases()),
     ])
 
 
 def _cases() -> str:
-    counts = Counter((_version(case.document["system"]), SUBJECTS[case.document["case"][0]]) for daemon in DAEMONS for case in cases(daemon))
-    versions = dict.fromkeys(version for version, _subject in counts)
-    rows = [(subject, *(str(counts[version, subject]) for version in versions)) for subject in dict.fromkeys(SUBJECTS.values())]
-    return _table(("Subject", *versions), rows)
+    counts = Counter(_version(case.document["system"]) for daemon in DAEMONS for case in cases(daemon))
+    return " and ".join(f"{count} cases of {version}" for version, count in counts.items())
 
 
 def _version(system: str) -> str:
@@ -166,14 +142,17 @@ def _heading(title: str) -> str:
     return f"{title}\n{'-' * len(title)}\n"
 
 
-def _table(titles: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
-    """Return a list table, in which text in backquotes is a literal."""
-    cells = [
-        textwrap.fill(cell.replace("`", "``"), 140, initial_indent="     - " if column else "   * - ", subsequent_indent=" " * 7,
-                      break_on_hyphens=False)
-        for row in (titles, *rows) for column, cell in enumerate(row)
-    ]
-    return "\n".join([".. list-table::", "   :header-rows: 1", "", *cells, ""])
+def _differences(rows: Sequence[tuple[str, str]]) -> str:
+    """Return a list table with one row for each database table. Text in backquotes becomes a literal."""
+    lines = [".. list-table::", "   :header-rows: 1", "", "   * - Database table", "     - Differences"]
+    indent = " " * 7
+    for name, group in groupby(rows, key=lambda row: row[0]):
+        paragraphs = [
+            textwrap.fill(text.replace("`", "``"), 140, initial_indent=indent, subsequent_indent=indent, break_on_hyphens=False)
+            for _name, text in group
+        ]
+        lines += [f"   * - {name}", "     - " + "\n\n".join(paragraphs).lstrip()]
+    return "\n".join([*lines, ""])
 
 
 if __name__ == "__main__":

@@ -56,9 +56,10 @@ def _paragraph(text: str, indent: str = "") -> str:
 
 
 def _remedy(text: str) -> str:
-    """Format the commands, options, paths and identifiers in a plain-text remedy, and link the guides that it names."""
+    """Format the commands, options, paths and identifiers in a plain-text remedy, shorten playbook names and link guides."""
     literal = r"(?<!\w)'([^']+)'(?!\w)|(?<!\S)((?:-e |--|/|overlay\.ovn\.|\w+_)[\w./*=-]*\w(?:: (?:true|false))?)"
     text = re.sub(literal, lambda match: f"``{match[1] or match[2]}``", text.replace("{host}", "the host"))
+    text = re.sub(r"\bthe ``overlay\.ovn\.(\w+)`` playbook", r"``\1``", text)
     return re.sub(r"(?:RAFT )?(cluster|recovery|troubleshooting) guide", rf":ref:`\g<0> <{LABEL}guide_\1>`", text)
 
 
@@ -102,14 +103,15 @@ def _role_description(name: str, is_complete: bool) -> str:
     first, _period, rest = text.partition(". ")
     if len(rest.split()) > MAX_REPEATED_WORDS and shown and not is_complete:
         text, link = f"{first}.", f"\n    {_link('Details', name, shown[0])}"
-    if default not in (None, "", []):
-        text += f" The default is V({str(default).lower() if isinstance(default, bool) else default})."
+    if default not in (None, "", []) and default is not False:
+        text += f" The default is V({'true' if default is True else default})."
     return _paragraph(text, "    ") + link
 
 
 def _playbook_variables() -> Iterator[str]:
     yield _paragraph(
         f"Pass these variables to a :ref:`playbook <{LABEL}guide_playbooks>` with ``-e NAME=VALUE``, or as JSON for a list. "
+        "Booleans other than ``ovn_awx_*`` are ``false`` by default, unless noted. "
         f"For the variables that describe a site, see the :ref:`{LABEL}guide_variable_index`."
     )
     yield ".. contents::\n   :local:"

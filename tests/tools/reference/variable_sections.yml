@@ -13,7 +13,7 @@ Overrides of safety checks:
   ovn_allow_downgrade:
   ovn_central_force: >-
     Whether to change the address, protocol or CAs of the databases even if this disconnects chassis that are not part of the run.
-    Reconnect them with C(site), or with C(return_to_service) if they are evacuated. The default is V(false).
+    Reconnect them with C(site), or with C(return_to_service) if they are evacuated.
   ovn_chassis_force:
   ovn_deployment_force:
   ovn_evacuate_force:
