@@ -26,7 +26,17 @@ def visit(page, name):
 def test_the_sidebar_is_grouped_and_has_the_release_notes(page):
     visit(page, "index")
     menu = page.locator(".wy-menu-vertical")
-    captions = ["Tutorials", "Networks", "Workloads", "Availability", "Integrations", "Operation", "Explanation", "Reference", "Contributing"]
+    captions = [
+        "Tutorials",
+        "Networks",
+        "Workloads",
+        "Availability",
+        "Integrations",
+        "Operation",
+        "Explanation",
+        "Reference",
+        "Contributing",
+    ]
     assert menu.locator(".caption-text").all_text_contents() == captions
     for name, heading in (("Porting guide", "Release 0.4.0"), ("Changelog", "v0.4.0")):
         menu.get_by_role("link", name=name).first.click()
