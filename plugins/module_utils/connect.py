@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 
@@ -12,6 +13,8 @@ from .ovsdb.endpoint import Endpoint, Tls, parse_endpoints
 from .ovsdb.local_cluster import member_tls
 from .ovsdb.pool import open_session
 from .ovsdb.session import Session
+
+NORTHBOUND_SOCKET, SOUTHBOUND_SOCKET = "/ovnnb_db.sock", "/ovnsb_db.sock"
 
 
 @dataclass(frozen=True)
@@ -47,6 +50,12 @@ class Connection:
     def optional_southbound(self) -> Session:
         """Return a session with a short timeout, for a task that also works without the southbound database."""
         return replace(self, timeout=min(self.timeout, 5)).southbound()
+
+    def with_local_southbound(self) -> Connection:
+        """Return a connection that defaults to the southbound socket beside the northbound one."""
+        paths = [each.removeprefix("unix:") for each in self.nb if each.startswith("unix:") and each.endswith(NORTHBOUND_SOCKET)]
+        sockets = [path.removesuffix(NORTHBOUND_SOCKET) + SOUTHBOUND_SOCKET for path in paths]
+        return replace(self, sb=self.sb or tuple(f"unix:{path}" for path in sockets if os.path.exists(path)))
 
     def open_vswitch(self) -> Session:
         return self._session("Open_vSwitch", self.ovs, "ovs_connection", "OVS_DB")

@@ -439,10 +439,10 @@ dropped_backends:
 repaired_health_checks:
   description:
     - The moved ports whose health checks the task assigned to their new chassis. Until then, RBAC rejects all writes of that chassis.
-  returned: if O(sb_connection) is reachable and shows such ports
+  returned: if O(sb_connection), or else the southbound socket of the same central host, is reachable and shows such ports
   type: list
   elements: str
-  version_added: 0.8.0
+  version_added: 1.0.0
 repaired_ports:
   description: The logical switch ports that received no broadcasts because of a bug in ovn-northd, and that the task repaired.
   returned: if O(sb_connection) is reachable and shows such ports

@@ -28,10 +28,12 @@ class MonitorRepair:
 
         This does not increment nb_cfg, because later tasks would then wait for an ovn-northd that may be stopped.
         """
-        connection, check_mode = self._options.connection, self._options.check_mode
-        if self._is_enabled:
+        connection, check_mode = self._options.connection.with_local_southbound(), self._options.check_mode
+        # Without sb_connection, the task that completes a migration does not wait for its destination.
+        timeout = min(MIGRATION_SECONDS, self._options.waiting.timeout) if self._options.connection.sb and not check_mode else 0
+        if self._is_enabled and connection.sb:
             with suppress(OvnError), connection.northbound() as northbound, connection.optional_southbound() as southbound:
-                ports = stale_monitors(northbound, southbound, 0 if check_mode else min(MIGRATION_SECONDS, self._options.waiting.timeout))
+                ports = stale_monitors(northbound, southbound, timeout)
                 if ports and not check_mode:
                     northbound.commit(force_recompute(northbound))
                 self._ports.update(ports)

@@ -97,7 +97,7 @@ def _apply(params: dict, check_mode: bool) -> dict:
     whole = bool(params.get("return_bgp_routes") or params.get("return_published_ports") or params.get("delete_wrong_mac_bindings"))
     run = partial(run_change, change=_change(params), adopt=params["adopt"], whole=whole)
     options = TaskOptions.of(params, check_mode)
-    monitors = MonitorRepair(options, is_enabled=bool(options.connection.sb) and params["state"] == "present")
+    monitors = MonitorRepair(options, is_enabled=params["state"] == "present")
     # A teardown remains possible during an upgrade.
     live = replace(options, check_pinning=bool(options.connection.sb) and params["state"] == "present", unblock_chassis=monitors.run)
     simulates = bool(params["expectations"] or params["graph"])

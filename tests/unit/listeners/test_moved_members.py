@@ -176,6 +176,17 @@ def test_repeating_a_task_repairs_a_blocked_chassis(affected: PoolSite) -> None:
 
 
 @pytest.mark.once
+def test_a_task_on_a_central_host_needs_no_southbound_option(affected: PoolSite) -> None:
+    affected.start_member()
+    affected.block()
+    for name, server in (("ovnnb_db.sock", affected.northbound), ("ovnsb_db.sock", affected.southbound)):
+        (affected.folder / "hv0" / name).symlink_to(server.endpoint.removeprefix("unix:"))
+    result = affected.apply(network_nics=[MOVED], nb_connection=[f"unix:{affected.folder}/hv0/ovnnb_db.sock"], sb_connection=None)
+    assert result["repaired_health_checks"] == [PORT]
+    affected.assert_working()
+
+
+@pytest.mark.once
 def test_a_live_migration_is_repaired_once_the_destination_takes_over(affected: PoolSite) -> None:
     affected.start_member()
     affected.apply(network_nics=[{**MEMBER, "migrate_to": "hv1"}], wait="hv")

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import os
 import time
 from dataclasses import replace
 from typing import Any
@@ -20,7 +19,6 @@ from ...ovsdb import operations as op
 
 # Seconds between two reads, and the longest wait for ovn-northd to create the health checks of a change.
 POLL, NORTHD_TIME = 0.2, 5
-NORTHBOUND_SOCKET, SOUTHBOUND_SOCKET = "/ovnnb_db.sock", "/ovnsb_db.sock"
 
 
 def drop_unprobed(options: TaskOptions, compiled: Compiled, result: dict[str, Any]) -> dict[str, Any]:
@@ -35,7 +33,7 @@ def drop_unprobed(options: TaskOptions, compiled: Compiled, result: dict[str, An
     problem = "the task has no southbound connection."
     try:
         down = members & _down_ports(options.connection)
-        connection = _with_southbound(options.connection)
+        connection = options.connection.with_local_southbound()
         if down and connection.sb:
             return _reported(result, _drop(replace(options, connection=connection), down, result["changed"]))
     except OvnError as exc:
@@ -53,13 +51,6 @@ def _down_ports(connection: Connection) -> set[str]:
     with connection.northbound() as session:
         where = [["type", "==", ""], ["up", "!=", True], ["enabled", "!=", False]]
         return {row["name"] for row in session.read([op.select(nb.LOGICAL_SWITCH_PORT.name, where, ["name"])])[0]}
-
-
-def _with_southbound(connection: Connection) -> Connection:
-    """Default to the southbound socket beside the northbound one."""
-    paths = [each.removeprefix("unix:") for each in connection.nb if each.startswith("unix:") and each.endswith(NORTHBOUND_SOCKET)]
-    sockets = [path.removesuffix(NORTHBOUND_SOCKET) + SOUTHBOUND_SOCKET for path in paths]
-    return replace(connection, sb=connection.sb or tuple(f"unix:{path}" for path in sockets if os.path.exists(path)))
 
 
 def _drop(options: TaskOptions, ports: set[str], is_changed: bool) -> set[Backend]:

@@ -109,7 +109,7 @@ def _rejections(host: str, subject: str, daemon: Result, moved: list[str]) -> It
         yield Finding(
             "rbac-rejected",
             f"{subject} cannot write to the southbound database, because the health checks of {first_few(moved)} name another chassis",
-            f"Run {SITE}, or repeat an overlay.ovn.networks task with sb_connection.",
+            f"Run {SITE}, or repeat an overlay.ovn.networks task on a central host.",
             ERROR if daemon["rejected"] else WARNING,
             host,
         )
