@@ -24,8 +24,8 @@ notes:
   - On an uplink with C(ovn_ingress_mode=l2proxy), the router answers ARP and neighbor discovery requests for O(listen_address), even if the
     address is outside the uplink's subnet.
   - A new O(listen_address) cannot be the uplink's network or broadcast address.
-  - No other port forward, load balancer, router or NIC on the uplink may use O(listen_address). Sharing is allowed only on an uplink that
-    has C(ovn_ingress_mode=routed) and enables anycast (C(ipv4_routes_anycast) or C(ipv6_routes_anycast)).
+  - Without O(host), no other port forward, load balancer, router or NIC on the uplink may use O(listen_address). Sharing is allowed only on
+    an uplink that has C(ovn_ingress_mode=routed) and enables anycast (C(ipv4_routes_anycast) or C(ipv6_routes_anycast)).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
