@@ -49,5 +49,8 @@ def stale_monitors(northbound: Database, southbound: Database, timeout: float = 
 
 
 def _is_restricted(southbound: Database) -> bool:
+    """Return whether RBAC checks chassis_name. An ovn-northd that is older than the schema neither sets nor requires it."""
     has_column = "chassis_name" in southbound.schema["Service_Monitor"].columns
-    return has_column and bool(southbound.read([op.select("Connection", [RESTRICTED], ["_uuid"])])[0])
+    rule = [["table", "==", "Service_Monitor"], ["authorization", "includes", "chassis_name"]]
+    queries = [op.select("Connection", [RESTRICTED], ["_uuid"]), op.select("RBAC_Permission", rule, ["_uuid"])]
+    return has_column and all(southbound.read(queries))

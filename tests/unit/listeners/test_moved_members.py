@@ -235,3 +235,15 @@ def test_a_site_without_rbac_needs_no_repair(affected: PoolSite) -> None:
     affected.nbctl("--wait=hv sync")
     affected.block()
     assert not affected.apply(network_nics=[MOVED])["changed"] and not affected.findings()
+
+
+@pytest.mark.long
+def test_a_northd_that_is_older_than_the_schema_needs_no_repair(affected: PoolSite) -> None:
+    """Write the rows as ovn-northd 23.03 leaves them in a converted database."""
+    affected.start_member()
+    affected.nbctl(f"wait-until Logical_Switch_Port {PORT} up=true")
+    with paused(affected.northd.process), affected.southbound.session() as session:
+        permission = op.update("RBAC_Permission", [["table", "==", "Service_Monitor"]], {"authorization": ""})
+        session.commit([permission, op.update("Service_Monitor", [], {"chassis_name": ""})])
+        assert not affected.apply(wait="none")["changed"]
+        assert not any(names_member for _severity, _host, names_member in affected.findings())
