@@ -60,8 +60,8 @@ options:
     description:
       - V(hv) waits until every chassis has applied the change. V(sb) waits only for ovn-northd, and V(none) does not wait.
       - With V(hv), a drain first tests the chassis, and fails without a change if one does not respond. Run the C(evacuate) playbook for a
-        host that is down. The task waits only ten seconds longer for an evacuated chassis than for the others, and then regards its
-        backends as offline.
+        host that is down. The task skips an evacuated chassis that has not responded ten seconds after the others, and does not count its
+        backends as usable.
       - V(sb) and V(hv) require the Python libraries C(ovs) and C(ovsdbapp). The module does not wait in check mode.
     type: str
     choices: [none, sb, hv]

@@ -94,8 +94,8 @@ class Resources:
                 found |= {f"{name}[{index}]": each for index, each in enumerate(self.canonical(name)) if "host" in each}
             except UndefinedError:
                 journal.warn(
-                    f"{name} cannot be evaluated, so this run may miss the ports that it publishes with the option host. It keeps those "
-                    "that are deployed. To include the others, define the variables that the template needs."
+                    f"{name} cannot be evaluated, so this run ignores it. Ports that are already published on a host's own address "
+                    "(the option host) stay. To include new ones, define the variables that the template needs."
                 )
         return found
 

@@ -74,7 +74,7 @@ def _late_chassis(connection: Connection, target: int) -> set[str]:
 def _cause(is_northd_late: bool, chassis: Collection[str]) -> str:
     if is_northd_late:
         return "ovn-northd. Check it with the overlay.ovn.status playbook, then run the task again."
-    names = first_few(sorted(chassis)) or "that cannot be identified without a working sb_connection"
+    names = first_few(sorted(chassis)) or "(set a working sb_connection to see their names)"
     return (
         f"the chassis {names}. If a host is down, evacuate it with the overlay.ovn.evacuate playbook. Otherwise, check its "
         "ovn-controller. Then run the task again."

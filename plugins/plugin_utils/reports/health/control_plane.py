@@ -108,7 +108,8 @@ def _rejections(host: str, subject: str, daemon: Result, moved: list[str]) -> It
     if moved:
         yield Finding(
             "rbac-rejected",
-            f"{subject} cannot write to the southbound database, because the health checks of {first_few(moved)} name another chassis",
+            f"{subject} cannot write to the southbound database, because the health checks of {first_few(moved)} are still assigned to "
+            "the previous host",
             f"Run {SITE}, or repeat an overlay.ovn.networks task on a central host.",
             ERROR if daemon["rejected"] else WARNING,
             host,
