@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any
 
 from ..apply import TaskOptions
@@ -28,11 +29,13 @@ class MonitorRepair:
 
         This does not increment nb_cfg, because later tasks would then wait for an ovn-northd that may be stopped.
         """
-        connection, check_mode = self._options.connection.with_local_southbound(), self._options.check_mode
+        connection, check_mode = self._options.connection, self._options.check_mode
+        # The local socket can belong to a RAFT follower, and looking for its leader would delay every task.
+        source = connection if connection.sb else replace(connection.with_local_southbound(), reader=lambda _session: None)
         # Without sb_connection, the task that completes a migration does not wait for its destination.
-        timeout = min(MIGRATION_SECONDS, self._options.waiting.timeout) if self._options.connection.sb and not check_mode else 0
-        if self._is_enabled and connection.sb:
-            with suppress(OvnError), connection.northbound() as northbound, connection.optional_southbound() as southbound:
+        timeout = min(MIGRATION_SECONDS, self._options.waiting.timeout) if connection.sb and not check_mode else 0
+        if self._is_enabled and source.sb:
+            with suppress(OvnError), connection.northbound() as northbound, source.optional_southbound() as southbound:
                 ports = stale_monitors(northbound, southbound, timeout)
                 if ports and not check_mode:
                     northbound.commit(force_recompute(northbound))

@@ -247,3 +247,23 @@ def test_a_northd_that_is_older_than_the_schema_needs_no_repair(affected: PoolSi
         session.commit([permission, op.update("Service_Monitor", [], {"chassis_name": ""})])
         assert not affected.apply(wait="none")["changed"]
         assert not any(names_member for _severity, _host, names_member in affected.findings())
+
+
+@pytest.mark.long
+def test_the_local_southbound_server_may_be_a_follower(affected: PoolSite) -> None:
+    affected.start_member()
+    affected.block()
+    folder = affected.folder / "raft"
+    folder.mkdir()
+    (folder / "ovnnb_db.sock").symlink_to(affected.northbound.socket)
+    for arguments in (
+        ["create-cluster", folder / "0.db", affected.southbound.file, f"unix:{folder}/r0"],
+        ["join-cluster", folder / "1.db", "OVN_Southbound", f"unix:{folder}/r1", f"unix:{folder}/r0"],
+    ):
+        subprocess.run(["ovsdb-tool", *arguments], check=True)
+    with ExitStack() as stack:
+        for number, name in enumerate(("leader.sock", "ovnsb_db.sock")):
+            command = ["ovsdb-server", f"--remote=punix:{folder}/{name}", f"--unixctl={folder}/{number}.ctl", f"{folder}/{number}.db"]
+            stack.callback(stack.enter_context(subprocess.Popen(command)).kill)
+        options = {"nb_connection": [f"unix:{folder}/ovnnb_db.sock"], "sb_connection": None}
+        wait_until(lambda: affected.apply(check=True, network_nics=[MOVED], **options).get("repaired_health_checks") == [PORT])

@@ -110,7 +110,7 @@ def _rejections(host: str, subject: str, daemon: Result, moved: list[str]) -> It
             "rbac-rejected",
             f"{subject} cannot write to the southbound database, because the health checks of {first_few(moved)} are still assigned to "
             "the previous host",
-            f"Run {SITE}, or repeat an overlay.ovn.networks task on a central host.",
+            f"Run {SITE}, or repeat an overlay.ovn.networks task with sb_connection, or on a central host with the default connections.",
             ERROR if daemon["rejected"] else WARNING,
             host,
         )
