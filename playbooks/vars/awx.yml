@@ -218,7 +218,8 @@ ovn_awx_job_templates:
         choices: *choices
         required: false
   - playbook: restore
-    description: Return evacuated hosts to service, like the playbook return_to_service (to restore a database backup, use OVN central_restore)
+    description: >-
+      Return evacuated hosts to service, like the playbook return_to_service (to restore a database backup, use OVN central_restore)
     survey:
       - *hosts
   - playbook: decommission
