@@ -7,7 +7,7 @@ minor_changes:
   - The manual's play for rolling updates continues after a minute if keep-alive connections remain, tests the application with an HTTP
     request, and supports ``--check``.
 bugfixes:
-  - network_backend - no longer fail beside a dead host that is evacuated. If the host is not evacuated, a drain fails before it changes
+  - network_backend - no longer fail because an evacuated host is down. If that host is not evacuated, a drain fails before it changes
     anything. An error after the change states whether the instance is drained.
   - network_backend - the refusal to drain the last backend names the drained ones, and the timeout of ``state=active`` names
     ``wait_online``.
