@@ -151,4 +151,5 @@ def test_a_job_warns_about_a_list_that_it_cannot_evaluate_and_does_not_apply(clo
         run = cloud.play([{**PLAY, "roles": [{"role": "overlay.ovn.host_firewall", "ovn_host_firewall": True}]}])
     else:
         run = cloud.play("return_to_service.yml", "-e", "ovn_hosts=h0")
-    assert run.status == 0 and re.search(rf"\[WARNING\]: .*{variable} cannot be evaluated", run.text), run.text[-5000:]
+    unwrapped = " ".join(run.text.split())  # older versions of ansible-core wrap warnings
+    assert run.status == 0 and re.search(rf"\[WARNING\]: [^\[]*{variable} cannot be evaluated", unwrapped), run.text[-5000:]
