@@ -138,7 +138,7 @@ def test_quick_start():
 def test_reboot_causes_no_drift():
     ssh("touch /run/previous-boot; systemctl --no-block reboot")
     wait_for_boot()
-    assert comes_true(downloads, 300)
+    assert comes_true(downloads, 300), sh("journalctl --boot --priority=warning --output=cat _PID=1")
     quick_start("drift")
 
 
