@@ -3,7 +3,7 @@
 ---
 namespace: overlay
 name: ovn
-version: 0.7.0
+version: 1.0.0
 readme: README.md
 authors:
   - overlay.ovn contributors

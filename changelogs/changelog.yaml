@@ -1393,3 +1393,72 @@ releases:
       name: network_backend
       namespace: ''
     release_date: '2027-01-03'
+  1.0.0:
+    changes:
+      bugfixes:
+      - Molecule scenario - with the new ``tests/conftest.py``, an ``ansible_connection``
+        in the ``host_vars`` or ``group_vars`` of pytest's working directory no longer
+        leads tests to the controller or a real host. A host name that the lab lacks
+        is no longer tried with SSH.
+      - The ``return_to_service`` playbook and the ``host_firewall`` role warn instead
+        of failing if ``ovn_network_load_balancers`` or ``ovn_network_forwards`` is
+        a template that they cannot evaluate.
+      - With RBAC and OVN 24.03 or later, moving a health-checked instance could block
+        all southbound writes of its new host. ``site``, ``instances``, the ``instance_nic``
+        role and a ``networks`` task now repair this. The task needs ``sb_connection``,
+        or a central host's default connections. Before the repair, ``status`` reports
+        it, and a dry run or ``ovn_plan_verify`` counts it as a change.
+      - network_backend - no longer fail because an evacuated host is down. If that
+        host is not evacuated, a drain fails before it changes anything. An error
+        after the change states whether the instance is drained.
+      - network_backend - the refusal to drain the last backend names the drained
+        ones, and the timeout of ``state=active`` names ``wait_online``.
+      - status playbook - no longer warn about the brief RBAC rejections at the first
+        start of a health-checked instance.
+      known_issues:
+      - Connections that use NAT can break when a network's gateway moves to another
+        host, also in planned maintenance. The same can happen when a network gets
+        its second gateway, or the second one returns to service.
+      - If ``ovn_undo_since`` rolls back both the deletion and the recreation of a
+        network, the network keeps its later gateways too. Undo the changes one at
+        a time instead.
+      - In the Molecule scenario, testinfra's ``host.ansible()`` needs the option
+        ``ansible --tree``, which ansible-core 2.23 is due to remove.
+      - Restoring a backup that was taken during a fail-safe upgrade leaves the aging
+        of MAC bindings off, and ``status`` does not report it. The guide to upgrades
+        has the command that turns it on.
+      minor_changes:
+      - Molecule scenario - testinfra's commands no longer start Ansible, so they
+        are faster and do not need ``ansible --tree``, which ansible-core 2.23 removes.
+        Jinja expressions in them are no longer evaluated. To update a copy, replace
+        ``tests/conftest.py`` and run ``molecule converge``. Copies from 0.7.0 work
+        as before.
+      - The manual's play for rolling updates continues after a minute if keep-alive
+        connections remain, tests the application with an HTTP request, and supports
+        ``--check``.
+      - awx playbook - the description of the job template ``OVN restore`` names the
+        playbook ``return_to_service``.
+      - chassis - the module, the role, ``site`` and ``validate`` warn if a chassis
+        has no Geneve tunnels, because ACLs do not hold between hosts over VXLAN.
+        If you use ACLs, add ``geneve`` to ``ovn_encap_type``. The warning does not
+        fail ``ovn_validate_strict``.
+      - metrics role - add the gauge ``ovn_load_balancer_backend_drained`` and the
+        alert ``OVNBackendDrained``, which fires after an hour. ``OVNLoadBalancerDown``
+        also fires if all backends are drained. To get both, copy ``ovn.rules.yml``
+        to Prometheus again.
+      release_summary: This is the first stable release of overlay.ovn. The collection
+        deploys OVN (Open Virtual Network) on Linux hosts, and connects containers
+        and virtual machines to virtual networks that you define in your inventory,
+        with DHCP, DNS, NAT, firewall rules, floating IPs and load balancers. You
+        can preview each network change, apply it in one transaction and roll it back.
+        Playbooks handle TLS, database clusters, gateway failover, backups, upgrades
+        and monitoring. The collection is tested on Debian 12 and 13. Nothing public
+        will be removed from it, not even in a major release. Inventories and playbooks
+        of 0.7.0 need no changes.
+    fragments:
+    - moved-pool-members.yml
+    - rolling-updates.yml
+    - summary.yml
+    - testinfra-plugin.yml
+    - vxlan.yml
+    release_date: '2027-01-04'
