@@ -223,7 +223,7 @@ def test_one_way_tcp_passes_a_nic_without_acls():
 
 def test_an_unsecured_nic_sends_other_protocols_and_its_move_is_announced():
     def arrived(line):
-        return line in sh("host3", "cat /run/frames")
+        return line in sh("host3", "touch /run/frames; cat /run/frames")
 
     sh("host3", f"systemd-run -G -u frames -p StandardOutput=truncate:/run/frames python3 -c {quote(CAPTURE)}")
     assert comes_true(lambda: arrived("ready"))
@@ -235,12 +235,12 @@ def test_an_unsecured_nic_sends_other_protocols_and_its_move_is_announced():
         assert comes_true(lambda protocol=protocol: arrived(f"{vpn} {protocol}"))
         assert not arrived(f"{forged} {protocol}") and not arrived(f"{client} {protocol}")
     # Without IPv6, a veth pair is a guest that sends nothing. OVN announces a port only while its link is up.
-    port, announcements = "overlay-lan-instance-vpn-eth0", sh("host3", "cat /run/frames").count(f"{vpn} 8035")
+    port, announcements = "overlay-lan-instance-vpn-eth0", sh("host3", "touch /run/frames; cat /run/frames").count(f"{vpn} 8035")
     sh("host1", "ip link add silent type veth peer guest && sysctl net.ipv6.conf.silent.disable_ipv6=1 net.ipv6.conf.guest.disable_ipv6=1")
     sh("host1", "ip link set silent up && ip link set guest up")
     sh("host1", f"ovs-vsctl add-port br-int silent -- set Interface silent external_ids:iface-id={port}")
     sh("host1", f"ovn-nbctl set Logical_Switch_Port {port} options:requested-chassis=host1")
-    assert comes_true(lambda: sh("host3", "cat /run/frames").count(f"{vpn} 8035") > announcements)
+    assert comes_true(lambda: sh("host3", "touch /run/frames; cat /run/frames").count(f"{vpn} 8035") > announcements)
     assert comes_true(lambda: f"{vpn} dev eth2" not in sh("host1", "bridge fdb show br br0"))
     sh("host1", "ovs-vsctl del-port silent && ip link delete silent")
     sh("host1", f"ovn-nbctl --wait=hv set Logical_Switch_Port {port} options:requested-chassis=host2")
