@@ -106,6 +106,11 @@
     ovn_state: absent
     __uplink_decommissioned: true
   tasks:
+    # Ansible continues after a failed play if one of its hosts was unreachable before.
+    - name: Keep the hosts unchanged if their gateways could not be moved
+      ansible.builtin.meta: end_play
+      when: lookup('overlay.ovn._settings', 'plan.maintenance:Maintenance.move_failed')
+
     - name: Check whether the host is reachable
       ansible.builtin.ping:
       register: answer

@@ -22,6 +22,9 @@ from ..settings.site import RoleSettings
 from ..summary import journal
 from . import stored
 
+# Set while decommission moves the gateways.
+MOVING: run_state.Key[bool] = run_state.Key("run/decommission.moving")
+
 
 class Maintenance(RoleSettings):
     """The options of the evacuate and decommission playbooks."""
@@ -42,6 +45,10 @@ class Maintenance(RoleSettings):
     @exported
     def dry_run(self) -> bool:
         return self.site.run.check_mode or not self.variables.flag("ovn_decommission_confirm")
+
+    @property
+    def move_failed(self) -> bool:
+        return run_state.load(MOVING, False)
 
 
 def choose(context: Context) -> None:
@@ -100,6 +107,7 @@ def start_decommissioning(context: Context) -> Decommissioning:
     Fail if a host is not a chassis, or is registered under another name than its ovn_system_id.
     """
     site = context.site
+    run_state.save(MOVING, True)
     # pylint takes an exported property for a method.
     if Maintenance(site).dry_run:  # pylint: disable=using-constant-test
         journal.start_preview()
@@ -126,12 +134,12 @@ def start_decommissioning(context: Context) -> Decommissioning:
 def require_no_memberships(context: Context) -> None:
     """Fail if a chassis is still a gateway for routers that the collection does not manage."""
     settings = Maintenance(context.site)
-    if settings.dry_run:  # pylint: disable=using-constant-test
-        return
-    for each in context.module("chassis_membership_info", context.site.db.connections)["chassis"]:
+    is_preview = settings.dry_run
+    for each in () if is_preview else context.module("chassis_membership_info", context.site.db.connections)["chassis"]:
         if each["name"] in settings.chassis and each["member_of"]:
             raise PlanError(
                 f"Chassis {each['name']} is still a gateway in {', '.join(each['member_of'])}, which this collection did not create. Remove the "
                 "chassis from these objects yourself, or list the HA chassis groups in ovn_evacuate_ha_chassis_groups and the router ports in "
                 "ovn_evacuate_router_ports. Then run the playbook again. The chassis was removed from its other HA chassis groups; nothing else was changed."
             )
+    run_state.save(MOVING, False)

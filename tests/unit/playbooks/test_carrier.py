@@ -111,6 +111,13 @@ def test_decommission_fails_before_any_change(cloud):
 
 
 @pytest.mark.long
+def test_a_failed_move_ends_decommission_while_a_central_host_is_down(cloud):
+    cloud.centrals = {"central": {}, "central2": {}, "central3": DOWN}
+    done = cloud.maintain("decommission.yml", failed="h1", ovn_hosts="h0", ovn_decommission_confirm=True)
+    assert done.status and REFUSAL.format("h1") in done.text and not done.on("chassis") and not done.on("uplink"), done.text
+
+
+@pytest.mark.long
 def test_an_unreachable_successor_is_not_a_failed_host(cloud):
     cloud.down = ["h1"]
     done = cloud.maintain("evacuate.yml", "--check", failed="h1", ovn_hosts="h0")
