@@ -184,7 +184,9 @@ plugin_routing:
     _certificates: {action_plugin: overlay.ovn._launcher}
     _dns_zones: {action_plugin: overlay.ovn._launcher}
     _drop_backends: {action_plugin: overlay.ovn._launcher}
+    _handover_ports: {action_plugin: overlay.ovn.northbound}
     _host_config: {action_plugin: overlay.ovn._launcher}
+    _nat_state: {action_plugin: overlay.ovn._launcher}
     _package_holds: {action_plugin: overlay.ovn._launcher}
     _host_firewall: {action_plugin: overlay.ovn._launcher}
     _pypi_libraries: {action_plugin: overlay.ovn._launcher}

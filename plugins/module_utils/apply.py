@@ -59,6 +59,8 @@ class TaskOptions:
     check_pinning: bool = False
     # Repairs what keeps a chassis from confirming a change, and returns whether it found anything.
     unblock_chassis: Callable[[], bool] | None = None
+    # Receives the desired rows before a transaction that adds members to HA chassis groups.
+    before_join: Callable[[list[Row]], None] | None = None
 
     @classmethod
     def of(cls, params: dict, check_mode: bool) -> TaskOptions:

@@ -90,6 +90,14 @@ options:
         same transaction. Candidates that do not respond move to the end of their list.
     type: dict
     version_added: 0.5.0
+  start_bfd:
+    description:
+      - With O(wait=true), whether to start the BFD sessions of a working HA chassis group before the chassis joins it. Otherwise, the active
+        gateway releases its routers until they are up.
+      - The module uses temporary HA chassis groups for this. If the sessions are not up within 15 seconds, the chassis joins with a warning.
+    type: bool
+    default: true
+    version_added: 1.1.0
   wait:
     description:
       - Whether to wait for gateway failover to complete. With O(state=present), the module waits until the chassis is the active gateway of

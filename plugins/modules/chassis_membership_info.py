@@ -83,6 +83,12 @@ failed_uplinks:
   type: dict
   version_added: 0.6.0
   sample: {host2: [UPLINK]}
+temporary_groups:
+  description: The number of temporary HA chassis groups of a running or interrupted gateway change. They are not part of the other results.
+  returned: if there are any
+  type: int
+  version_added: 1.1.0
+  sample: 2
 gateways:
   description: All ports that have gateway chassis assigned.
   returned: success

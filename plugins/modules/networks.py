@@ -169,6 +169,13 @@ options:
       - With O(sb_connection), removing a gateway requires V(true) if the network works and none of its remaining gateways does.
     type: bool
     default: false
+  start_bfd:
+    description:
+      - Whether to start the BFD sessions of a working network before a gateway joins it, as M(overlay.ovn.chassis_membership) does.
+      - This needs O(sb_connection), and is skipped with O(wait=none).
+    type: bool
+    default: true
+    version_added: 1.1.0
   backup:
     description:
       - Whether to save the previous configuration in a backup file, so that you can undo the change with O(rollback).

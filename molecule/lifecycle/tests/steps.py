@@ -167,7 +167,6 @@ class Lifecycle:
         if model == self.model:
             return
         joining = set(model.chassis) - set(self.model.chassis)
-        starts_bfd = traffic.starts_bfd(self.model, model)
         with traffic.undisturbed(self.model, model):
             for name in set(self.model.chassis) - set(model.chassis):
                 controller.run("decommission", "-e", f"ovn_hosts={name} ovn_decommission_confirm=true")
@@ -179,8 +178,6 @@ class Lifecycle:
         _require_converged()
         self.require_healthy()
         assert done["changed"] or interrupt_after
-        # An interrupted run may have added the gateway already.
-        assert interrupt_after or any("BFD starts" in line for line in done["lines"]) == starts_bfd, done["lines"]
         compared = _outline if joining else _changes
         assert compared(planned) == compared(done), f"The dry run planned\n{planned}\nbut the run did\n{done}"
 

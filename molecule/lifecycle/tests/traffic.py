@@ -45,28 +45,22 @@ def require_working(model: Model) -> None:
     assert comes_true(lambda: not wrong_flows(model), 150), wrong_flows(model)
 
 
-def starts_bfd(before: Model, after: Model) -> bool:
-    return len(before.gateways) == 1 < len(after.gateways)
-
-
-def _connections(before: Model, after: Model) -> list[tuple[tuple[str, str], tuple[str, str], str, int]]:
-    """Return connections through a tunnel, through a forward with an ACL, through NAT, and through the managed bridge."""
+def _connections(has_bridge: bool) -> list[tuple[tuple[str, str], tuple[str, str], str, int]]:
+    """Return connections through a forward with an ACL, through a tunnel, through NAT, and through the managed bridge."""
     outside = ("outside", "")
-    connections = [(("host1", "a1"), ("host2", "a2"), "10.10.1.12", 7001)]
-    # While BFD starts, the new gateway can claim the routers for a moment, and it lacks the NAT state. The playbook warns of that.
-    if starts_bfd(before, after):
-        return connections
-    connections += [(outside, ("host1", "web"), FORWARD, 7000), (("host1", "web"), outside, ROUTER, 7002)]
-    if before.managed_bridge and after.managed_bridge:
-        connections.append((("host3", "app"), outside, underlay("outside"), 7003))
-    return connections
+    return [
+        (outside, ("host1", "web"), FORWARD, 7000),
+        (("host1", "a1"), ("host2", "a2"), "10.10.1.12", 7001),
+        (("host1", "web"), outside, ROUTER, 7002),
+        *([(("host3", "app"), outside, underlay("outside"), 7003)] if has_bridge else []),
+    ]
 
 
 @contextmanager
 def undisturbed(before: Model, after: Model) -> Iterator[None]:
     """Fail if a connection breaks, or if the traffic does not work afterwards."""
     with ExitStack() as stack:
-        for connection in _connections(before, after):
+        for connection in _connections(before.managed_bridge and after.managed_bridge):
             stack.enter_context(staying_open(*connection))
         # Limits in seconds need an idle machine, which CI does not have.
         if os.environ.get("OVN_TEST_LONG"):
@@ -87,5 +81,6 @@ def _without_gaps(before: Model, after: Model) -> Iterator[None]:
             for name in [f"{flow.netns}-{flow.address}"]
         ]
         yield
+    starts_bfd = len(before.gateways) == 1 < len(after.gateways)
     for flow, loss in zip(flows, losses):
-        loss.require_below(BFD_GAP if starts_bfd(before, after) and flow.address == ROUTER else GAP)
+        loss.require_below(BFD_GAP if starts_bfd and flow.address == ROUTER else GAP)

@@ -15,6 +15,10 @@ OUR_KEYS = (MARK_PREFIX,)
 OWNER_MARK = "overlay_owner"
 # The owner of the Connection rows that the central role creates.
 CENTRAL_OWNER = "overlay.ovn.central"
+# The owners of the rows that exist only during a gateway change (tasks/gateway/temporary_rows.py).
+BFD_OWNER, NAT_STATE_OWNER = TEMPORARY_OWNERS = ("overlay.ovn.bfd", "overlay.ovn.nat-state")
+# On those rows: the task that created them, so that concurrent tasks keep theirs.
+TASK_MARK = "overlay_task"
 # The value of the id option, which names a row that is otherwise identified by its contents.
 ID_MARK = "overlay_id"
 # The row's name in tables without a name column, in the column:key form that table declarations use.

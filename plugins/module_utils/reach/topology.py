@@ -12,7 +12,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, CONFIG_MARK, FORWARD_MARK, KIND_MARK, LISTENER_MARK, NIC_MARK
+from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, BFD_OWNER, CONFIG_MARK, FORWARD_MARK, KIND_MARK, LISTENER_MARK, NIC_MARK, OWNER_MARK
 from ..network.base.addresses import Address, Interface, Prefix, address_and_port, eui64
 from ..network.base.memory import recalled
 from ..network.base.names import WITNESS_PORT
@@ -468,7 +468,7 @@ def read_topology(tables: Mapping[str, list[dict]]) -> Topology:
     found.published = {(each.address, each.protocol, each.port): each for each in _published(tables["Load_Balancer"], balancers)}
     marks = (row["external_ids"].get(LISTENER_MARK, "") for row in tables["Load_Balancer"] if not _host_listener(row))
     found.listen_addresses.update(_read(ipaddress.ip_address, (each.rpartition("/")[2] for each in marks)))
-    for switch in tables["Logical_Switch"]:
+    for switch in (row for row in tables["Logical_Switch"] if row["external_ids"].get(OWNER_MARK) != BFD_OWNER):
         stored = _entry(switch, "networks", NAMED) or switch
         network, provider = stored["name"], str(stored.get("provider") or "")
         name = switch["name"] or switch["_uuid"]

@@ -6,13 +6,15 @@
 from __future__ import annotations
 
 import ipaddress
+from contextlib import nullcontext, suppress
 from dataclasses import replace
 from functools import partial
 
 from ..apply import TaskOptions, after_writing
 from ..arguments import NORTHBOUND, STATE, WAIT, merge
-from ..errors import Fault, InvalidInput
+from ..errors import Fault, InvalidInput, OvnError
 from ..input.normalize import normalize
+from ..model.marks import TEMPORARY_OWNERS
 from ..model.purge import PURGE, read_purge_limits
 from ..network.base.host_addresses import HostAddresses
 from ..network.document.announcements import announcements
@@ -27,8 +29,11 @@ from ..run import uncollected
 from . import backup, network, nic
 from .backup import is_wanted, record_rollback, require_backup_dir, rollback_records
 from .document.change import run_change
+from .document.staging import can_stage
 from .document.stale_udp import flush_arguments
 from .document.unprobed_backends import drop_unprobed
+from .gateway.bfd_start import BfdStart
+from .gateway.temporary_rows import remove_pairs
 from .gateway_moves import gateway_moves
 from .mac_bindings import delete_wrong_bindings
 from .monitor_repair import MonitorRepair
@@ -63,6 +68,7 @@ ARGUMENTS = merge(
         "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},
         "verify_unchanged": {"type": "bool", "default": True},
         "delete_wrong_mac_bindings": {"type": "bool", "default": False},
+        "start_bfd": {"type": "bool", "default": True},
         "drop_backends": {"type": "bool", "default": True},
         "return_bgp_routes": {"type": "bool", "default": False},
         "return_stale_udp": {"type": "bool", "default": False},
@@ -100,12 +106,17 @@ def _apply(params: dict, check_mode: bool) -> dict:
     monitors = MonitorRepair(options, is_enabled=params["state"] == "present")
     # A teardown remains possible during an upgrade.
     live = replace(options, check_pinning=bool(options.connection.sb) and params["state"] == "present", unblock_chassis=monitors.run)
+    bfd = BfdStart(options.connection, f"networks {options.owner} {params['origin']}")
+    starts_bfd = live.check_pinning and can_stage(options) and params["networks"] and params.get("start_bfd")
+    live = replace(live, before_join=bfd.prepare) if starts_bfd else live
     simulates = bool(params["expectations"] or params["graph"])
-    result, compiled = run(replace(options, check_mode=True) if simulates and not check_mode else live, landed=landed)
-    foreseen = simulate(options, lambda copies: run(copies)[0], result, params) if simulates else {}
-    if simulates and not check_mode:
-        result, compiled = run(live, landed=landed)
-    warnings = [*result.get("warnings", ()), *foreseen.get("warnings", ())]
+    with bfd.joining() if starts_bfd else nullcontext():
+        result, compiled = run(replace(options, check_mode=True) if simulates and not check_mode else live, landed=landed)
+        foreseen = simulate(options, lambda copies: run(copies)[0], result, params) if simulates else {}
+        if simulates and not check_mode:
+            result, compiled = run(live, landed=landed)
+    _remove_temporary_rows(params, options)
+    warnings = [*result.get("warnings", ()), *foreseen.get("warnings", ()), *bfd.warnings]
     if params.get("return_bgp_routes"):
         result["bgp_routes"] = announcements(compiled.document)
     if result["changed"] and (moves := gateway_moves(compiled)):
@@ -123,6 +134,13 @@ def _apply(params: dict, check_mode: bool) -> dict:
     result = monitors.finish(result)
     result = repair_multicast_groups(options, result) if params["state"] == "present" else result
     return delete_wrong_bindings(options.connection, compiled, check_mode, result) if params.get("delete_wrong_mac_bindings") else result
+
+
+def _remove_temporary_rows(params: dict, options: TaskOptions) -> None:
+    """Delete what an interrupted gateway change has left, because no later run follows a teardown."""
+    if params["state"] == "absent" and params["networks"] and not options.check_mode:
+        with suppress(OvnError):
+            remove_pairs(options.connection, TEMPORARY_OWNERS)
 
 
 def _refresh(params: dict, check_mode: bool) -> dict:

@@ -12,10 +12,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
-from ansible.errors import AnsibleError
-from jinja2 import UndefinedError
-
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, OvnError, first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.health.carrier import FAILED, UNKNOWN, UP
 
 from ..contract.step import Context, PlanError, Result, StepResult
@@ -23,6 +20,7 @@ from ..reports.health.forwarding import STATES
 from ..runtime import run_state
 from ..settings.site import Site
 from ..summary import journal
+from . import handover
 from .deployment import forget_unreachable
 from .gateway_moves import Move, Prediction
 from .status import attempt, uplink_test, without_daemons
@@ -114,12 +112,12 @@ def _take_announced(site: Site, change: str) -> list[str]:
     return chassis
 
 
-class Probes(StepResult):
+class Probes(handover.Planned):
     probes: list[dict[str, str]]
 
 
 def plan(context: Context) -> Probes:
-    """Return the `probes`: the hosts whose uplinks may have to be read.
+    """Return the `probes`: the hosts whose uplinks may have to be read, and the `handover` of the NAT state.
 
     The option `chassis` lists further system IDs besides the announced ones. They all `change` in one of these ways:
 
@@ -128,22 +126,25 @@ def plan(context: Context) -> Probes:
     * rejoin: they join the groups that they left.
     * return: likewise, but with the result of plan.gateways.plan_return that each host has registered.
     """
-    site, check = context.site, Check()
+    site, check, planned = context.site, Check(), {}
     chassis = [*_take_announced(site, context.options["change"]), *context.options["chassis"]]
-    if chassis and not site.variables.flag("ovn_evacuate_force"):
+    is_forced = bool(chassis) and site.variables.flag("ovn_evacuate_force")
+    if chassis and (not is_forced or handover.is_enabled(site)):
         info = attempt(context, "networks_info", {"document_only": True, "membership": True, **site.db.connections})
         # The task that changes the groups reports unavailable databases.
         if "membership" in info:
             check = _predict(site, info, chassis, context.options["change"])
+            planned = handover.plan(site, check.moves, info["membership"], check.returning)
+    check = Check() if is_forced else check
     check.save(site)
     involved = {name for move in check.moves for name in (move.source, *move.targets, *move.leaving)}
     ordered = sorted(involved.intersection(check.hosts), key=lambda name: (name not in check.chosen, name))
-    return {"probes": [{"chassis": name, "host": check.hosts[name]} for name in ordered]}
+    return {"probes": [{"chassis": name, "host": check.hosts[name]} for name in ordered], "handover": planned}
 
 
 def _predict(site: Site, info: Result, chassis: list[Any], change: str) -> Check:
     prediction, chosen = Prediction(info), [str(name) for name in chassis]
-    hosts = dict(_hosts(site))
+    hosts = dict(handover.chassis_hosts(site))
     if change == "leave":
         moves = list(prediction.leaving(chosen))
     elif change == "leave_in_turn":
@@ -158,15 +159,6 @@ def _predict(site: Site, info: Result, chassis: list[Any], change: str) -> Check
     return Check(moves, chosen, hosts, uplinks, returning=change in ("rejoin", "return"))
 
 
-def _hosts(site: Site) -> Iterator[tuple[str, str]]:
-    """Yield the system ID and name of each chassis host. An ID may need the facts of a host that is down."""
-    for host in site.hosts.chassis:
-        try:
-            yield site.hosts.system_ids_of([host])[host], host
-        except (AnsibleError, OvnError, UndefinedError):
-            continue
-
-
 def read(context: Context) -> None:
     """Read the uplinks of the option `chassis`, to whose host the task is delegated. The option `timeout` applies to a returning one."""
     site, chassis = context.site, str(context.options["chassis"])
@@ -179,6 +171,7 @@ def read(context: Context) -> None:
     if result.get("unreachable"):
         # The playbook does not need this host, so the failure must not affect its later tasks or its summary.
         forget_unreachable({host})
+        run_state.append(handover.UNREACHABLE, chassis)
     carrier = result.get("carrier", {})
     is_running = result.get("controller", {"state": "running"})["state"] == "running"
     check.readings[chassis] = carrier["uplinks"] if is_running and carrier.get("system_id") == chassis else {}

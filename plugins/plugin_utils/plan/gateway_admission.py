@@ -61,20 +61,6 @@ class Run:
                     joining -= set(group.get("standby", ())).difference(promoted.get(group["network"], ()))
                 yield from ((name, group["active_chassis"], members) for name in joining)
 
-    def second_gateways(self) -> list[str]:
-        """Return the chassis that join a group whose only member has no BFD session with them. Cold standbys are excluded."""
-        stored = self.membership.get("gateways", ())
-        groups = [{each["name"] for each in group["chassis"]} for group in stored]
-        standbys = {name for each in self.networks for name in listed(each, "chassis_standby")}
-        if self.returning:
-            standbys.update(name for group in stored for name in group.get("standby", ()))
-        found = set()
-        for joiner, active, members in self.joins():
-            pair = {joiner, active}
-            if len(members) == 1 and pair.isdisjoint(standbys) and not any(pair <= group for group in groups):
-                found.add(joiner)
-        return sorted(found)
-
 
 def tunnel_test_plan(hostvars: HostVars, state: Result) -> dict[str, Any]:
     """Return the C(joins) to evaluate, the chassis to test (C(peers)), and the C(probes) that each host of the play runs or delegates."""

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.priorities import priorities
@@ -25,6 +25,8 @@ class Move:
     targets: list[str]
     # The members that leave too. The network can pass through them on its way.
     leaving: list[str]
+    # The chassis that take over instead if the target is down, best first.
+    fallbacks: list[str] = field(default_factory=list)
 
 
 class Prediction:
@@ -55,7 +57,7 @@ class Prediction:
                 remaining = [name for name in _ranked(members) if name not in names and self._is_registered(name)]
                 standbys = [name for name in group["standby"] if name not in names and self._can_substitute(name, group["uplink"])]
                 if usable := self._unreported(remaining or standbys, group["uplink"]):
-                    yield _move(group, usable[:1], [name for name in (*members, *group["standby"]) if name in names])
+                    yield _move(group, usable[:1], [name for name in (*members, *group["standby"]) if name in names], usable[1:])
 
     def returning(self, joins: Mapping[str, Collection[str]], leaves: Mapping[str, Collection[str]]) -> Iterator[Move]:
         """Yield the moves after each chassis has joined its former groups and the networks in `joins`, but not those in `leaves`."""
@@ -71,7 +73,7 @@ class Prediction:
             ranks = priorities(group["group"], joining, regular, self._orders.get(network, ()))
             better = [name for name in _ranked(ranks) if name in joining and ranks[name] > regular.get(active, -1)]
             if usable := self._unreported(better, group["uplink"]):
-                yield _move(group, usable, [])
+                yield _move(group, usable, [], [])
 
     def _left(self, name: str) -> Collection[str]:
         return self._chassis[name]["left"] if name in self._chassis else ()
@@ -94,5 +96,5 @@ def _ranked(members: Mapping[str, int]) -> list[str]:
     return sorted(members, key=lambda name: (members[name], name), reverse=True)
 
 
-def _move(group: Result, targets: list[str], leaving: list[str]) -> Move:
-    return Move(group["network"], group["uplink"], group["active_chassis"], targets, leaving)
+def _move(group: Result, targets: list[str], leaving: list[str], fallbacks: list[str]) -> Move:
+    return Move(group["network"], group["uplink"], group["active_chassis"], targets, leaving, fallbacks)

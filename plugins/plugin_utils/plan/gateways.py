@@ -19,7 +19,7 @@ from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
 from .deployment import REPORT
-from .gateway_admission import Run, tunnel_test_plan, tunnel_test_verdict
+from .gateway_admission import tunnel_test_plan, tunnel_test_verdict
 
 
 class TunnelTest(StepResult):
@@ -40,11 +40,6 @@ def plan_tunnel_test(context: Context) -> TunnelTest:
         "check_mode": site.run.check_mode,
         "returning": "network_returning" in site.variables,
     }
-    if joining := Run(**state).second_gateways():
-        journal.warn(
-            f"Adding {first_few(joining)} as a second gateway would pause the external traffic of the affected networks for about a second "
-            "while BFD starts. Established connections that use NAT can break."
-        )
     return {"test": tunnel_test_plan(site.hostvars, state)}
 
 

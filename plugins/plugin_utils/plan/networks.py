@@ -34,8 +34,10 @@ from ..settings.site import Site
 from ..settings.work import Work
 from ..summary import journal
 from ..summary.results import describe
-from . import approval, availability, deployment, limit, orphans, role_review, scale, stored, unused_input
+from . import approval, availability, deployment, handover, limit, orphans, role_review, scale, stored, unused_input
 from .control_plane import has_no_databases
+from .gateway_moves import Move
+from .status import attempt
 
 PREDICTED_INPUT: run_state.Key[str] = run_state.Key("run/predicted-input")
 PREDICTED_RESOURCES: run_state.Key[dict[str, list[Resource]]] = run_state.Key("run/predicted-resources")
@@ -62,6 +64,7 @@ class Validation:
     digest: str = ""
     repairs_southbound: bool = False
     drops_backends: bool = False
+    moves_gateways: bool = False
 
     @classmethod
     def load(cls) -> Validation:
@@ -123,9 +126,10 @@ def validate(context: Context) -> None:
     digest = approval.digest(sorted(approval.digest(row["before"]) for row in result.get("diff", ()) if row.get("before")))
     hooks.record_prediction(site, result)
     repairs = any(key in result for key in ("deleted_mac_bindings", "repaired_ports", "repaired_health_checks"))
+    moves = "gateway_moves" in result
     run_state.save(
         VALIDATION,
-        asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest, repairs, drops)),
+        asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest, repairs, drops, moves)),
     )
     networks.nics.distribute(result.get("network_nics", ()))
 
@@ -194,6 +198,22 @@ def find_pruned_nics(context: Context) -> None:
     )
     save_deletions(found)
     run_state.save(PRUNED, [each for each in found if each["status"] == "deleted" and each.get("chassis") and each["lsp"] not in listed])
+
+
+def plan_handover(context: Context) -> handover.Planned:
+    """Plan the copy of the NAT state for the networks whose preferred gateway changes. The task that applies them reports any error."""
+    site = context.site
+    result = attempt(context, "networks", {**_arguments(Networks(site)), "report_rows": 0})
+    # The entries would keep an external address that this change replaces.
+    rules = result.get("plan", {}).get("kinds", {}).get("NAT", {})
+    predicted = () if rules.get("change") or rules.get("destroy") else result.get("gateway_moves", ())
+    active = {each["network"]: each for each in site.stored.membership["gateways"] if each["active_chassis"]}
+    moves = [
+        Move(each["network"], group["uplink"], group["active_chassis"], [each["to"]], [])
+        for each in predicted
+        if (group := active.get(each["network"])) and group["active_chassis"] != each["to"]
+    ]
+    return {"handover": handover.plan(site, moves, site.stored.membership)}
 
 
 class NetworkWork(StepResult):

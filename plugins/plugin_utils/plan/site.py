@@ -30,7 +30,7 @@ from ..settings.work import Play, SitePlan, Step
 from ..summary import journal
 from ..summary.progress import Planned, provisional_artifact
 from ..summary.results import resource_phrases
-from . import approval, deployment, features, gateways, limit, orphans, packages, role_arguments, schema_mismatch, stored
+from . import approval, deployment, features, gateways, handover, limit, orphans, packages, role_arguments, schema_mismatch, stored
 from .batches import batch_sizes
 from .control_plane import ControlPlane, has_no_databases
 from .hosts import PORTS
@@ -236,23 +236,43 @@ class Planner:
     def _network_steps(self) -> Iterator[Step]:
         if "networks" in self.tags and Scale(self.site).northd_differs:
             yield Step("network", "northd")
-        if "networks" in self.tags and self.runs_networks:
-            routing, prunes = self.routing_changes, self.prunes_nics
-            if routing and len(self.site.hosts.chassis) + len(self.site.stored.gateway_chassis) > 1:
-                yield Step("network", "admit_gateways")
-            if prunes:
-                yield Step("network", "plan_prune")
-            if prunes or self.nics_change and any(each["state"] != PRESENT for each in self.networks.nics.entries):
-                yield Step("instance_nic", "remove")
-            yield Step("network", "apply")
-            if self.site.run.check_mode and self.site.variables.is_set("ovn_plan_graph"):
-                yield Step("network", "graph")
-            if routing:
-                yield Step("uplink", "ping_routers")
+        applies = "networks" in self.tags and self.runs_networks
+        if applies:
+            yield from self._apply_steps()
+        if applies and self.may_move_gateways:
+            yield Step("network", "finish_handover")
+        elif "networks" in self.tags and self.site.stored.membership.get("temporary_groups") and not self.site.run.check_mode:
+            yield Step("common", "remove_temporary_rows")
         if self.applies_nics:
             yield Step("instance_nic", "apply")
         if self.drops_backends:
             yield Step("network", "drop_unprobed")
+
+    def _apply_steps(self) -> Iterator[Step]:
+        routing, prunes = self.routing_changes, self.prunes_nics
+        if routing and len(self.site.hosts.chassis) + len(self.site.stored.gateway_chassis) > 1:
+            yield Step("network", "admit_gateways")
+        if prunes:
+            yield Step("network", "plan_prune")
+        if prunes or self.nics_change and any(each["state"] != PRESENT for each in self.networks.nics.entries):
+            yield Step("instance_nic", "remove")
+        if self.may_move_gateways:
+            yield Step("network", "begin_handover")
+        yield Step("network", "apply")
+        if self.site.run.check_mode and self.site.variables.is_set("ovn_plan_graph"):
+            yield Step("network", "graph")
+        if routing:
+            yield Step("uplink", "ping_routers")
+
+    @cached_property
+    def may_move_gateways(self) -> bool:
+        """Whether NAT state may have to be copied. The validation could not include the gateways that this run registers."""
+        site, membership = self.site, self.site.stored.membership
+        if site.run.removing or not any(each["active_chassis"] for each in membership.get("gateways", ())):
+            return False
+        registered = {each["name"] for each in membership["chassis"] if each["registered"]}
+        has_new = any(site.hosts.system_ids.get(host) not in registered for host in site.hosts.gateways if host in self.work["chassis"])
+        return (self.validation.moves_gateways or has_new) and handover.is_enabled(site)
 
     @property
     def drops_backends(self) -> bool:

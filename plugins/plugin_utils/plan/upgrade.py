@@ -47,6 +47,7 @@ def plan(context: Context) -> UpgradePlan:
         batch_size=int(float(variables["ovn_upgrade_batch_size"] or 0)),
         stop_after=variables["ovn_upgrade_stop_after"],
         tasks=variables["ovn_upgrade_tasks"],
+        tasks_always=variables.flag("ovn_upgrade_tasks_always"),
         tasks_content=str(context.options.get("tasks", "[]")),
         ignore_chassis=names(variables["ovn_upgrade_ignore_chassis"]),
         ha_chassis_groups=names(variables.value("ovn_evacuate_ha_chassis_groups")),

@@ -224,6 +224,7 @@ class Networks(RoleSettings):
             "backup_keep": run.undo_keep,
             "backup_comment": run.author,
             "wait": run.wait,
+            "start_bfd": None if run.hands_over else False,
             **(contributions.network_options(site) if run.check_mode else {}),
         }
 

@@ -36,6 +36,11 @@ class Run:
         """The strategy of the collection's plays."""
         return linear_variant(str(C.DEFAULT_STRATEGY))
 
+    @property
+    def hands_over(self) -> bool:
+        """Whether gateway changes start BFD in advance and copy the NAT state."""
+        return self._variables.flag("ovn_gateway_handover", True)
+
     @cached_property
     def removing(self) -> bool:
         return bool(self._variables.value("ovn_state") == "absent")

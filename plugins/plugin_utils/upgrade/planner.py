@@ -68,6 +68,7 @@ class Options:
     batch_size: int = 1
     stop_after: str = ""
     tasks: str = ""
+    tasks_always: bool = False
     ignore_chassis: Iterable[str] = ()
     # The content of the file that ovn_upgrade_tasks names.
     tasks_content: str = "[]"
@@ -321,7 +322,8 @@ class Planner:
             "settings": [[host for host in self.chassis if self.overrides(host) or self.states[host]["progress"]["settings"]]],
         }
         switches = set(self._pending("openvswitch-", *SWITCH, *CHASSIS_SERVICES))
-        tasks = self.options.tasks and not self.options.rollback and (self.active or switches or any(map(any, phases.values())))
+        upgrades = self.active or switches or any(map(any, phases.values()))
+        tasks = self.options.tasks and not self.options.rollback and (upgrades or self.options.tasks_always)
         progress = {host: state["progress"] for host, state in self.states.items() if state["running"]}
         hosts = [
             host
@@ -488,7 +490,9 @@ class Planner:
             else ["All hosts already run the target versions."]
         )
         if self.options.tasks and (self.options.rollback or not needed):
-            summary.append("The tasks in ovn_upgrade_tasks are skipped, because they run only as part of an upgrade.")
+            summary.append(
+                "The tasks in ovn_upgrade_tasks are skipped, because they run only as part of an upgrade, or with ovn_upgrade_tasks_always."
+            )
         return {
             "errors": [],
             "name": name,

@@ -37,3 +37,4 @@ ovn_lxd_group: ovn_lxd  # noqa: var-naming[no-role-prefix]
 # ovn_allow_downgrade: false
 # ovn_pki_folder: /etc/overlay-ovn/authorities
 # ovn_wait: sb
+# ovn_gateway_handover: true

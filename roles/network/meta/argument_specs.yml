@@ -53,6 +53,14 @@ argument_specs:
             this value if you have only two chassis.
         type: int
         version_added: 0.3.0
+      ovn_gateway_handover: &gateway_handover
+        description:
+          - Whether to keep established connections alive during a planned gateway change. The collection starts BFD before a gateway joins,
+            and copies the NAT state of a router to its next gateway. The main entry point only starts BFD.
+          - The copy needs root on both gateways, and connects to them even outside C(--limit). A failure causes only a warning.
+        type: bool
+        default: true
+        version_added: 1.1.0
       ovn_gateway_witness:
         description:
           - Whether a third chassis becomes the witness of each network that has exactly two gateways. Without a witness, the crash of
@@ -1062,6 +1070,7 @@ argument_specs:
         description:
           - Unique name of the host's chassis in the southbound database. Set it per host. Defaults to the inventory hostname.
         type: str
+      ovn_gateway_handover: *gateway_handover
       ovn_evacuate_force: &evacuate_force
         description:
           - Whether to remove a gateway chassis even if it is the last working gateway of a network, which then loses external connectivity.
@@ -1117,6 +1126,7 @@ argument_specs:
         type: bool
         version_added: 0.2.0
         default: true
+      ovn_gateway_handover: *gateway_handover
       ovn_evacuate_force: *evacuate_force
       ovn_wait_timeout: *gateway_timeout
   restore:
@@ -1153,6 +1163,7 @@ argument_specs:
             the run only reports what would be deleted.
         type: bool
         default: false
+      ovn_gateway_handover: *gateway_handover
       ovn_evacuate_force: *evacuate_force
       ovn_evacuate_ha_chassis_groups: *evacuate_ha_chassis_groups
       ovn_evacuate_router_ports: *evacuate_router_ports

@@ -15,6 +15,14 @@
     common_change: leave
     common_chassis: []
 
+- name: Copy the NAT state to the gateways that take over
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: begin_handover
+  vars:
+    common_handover: "{{ __common_moves.handover }}"
+  when: __common_moves.handover | default({}) | length > 0
+
 - name: Evacuate the hosts without carrier before the others
   overlay.ovn.chassis_membership: &evacuate
     name: "{{ lookup('overlay.ovn._settings', 'host.system_id') }}"
@@ -37,6 +45,14 @@
   throttle: 1
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
+
+- name: Complete the copy of the NAT state
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: finish_handover
+  vars:
+    common_handover: "{{ __common_moves.handover }}"
+  when: __common_moves.handover | default({}) | length > 0
 
 - name: Warn about the published ports of the host
   overlay.ovn._plan:

@@ -17,6 +17,16 @@
     common_change: leave
     common_chassis: "{{ lookup('overlay.ovn._settings', 'plan.maintenance:Maintenance.chassis') }}"
 
+- name: Copy the NAT state to the gateways that take over
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: begin_handover
+  vars:
+    common_handover: "{{ __common_moves.handover }}"
+  when:
+    - not __network_maintenance.dry_run
+    - __common_moves.handover | default({}) | length > 0
+
 # Whoever stays in groups of others cannot be removed, and is told so before anything else of it is taken away.
 - name: Permanently remove the chassis from all HA chassis groups and wait for gateway failover
   overlay.ovn.chassis_membership:
@@ -38,6 +48,16 @@
   diff: true
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
+
+- name: Complete the copy of the NAT state
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: finish_handover
+  vars:
+    common_handover: "{{ __common_moves.handover }}"
+  when:
+    - not __network_maintenance.dry_run
+    - __common_moves.handover | default({}) | length > 0
 
 - name: Fail if the chassis is still a gateway for externally managed routers
   overlay.ovn._plan:

@@ -8,6 +8,24 @@
   register: __network_planned
   run_once: true
 
+- name: Predict which networks move off the former gateways
+  overlay.ovn._plan:
+    step: plan.handover.plan_removals
+    chassis: "{{ __network_planned.chassis }}"
+  when: __network_planned.chassis | length > 0
+  register: __network_moves
+  run_once: true
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
+
+- name: Copy the NAT state to the gateways that take over
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: begin_handover
+  vars:
+    common_handover: "{{ __network_moves.handover }}"
+  when: __network_moves.handover | default({}) | length > 0
+
 - name: Remove former gateways and renamed chassis from HA chassis groups
   overlay.ovn.chassis_membership:
     name: "{{ item.name }}"
@@ -26,6 +44,14 @@
   run_once: true
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
+
+- name: Complete the copy of the NAT state
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: finish_handover
+  vars:
+    common_handover: "{{ __network_moves.handover }}"
+  when: __network_moves.handover | default({}) | length > 0
 
 - name: Delete the northbound database records of uplinks marked as absent
   overlay.ovn.networks:

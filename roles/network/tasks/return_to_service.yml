@@ -57,10 +57,19 @@
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
 
+- name: Copy the NAT state to the gateways that take over
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: begin_handover
+  vars:
+    common_handover: "{{ __common_moves.handover }}"
+  when: __common_moves.handover | default({}) | length > 0
+
 - name: Return the hosts with a carrier before those without
   overlay.ovn.chassis_membership: &return
     name: "{{ __common_host.system_id }}"
     networks: "{{ __network_planned.joins }}"
+    start_bfd: "{{ omit if lookup('overlay.ovn._settings', 'run.hands_over') else false }}"
     wait: true
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
     nb_connection: "{{ __common_db.northbound }}"
@@ -76,6 +85,14 @@
   throttle: 1
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"
+
+- name: Complete the copy of the NAT state
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: finish_handover
+  vars:
+    common_handover: "{{ __common_moves.handover }}"
+  when: __common_moves.handover | default({}) | length > 0
 
 - name: Show the active gateway chassis
   ansible.builtin.debug:

@@ -19,6 +19,7 @@
     rollback: "{{ ovn_undo | default('?', true) }}"
     rollback_since: "{{ ovn_undo_since | default(omit) }}"
     return_stale_udp: true
+    start_bfd: "{{ omit if lookup('overlay.ovn._settings', 'run.hands_over') else false }}"
     host_addresses: "{{ lookup('overlay.ovn._settings', 'settings.host_addresses:OwnAddresses.argument') }}"
     backup: true
     backup_keep: "{{ __common_run.undo_keep }}"

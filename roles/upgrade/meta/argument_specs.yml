@@ -25,6 +25,12 @@ argument_specs:
         vars:
           ovn_upgrade_batch_size: 2
     options:
+      ovn_gateway_handover:
+        description:
+          - Whether to keep established connections alive while gateways move. See P(overlay.ovn.network#role).
+        type: bool
+        default: true
+        version_added: 1.1.0
       ovn_upgrade_batch_size:
         description:
           - The number of hosts on which ovn-controller or Open vSwitch restarts at the same time. The first batch always has one host.
@@ -60,6 +66,12 @@ argument_specs:
           - A relative path starts in the current directory. The tasks run again on a host where they were interrupted.
         type: str
         default: ""
+      ovn_upgrade_tasks_always:
+        description:
+          - Whether to run O(ovn_upgrade_tasks) on each host even if OVN and Open vSwitch need no upgrade.
+        type: bool
+        default: false
+        version_added: 1.1.0
       ovn_upgrade_timeout:
         description:
           - The maximum time to wait for each restart, schema conversion, gateway failover and health check, in seconds.

@@ -18,19 +18,37 @@
     common_chassis: ["{{ __upgrade_host.state.settings['system-id'] }}"]
   when: __upgrade_result.maintenance and __upgrade_settings.evacuates
 
-- name: Move the gateways to other hosts
-  overlay.ovn.chassis_membership:
-    name: "{{ __upgrade_host.state.settings['system-id'] }}"
-    state: evacuated
-    ha_chassis_groups: "{{ ovn_evacuate_ha_chassis_groups | default(omit) }}"
-    router_ports: "{{ ovn_evacuate_router_ports | default(omit) }}"
-    wait: true
-    wait_timeout: "{{ ovn_upgrade_timeout }}"
-    nb_connection: "{{ __common_db.northbound }}"
-    sb_connection: "{{ __common_db.southbound }}"
+- name: Evacuate the host
   when: __upgrade_result.maintenance and __upgrade_settings.evacuates
-  delegate_to: "{{ __common_db.host }}"
-  environment: "{{ __common_db.credentials }}"
+  block:
+    - name: Copy the NAT state to the gateways that take over
+      ansible.builtin.include_role:
+        name: overlay.ovn.common
+        tasks_from: begin_handover
+      vars:
+        common_handover: "{{ __common_moves.handover }}"
+      when: __common_moves.handover | default({}) | length > 0
+
+    - name: Move the gateways to other hosts
+      overlay.ovn.chassis_membership:
+        name: "{{ __upgrade_host.state.settings['system-id'] }}"
+        state: evacuated
+        ha_chassis_groups: "{{ ovn_evacuate_ha_chassis_groups | default(omit) }}"
+        router_ports: "{{ ovn_evacuate_router_ports | default(omit) }}"
+        wait: true
+        wait_timeout: "{{ ovn_upgrade_timeout }}"
+        nb_connection: "{{ __common_db.northbound }}"
+        sb_connection: "{{ __common_db.southbound }}"
+      delegate_to: "{{ __common_db.host }}"
+      environment: "{{ __common_db.credentials }}"
+
+    - name: Complete the copy of the NAT state
+      ansible.builtin.include_role:
+        name: overlay.ovn.common
+        tasks_from: finish_handover
+      vars:
+        common_handover: "{{ __common_moves.handover }}"
+      when: __common_moves.handover | default({}) | length > 0
 
 - name: Run the custom task file set in ovn_upgrade_tasks
   ansible.builtin.include_tasks: "{{ __upgrade_settings.tasks_file }}"
@@ -65,16 +83,35 @@
     - __upgrade_result.maintenance and __upgrade_settings.evacuates
     - __upgrade_host.state.settings['system-id'] in __common_carrier.rejected
 
-- name: Move the gateways back to the host
-  overlay.ovn.chassis_membership:
-    name: "{{ __upgrade_host.state.settings['system-id'] }}"
-    wait: true
-    wait_timeout: "{{ ovn_upgrade_timeout }}"
-    nb_connection: "{{ __common_db.northbound }}"
-    sb_connection: "{{ __common_db.southbound }}"
+- name: Return the host to service
   when: __upgrade_result.maintenance and __upgrade_settings.evacuates
-  delegate_to: "{{ __common_db.host }}"
-  environment: "{{ __common_db.credentials }}"
+  block:
+    - name: Copy the NAT state to the gateways that take over
+      ansible.builtin.include_role:
+        name: overlay.ovn.common
+        tasks_from: begin_handover
+      vars:
+        common_handover: "{{ __common_moves.handover }}"
+      when: __common_moves.handover | default({}) | length > 0
+
+    - name: Move the gateways back to the host
+      overlay.ovn.chassis_membership:
+        name: "{{ __upgrade_host.state.settings['system-id'] }}"
+        start_bfd: "{{ omit if lookup('overlay.ovn._settings', 'run.hands_over') else false }}"
+        wait: true
+        wait_timeout: "{{ ovn_upgrade_timeout }}"
+        nb_connection: "{{ __common_db.northbound }}"
+        sb_connection: "{{ __common_db.southbound }}"
+      delegate_to: "{{ __common_db.host }}"
+      environment: "{{ __common_db.credentials }}"
+
+    - name: Complete the copy of the NAT state
+      ansible.builtin.include_role:
+        name: overlay.ovn.common
+        tasks_from: finish_handover
+      vars:
+        common_handover: "{{ __common_moves.handover }}"
+      when: __common_moves.handover | default({}) | length > 0
 
 - name: Record the end of the host's maintenance
   overlay.ovn.upgrade_step:

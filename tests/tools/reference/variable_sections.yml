@@ -26,6 +26,7 @@ Several playbooks:
   ovn_extra: >-
     Resources to add to the inventory's lists, as a dictionary or a YAML string such as V({ovn_networks: [{name: guests}]}).
     These resources are never pruned, and do not count as drift.
+  ovn_gateway_handover:
   ovn_gather_network_facts: >-
     With V(false), the playbooks read only the addresses and MTUs of a host instead of all network facts, which is faster on a host with
     many interfaces. The default is V(true).

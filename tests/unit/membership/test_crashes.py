@@ -63,13 +63,13 @@ class Hosts(GatewaySite):
             host.plug({"vm": f"overlay-web-instance-{nic['instance']}-eth0"})
         for one, other in permutations([*self.hosts, third], 2):
             one.vsctl(f"wait-until Interface ovn-{other.name}-0 ofport>0")
-        self.northbound, self._third, self._ports = northbound, third, count(1024)
+        self.northbound, self.third, self._ports = northbound, third, count(1024)
 
     def deploy(self, **variables):
         self.variables.update(variables)
         self.apply(network_nics=NICS)
         wait_for_chassis(self.northbound)
-        for one, other in permutations([*self.hosts, self._third], 2):
+        for one, other in permutations([*self.hosts, self.third], 2):
             one.appctl("tnl/neigh/set", "br-phys", other.address, other.mac)
         until(lambda: self.leaves(1, through=0))
 

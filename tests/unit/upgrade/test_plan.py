@@ -310,3 +310,10 @@ def test_resumed_run_first_checks_the_chassis_that_are_not_frozen() -> None:
 def test_only_the_fail_safe_procedure_records_pinned_chassis() -> None:
     assert planner(site()).plan("now")["pinned"] == list("abcde")
     assert planner(site("25.03.0", "26.03.1")).plan("now")["pinned"] == []
+
+
+def test_the_tasks_run_without_an_upgrade_only_on_request():
+    states = site("25.03.0", "25.03.0")
+    assert not planner(states, tasks="reboot.yml").plan("1")["hosts"] and not planner(states, tasks_always=True).plan("1")["hosts"]
+    phases = planner(states, tasks="reboot.yml", tasks_always=True).plan("1")["phases"]
+    assert {phase["step"]: sorted(phase["hosts"]) for phase in phases if phase["hosts"]} == {"hosts": sorted(states)}

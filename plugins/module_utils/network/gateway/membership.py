@@ -111,6 +111,8 @@ class Gateways:
     notes: Notes | None = None
     # The rows of chassis in groups and at router ports, by table and UUID: whose they are.
     standing: dict[str, dict[str, str]] = field(default_factory=dict)
+    # The number of groups that a running or interrupted gateway change has created. They are not among C(places).
+    temporary_groups: int = 0
 
     def known(self) -> list[str]:
         """Every chassis that is spoken of anywhere."""

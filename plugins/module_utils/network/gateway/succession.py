@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
+from functools import cached_property
 
 from ...model import northbound as nb
 from ...model.rows import Ref, Row
@@ -73,6 +74,16 @@ class Succession:
                 return ""
         return "; ".join(reasons)
 
+    def new_sessions(self, group: GatewayGroup) -> set[tuple[str, str]]:
+        """Return the BFD sessions that a growing group needs, and that no group has yet."""
+        members = self.members[group.ref]
+        return _sessions(members, self.members[_witness_group(group)]) - self._sessions_before if members - group.members.keys() else set()
+
+    @cached_property
+    def _sessions_before(self) -> set[tuple[str, str]]:
+        layouts = {(frozenset(group.members), group.witnessed_by) for group in self._groups if group.ports}
+        return {session for members, witnesses in layouts for session in _sessions(members, witnesses)}
+
     def _bfd_peers(self, name: str, health: Health) -> set[str]:
         """A session that a chassis has for one group counts for all of its groups."""
         peers: set[str] = set()
@@ -84,6 +95,12 @@ class Succession:
             elif len(members) > 1 and name in behind:
                 peers |= members
         return peers - self._departing - {name}
+
+
+def _sessions(members: Collection[str], witnesses: Collection[str]) -> set[tuple[str, str]]:
+    """Return the sorted pairs of chassis that run BFD for a group. A group with one member has none."""
+    peers = {*members, *witnesses} if len(members) > 1 else set()
+    return {(min(name, peer), max(name, peer)) for name in members for peer in peers - {name}}
 
 
 def _witness_group(group: GatewayGroup) -> Ref:

@@ -98,6 +98,8 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
     def beside(plan):
         if plan and options.check_pinning and not change.force:
             require_successors(options.connection, options.waiting.timeout, seen["last"].document, seen["last"].want.rows)
+        if options.before_join and any((each.table, each.action) == (nb.HA_CHASSIS.name, "create") for each in plan.changes):
+            options.before_join(seen["last"].want.rows)
         if plan:
             seen["sent"] = replace(seen["last"], stale_udp=tuple(stale_streams(plan, seen["last"].document)))
         if plan and seen["last"].is_marked:

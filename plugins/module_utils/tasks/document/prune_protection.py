@@ -8,7 +8,7 @@ from __future__ import annotations
 from ...errors import sure
 from ...model import northbound as nb
 from ...model.entry_schema import children_of
-from ...model.marks import ENTRY_MARKS, INTERCONNECT_MARK, NETWORK_MARK
+from ...model.marks import ENTRY_MARKS, INTERCONNECT_MARK, NETWORK_MARK, OWNER_MARK, TEMPORARY_OWNERS
 from ...network.base.uses import Address
 from ...network.document.compiler import Compiled
 from ...network.document.orphans import DELETED
@@ -36,6 +36,6 @@ def protected_networks(database: Database, change: Compiled) -> dict[Address, st
     for (network, child, uuid), rows in zip(children, replies):
         if rows and (switch := rows[0]["external_ids"].get(INTERCONNECT_MARK)):
             protected[network] = f"the peering {switch} with another site"
-        elif rows and ENTRY_MARKS.isdisjoint(rows[0]["external_ids"]):
+        elif rows and ENTRY_MARKS.isdisjoint(rows[0]["external_ids"]) and rows[0]["external_ids"].get(OWNER_MARK) not in TEMPORARY_OWNERS:
             protected[network] = f"{child} {uuid}"
     return protected

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
 from dataclasses import replace
 
 from ...apply import TaskOptions, Waiting, after_writing, apply_rows
@@ -19,6 +20,7 @@ from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...ovsdb.session import Session
 from ...ovsdb.watch import require_library
+from .bfd_start import BfdStart
 from .gateways import await_gateways, mapped_uplinks, read_gateways, read_local_chassis, read_southbound
 from .liveness import Liveness
 
@@ -34,6 +36,7 @@ ARGUMENTS = merge(
         "force": {"type": "bool", "default": False},
         "keep_witness": {"type": "bool", "default": False},
         "witnesses": {"type": "dict"},
+        "start_bfd": {"type": "bool", "default": True},
         "wait": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 60},
     },
@@ -57,6 +60,8 @@ def run_chassis_membership(params: dict, check_mode: bool) -> dict:
     registered = read_local_chassis(connection, params["name"])
     seen: list[Gateways] = []
     liveness = Liveness(connection, params["wait_timeout"], check_mode)
+    bfd = BfdStart(connection, f"chassis {request.name}")
+    starts_bfd = params["wait"] and params["start_bfd"] and not check_mode
 
     def program(database: Database) -> Want:
         gateways = read_gateways(database, registered)
@@ -70,9 +75,12 @@ def run_chassis_membership(params: dict, check_mode: bool) -> dict:
             liveness.require(Succession(gateways.places, want.rows, () if stays else [request.name]), "name", REPAIR, params["wait"])
         elif not (params["force"] or check_mode):  # in check mode, earlier tasks have not started the returning chassis
             liveness.require(Succession(gateways.places, want.rows), "name", f"Repair {request.name} before it returns to service.")
+        if starts_bfd and isinstance(request, Joining):
+            bfd.prepare(want.rows)
         return want
 
-    result = apply_rows(params, replace(TaskOptions.of(params, check_mode), waiting=Waiting()), program)
+    with bfd.joining() if starts_bfd else nullcontext():
+        result = apply_rows(params, replace(TaskOptions.of(params, check_mode), waiting=Waiting()), program)
     with after_writing(result["changed"] and not check_mode):
         # If the reply to the transaction was lost, the last attempt has read the state after the change.
         before, after = max(seen, key=lambda each: len(each.of(request.name))), _read(connection, registered)
@@ -81,7 +89,8 @@ def run_chassis_membership(params: dict, check_mode: bool) -> dict:
             await_gateways(connection, params["wait_timeout"], request, places)
         active = read_southbound(connection)[1]
     gateways = [{"name": str(place), "port": port, "chassis": active.get(port)} for place in places for port in place.ports]
-    return {**result, "gateways": gateways, "warnings": [*result.get("warnings", []), *liveness.warnings, *_warnings(params, request, before)]}
+    warnings = [*result.get("warnings", []), *liveness.warnings, *bfd.warnings, *_warnings(params, request, before)]
+    return {**result, "gateways": gateways, "warnings": warnings}
 
 
 def _leave(request: Leaving, gateways: Gateways, liveness: Liveness) -> tuple[Want, list[Fault]]:
@@ -173,6 +182,7 @@ def read_membership(connection: Connection) -> dict:
         encaps, chassis = session.read([op.select("Encap", [], ["chassis_name", "ip"]), op.select("Chassis", [], ["name", "other_config"])])
     return {
         **ipsec,
+        **({"temporary_groups": gateways.temporary_groups} if gateways.temporary_groups else {}),
         "chassis": [{**_chassis(name, gateways, active), "remote": name in remote} for name in gateways.known()],
         "gateways": [_gateway(place, port, active) for place in gateways.places for port in place.ports],
         "evacuated": sorted(gateways.evacuated),

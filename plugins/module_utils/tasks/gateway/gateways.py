@@ -10,7 +10,7 @@ from contextlib import suppress
 from ...connect import Connection
 from ...errors import Fault, InvalidInput, NotReached
 from ...model import northbound as nb
-from ...model.marks import ENTRY_MARKS, KIND_MARK, NETWORK_MARK, OWNER_MARK
+from ...model.marks import ENTRY_MARKS, KIND_MARK, NETWORK_MARK, OWNER_MARK, TEMPORARY_OWNERS
 from ...model.rows import Ref
 from ...network.base.memory import recalled
 from ...network.base.names import WITNESS_GROUP, WITNESS_PORT, Names, base_name
@@ -52,12 +52,14 @@ def read_gateways(database: Database, registered: frozenset[str]) -> Gateways:
         users.setdefault(port["ha_chassis_group"], []).append(port["name"])
     witnesses = {each["name"]: tuple(sorted(_members(each["ha_chassis"], standing))) for each in groups
                  if each["name"].endswith(WITNESS_GROUP) and NETWORK_MARK in each["external_ids"]}
-    places = [_group(each, standing, users, networks, witnesses) for each in groups if each["name"] not in witnesses]
+    temporary = {each["name"] for each in groups if each["external_ids"].get(OWNER_MARK) in TEMPORARY_OWNERS}
+    places = [_group(each, standing, users, networks, witnesses) for each in groups if each["name"] not in witnesses and each["name"] not in temporary]
     places += [_router_port(each, standing) for each in ports]
     notes = Notes(settings[0]["_uuid"], tuple(sorted(settings[0]["external_ids"].items()))) if settings else None
     return Gateways(
         tuple(sorted(places, key=lambda place: (not place.is_group, place.name))), evacuated(dict(notes.marks) if notes else {}), registered, notes,
         {table: {each["_uuid"]: each["chassis_name"] for each in rows} for table, rows in (("HA_Chassis", members), ("Gateway_Chassis", chassis))},
+        len(temporary),
     )
 
 

@@ -47,6 +47,15 @@ class Liveness:
         """Return the candidates that have responded. Without a sequence number, none can."""
         return frozenset() if self._sequence is None else self.compare(candidates).responding.intersection(candidates)
 
+    def await_all(self, names: Collection[str]) -> None:
+        """Wait until these chassis have applied all earlier changes, or until the timeout."""
+        self._wait(lambda health: health.responding.issuperset(names), self._deadline)
+
+    def responding(self) -> frozenset[str]:
+        """Return the chassis that have responded so far."""
+        with self._connection.southbound() as session:
+            return _read_health(session, self._sequence).responding
+
     def require(self, succession: Succession, path: str, remedy: str, awaited: bool = False) -> None:
         """Raise InvalidInput if a working gateway has no working successor, or if an `awaited` failover cannot happen at all."""
         bound = read_southbound(self._connection)[1] if succession.changed else {}

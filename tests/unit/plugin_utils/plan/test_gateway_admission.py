@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.required_ports import required_ports
-from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.gateway_admission import Run, tunnel_test_plan, tunnel_test_verdict
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.gateway_admission import tunnel_test_plan, tunnel_test_verdict
 
 # a is the active gateway, c has only instances, and n is new.
 HOSTS = ["a", "c", "n"]
@@ -143,31 +143,3 @@ def test_ports_are_required_only_between_different_hosts() -> None:
         "a": {"198.18.0.2": ["6642/tcp"], "198.19.0.2": ["6081/udp"]},
         "n": {"198.19.0.1": ["6081/udp"]},
     }
-
-
-@pytest.mark.parametrize(
-    ("groups", "standby", "network", "returning", "expected"),
-    [
-        pytest.param(["a"], "", {"chassis": ["a", "n"]}, False, ["n"], id="new"),
-        pytest.param(["a"], "", {"chassis": ["a"]}, True, ["n"], id="returning"),
-        pytest.param(["a"], "n", {"chassis": ["a", "n"]}, False, ["n"], id="promoted cold standby"),
-        pytest.param(["ac"], "", {"chassis": ["a", "c", "n"]}, False, [], id="third gateway"),
-        pytest.param(["a", "an"], "", {"chassis": ["a", "n"]}, False, [], id="BFD is running"),
-        pytest.param(["a"], "", {"chassis": ["a"], "chassis_standby": ["n"]}, False, [], id="new cold standby"),
-        pytest.param(["a"], "a", {"name": "other"}, True, [], id="return to an unlisted network with a cold standby"),
-    ],
-)
-def test_second_gateways(groups, standby, network, returning, expected):
-    gateways = [
-        {
-            "network": f"net{number}",
-            "group": f"group{number}",
-            "active_chassis": "a",
-            "chassis": [{"name": name} for name in members],
-            "standby": list(standby),
-        }
-        for number, members in enumerate(groups)
-    ]
-    membership = {"chassis": [{"name": "n", "evacuated": returning, "left": ["group0"]}], "gateways": gateways}
-    run = Run([{"name": "net0", **network}], membership, dict(zip(HOSTS, HOSTS)), HOSTS, returning=returning)
-    assert list(run.joins()) and run.second_gateways() == expected
