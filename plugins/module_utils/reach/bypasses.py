@@ -75,7 +75,8 @@ def _by_address(source: Spot, target: Spot, usual: list[Path], topology: Topolog
     is_dual_stack = receiver and all(any(each.version == 6 for each in port.addresses) for port in (sender, receiver))
     if sender.link_local and (source.address.version == 6 or not is_dual_stack):
         sources.append(sender.link_local)
-    unusual = list(_on_link(source, receiver, usual, topology)) if receiver and receiver.switch == sender.switch else []
+    is_neighbor = receiver and (receiver.switch == sender.switch or sender.shares_uplink(receiver))
+    unusual = list(_on_link(source, receiver, usual, topology)) if receiver and is_neighbor else []
     if not receiver:
         unusual += [
             replace(usual[0], label=f"MAC address {port.mac}", hop=port.mac)

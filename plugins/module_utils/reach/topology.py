@@ -102,6 +102,10 @@ class Port:
         """Whether the port is a NIC without ACLs in a provider network, which accepts every reply without tracking it."""
         return bool(self.provider and self.instance and not self.acls)
 
+    def shares_uplink(self, other: Port | None) -> bool:
+        """Return whether another port is in a different provider network of the same uplink, and thus on the same link."""
+        return bool(other and self.provider and self.provider == other.provider and self.switch != other.switch)
+
     def permits(self, address: Address) -> bool:
         """Return whether port security lets the port use a unicast address (ovn-nb(5), Logical_Switch_Port:port_security)."""
         entries = [list(_read(ipaddress.ip_interface, entry.replace(",", " ").split())) for entry in self.security]

@@ -386,6 +386,7 @@ class VerdictEvaluator:
             has_left = any(kind == LOCALNET for _port, kind in trace.outputs) and not self._is_there(trace, pair.target)
             if has_left and (
                 has_next_hop
+                or (pair.source.port and pair.source.port.shares_uplink(pair.target.port))
                 or self.topology.doors_to(pair.target.address)
                 or self.topology.is_bridged(pair.target.address, pair.target.port)
             ):

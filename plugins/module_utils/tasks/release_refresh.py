@@ -24,7 +24,7 @@ from .document.recollection import OPTIONAL_KEYS, compiled
 from .provider_updates import admits_other_protocols, unfiltered_groups
 
 # The switch excludes the source address of health checks from allocation.
-KEYS = {"options": set(OPTIONAL_KEYS), "other_config": {"exclude_ips"}}
+KEYS = {"options": set(OPTIONAL_KEYS), "other_config": {"exclude_ips", "fdb_age_threshold"}}
 COLUMNS = {("Load_Balancer", "ip_port_mappings"), ("Load_Balancer", "health_check")}
 
 

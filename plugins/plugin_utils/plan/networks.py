@@ -37,6 +37,7 @@ from ..summary.results import describe
 from . import approval, availability, deployment, handover, limit, orphans, role_review, scale, stored, unused_input
 from .control_plane import has_no_databases
 from .gateway_moves import Move
+from .provider_networks import validate_added_hosts
 from .status import attempt
 
 PREDICTED_INPUT: run_state.Key[str] = run_state.Key("run/predicted-input")
@@ -93,10 +94,11 @@ def validate(context: Context) -> None:
     simulates = site.run.simulation != "never" and available and not site.run.check_mode
     # The end of the run verifies the expectations, so unchanged networks are traced here only if that can prevent changes to hosts.
     simulation = {**networks.simulation_arguments, "verify_unchanged": site.run.simulation == "required"} if simulates else {}
+    arguments = _arguments(networks)
     result = context.try_module(
         "networks",
         {
-            **_arguments(networks),
+            **arguments,
             **simulation,
             **contributions.network_options(site),
             "timeout": None if available else 1,
@@ -106,6 +108,7 @@ def validate(context: Context) -> None:
     # Errors of a database that is missing or busy are reported when the networks are applied.
     if "faults" in result or simulates and site.run.simulation == "required":
         succeeded(with_inventory_paths(site, "networks", {**networks.resources, **simulation}, result))
+    validate_added_hosts(context, networks.nics, arguments, site.hosts.chassis)
     scale.review(networks)
     if not site.run.removing:
         for warning in (

@@ -23,6 +23,7 @@ from ..settings.work import Play, SitePlan, Work
 from ..summary import journal, progress
 from . import host_instances, instance_moves, role_review, stored, unused_input, validation
 from .networks import has_applied_ports, must_simulate, predicted_dependencies
+from .provider_networks import validate_added_hosts
 
 APPLIED = "__instance_nic_made"
 
@@ -98,6 +99,8 @@ def prepare(context: Context) -> NicWork:
         context.lines.append("The northbound database is not set up yet, so this run skips the affected NICs.")
     ports = networks.nics.ports(site.hosts.in_service) if writes else []
     arguments = networks.arguments({**predicted_dependencies(site, ports), "network_nics": ports})
+    if ports:
+        validate_added_hosts(context, networks.nics, arguments, site.hosts.in_service)
     shares = networks.nics.distribute(networks.applied["network_nics"] if has_ports else (), site.run.check_mode)
     detaches = not (has_ports and networks.work.plan) and any(share["absent"] for share in shares.values())
     # Detaching a NIC cannot be rolled back, so the database must accept the change first.

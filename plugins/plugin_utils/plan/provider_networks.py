@@ -5,13 +5,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from typing import Any
 
 from ...module_utils.errors import UNTOUCHED, Fault, first_few
 from ...module_utils.inventory.nics import ABSENT, ETH0
-from ...module_utils.inventory.places import instance_hosts
-from ..contract.step import PlanError
+from ...module_utils.inventory.places import desired_place, instance_hosts, nic_hosts, place_chassis, stored_place
+from ..contract.step import Context, PlanError, succeeded
+from ..settings.inventory_paths import with_inventory_paths
 from ..settings.networks import Networks
+from ..settings.nics import Nics
 from ..settings.resources import Resource
 from ..settings.scale import Scale
 from ..settings.site import Site
@@ -33,20 +36,27 @@ def placement_faults(site: Site) -> Iterator[Fault]:
     for path, user, network in users:
         if (uplink := providers.get(network, "")) not in defined:
             continue
-        host, *others = instance_hosts(user)
-        # The networks module sees these two only after the hosts have attached an existing NIC.
-        if others or user.get("migrate_to"):
-            yield Fault(
-                f"{path}.{'host' if others else 'migrate_to'}",
-                f"{user['name']} is in the provider network {network}, which supports neither host lists nor live migration. "
-                "Use one host. To move the instance, stop it and change its host.",
-            )
-        elif host in site.hosts.system_ids and site.hosts.system_ids[host] not in attached.get(uplink, ()):
-            yield Fault(
-                f"{path}.host",
-                f"{host} lacks the uplink {uplink}, which {user['name']} needs in the provider network {network}. "
-                f"{KEEP_UPLINK}, or use another host.",
-            )
+        for option, host in (*(("host", each) for each in instance_hosts(user)), ("migrate_to", user.get("migrate_to"))):
+            if host in site.hosts.system_ids and site.hosts.system_ids[host] not in attached.get(uplink, ()):
+                yield Fault(
+                    f"{path}.{option}",
+                    f"{host} lacks the uplink {uplink}, which {user['name']} needs in the provider network {network}. "
+                    f"{KEEP_UPLINK}, or use another host.",
+                )
+
+
+def validate_added_hosts(context: Context, nics: Nics, arguments: Mapping[str, Any], hosts: Collection[str]) -> None:
+    """Fail if an existing NIC of a provider network cannot get migrate_to or a host list.
+
+    In `arguments` for the networks module, the NICs of `hosts` keep their chassis until the new hosts have attached them.
+    """
+    site = context.site
+    providers = _providers([*site.stored.document.get("networks", ()), *site.resources.networks])
+    existing = [each for each in nics.entries if each["named"]["network"] in providers and each["lsp"] in nics.places]
+    if any(len(nic_hosts(each)) > 1 and desired_place(each) != nics.places[each["lsp"]] for each in existing):
+        final = {**arguments, "network_nics": nics.ports(hosts, keep_places=False)}
+        if "faults" in (result := context.try_module("networks", final)):
+            succeeded(with_inventory_paths(site, "networks", final, result))
 
 
 def require_uplinks_kept(networks: Networks, orphans: Iterable[Resource], tags: set[str]) -> None:
@@ -60,7 +70,7 @@ def require_uplinks_kept(networks: Networks, orphans: Iterable[Resource], tags: 
     deleted.update(_label(each) for each in networks.resources["network_nics"] if each.get("state") == ABSENT)
     nics = [nic for nic in site.stored.document["network_nics"] if deleted.isdisjoint([_label(nic), f"network {nic['network']}"])]
     for host, uplink in _detached_uplinks(networks):
-        on_host = [nic for nic in nics if nic.get("requested_chassis") == site.hosts.system_ids[host]]
+        on_host = [nic for nic in nics if site.hosts.system_ids[host] in place_chassis(stored_place(nic))]
         if instances := [nic["instance"] for nic in on_host if providers.get(nic["network"]) == uplink]:
             raise PlanError(
                 f"Removing the uplink {uplink} from {host} would disconnect these instances of its provider network: "

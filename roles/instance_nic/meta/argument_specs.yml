@@ -288,6 +288,7 @@ argument_specs:
                 description:
                   - The action for packets to the instance that match no ACL rule. The default is the network's setting. A NIC without any
                     ACL allows all traffic.
+                  - In a provider network, V(reject) acts as V(drop) for a NIC that is promiscuous, migrates or has several hosts.
                 type: str
                 choices: [allow, reject, drop]
               security_acls_default_ingress_logged:
@@ -307,6 +308,9 @@ argument_specs:
               security_promiscuous:
                 description:
                   - Whether the NIC also receives packets for unknown destination MAC addresses.
+                  - In a provider network, the NIC can then use any MAC address and the uplink's tagged VLANs. It must be the only NIC of
+                    its network, and its ACLs cannot have ingress rules with the action C(reject). The same two limits apply to a NIC that
+                    migrates or has several hosts.
                 type: bool
                 default: false
               user:

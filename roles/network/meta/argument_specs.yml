@@ -695,7 +695,9 @@ argument_specs:
                 addresses or the DHCP server of that network, and ACLs still apply. Each instance's host needs the uplink.
               - The uplink defines the subnets, gateways and DNS servers, and the MTU defaults to 1500. Options for subnets, routers,
                 gateways, DHCP, multicast snooping, external interfaces and tunnels are rejected.
-              - An uplink can have one provider network. This option cannot be added, changed or removed later.
+              - An uplink can have several provider networks. A NIC that is promiscuous, migrates or has several hosts must be the only NIC
+                of its network.
+              - This option cannot be added, changed or removed later.
               - See R(Instances on the LAN,ansible_collections.overlay.ovn.docsite.guide_lan).
             type: str
             version_added: 0.5.0
@@ -983,7 +985,8 @@ argument_specs:
             description:
               - Additional VLANs that the uplink carries with their tags, as VLAN IDs or ranges such as V(100-199). The uplink's parent must
                 be a Linux bridge with VLAN filtering.
-              - Networks use the untagged VLAN. To use a tagged VLAN, create a C(localnet) port with that tag.
+              - Networks use the untagged VLAN. The promiscuous NICs of provider networks also get the tagged VLANs, and so does a
+                C(localnet) port with such a tag.
             type: list
             elements: str
           shared_switch:

@@ -49,9 +49,6 @@ NIC_OPTIONS = [
     {"ipv4_routes_external": ["198.18.1.192/30"]},
     {"ipv4_address_external": "198.18.1.16"},
     {"nested": "eth1"},
-    {"security_promiscuous": True},
-    {"migrate_to": "hv1", "requested_chassis": "hv0"},
-    {"requested_chassis": "hv0,hv1"},
     {"ipv4_address": "none", "ipv6_address": "none"},
     {"ipv4_address": None, "configure_netns": True},
     {"ipv4_address": "198.18.1.50", "configure_netns": True},
@@ -64,7 +61,6 @@ NIC_OPTIONS = [
 INVALID = [
     *(("networks", {**PROVIDER, option: value}, option) for option, value in NETWORK_OPTIONS.items()),
     *(("network_nics", {"network": "lan", "instance": "new", **options}, next(iter(options))) for options in NIC_OPTIONS),
-    ("networks", {**PROVIDER, "name": "second"}, "provider"),
     ("networks", {**PROVIDER, "name": "net1"}, "provider"),
     ("networks", {"name": "lan"}, "provider"),
     ("network_acls", {"name": "media", "ingress": [{"action": "allow-stateless"}]}, "ingress[0].action"),

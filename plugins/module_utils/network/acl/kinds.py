@@ -28,10 +28,19 @@ def _check_acl(acl: Acl, document: Document, reading: Reading) -> None:
 
 def _of_acl(identity: tuple, document: Document, former: Document) -> list[Address]:
     """Return the networks and ACLs that use an ACL, if its port groups change. An ACL writes changed rules to all its networks itself."""
+    nics = _exclusive_nics(identity[0], document, former)
     if is_same("network_acls", identity, document, former, lambda acl: (acl.flavor, acl.group)):
-        return []
+        return nics
     networks = [("networks", (network.name,)) for side in (document, former) for network in side.users_of(identity[0])]
-    return [*networks, *_acls_naming(("network_acls", identity), document)]
+    return [*networks, *nics, *_acls_naming(("network_acls", identity), document)]
+
+
+def _exclusive_nics(name: str, document: Document, former: Document) -> list[Address]:
+    """Return the NICs to validate again because an ACL gets its first ingress reject rule (nic/provider.py)."""
+    now, before = (name in side.acls and side.acls[name].ingress_rejects for side in (document, former))
+    networks = document.users_of(name) if now and not before else []
+    nics = [nic for network in networks if network.settings.provider for nic in document.nics_of(network.name)]
+    return [("network_nics", nic.identity) for nic in nics if nic.exclusive_feature]
 
 
 def _of_address_set(identity: tuple, document: Document, former: Document) -> list[Address]:

@@ -178,6 +178,8 @@ def nic_default_rows(nic: Nic, network: Network, document: Document) -> list[Row
         log_name = default_log_name(nic, direction) if logged else None
         meter = meter_columns(network.settings, document.former_network((network.name,)), logged)
         action = nic_default(nic, network, direction, "action")
+        if network.settings.provider and nic.exclusive_feature and (direction, action) == ("ingress", "reject"):
+            action = "drop"  # the port also gets packets for other machines, or for its own guest on another host
         stage = stage_of(direction, network)
         rows.append(acl_row(group, priority, f'{side} == "{nic.port}"', action, marks, log_name, stage, **meter))
         if network.settings.provider and (direction, action) == ("ingress", "reject"):

@@ -5,19 +5,22 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 
+from ...errors import first_few
+from ..acl.rows import acls_in_force
+from ..acl.rule import NAMED_SIDE
 from ..base.reading import Reading
 from ..base.uses import Address as Resource
 from ..listener.addresses import listen_address
 from ..listener.health import northd_release
 from ..listener.kinds import LISTENERS
-from ..listener.uplink_use import listeners
+from ..listener.uplink_use import listeners, provider_networks
 from ..nic.route_nat import is_translated
 from ..state.document import Document, Network
 from ..state.listener import Listener
 from ..state.nic import Nic
+from ..state.nic_addresses import has_port_security
 from ..state.nic_addressing import addressing
 from ..state.settings import ARP_PROXY
 
@@ -29,27 +32,31 @@ MANY_PORTS = 10
 UPLINK_ARP_PROXY = (23, 6)
 # Half of what a broadcast reaches within the 4,096 resubmits of Open vSwitch. The rest is left for the uplink's routers.
 MANY_PROVIDER_NICS = 100
+# Each further provider network of the uplink takes as many resubmits as this number of NICs.
+NICS_PER_NETWORK = 2
 
 
 def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, Reading], document: Document) -> list[str]:
     """Return the warnings for the resources of a task, whose addresses have been allocated."""
     found: list[str] = []
-    providers: set[str] = set()
+    networks: list[Network] = []
     listening: set[str] = set()
     for kind, identity in resources:
         if kind == "networks":
             found += _network(document.networks[identity[0]], readings[kind, identity])
+            networks.append(document.networks[identity[0]])
         elif kind == "network_nics":
             found += _nic(document.entries[kind][identity], document)
-            if document.networks[identity[0]].settings.provider:
-                providers.add(identity[0])
+            networks.append(document.networks[identity[0]])
+        elif kind == "network_acls" and "acl" in document.entries[kind][identity].subject_kinds:
+            networks += document.users_of(identity[0])
         elif kind in LISTENERS:
             found += _listener(document.entries[kind][identity], document)
             listening.add(identity[0])
     for name in sorted(listening):
         found += _chained_listeners(name, document)
-    for name in sorted(providers):
-        found += _crowded_hosts(name, document)
+    for name in sorted({each.settings.provider.name for each in networks if each.settings.provider}):
+        found += [*_crowded_hosts(name, document), *_names_in_other_networks(name, document)]
     return list(dict.fromkeys(found))
 
 
@@ -64,12 +71,30 @@ def _chained_listeners(network: str, document: Document) -> Iterator[str]:
             )
 
 
-def _crowded_hosts(network: str, document: Document) -> Iterator[str]:
-    for chassis, count in Counter(nic.chassis for nic in document.nics_of(network) if nic.enabled).items():
-        if count > MANY_PROVIDER_NICS:
+def _crowded_hosts(uplink: str, document: Document) -> Iterator[str]:
+    networks_of_nics: dict[str, list[str]] = {}
+    for nic in (nic for network in provider_networks(uplink, document) for nic in document.nics_of(network.name) if nic.enabled):
+        for chassis in filter(None, [*(nic.chassis or "unspecified hosts").split(","), nic.migrate_to]):
+            networks_of_nics.setdefault(chassis, []).append(nic.network)
+    for chassis, names in networks_of_nics.items():
+        if len(names) + NICS_PER_NETWORK * (len(set(names)) - 1) > MANY_PROVIDER_NICS:
             yield (
-                f"The provider network {network} has {count} NICs on {chassis or 'unspecified hosts'}. ARP and other broadcasts reach only "
-                "about 200 NICs on one host, and each router on the uplink counts as four. Use smaller pools, more hosts or another VLAN."
+                f"Uplink {uplink} has {len(names)} NICs on {chassis}, in {len(set(names))} of its provider networks. ARP and other broadcasts "
+                f"reach only about 200 NICs on one host. Each further network counts as {NICS_PER_NETWORK} more, and each router on the "
+                "uplink as 4. Use smaller pools, more hosts or another VLAN."
+            )
+
+
+def _names_in_other_networks(uplink: str, document: Document) -> Iterator[str]:
+    """Warn about rules that select their peers only by ACL names, if some of those NICs are in another provider network of the uplink."""
+    in_force = {network.name: acls_in_force(network, document) for network in provider_networks(uplink, document)}
+    rules = [(network, name, rule) for network, names in in_force.items() for name in names for rule in document.acls[name].enabled_rules]
+    for network, name, rule in rules:
+        only_names = rule.named_acls if len(rule.named_acls) == len(getattr(rule, NAMED_SIDE[rule.direction])) else ()
+        if others := [other for other, names in in_force.items() if other != network and set(names).intersection(only_names)]:
+            yield (
+                f"In the provider network {network}, {rule.where} of ACL {name} does not match the NICs of {first_few(others)}, because ACL "
+                "names match only within one network. Add the addresses of those NICs to the rule."
             )
 
 
@@ -104,6 +129,9 @@ def _nic(nic: Nic, document: Document) -> Iterator[str]:
                 f"so those addresses get no replies from outside unless the upstream router has a route to them. Set ipv{version}_nat_routes "
                 "on the network: true translates them, and false keeps them as they are."
             )
+    former = document.former_nic(nic.identity)
+    if settings.provider and nic.exclusive_feature and not (former and former.text == nic.text):
+        yield from _exclusive_nic(nic, document)
     if (
         settings.proxy == ARP_PROXY
         and () < northd_release(document.observed.northd) < UPLINK_ARP_PROXY
@@ -112,6 +140,19 @@ def _nic(nic: Nic, document: Document) -> Iterator[str]:
         yield (
             f"The uplink cannot resolve the addresses that network {nic.network} publishes, because l2proxy: arp_proxy needs OVN 23.06 or newer. "
             "Upgrade OVN, or set l2proxy: dnat_and_snat on the network."
+        )
+
+
+def _exclusive_nic(nic: Nic, document: Document) -> Iterator[str]:
+    if nic.promiscuous and "fdb_age_threshold" in document.observed.unsupported:
+        yield (
+            f"Before OVN 23.09, learned MAC addresses never expire, so NIC {nic.instance} {nic.device} cannot reach a MAC address that has "
+            "moved from it to another machine, such as a virtual MAC. Upgrade OVN, or run 'ovn-sbctl --all destroy FDB' after such a move."
+        )
+    if has_port_security(nic, document.networks[nic.network].settings):
+        yield (
+            f"Port security drops the RARP packets that announce NIC {nic.instance} {nic.device} after a migration, so the physical network "
+            "may not find it until the guest sends a packet. To avoid that, set port_security: false on the NIC."
         )
 
 

@@ -14,6 +14,7 @@ from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.kinds import LISTENERS
 from ..listener.peers import listeners_in
+from ..listener.uplink_use import provider_networks
 from ..state import peer
 from ..state.document import Document
 from ..state.kind import Kind, acls_of, by_name, is_same
@@ -23,6 +24,7 @@ from .allocate import outer_guards
 from .check import check_network
 from .options import read_network, uplink_of
 from .peer import check_peer, peer_absent, peer_rows, peer_scopes, read_peer
+from .provider import has_promiscuous_nic
 from .rows import gateway_guards, network_absent, network_home, network_rows, network_scopes, network_told_rows
 from .uplink_rows import uplink_absent, uplink_home, uplink_rows, uplink_scopes
 
@@ -35,9 +37,11 @@ def _uplink_around(reading: Reading, entries: Mapping) -> Hashable:
 
 
 def _of_uplink(identity: tuple, document: Document, former: Document) -> list[Address]:
-    """Return the networks on a changed uplink, and the resources in those networks."""
+    """Return the networks on a changed uplink, and the resources in those networks. Its tagged VLANs concern only promiscuous NICs."""
     if _only_tells(identity, document, former):
-        return []
+        same_vlans = is_same("uplinks", identity, document, former, lambda uplink: uplink.tagged_vlans)
+        providers = [] if same_vlans else provider_networks(identity[0], document)
+        return [("networks", (each.name,)) for each in providers if has_promiscuous_nic(each, document)]
     networks = [name for side in (document, former) for (name,) in side.using("networks", ("uplinks", identity))]
     return [dependent for name in networks for dependent in [("networks", (name,)), *_of_network((name,), document, former)]]
 

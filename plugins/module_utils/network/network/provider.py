@@ -9,13 +9,14 @@ from dataclasses import replace
 
 from ...errors import sure
 from ...model import northbound as nb
+from ...model.edits import Default, Merge
 from ...model.rows import Row, row
 from ..acl.rows import acls_in_force
-from ..acl.selectors import FROM_PORT, TO_PORT
+from ..acl.selectors import FROM_PORT, TO_PORT, within
 from ..base.reading import Reading
 from ..base.refs import derived_marks, network_marks, refs_of
-from ..listener.uplink_use import provider_networks
 from ..state.document import Document, Network
+from ..state.nic import KIND
 from ..state.settings import ETHERNET_MTU, Settings, Side
 from .baseline import BASELINE_PRIORITY
 from .shared_switch import localnet_port
@@ -44,6 +45,8 @@ BASELINE = (
     # A reject rule answers a broadcast or multicast from the group's address.
     (TO_PORT, 32767, "eth.src[40]", "drop"),
 )
+# Until a learned MAC address expires, the NIC cannot reach it on another machine. Learning it again loses no packet.
+FDB_AGING = {"fdb_age_threshold": Default("30")}
 
 
 def as_provider(settings: Settings, reading: Reading) -> Settings:
@@ -86,7 +89,7 @@ def _check_options(reading: Reading) -> None:
 
 
 def check_provider(settings: Settings, document: Document, reading: Reading) -> None:
-    """Record an error if any network changes its provider, or if an uplink gets a second provider network."""
+    """Record an error if any network changes its provider."""
     former, provider = document.former_network(settings.identity), reading.get("provider") or None
     before = former and former.options.get("provider") or None
     exists = former or settings.names.internal_router_port in document.observed.ports
@@ -96,15 +99,46 @@ def check_provider(settings: Settings, document: Document, reading: Reading) -> 
             f"cannot change from {before or 'unset'} to {provider or 'unset'}, because the instances would keep addresses of the "
             "wrong network. Create a network with another name, and move the NICs to it.",
         )
-    for other in provider_networks(provider, document) if provider else ():
-        if other.name != settings.name:
-            reading.fault("provider", f"uplink {provider} already has the provider network {other.name}. Put the NICs in that network.")
 
 
 def provider_rows(network: Network, document: Document) -> list[Row]:
-    """Return the localnet port and the baseline rules. A network without ACLs has no rules, and so tracks no connections."""
-    names, switch = network.names, refs_of(network.names).internal_switch
-    rows = [localnet_port(switch, sure(network.settings.provider), network_marks(names))]
-    for stage, priority, match, action in BASELINE if acls_in_force(network, document) else ():
-        rows.append(row(nb.ACL, (stage, priority, match, None), {"action": action, "external_ids": derived_marks(names)}, parent=switch))
-    return rows
+    """Return the localnet port, the baseline rules and what a promiscuous NIC needs. A network without ACLs tracks no connections."""
+    names, switch, uplink = network.names, refs_of(network.names).internal_switch, sure(network.settings.provider)
+    rules = list(BASELINE) if acls_in_force(network, document) else []
+    config: dict[str, object] = {"vlan-passthru": None} if _was_trunk(network, document) else {}
+    if has_promiscuous_nic(network, document):
+        # This key outlasts the option, because OVN keeps the learned addresses of a port until they expire or the port is deleted.
+        config |= document.observed.supported(FDB_AGING)
+        if uplink.tagged_vlans:
+            config["vlan-passthru"] = "true"
+            rules.append((FROM_PORT, 32767, _other_vlans(uplink.tagged_vlans), "drop"))
+    return [
+        localnet_port(switch, uplink, network_marks(names)),
+        Row(switch, {"other_config": Merge(config)}),
+        *(
+            row(nb.ACL, (stage, priority, match, None), {"action": action, "external_ids": derived_marks(names)}, parent=switch)
+            for stage, priority, match, action in rules
+        ),
+    ]
+
+
+def has_promiscuous_nic(network: Network, document: Document) -> bool:
+    return any(nic.promiscuous for nic in document.nics_of(network.name))
+
+
+def _was_trunk(network: Network, document: Document) -> bool:
+    """Return whether the stored configuration enables vlan-passthru. Otherwise, that key belongs to the user."""
+    former = document.former_network((network.name,))
+    nics = dict.values(document.former[KIND]) if former and former.provider and former.provider.tagged_vlans else ()
+    return any(nic.promiscuous and nic.network == network.name for nic in nics)
+
+
+def _other_vlans(vlans: set[int]) -> str:
+    """Match the frames whose outer tag is not in `vlans`, and those with more tags than Open vSwitch parses, which hide IP from the ACLs.
+
+    The uplink's Linux bridge is not enough. It does not see frames between two NICs of one host, and it exposes the inner tag of a frame
+    whose outer tag is 0 or the untagged VLAN.
+    """
+    bounds = sorted({-1, *vlans, 4096})
+    gaps = [within("vlan.vid", str(low + 1), str(high - 1)) for low, high in zip(bounds, bounds[1:]) if high - low > 1]
+    return " || ".join([*gaps, "eth.type == {0x8100, 0x88a8}"])

@@ -19,7 +19,7 @@ from ..state.nic_addresses import unserved
 from ..state.nic_addressing import addressing
 from ..state.settings import DNAT_AND_SNAT, Settings
 from .migration import check_migration
-from .neighbours import Neighbours, neighbours
+from .neighbours import Neighbours, link_neighbours, neighbours
 from .overrides import check_overrides
 from .port_security import check_port_security
 from .provider import check_provider_nic
@@ -40,7 +40,7 @@ def check_nic(nic: Nic, document: Document, reading: Reading) -> None:
     others = neighbours(nic.network, document)
     _check_base(nic, reading)
     _check_identity(nic, others, reading)
-    _check_mac(nic, network.settings, others, reading)
+    _check_mac(nic, network.settings, link_neighbours(network.settings, document), reading)
     if network.settings.provider:
         check_provider_nic(nic, network.settings, document, reading)
         check_overrides(nic, network.settings, reading)
@@ -100,7 +100,8 @@ def _check_mac(nic: Nic, settings: Settings, others: Neighbours, reading: Readin
     holder = others.other(others.macs, nic.mac, nic)
     if holder or nic.mac == settings.mac:
         who = f"NIC {holder.instance} {holder.device}" if holder else "the router"
-        reading.fault("hwaddr", f"{nic.mac} is in use by {who} in the same network. Choose another MAC address.")
+        where = f"network {holder.network} on the same uplink" if holder and holder.network != nic.network else "the same network"
+        reading.fault("hwaddr", f"{nic.mac} is in use by {who} in {where}. Choose another MAC address.")
 
 
 def _check_denied(nic: Nic, settings: Settings, reading: Reading) -> None:

@@ -41,8 +41,8 @@ def _network_around(reading: Reading, entries: Mapping) -> Hashable:
 def _of_nic(identity: tuple, document: Document, former: Document) -> list[Address]:
     """Return the resources to recompute when a NIC changes.
 
-    They include the network, if its active ACLs, port security filters, shared addresses, or external or translated routes change, the
-    peerings that route to the NIC, and the forwards and load balancers whose targets are derived from NICs.
+    They include the network, if its active ACLs, port security filters, shared addresses, promiscuous NICs, or external or translated
+    routes change, the peerings that route to the NIC, and the forwards and load balancers whose targets are derived from NICs.
     """
     nics = [side.entries["network_nics"].get(identity) for side in (document, former)]
     network = identity[0]
@@ -59,6 +59,9 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     if network in document.networks and len({translated_routes(nic, document.networks[network].settings, document) for nic in nics}) > 1:
         found.append(("networks", (network,)))
     if network in document.networks and _affects_resolvers(nics, document.networks[network].settings, document):
+        found.append(("networks", (network,)))
+    is_provider = network in document.networks and document.networks[network].settings.provider
+    if is_provider and len({bool(nic and nic.promiscuous) for nic in nics}) > 1:
         found.append(("networks", (network,)))
     uplinks = {nic.uplink for nic in nics if nic and nic.uplink and nic.published}
     if any(document.has_publishers(network) != (network in document.publishing.get(uplink, ())) for uplink in uplinks):

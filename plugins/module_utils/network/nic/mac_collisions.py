@@ -15,6 +15,7 @@ from ..base.reading import Reading
 from ..base.uses import Address
 from ..state.document import Document
 from ..state.nic import KIND, Nic
+from .neighbours import link_nics
 from .read import read_nic
 
 ATTEMPTS = 8
@@ -40,7 +41,8 @@ def resolve_mac_collisions(document: Document, listed: Iterable[Address], readin
             else:
                 pending.setdefault(nic.network, {})[identity] = nic
     for network, nics in pending.items():
-        used = {document.networks[network].settings.mac, *(each.mac for each in document.nics_of(network) if each.identity not in nics)}
+        settings = document.networks[network].settings
+        used = {settings.mac, *(each.mac for each in link_nics(settings, document) if each.identity not in nics)}
         derived = {each.mac for each in nics.values()}
         for _identity, nic in sorted(nics.items()):
             mac = nic.mac

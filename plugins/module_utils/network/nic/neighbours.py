@@ -10,9 +10,11 @@ from typing import TypeVar
 
 from ...model.values import spelt
 from ..base.addresses import Address, Prefix
+from ..listener.uplink_use import provider_networks
 from ..state.document import Document
 from ..state.nic import Nic
 from ..state.nic_addressing import addressing
+from ..state.settings import Settings
 
 Key = TypeVar("Key")
 
@@ -28,6 +30,7 @@ class Neighbours:
         self.instances: dict[str, list[Nic]] = {}
         self.ports: dict[str, list[Nic]] = {}
         self.prefixes: dict[Prefix, list[Nic]] = {}
+        self.exclusive = [nic for nic in nics if nic.exclusive_feature]
         for nic in nics:
             self._enter(nic, document)
 
@@ -45,8 +48,8 @@ class Neighbours:
 
     @staticmethod
     def other(index: Mapping[Key, list[Nic]], key: Key, nic: Nic) -> Nic | None:
-        """Another NIC than this one that has the same."""
-        return next((each for each in index.get(key, ()) if each.identity != nic.identity), None)
+        """Another NIC than this one that has the same. A NIC that changes its network exists in both for a while."""
+        return next((each for each in index.get(key, ()) if (each.instance, each.device) != (nic.instance, nic.device)), None)
 
 
 def neighbours(network: str, document: Document) -> Neighbours:
@@ -56,3 +59,19 @@ def neighbours(network: str, document: Document) -> Neighbours:
     if known is None or known[0] is not settings:
         known = document.cache["neighbours", network] = settings, Neighbours(document.nics_of(network), document)
     return known[1]
+
+
+def link_nics(settings: Settings, document: Document) -> list[Nic]:
+    """Return the NICs of a network. For a provider network, these include the NICs of the uplink's other provider networks."""
+    names = [each.name for each in provider_networks(settings.provider.name, document)] if settings.provider else [settings.name]
+    return [nic for name in names for nic in document.nics_of(name)]
+
+
+def link_neighbours(settings: Settings, document: Document) -> Neighbours:
+    """Return the index of link_nics(), among which MAC and IP addresses must be unique."""
+    if not settings.provider:
+        return neighbours(settings.name, document)
+    key = "neighbours on an uplink", settings.provider.name
+    if key not in document.cache:
+        document.cache[key] = Neighbours(link_nics(settings, document), document)
+    return document.cache[key]

@@ -42,7 +42,7 @@ def check_port_security(here: Addressing, reading: Reading) -> None:
             "port_security",
             f"{value} limits the NIC to one MAC address, which conflicts with security_promiscuous. Set one of them to false on the NIC.",
         )
-    elif lacks_ipv4 or not _allowed(here):
+    elif not here.settings.provider and (lacks_ipv4 or not _allowed(here)):
         reading.fault(
             "port_security",
             f"{value} limits the NIC to its assigned addresses, but it has no {'IPv4' if lacks_ipv4 else 'IP'} address. "
@@ -52,6 +52,8 @@ def check_port_security(here: Addressing, reading: Reading) -> None:
 
 def port_security_columns(here: Addressing, before: Addressing | None) -> dict[str, list[str]]:
     """Return the port_security column of a NIC's port. The column is not managed unless the option is or was enabled."""
+    if here.settings.provider and here.nic.promiscuous:
+        return {"port_security": []}
     if here.settings.provider:  # rules identify these NICs by MAC address, so that is always enforced
         entry = " ".join([here.nic.mac, *_allowed_on_provider(here, 4), *_allowed_on_provider(here, 6)])
         # If every entry has IP addresses, OVN drops all protocols but IP and ARP, including its own RARP announcement of the port.

@@ -1,28 +1,33 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Validate the NICs of a provider network, whose addresses belong to the physical network."""
+"""Validate the NICs of a provider network, whose addresses belong to the physical network.
+
+A NIC that is promiscuous or bound to several hosts is exclusive: the only NIC of its network. On a shared switch, a promiscuous NIC would
+get copies of its neighbors' packets and open its VLANs to them, and OVN would tunnel the packets of a port with several hosts, which loses
+full-size ones. With a switch of its own, the uplink's bridge learns where the NIC's addresses are.
+"""
 
 from __future__ import annotations
 
-from ...errors import sure
+from ...errors import first_few, sure
 from ...model.values import spelt
 from ..base.addresses import Address, is_host
 from ..base.reading import Reading
 from ..listener.uplink_use import alone, uses
 from ..state.document import Document
 from ..state.nic import Nic
+from ..state.nic_addressing import Addressing, addressing
 from ..state.settings import Settings
-from .neighbours import neighbours
+from .migration import check_migration
+from .neighbours import link_neighbours, neighbours
+from .port_security import check_port_security
 
-ONE_HOST = "To move the instance, stop it and change its host."
 # The unsupported options, with the alternative.
 UNSUPPORTED = {
     ("ipv4_routes", "ipv6_routes", "ipv4_routes_external", "ipv6_routes_external"): "Add the route on the physical router instead.",
     ("ipv4_address_external", "ipv6_address_external"): "The instance's own address is not translated.",
     ("nested", "vlan"): "For another VLAN, add an uplink with that vlan, and a provider network on it.",
-    ("security_promiscuous",): "Give each MAC address its own NIC.",
-    ("migrate_to",): ONE_HOST,
 }
 
 
@@ -32,8 +37,10 @@ def check_provider_nic(nic: Nic, settings: Settings, document: Document, reading
     for options, alternative in UNSUPPORTED.items():
         for option in filter(reading.get, options):
             reading.fault(option, f"{reading.get(option)!r} is not supported {where}. Remove this option. {alternative}")
-    if nic.has_chassis_list:
-        reading.fault("requested_chassis", f"the list {nic.chassis} is not supported {where}. Use one host. {ONE_HOST}")
+    check_port_security(addressing(nic, document), reading)
+    check_migration(nic, document, reading)
+    _check_alone(nic, settings, document, reading)
+    _check_rejects(nic, document, reading)
     if nic.unaddressed:
         reading.fault("ipv4_address", f"both addresses cannot be none {where}. Omit them to use the physical network's DHCP server.")
     elif reading.get("configure_netns") and not nic.fixed:
@@ -46,6 +53,45 @@ def check_provider_nic(nic: Nic, settings: Settings, document: Document, reading
     addresses |= {f"shared_addresses[{index}]": address for index, address in enumerate(nic.shared)}
     for option, address in addresses.items():
         reading.checked(option, _check_address, address, nic, settings, document)
+
+
+def learning_options(here: Addressing, document: Document) -> dict[str, str | None]:
+    """Return the port option that stops OVN from learning a promiscuous NIC's MAC addresses. Its switch has only one other port."""
+    former = document.former_nic(here.nic.identity)
+    if not (here.settings.provider and (here.nic.promiscuous or former and former.promiscuous)):
+        return {}
+    return document.observed.supported({"lsp_learn_fdb": "false" if here.nic.promiscuous else None})
+
+
+def _check_alone(nic: Nic, settings: Settings, document: Document, reading: Reading) -> None:
+    """Record an error for a NIC that joins an exclusive one, or that becomes exclusive beside others."""
+    exclusive = neighbours(nic.network, document).exclusive
+    owner = next((each for each in exclusive if (stored := document.former_nic(each.identity)) and stored.exclusive_feature), None)
+    if owner and owner.identity != nic.identity:
+        problem = f"{nic.network} can have no other NIC while NIC {owner.instance} {owner.device} has {owner.exclusive_feature}"
+    elif nic.exclusive_feature and not owner and len(nics := document.nics_of(nic.network)) > 1:
+        others = first_few(f"{each.instance} {each.device}" for each in nics if each.identity != nic.identity)
+        problem = f"a NIC with {nic.exclusive_feature} must be the only NIC of its provider network, but {nic.network} also has {others}"
+    else:
+        return
+    name = f"{nic.network}-{nic.instance}"
+    reading.fault(
+        "network",
+        f"{problem}. Add '- {{name: {name}, provider: {sure(settings.provider).name}}}' to the networks, with the options of "
+        f"{nic.network} that this NIC needs, and set 'network: {name}' on the NIC.",
+    )
+
+
+def _check_rejects(nic: Nic, document: Document, reading: Reading) -> None:
+    """Record an error for each ACL of an exclusive NIC that would answer packets which are not for its port."""
+    for acl in document.acls_of(nic) if nic.exclusive_feature else ():
+        if acl.ingress_rejects:
+            reading.fault(
+                "security_acls",
+                f"ACL {acl.name} has the action reject in {first_few(rule.where for rule in acl.ingress_rejects)}. A NIC with "
+                f"{nic.exclusive_feature} in the provider network {nic.network} cannot reject inbound packets, because that would also "
+                "reset working connections. Use drop.",
+            )
 
 
 def _check_address(address: Address, nic: Nic, settings: Settings, document: Document) -> None:
@@ -68,7 +114,7 @@ def _check_address(address: Address, nic: Nic, settings: Settings, document: Doc
 
 
 def _other_user(address: Address, nic: Nic, settings: Settings, document: Document) -> str | None:
-    others = neighbours(nic.network, document)
+    others = link_neighbours(settings, document)
     holder = others.other(others.addresses, spelt(address), nic)
     if not holder and address in nic.fixed.values():
         holder = next(iter(others.shared.get(address, ())), None)
@@ -80,4 +126,5 @@ def _other_user(address: Address, nic: Nic, settings: Settings, document: Docume
         return None
     if address in document.hosts.names:
         return f"the host {document.hosts.names[address]}"
-    return next((use.who for use in uses(sure(settings.provider), alone(address), document) if use.network != nic.network), None)
+    found = uses(sure(settings.provider), alone(address), document)
+    return next((use.who for use in found if not (use.network and document.networks[use.network].settings.provider)), None)

@@ -28,6 +28,7 @@ from .dns import dns_rows
 from .migration import binding_options
 from .neighbours import neighbours
 from .port_security import port_security_columns, secured_member_rows
+from .provider import learning_options
 from .publish import may_be_translated, publication_rows, withdrawal_rows
 from .routes import route_rows, source_rows
 from .unfiltered import unfiltered_rows
@@ -62,7 +63,7 @@ def _port(nic: Nic, here: Addressing, refs: Refs, dhcpv4: Ref, document: Documen
     allocated = " ".join(map(spelt, here.known)) if here.known and is_dynamic(nic, here.settings) else None
     return row(nb.LOGICAL_SWITCH_PORT, (nic.port,), {
         # OVN answers ARP and ND for the addresses of a port, even if no instance uses them. It must not do so on a physical network.
-        "addresses": [nic.mac] if here.settings.provider else port_addresses(nic, here.addresses),
+        "addresses": port_addresses(nic, [] if here.settings.provider else here.addresses),
         **port_security_columns(here, former_addressing(nic, document)),
         "dhcpv4_options": dhcpv4 if 4 in families else None,
         "dhcpv6_options": refs.dhcp[6] if 6 in families else None,
@@ -70,7 +71,7 @@ def _port(nic: Nic, here: Addressing, refs: Refs, dhcpv4: Ref, document: Documen
         "tag_request": nic.vlan,
         # LXD leaves the column unset, which means the same as true.
         "enabled": None if enabled and not nic.is_incus else enabled,
-        "options": Merge(binding_options(nic, document)),
+        "options": Merge({**binding_options(nic, document), **learning_options(here, document)}),
         "external_ids": Merge({**nic_marks(nic.names, nic.port).items, KIND_MARK: KIND, CONFIG_MARK: nic.text, ADDRESSES_MARK: allocated,
                                DRAINED_MARK: "true" if nic.identity in document.drained else None}),
     }, parent=refs.internal_switch)

@@ -129,6 +129,11 @@ class Acl:
         return [rule for rule in self.rules if rule.state != "disabled"]
 
     @cached_property
+    def ingress_rejects(self) -> list[Rule]:
+        """Return the enabled rules that answer an inbound packet with an error."""
+        return [rule for rule in self.enabled_rules if (rule.direction, rule.action) == ("ingress", "reject")]
+
+    @cached_property
     def network_rule_count(self) -> int:
         """Return how many rules have separate rows in each network."""
         return sum(rule.is_per_network for rule in self.enabled_rules)

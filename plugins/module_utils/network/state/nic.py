@@ -82,6 +82,12 @@ class Nic:
         return "," in (self.chassis or "")
 
     @property
+    def exclusive_feature(self) -> str | None:
+        """The feature that would make this the only NIC of a provider network, if it has one."""
+        features = {"security_promiscuous": self.promiscuous, "migrate_to": self.migrate_to, "a host list": self.has_chassis_list}
+        return next(filter(features.get, features), None)
+
+    @property
     def unaddressed(self) -> bool:
         """Without any address, in either family."""
         return self.denied == {4, 6}

@@ -86,6 +86,11 @@ class Uplink:
         """The name of the external switch of all its networks, or None if each network has its own."""
         return shared_switch_name(self.name) if self.options.get("shared_switch") else None
 
+    @property
+    def tagged_vlans(self) -> set[int]:
+        """The VLANs that it carries with their tags."""
+        return {vlan for text in self.options.get("vlan_tagged") or () for vlan in vlan_range(text)} - {self.options.get("vlan") or 0}
+
     def anycast(self, version: int) -> bool:
         """Whether several networks may have the same outside addresses of a family."""
         return self.is_routed and self.sides[version].anycast

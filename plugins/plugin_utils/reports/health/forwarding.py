@@ -36,10 +36,15 @@ def required_uplinks(info: Result) -> dict[str, dict[str, Result]]:
             mtu = outbound_size(network["mtu"], uplink)
             users = [*(each["name"] for each in network["chassis"]), *network.get("standby", ())]
             if "provider" in network:
-                users = [nic["chassis"] for nic in info["nics"] if nic["network"] == network["name"] and nic["chassis"]]
+                users = [name for nic in info["nics"] if nic["network"] == network["name"] for name in _possible_chassis(nic) if name]
             for chassis in users:
                 required.setdefault(chassis, {})[uplink["name"]] = {**uplink, "mtu": mtu}
     return required
+
+
+def _possible_chassis(nic: Result) -> list[str | None]:
+    """Return the chassis that has bound a NIC, and those to which its instance can migrate."""
+    return [nic["chassis"], *nic.get("requested_chassis", ()), nic.get("migration", {}).get("to")]
 
 
 def outbound_size(mtu: int | None, uplink: Result) -> int:

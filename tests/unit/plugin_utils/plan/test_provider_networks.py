@@ -7,9 +7,15 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import PlanError
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.run import Task
+from ansible_collections.overlay.ovn.plugins.module_utils.runtime.nested import perform_nested
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import nics
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.validation import inventory_errors
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.inventory_view import logical
+from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.survey import without_nulls
 
 from ....support.planning import SurveyedSite
 from ....support.validation import errors
@@ -17,6 +23,7 @@ from ....support.validation import errors
 UPLINK = {"name": "LAN", "parent": "eth1", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.109"]}
 NETWORK = {"name": "lan", "provider": "LAN"}
 MEDIA = {"name": "media", "host": "h1", "nics": [{"network": "lan", "type": "tap"}]}
+LISTED = {**MEDIA, "host": ["h1", "h2"], "nics": [{"network": "lan", "type": "link", "host_name": "tap0", "hwaddr": "02:00:00:00:00:21"}]}
 POOL = {"name": "apps", "host": "host1", "network": "lan", "ipv4_range": "198.18.1.32/28", "size": 1}
 VARIABLES = {"ovn_uplinks": [UPLINK], "ovn_networks": [NETWORK], "ovn_instances": []}
 
@@ -24,13 +31,14 @@ VARIABLES = {"ovn_uplinks": [UPLINK], "ovn_networks": [NETWORK], "ovn_instances"
 class DeployedSite(SurveyedSite):
     """The database has the instance on h1. h3 is no gateway."""
 
-    def __init__(self, instances, parent="eth1"):
+    def __init__(self, instances, parent="eth1", **place):
         super().__init__()
+        self.stored = {"network": "lan", "instance": "media", "requested_chassis": "h1", **place}
         self.variables.update(VARIABLES, ovn_instances=instances)
         self.inventory.get_host("h1").vars["ovn_uplink_parents"] = {"LAN": parent}
 
     def _networks_info(self, host, arguments):
-        document = {"networks": [NETWORK], "network_nics": [{"network": "lan", "instance": "media", "requested_chassis": "h1"}]}
+        document = {"networks": [NETWORK], "network_nics": [self.stored]}
         return {**super()._networks_info(host, arguments), "document": document}
 
 
@@ -39,11 +47,11 @@ class DeployedSite(SurveyedSite):
     [
         ({"host": "h3"}, "eth1", "host"),
         ({}, "none", "host"),
-        ({"host": ["h1", "h2"]}, "eth1", "host"),
-        ({"migrate_to": "h2"}, "eth1", "migrate_to"),
+        ({"host": ["h1", "h3"]}, "eth1", "host"),
+        ({"migrate_to": "h3"}, "eth1", "migrate_to"),
     ],
 )
-def test_an_instance_needs_one_host_with_the_uplink(options, parent, option):
+def test_an_instance_needs_hosts_with_the_uplink(options, parent, option):
     assert inventory_errors(DeployedSite([{**MEDIA, **options}], parent).site())[0].path == f"ovn_instances[0].{option}"
 
 
@@ -52,6 +60,39 @@ def test_a_host_keeps_the_uplink_of_its_stored_nics(instances):
     assert DeployedSite(instances).plan()
     with pytest.raises(PlanError, match=r"LAN from h1 .* media"):
         DeployedSite(instances, "none").plan()
+
+
+@pytest.mark.parametrize("place", [{"requested_chassis": "h2,h1"}, {"requested_chassis": "h2", "migrate_to": "h1"}])
+def test_a_host_keeps_the_uplink_of_a_nic_that_can_migrate_to_it(place):
+    with pytest.raises(PlanError, match=r"LAN from h1 .* media"):
+        DeployedSite([], "none", **place).plan()
+
+
+class CompilingSite(DeployedSite):
+    """The networks module validates its input, with the stored uplink and network."""
+
+    def _networks(self, host, arguments):
+        try:
+            complete = {"uplinks": [UPLINK], "networks": [NETWORK], **without_nulls(arguments), "max_deletes": "10"}
+            perform_nested(Task(networks.ARGUMENTS, networks.compile_networks), complete, True)
+        except InvalidInput as exc:
+            return {"failed": True, "msg": str(exc), "faults": [{"path": each.path} for each in exc.faults]}
+        return super()._networks(host, arguments)
+
+
+@pytest.mark.parametrize("moving", [{**MEDIA, "migrate_to": "h2"}, LISTED], ids=["migrate_to", "host list"])
+@pytest.mark.parametrize("playbook", ["site", "instances"])
+def test_an_existing_nic_gets_no_second_host_beside_another_nic(moving, playbook):
+    def plan(*instances):
+        deployed = CompilingSite(list(instances))
+        if playbook == "site":
+            return deployed.plan()
+        deployed.play["__common_play"] = "instances"
+        return nics.prepare(Context(deployed.site(), lambda name, arguments: getattr(deployed, f"_{name}")("h0", arguments)))
+
+    assert plan(moving)
+    with pytest.raises(PlanError, match=r"ovn_instances\[0\].nics\[0\].network.*name: lan-media, provider: LAN"):
+        plan(moving, {**MEDIA, "name": "tv"})
 
 
 def test_one_run_can_delete_the_last_nic_and_the_uplink():
@@ -66,6 +107,11 @@ def test_one_run_can_delete_the_last_nic_and_the_uplink():
         ({"ovn_container_pools": [{**POOL, "ipv4_range": "198.18.1.104/29"}]}, ["ovn_container_pools[0]"]),
         ({"ovn_networks": [{**NETWORK, "ipv4_nat": True}]}, ["ovn_networks[0].ipv4_nat"]),
         ({"ovn_networks": [{**NETWORK, "provider": "TYPO"}]}, ["ovn_networks"]),
+        ({"ovn_instances": [{**MEDIA, "host": "host1", "migrate_to": "host2"}]}, []),
+        (
+            {"ovn_instances": [{**MEDIA, "host": "host1", "migrate_to": "host2"}], "ovn_container_pools": [POOL]},
+            ["ovn_instances[0].nics[0].network"],
+        ),
         (
             {"ovn_instances": [{**MEDIA, "host": "host1", "nics": [{"network": "lan", "type": "docker"}]}]},
             ["ovn_instances[0].nics[0].ipv4_address"],
