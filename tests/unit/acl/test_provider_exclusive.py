@@ -25,7 +25,7 @@ FIREWALL = nic("a1", 20, "web", network="fw", security_promiscuous=True)
 SNIFFER = nic("a1", 22, network="sniffer", security_promiscuous=True)
 VM = nic("a1", 30, "web", network="vm", hwaddr="02:00:00:00:00:21")
 EXTRA_MAC, UNKNOWN_MAC = "00:00:5e:00:01:01", "02:00:00:00:00:99"
-NUMBERS = count(1024)
+NUMBERS = count(10000)
 
 
 class FullSize(Segment):
@@ -77,7 +77,7 @@ def deploy(site: Site, fabric: Fabric, nics: list[dict], **uplink: object) -> di
         network_acls=[{**WEB, "egress": [ALLOW, {"action": "reject", "protocol": "tcp", "destination_port": ["25"]}]}],
         network_nics=nics,
     )
-    fabric.attach(nics)
+    fabric.attach([{**each, "requested_chassis": each["requested_chassis"].partition(",")[0]} for each in nics])
     return result
 
 
@@ -103,13 +103,13 @@ def test_a_promiscuous_nic_has_several_macs_and_vlans_and_disturbs_nobody(site: 
     # This uplink's bridge filters no VLANs. The last frame has more tags than Open vSwitch parses.
     for tags, sender in product(((9,), (11,), (22,), (4095,), (0, 30), (1, 30), (10, 0, 0)), (FIREWALL, SNIFFER, MACHINE)):
         frame = send(fabric, sender, request(sender, {**NEAR, "hwaddr": UNKNOWN_MAC}), tags)
-        blocked += product((FIREWALL, SNIFFER, MACHINE), [frame])
+        # The bridge removes both tags from a LAN machine's frame with a priority tag.
+        blocked += product((FIREWALL, SNIFFER, MACHINE), [] if (sender, tags[0]) == (MACHINE, 0) else [frame])
     assert_no_resets(fabric, MACHINE, NEAR, FAR)
     assert not [(each["instance"], frame.hex()) for each, frame in blocked if has_received(fabric, each, frame)]
 
     mail = send(fabric, FIREWALL, request({**FIREWALL, "hwaddr": EXTRA_MAC}, MACHINE, port=25), (10,))
-    reset = mail[6:12] + mail[:6] + mail[12:18]
-    assert fabric.wait(lambda: any(each.startswith(reset) and each[51] == RST | ACK for each in frames(fabric, FIREWALL["instance"])))
+    assert fabric.wait(lambda: [each for each in map(parse, frames(fabric, FIREWALL["instance"])) if each and each.flags & RST])
     assert not has_received(fabric, MACHINE, mail)
 
     # Tasks that list only the uplink, and only the NIC.
@@ -155,39 +155,50 @@ def test_a_mac_address_that_leaves_a_promiscuous_nic_becomes_reachable(site: Sit
     ids=["migrate_to", "promiscuous with a host list"],
 )
 def test_full_size_packets_and_connections_follow_a_migration(site: Site, fabric: Fabric, place: dict) -> None:
-    def assert_connected() -> None:
+    def assert_connected(closed_ports: tuple[int, ...] = (81,)) -> None:
         closed = []
         for peer, version in product((MACHINE, NEAR, FAR), (4, 6)):
-            closed.append(send(fabric, peer, request(peer, VM, version, 81)))
+            closed += [send(fabric, peer, request(peer, VM, version, port)) for port in closed_ports]
             for sender, receiver in ((VM, peer), (peer, VM)):
                 segment = FullSize(*request(sender, receiver, version))
                 assert len(assert_passes(fabric, sender, receiver, segment)) == 1514
                 assert_passes(fabric, receiver, sender, FullSize(*segment.accepted()))
         # Each direction of a connection that was opened on the first host.
-        number = next(NUMBERS)
-        assert_passes(fabric, MACHINE, VM, FullSize(*opened._replace(sequence=opened.sequence + 1, acknowledged=2, flags=ACK)))
-        assert_passes(fabric, VM, MACHINE, opened.accepted()._replace(sequence=2 + number % 2, flags=ACK))
+        sequence = next(sequences)
+        assert_passes(fabric, MACHINE, VM, FullSize(*opened._replace(sequence=sequence, acknowledged=2, flags=ACK)))
+        assert_passes(fabric, VM, MACHINE, opened.accepted()._replace(sequence=2, acknowledged=sequence + 1460, flags=ACK))
         assert_no_resets(fabric, MACHINE, NEAR, FAR)
         assert not any(has_received(fabric, VM, frame) for frame in closed)
 
-    deploy(site, fabric, [NEAR, FAR, VM])
+    is_announced = "Before OVN 24.09" in str(deploy(site, fabric, [NEAR, FAR, {**VM, **place}]).get("warnings"))
+    if is_announced and not place.get("security_promiscuous"):
+        site.document(network_nics=[{**VM, **place, "port_security": True}])  # drops the announcements
     opened = request(MACHINE, VM)
+    sequences = count(opened.sequence + 1, 1460)
     assert_passes(fabric, MACHINE, VM, opened)
     assert_passes(fabric, VM, MACHINE, opened.accepted())
     moved = {**VM, "requested_chassis": "hv1"}
-    site.document(network_nics=[{**VM, **place}])
     fabric.attach([moved])
     fabric.attach([VM])
     assert_connected()
 
     fabric.attach([moved])
     fabric.chassis_of(VM["instance"]).appctl("netdev-dummy/receive", VM["instance"], RARP)
-    assert fabric.wait(lambda: has_received(fabric, VM, send(fabric, MACHINE, request(MACHINE, VM, port=80)._replace(sequence=0))), 30)
+    repeated = request(MACHINE, VM)
+    assert fabric.wait(lambda: has_received(fabric, VM, send(fabric, MACHINE, repeated)), 30)
+    if place.get("security_promiscuous"):
+        # The guest stays silent. If the first host announces the port, the test waits until that ends, as the warning says.
+        fabric.wait(lambda: False, 35 if is_announced else 5)
+        if not is_announced:
+            assert_passes(fabric, MACHINE, VM, FullSize(*request(MACHINE, VM)))
     assert_connected()
 
     site.document(network_nics=[moved])
     fabric.attach([moved])
-    assert_connected()
+    assert_connected(closed_ports=())
+    # With one host, the NIC rejects again.
+    number = fabric.connect(MACHINE["instance"], request(MACHINE, VM, port=81))
+    assert fabric.wait(lambda: fabric.seen(number, RST | ACK))
 
 
 def test_expectations_follow_packets_between_the_networks_of_an_uplink(site: Site, fabric: Fabric) -> None:

@@ -74,6 +74,7 @@ def test_an_exclusive_nic_is_alone_and_rejects_nothing(site: Site, feature: dict
     site.acl("web", ingress=[{**REJECT, "state": "disabled"}])
     # One task can end the feature and add what it excluded.
     site.document(network_nics=[PLAIN, second], network_acls=[{**ACLS[1], "name": "web"}])
+    assert {key for row in site.rows("Logical_Switch_Port") for key in row["options"]} == {"network_name", "requested-chassis"}
     assert pending(site) == ([], [])
 
 
@@ -135,6 +136,7 @@ def test_addresses_are_unique_on_the_uplink(site: Site, monkeypatch: pytest.Monk
     site.document(uplinks=[], networks=[{**OWN, "name": "lan-tv"}], network_nics=[{**TV, "network": "lan-tv"}])
 
 
+@pytest.mark.each_release
 def test_an_upgrade_of_ovn_adds_the_settings_for_learned_addresses(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     with monkeypatch.context() as patch:
         patch.setattr(recollection, "is_older", lambda *_arguments: True)

@@ -17,7 +17,7 @@ from ..base.reading import Reading
 from ..listener.uplink_use import alone, uses
 from ..state.document import Document
 from ..state.nic import Nic
-from ..state.nic_addressing import Addressing, addressing
+from ..state.nic_addressing import addressing
 from ..state.settings import Settings
 from .migration import check_migration
 from .neighbours import link_neighbours, neighbours
@@ -55,12 +55,21 @@ def check_provider_nic(nic: Nic, settings: Settings, document: Document, reading
         reading.checked(option, _check_address, address, nic, settings, document)
 
 
-def learning_options(here: Addressing, document: Document) -> dict[str, str | None]:
-    """Return the port option that stops OVN from learning a promiscuous NIC's MAC addresses. Its switch has only one other port."""
-    former = document.former_nic(here.nic.identity)
-    if not (here.settings.provider and (here.nic.promiscuous or former and former.promiscuous)):
+def exclusive_options(nic: Nic, document: Document) -> dict[str, str | None]:
+    """Return the port options of an exclusive NIC, and None for those that it no longer needs."""
+    if not document.networks[nic.network].settings.provider:
         return {}
-    return document.observed.supported({"lsp_learn_fdb": "false" if here.nic.promiscuous else None})
+    former = document.former_nic(nic.identity)
+    return document.observed.supported({**dict.fromkeys(_port_options(former) if former else ()), **_port_options(nic)})
+
+
+def _port_options(nic: Nic) -> dict[str, str]:
+    return {
+        # The switch has only one other port, so learned addresses could only become wrong.
+        **({"lsp_learn_fdb": "false"} if nic.promiscuous else {}),
+        # The first chassis would announce the port even while the guest runs on another one.
+        **({"disable_garp_rarp": "true"} if nic.migrate_to or nic.has_chassis_list else {}),
+    }
 
 
 def _check_alone(nic: Nic, settings: Settings, document: Document, reading: Reading) -> None:

@@ -28,7 +28,7 @@ from .dns import dns_rows
 from .migration import binding_options
 from .neighbours import neighbours
 from .port_security import port_security_columns, secured_member_rows
-from .provider import learning_options
+from .provider import exclusive_options
 from .publish import may_be_translated, publication_rows, withdrawal_rows
 from .routes import route_rows, source_rows
 from .unfiltered import unfiltered_rows
@@ -71,7 +71,7 @@ def _port(nic: Nic, here: Addressing, refs: Refs, dhcpv4: Ref, document: Documen
         "tag_request": nic.vlan,
         # LXD leaves the column unset, which means the same as true.
         "enabled": None if enabled and not nic.is_incus else enabled,
-        "options": Merge({**binding_options(nic, document), **learning_options(here, document)}),
+        "options": Merge({**binding_options(nic, document), **exclusive_options(nic, document)}),
         "external_ids": Merge({**nic_marks(nic.names, nic.port).items, KIND_MARK: KIND, CONFIG_MARK: nic.text, ADDRESSES_MARK: allocated,
                                DRAINED_MARK: "true" if nic.identity in document.drained else None}),
     }, parent=refs.internal_switch)
