@@ -79,6 +79,8 @@ FORMAT_KINDS = ("networks", "network_forwards", "network_load_balancers")
 ORIGIN_MARK = "overlay_origin"
 # On a network whose tunnels have logical ports. Earlier releases only stored the tunnel options.
 TUNNELS_MARK = "overlay_tunnel_ports"
+# On a provider network for whose promiscuous NIC the collection has enabled vlan-passthru. Otherwise, that key belongs to the user.
+TRUNK_MARK = "overlay_trunk"
 # On a network whose NAT does not cover the routes of NICs by default (network/nic/route_nat.py).
 UNTRANSLATED_MARK = "overlay_untranslated_routes"
 # On rows that are computed from several resources. Like those with ACL_NETWORK_MARK, any owner's task replaces them when they are obsolete.

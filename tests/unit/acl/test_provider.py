@@ -247,7 +247,9 @@ def test_a_broadcast_reaches_200_nics_on_a_host_and_a_warning_comes_earlier(site
     nics = [{"network": "a1", "instance": f"n{number}", "requested_chassis": "hv0"} for number in range(200)]
     secured = {**NETWORK, "port_security": True, "security_acls": ["open"]}
     first = site.document(uplinks=[LAN], networks=[secured], network_acls=[{"name": "open", "ingress": [ALLOW]}], network_nics=nics[:100])
-    assert not first.get("warnings") and "200 NICs on hv0" in site.document(network_nics=nics[100:])["warnings"][0]
+    assert (
+        not first.get("warnings") and "The provider network a1 has 200 NICs on hv0" in site.document(network_nics=nics[100:])["warnings"][0]
+    )
     fabric.attach(nics)
     request = syn(MACHINE, MACHINE, 4, 81)._replace(protocol="udp", destination="10.0.1.255", destination_mac="ff:ff:ff:ff:ff:ff")
     number = fabric.connect(OUTSIDE, request)

@@ -105,6 +105,11 @@ def test_a_promiscuous_nic_has_several_macs_and_vlans_and_disturbs_nobody(site: 
         frame = send(fabric, sender, request(sender, {**NEAR, "hwaddr": UNKNOWN_MAC}), tags)
         # The bridge removes both tags from a LAN machine's frame with a priority tag.
         blocked += product((FIREWALL, SNIFFER, MACHINE), [] if (sender, tags[0]) == (MACHINE, 0) else [frame])
+    # The reply to an allowed request must stay out of closed VLANs too.
+    for tags in ((30,), (1, 30)):
+        inbound = request(MACHINE, FIREWALL)
+        assert_passes(fabric, MACHINE, FIREWALL, inbound, (10,))
+        blocked.append((MACHINE, send(fabric, FIREWALL, inbound.accepted(), tags)))
     assert_no_resets(fabric, MACHINE, NEAR, FAR)
     assert not [(each["instance"], frame.hex()) for each, frame in blocked if has_received(fabric, each, frame)]
 

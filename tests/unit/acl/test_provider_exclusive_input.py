@@ -78,6 +78,12 @@ def test_an_exclusive_nic_is_alone_and_rejects_nothing(site: Site, feature: dict
     assert pending(site) == ([], [])
 
 
+def test_the_advice_keeps_the_mac_address_of_an_existing_nic(site: Site) -> None:
+    beside = {**PLAIN, "network": "lan"}
+    mac = site.document(**SITE, network_nics=[beside, TV])["network_nics"][0]["hwaddr"]
+    assert yaml.safe_load(fault(site, network_nics=[{**beside, "migrate_to": "hv1"}]).message.split("'")[3])["hwaddr"] == mac
+
+
 def test_single_modules_validate_and_update_the_other_resources(site: Site, capsys: pytest.CaptureFixture) -> None:
     def run(module: str, arguments: dict, check: bool = False) -> dict:
         return as_module(capsys, module, {**arguments, "nb_connection": [site.server.endpoint]}, check)
@@ -113,6 +119,11 @@ def test_the_trunk_follows_each_task_and_leaves_other_settings(site: Site, tmp_p
     nbctl(site, "remove Logical_Switch overlay-lan-fw-ls-int other_config vlan-passthru")
     assert pending(site) == (["Logical_Switch"], [])
     assert not is_trunk(network_nics=[{**FIREWALL, "instance": "next"}], state="absent")
+
+    assert is_trunk(network_nics=[FIREWALL])
+    nbctl(site, "lsp-del overlay-lan-fw-instance-fw-eth0")
+    assert not is_trunk(networks=[OWN], network_nics=[PLAIN])
+    assert not is_trunk(uplinks=[{**UPLINK, "vlan_tagged": ["1"]}], network_nics=[FIREWALL])
 
     nbctl(site, "set Logical_Switch overlay-lan-fw-ls-int other_config:vlan-passthru=true other_config:fdb_age_threshold=600")
     site.document(**SITE, network_nics=[PLAIN])

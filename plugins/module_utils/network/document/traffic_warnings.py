@@ -77,7 +77,13 @@ def _crowded_hosts(uplink: str, document: Document) -> Iterator[str]:
         for chassis in filter(None, [*(nic.chassis or "unspecified hosts").split(","), nic.migrate_to]):
             networks_of_nics.setdefault(chassis, []).append(nic.network)
     for chassis, names in networks_of_nics.items():
-        if len(names) + NICS_PER_NETWORK * (len(set(names)) - 1) > MANY_PROVIDER_NICS:
+        # Inventories accept this warning by its text.
+        if len(set(names)) == 1 and len(names) > MANY_PROVIDER_NICS:
+            yield (
+                f"The provider network {names[0]} has {len(names)} NICs on {chassis}. ARP and other broadcasts reach only "
+                "about 200 NICs on one host, and each router on the uplink counts as four. Use smaller pools, more hosts or another VLAN."
+            )
+        elif len(names) + NICS_PER_NETWORK * (len(set(names)) - 1) > MANY_PROVIDER_NICS:
             yield (
                 f"Uplink {uplink} has {len(names)} NICs on {chassis}, in {len(set(names))} of its provider networks. ARP and other broadcasts "
                 f"reach only about 200 NICs on one host. Each further network counts as {NICS_PER_NETWORK} more, and each router on the "

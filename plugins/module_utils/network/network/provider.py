@@ -10,13 +10,13 @@ from dataclasses import replace
 from ...errors import sure
 from ...model import northbound as nb
 from ...model.edits import Default, Merge
+from ...model.marks import TRUNK_MARK
 from ...model.rows import Row, row
 from ..acl.rows import acls_in_force
 from ..acl.selectors import FROM_PORT, TO_PORT, within
 from ..base.reading import Reading
 from ..base.refs import derived_marks, network_marks, refs_of
 from ..state.document import Document, Network
-from ..state.nic import KIND
 from ..state.settings import ETHERNET_MTU, Settings, Side
 from .baseline import BASELINE_PRIORITY
 from .shared_switch import localnet_port
@@ -105,16 +105,19 @@ def provider_rows(network: Network, document: Document) -> list[Row]:
     """Return the localnet port, the baseline rules and what a promiscuous NIC needs. A network without ACLs tracks no connections."""
     names, switch, uplink = network.names, refs_of(network.names).internal_switch, sure(network.settings.provider)
     rules = list(BASELINE) if acls_in_force(network, document) else []
-    config: dict[str, object] = {"vlan-passthru": None} if _was_trunk(network, document) else {}
-    if has_promiscuous_nic(network, document):
-        # This key outlasts the option, because OVN keeps the learned addresses of a port until they expire or the port is deleted.
-        config |= document.observed.supported(FDB_AGING)
-        if uplink.tagged_vlans:
-            config["vlan-passthru"] = "true"
-            rules.append((FROM_PORT, 32767, _other_vlans(uplink.tagged_vlans), "drop"))
+    stored, is_promiscuous = document.observed.internal_switches.get(names.internal_switch), has_promiscuous_nic(network, document)
+    trunk = "true" if is_promiscuous and uplink.tagged_vlans else None
+    # This key outlasts the option, because OVN keeps the learned addresses of a port until they expire or the port is deleted.
+    config = document.observed.supported(FDB_AGING if is_promiscuous else {})
+    if trunk or stored and stored.is_trunk:
+        config["vlan-passthru"] = trunk
+    if trunk:
+        # OVN accepts a tracked reply before any ACL, so the frames of other VLANs must not be tracked.
+        closed = _other_vlans(uplink.tagged_vlans)
+        rules += [(FROM_PORT, 32767, closed, "drop"), (FROM_PORT, 1, closed, "allow-stateless")]
     return [
         localnet_port(switch, uplink, network_marks(names)),
-        Row(switch, {"other_config": Merge(config)}),
+        Row(switch, {"other_config": Merge(config), "external_ids": Merge({TRUNK_MARK: trunk})}),
         *(
             row(nb.ACL, (stage, priority, match, None), {"action": action, "external_ids": derived_marks(names)}, parent=switch)
             for stage, priority, match, action in rules
@@ -124,13 +127,6 @@ def provider_rows(network: Network, document: Document) -> list[Row]:
 
 def has_promiscuous_nic(network: Network, document: Document) -> bool:
     return any(nic.promiscuous for nic in document.nics_of(network.name))
-
-
-def _was_trunk(network: Network, document: Document) -> bool:
-    """Return whether the stored configuration enables vlan-passthru. Otherwise, that key belongs to the user."""
-    former = document.former_network((network.name,))
-    nics = dict.values(document.former[KIND]) if former and former.provider and former.provider.tagged_vlans else ()
-    return any(nic.promiscuous and nic.network == network.name for nic in nics)
 
 
 def _other_vlans(vlans: set[int]) -> str:

@@ -84,10 +84,12 @@ def _check_alone(nic: Nic, settings: Settings, document: Document, reading: Read
     else:
         return
     name = f"{nic.network}-{nic.instance}"
+    # The default MAC address depends on the network.
+    options = f'{{network: {name}, hwaddr: "{nic.mac}"}}' if document.former_nic(nic.identity) else f"network: {name}"
     reading.fault(
         "network",
         f"{problem}. Add '- {{name: {name}, provider: {sure(settings.provider).name}}}' to the networks, with the options of "
-        f"{nic.network} that this NIC needs, and set 'network: {name}' on the NIC.",
+        f"{nic.network} that this NIC needs, and set '{options}' on the NIC.{_migration_advice(owner, document)}",
     )
 
 
@@ -99,8 +101,18 @@ def _check_rejects(nic: Nic, document: Document, reading: Reading) -> None:
                 "security_acls",
                 f"ACL {acl.name} has the action reject in {first_few(rule.where for rule in acl.ingress_rejects)}. A NIC with "
                 f"{nic.exclusive_feature} in the provider network {nic.network} cannot reject inbound packets, because that would also "
-                "reset working connections. Use drop.",
+                f"reset working connections. Use drop.{_migration_advice(nic, document)}",
             )
+
+
+def _migration_advice(nic: Nic | None, document: Document) -> str:
+    """The playbooks write a NIC with its stored hosts first, so the run that removes a host is still subject to these rules."""
+    stored = document.former_nic(nic.identity) if nic else None
+    return (
+        " If this run ends the migration, apply that in a run of its own first."
+        if stored and not stored.promiscuous and stored.exclusive_feature
+        else ""
+    )
 
 
 def _check_address(address: Address, nic: Nic, settings: Settings, document: Document) -> None:

@@ -54,6 +54,7 @@ class Switch:
 
     uuid: str
     ports: frozenset[str]
+    is_trunk: bool = False
 
     def unchanged(self) -> Guard:
         ports = ("set", tuple(("uuid", each) for each in sorted(self.ports)))

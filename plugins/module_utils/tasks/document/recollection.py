@@ -33,6 +33,7 @@ from ...model.marks import (
     NIC_MARK,
     NIC_NETWORK_MARK,
     PEER_MARK,
+    TRUNK_MARK,
 )
 from ...model.rows import Ref
 from ...model.stored_format import ALLOW_DOWNGRADE, REMEDY, newer_format
@@ -255,7 +256,7 @@ class Recollection:
 
     def _take_switches(self, rows: list[dict]) -> None:
         for row in rows:
-            self._internal_switches.setdefault(row["name"], Switch(row["_uuid"], row["ports"]))
+            self._internal_switches.setdefault(row["name"], Switch(row["_uuid"], row["ports"], TRUNK_MARK in row["external_ids"]))
 
     def _take_ports(self, rows: list[dict]) -> None:
         self._ports.update((row["name"], SwitchPort(row)) for row in rows)
