@@ -13,7 +13,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.connect import Connection
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import BFD_OWNER, NAT_STATE_OWNER
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import bfd_start
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import bfd_start, liveness
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway.temporary_rows import Pair, create_pairs
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import nat_state
 
@@ -123,6 +123,11 @@ def test_ports_give_a_cold_standby_zones_and_keep_those_of_the_old_gateway(hosts
     assert [zones(hosts, number, copies[0]["routers"]) for number in range(2)] == before
     hosts.run("_handover_ports")
     assert names(hosts) == rows
+
+    monkeypatch.setattr(liveness, "LAG", 1)
+    with hosts.crashed(1):
+        result = hosts.run("_handover_ports", moves=[{**MOVE, "source": "hv1", "ranked": ["hv0"]}])
+    assert not result["copies"] and "hv1" in result["warnings"][0] and names(hosts) == rows
 
 
 def interrupt(site):

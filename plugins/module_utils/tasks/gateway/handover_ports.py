@@ -30,8 +30,8 @@ ARGUMENTS = {
     "moves": {"type": "list", "elements": "dict", "default": [], "options": MOVE},
     "unreachable": NAMES,
 }
-# The seconds that the chassis have to respond, and to load the flows of the routers.
-RESPONSE_SECONDS, LOADING_SECONDS = 10, 30
+# The time that the first chassis has to respond, and that all have to load the flows of the routers.
+SECONDS = 30
 # The values of datapath-type. The userspace datapath cannot import entries.
 KERNEL = ("", "system")
 CONSEQUENCE = "Established connections that use NAT can break."
@@ -60,14 +60,15 @@ def _create_ports(connection: Connection, moves: list[Move], unreachable: set[st
     lost = unreachable.intersection(move["source"] for move in moves)
     moves = [move for move in moves if move["source"] not in lost]
     expected = {name for move in moves for name in (move["source"], *move["passing"], *move["ranked"][:1])} - unreachable
-    responding = Liveness(connection, RESPONSE_SECONDS).compare(expected).responding if moves else frozenset()
+    responding = Liveness(connection, SECONDS).compare(expected).responding if moves else frozenset()
     pairs: list[Pair] = []
     copies: dict[tuple[str, str, str], list[dict[str, str]]] = {}
+    lost |= {move["source"] for move in moves} - responding
     for move in (each for each in moves if each["source"] in responding):
         group, router, usable = routers[move["network"]]
         # A chassis that Ansible cannot reach gets no time to respond. It may still take over, unless another one has responded.
         final = [name for name in move["ranked"] if name in responding][:1] or move["ranked"][:1]
-        lost |= unreachable.intersection(final or move["passing"])
+        lost |= {name for name in final or move["passing"] if name in unreachable or name not in responding}
         receivers = [name for name in (*move["passing"], *final) if name in usable & responding - unreachable]
         # A port on a member that leaves would pass for a witness in the check of the remaining gateways.
         if with_port := [name for name in receivers if name in final or name not in group.members]:
@@ -77,8 +78,8 @@ def _create_ports(connection: Connection, moves: list[Move], unreachable: set[st
                     copies.setdefault(copy, []).append(router)
     if pairs:
         create_pairs(connection, NAT_STATE_OWNER, pairs)
-        Liveness(connection, LOADING_SECONDS).await_all({name for pair in pairs for name in pair[:2]})
-    warning = f"Cannot copy the NAT state from or to {first_few(sorted(lost))}, which Ansible cannot reach. {CONSEQUENCE}"
+        Liveness(connection, SECONDS).await_all({name for pair in pairs for name in pair[:2]})
+    warning = f"Cannot copy the NAT state from or to {first_few(sorted(lost))}, because Ansible or OVN cannot reach it. {CONSEQUENCE}"
     return {
         "copies": [{**dict(zip(("phase", "operation", "chassis"), key)), "routers": copies[key]} for key in sorted(copies)],
         "warnings": [warning] if lost else [],
