@@ -15,6 +15,7 @@ from ..model.rows import Want
 from ..network.document.compiler import DocumentChange
 from ..network.listener.shared_rows import PROBE_MATCH
 from ..network.nic.dns import MAPPED_PREFIX
+from ..network.nic.provider import TUNNEL_ERROR
 from ..network.nic.resolvers import RESOLVER_PRIORITY
 from ..ovsdb.database import Database
 from ..reconcile.engine import reconcile
@@ -72,8 +73,9 @@ def _causes(change: RowChange) -> set[bool]:
     ):
         return set()
     match = change.columns.get("match")
-    is_probe_rule = change.table == "ACL" and match is not None and str(match.new or match.old).startswith(PROBE_MATCH)
-    return {is_probe_rule or change.table == "Load_Balancer_Health_Check"}
+    prefix = {"ACL": PROBE_MATCH, "QoS": TUNNEL_ERROR}.get(change.table)
+    is_optional_rule = prefix is not None and match is not None and str(match.new or match.old).startswith(prefix)
+    return {is_optional_rule or change.table == "Load_Balancer_Health_Check"}
 
 
 def _is_format_update(name: str, column: ColumnChange) -> bool:

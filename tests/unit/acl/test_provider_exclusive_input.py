@@ -75,6 +75,7 @@ def test_an_exclusive_nic_is_alone_and_rejects_nothing(site: Site, feature: dict
     # One task can end the feature and add what it excluded.
     site.document(network_nics=[PLAIN, second], network_acls=[{**ACLS[1], "name": "web"}])
     assert {key for row in site.rows("Logical_Switch_Port") for key in row["options"]} == {"network_name", "requested-chassis"}
+    assert not site.rows("QoS")
     assert pending(site) == ([], [])
 
 
@@ -148,11 +149,12 @@ def test_addresses_are_unique_on_the_uplink(site: Site, monkeypatch: pytest.Monk
 
 
 @pytest.mark.each_release
-def test_an_upgrade_of_ovn_adds_the_settings_for_learned_addresses(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_upgrade_of_ovn_adds_the_settings_that_it_supports(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    nics = [{**FIREWALL, "migrate_to": "hv1"}]
     with monkeypatch.context() as patch:
         patch.setattr(recollection, "is_older", lambda *_arguments: True)
-        assert "destroy FDB" in str(site.document(**SITE, network_nics=[FIREWALL])["warnings"])
-        assert not site.document(**SITE, network_nics=[FIREWALL]).get("warnings")
+        assert "destroy FDB" in str(site.document(**SITE, network_nics=nics)["warnings"])
+        assert "Before OVN" not in str(site.document(**SITE, network_nics=nics).get("warnings")) and not site.rows("QoS")
     assert not site.document(refresh=True).get("warnings") and pending(site) == ([], [])
 
 

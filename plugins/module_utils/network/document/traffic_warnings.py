@@ -160,7 +160,7 @@ def _exclusive_nic(nic: Nic, document: Document) -> Iterator[str]:
             f"Port security drops the RARP packets that announce NIC {nic.instance} {nic.device} after a migration, so the physical network "
             "may not find it until the guest sends a packet. To avoid that, set port_security: false on the NIC."
         )
-    elif (nic.migrate_to or nic.has_chassis_list) and "disable_garp_rarp" in document.observed.unsupported:
+    elif nic.can_migrate and "disable_garp_rarp" in document.observed.unsupported:
         yield (
             f"Before OVN 24.09, the first host of NIC {nic.instance} {nic.device} announces it for 30 seconds after it gets the interface, even "
             "if the guest runs elsewhere. Full-size packets can then be lost until the guest sends a packet. Upgrade OVN to avoid that."

@@ -11,9 +11,12 @@ full-size ones. With a switch of its own, the uplink's bridge learns where the N
 from __future__ import annotations
 
 from ...errors import first_few, sure
+from ...model import northbound as nb
+from ...model.rows import Row, row
 from ...model.values import spelt
 from ..base.addresses import Address, is_host
 from ..base.reading import Reading
+from ..base.refs import nic_marks, refs_of
 from ..listener.uplink_use import alone, uses
 from ..state.document import Document
 from ..state.nic import Nic
@@ -21,8 +24,10 @@ from ..state.nic_addressing import addressing
 from ..state.settings import Settings
 from .migration import check_migration
 from .neighbours import link_neighbours, neighbours
-from .port_security import check_port_security
+from .port_security import NEVER_REFILLED, PRIORITY, check_port_security
 
+# OVN sets this field for the ICMP errors that the kernel generates at a tunnel.
+TUNNEL_ERROR = "flags.tunnel_rx"
 # The unsupported options, with the alternative.
 UNSUPPORTED = {
     ("ipv4_routes", "ipv6_routes", "ipv4_routes_external", "ipv6_routes_external"): "Add the route on the physical router instead.",
@@ -68,8 +73,21 @@ def _port_options(nic: Nic) -> dict[str, str]:
         # The switch has only one other port, so learned addresses could only become wrong.
         **({"lsp_learn_fdb": "false"} if nic.promiscuous else {}),
         # The first chassis would announce the port even while the guest runs on another one.
-        **({"disable_garp_rarp": "true"} if nic.migrate_to or nic.has_chassis_list else {}),
+        **({"disable_garp_rarp": "true"} if nic.can_migrate else {}),
     }
+
+
+def tunnel_error_rows(nic: Nic, document: Document) -> list[Row]:
+    """Return the meter that drops the ICMP errors for a migrating NIC's tunneled copies, which would lower the senders' path MTU.
+
+    OVN copies each inbound packet to the port's other chassis. The kernel answers a full-size copy with "fragmentation needed", although
+    the guest gets the original. An ACL cannot drop that error, because it is related to a connection.
+    """
+    if not (document.networks[nic.network].settings.provider and nic.can_migrate) or TUNNEL_ERROR in document.observed.unsupported:
+        return []
+    columns = {"bandwidth": NEVER_REFILLED, "external_ids": nic_marks(nic.names, nic.port)}
+    key = "from-lport", PRIORITY, f'{TUNNEL_ERROR} == 1 && inport == "{nic.port}"'
+    return [row(nb.QOS, key, columns, parent=refs_of(nic.names).internal_switch)]
 
 
 def _check_alone(nic: Nic, settings: Settings, document: Document, reading: Reading) -> None:

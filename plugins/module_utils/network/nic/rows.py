@@ -28,7 +28,7 @@ from .dns import dns_rows
 from .migration import binding_options
 from .neighbours import neighbours
 from .port_security import port_security_columns, secured_member_rows
-from .provider import exclusive_options
+from .provider import exclusive_options, tunnel_error_rows
 from .publish import may_be_translated, publication_rows, withdrawal_rows
 from .routes import route_rows, source_rows
 from .unfiltered import unfiltered_rows
@@ -50,6 +50,7 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
         *relisted_rows(nic, document),
         *secured_member_rows(here, before, port.ref, document),
         *unfiltered_rows(network, document),
+        *tunnel_error_rows(nic, document),
         *route_rows(here, refs),
         *source_rows(here.prefixes, _left(before, here.prefixes, document), refs),
         *publication_rows(here, before, refs),
@@ -121,7 +122,7 @@ def _tables(here: Addressing) -> list[Table]:
         *([nb.STATIC_ROUTE] if nic.has_prefixes else []),
         *([nb.NAT] if may_be_translated(here) else []),
         *([nb.DHCP_OPTIONS] if nic.overrides_dhcp else []),
-        *([nb.QOS] if nic.bandwidth != UNLIMITED else []),
+        *([nb.QOS] if nic.bandwidth != UNLIMITED or settings.provider and nic.can_migrate else []),
         *([nb.ACL] if nic.acls or settings.acls else []),
     ]
 

@@ -82,6 +82,11 @@ class Nic:
         return "," in (self.chassis or "")
 
     @property
+    def can_migrate(self) -> bool:
+        """Whether its port can be bound to several chassis."""
+        return bool(self.migrate_to) or self.has_chassis_list
+
+    @property
     def exclusive_feature(self) -> str | None:
         """The feature that would make this the only NIC of a provider network, if it has one."""
         features = {"security_promiscuous": self.promiscuous, "migrate_to": self.migrate_to, "a host list": self.has_chassis_list}
