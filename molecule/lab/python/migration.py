@@ -30,8 +30,8 @@ DOMAIN = """<domain type='qemu'><name>vm1</name><memory unit='MiB'>192</memory><
 <devices><serial type='null'/><interface type='ethernet'><mac address='02:42:0e:00:00:21'/><target dev='tap-vm1' managed='no'/>
 <model type='virtio'/><driver name='qemu'><host csum='off'/><guest csum='off'/></driver></interface></devices></domain>"""
 # Keeps one connection to the guest's echo server busy, and prints a line for each answer.
-ECHO = f"""import socket, time
-connection = socket.create_connection(("{ADDRESS}", 7), 60)
+ECHO = """import socket, sys, time
+connection = socket.create_connection((sys.argv[1], 7), 60)
 while connection.send(b"x") and connection.recv(1):
     print(flush=True); time.sleep(0.05)"""
 
@@ -44,6 +44,9 @@ class Guest:
     client: str
     # Whether libvirt creates the TAP device, as it does for an instance with a host list.
     managed: bool = False
+    address: str = ADDRESS
+    # The payload of each ping, in bytes.
+    ping_size: int = 56
 
     def install(self, host: str, container: str, suite: str) -> None:
         """Install libvirt. The caller copies the guest's kernel and initramfs to /srv."""
@@ -53,13 +56,17 @@ class Guest:
     def start(self, host: str = "host1") -> None:
         domain = DOMAIN.replace(" managed='no'", "") if self.managed else DOMAIN
         self.sh(host, f"echo {shlex.quote(domain)} > /srv/vm1.xml && virsh create /srv/vm1.xml")
-        assert comes_true(
-            lambda: self.sh(self.client, f"ip netns exec client timeout 3 bash -c ': > /dev/tcp/{ADDRESS}/7' && echo up || true"), 480
-        )
+        assert comes_true(lambda: self.probe(7) == "open", 480)
+
+    def probe(self, port: int) -> str:
+        """Return whether a TCP port of the guest is open, refused or silent."""
+        status = self.sh(self.client, f"ip netns exec client timeout 3 bash -c ': > /dev/tcp/{self.address}/{port}'; echo $?")
+        return {"0": "open", "124": "silent"}.get(status.strip(), "refused")
 
     def outage(self, action: Callable[[], object]) -> float:
         """Return the seconds of lost pings during an action. Assert that a TCP connection survives, and that migrate_to duplicates no reply."""
-        for unit, command in (("ping", f"ping -n -D -i 0.02 {ADDRESS}"), ("echo", f"python3 -c {shlex.quote(ECHO)}")):
+        for unit, program in (("ping", f"ping -n -D -i 0.02 -Mdo -s {self.ping_size}"), ("echo", f"python3 -c {shlex.quote(ECHO)}")):
+            command = f"{program} {self.address}"
             self.sh(
                 self.client,
                 f": > /run/{unit}; systemd-run -qG -u {unit} -p StandardOutput=append:/run/{unit} ip netns exec client {command}",
@@ -71,6 +78,7 @@ class Guest:
         finally:
             log = self.sh(self.client, "systemctl stop ping echo; cat /run/ping")
         assert self.managed or "DUP!" not in log
+        assert "Frag needed" not in log
         sent = {
             int(number): float(at) - float(delay) / 1000
             for at, number, delay in re.findall(r"\[([\d.]+)\].*icmp_seq=(\d+) .*time=([\d.]+)", log)

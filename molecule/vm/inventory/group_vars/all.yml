@@ -1,10 +1,17 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-ovn_uplinks: []
+ovn_uplinks:
+  - {name: LAN, parent: eth1, ipv4_gateway: 198.18.1.1/24}
 ovn_networks:
   - {name: machines, network: none, ipv4_address: 10.14.0.1/24, ipv6_address: "fd42:14::1/64"}
   - {name: net1, network: none, ipv4_address: 10.10.1.1/24, ipv6_address: none}
+  - {name: lan-vm1, provider: LAN}
+
+ovn_network_acls:
+  - name: echo
+    ingress: [{action: allow, protocol: tcp, destination_port: 7}, {action: allow, protocol: icmp4}]
+    egress: [{action: allow}]
 
 ovn_instances:
   - name: vm1

@@ -7,12 +7,15 @@ from __future__ import annotations
 
 import json
 import shutil
+import subprocess
 from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
-from lab import LAB, STATE, Run, ask, first_process, host, playbook, rows, variables
+from lab import LAB, PROJECT, STATE, Run, ask, first_process, host, playbook, rows, variables
 from migration import Guest
 from test_vm import FILES, TAP
 
@@ -22,9 +25,9 @@ HOSTS = ("host1", "host2")
 GUEST = Guest(lambda name, command: host(name).check_output(command), "host3")
 
 
-def run(name: str, *hosts: str, fails: bool = False, **more: Any) -> Run:
+def run(name: str, *hosts: str, fails: bool = False, machine: dict = MACHINE, **more: Any) -> Run:
     """Run a playbook with the machine's host and migrate_to. Without hosts, the inventory lacks the machine."""
-    machines = [{**MACHINE, **dict(zip(("host", "migrate_to"), hosts))}] if hosts else []
+    machines = [{**machine, **dict(zip(("host", "migrate_to"), hosts))}] if hosts else []
     done = playbook(f"{name}.yml", "-i", str(INVENTORY), "-e", json.dumps({"ovn_instances": machines + OTHERS, **more}))
     (STATE / f"{name}.log").write_text(done.text, encoding="utf-8")
     assert bool(done.rc) == fails, done.text[-4000:]
@@ -94,8 +97,29 @@ def test_cancellation_detaches_the_destination() -> None:
     assert taps() == ["host1"]
 
 
+def test_migration_on_the_lan_keeps_full_size_packets_and_the_acl() -> None:
+    """The LAN's router is the DHCP server and the client."""
+    guest = replace(GUEST, client="outside", address="198.18.1.21", ping_size=1472)
+    nic = {**MACHINE["nics"][0], "network": "lan-vm1", "ipv4_address": guest.address, "security_acls": ["echo"]}
+    on_lan = partial(run, "instances", machine={**MACHINE, "nics": [nic]}, ovn_only="vm1")
+    subprocess.run([PROJECT / "tests/tools/lab-packages", f"{LAB}-outside", FILES.name, "dnsmasq-base"], check=True)
+    host("outside").check_output(
+        "apt-get -qy install --no-install-recommends dnsmasq-base && ip netns attach client 1 && systemd-run -G -u dhcp dnsmasq "
+        f"--keep-in-foreground --port=0 --dhcp-range=198.18.1.0,static --dhcp-host={nic['hwaddr']},{guest.address}"
+    )
+    host("host1").check_output(f"virsh destroy vm1 && ip link delete {TAP}")
+    on_lan("host1")
+    guest.start()
+    assert guest.outage(lambda: on_lan("host1", "host2")) <= 0.5
+    assert guest.migrate("host1", "host2") <= 0.5
+    assert (guest.probe(7), guest.probe(8)) == ("open", "silent")
+    assert guest.outage(lambda: on_lan("host2")) <= 0.5
+    assert (guest.probe(7), guest.probe(8), taps()) == ("open", "refused", ["host2"])
+    host("host2").check_output("virsh destroy vm1")
+    run("instances", "host1", ovn_only="vm1")
+
+
 def test_pruning_detaches_both_hosts() -> None:
-    host("host1").check_output("virsh destroy vm1")
     run("instances", "host1", "host2", ovn_only="vm1")
     run("site", ovn_prune=True, ovn_prune_max_deletes="100%")
     assert not taps()
