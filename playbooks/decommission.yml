@@ -106,7 +106,7 @@
     ovn_state: absent
     __uplink_decommissioned: true
   tasks:
-    # Ansible continues after a failed play if one of its hosts was unreachable before.
+    # The central hosts can fail without ending the playbook: in a play with other hosts, or if one of them was unreachable before.
     - name: Keep the hosts unchanged if their gateways could not be moved
       ansible.builtin.meta: end_play
       when: lookup('overlay.ovn._settings', 'plan.maintenance:Maintenance.move_failed')

@@ -3,5 +3,5 @@
 ---
 bugfixes:
   - >-
-    decommission playbook - if a central host was unreachable and the gateways could not be moved, the playbook still removed the uplinks
-    and stopped ovn-controller on the hosts, even on a last gateway. It now leaves them unchanged.
+    decommission playbook - if a central host had failed or was unreachable, and the gateways were not moved, the playbook could still remove
+    the uplinks and stop ovn-controller on the hosts, even on an active gateway. It now leaves them unchanged.

@@ -22,8 +22,8 @@ from ..settings.site import RoleSettings
 from ..summary import journal
 from . import stored
 
-# Set while decommission moves the gateways.
-MOVING: run_state.Key[bool] = run_state.Key("run/decommission.moving")
+# Set once decommission has moved the gateways, or has previewed that.
+MOVED: run_state.Key[bool] = run_state.Key("run/decommission.moved")
 
 
 class Maintenance(RoleSettings):
@@ -48,7 +48,7 @@ class Maintenance(RoleSettings):
 
     @property
     def move_failed(self) -> bool:
-        return run_state.load(MOVING, False)
+        return not run_state.load(MOVED, False)
 
 
 def choose(context: Context) -> None:
@@ -107,7 +107,6 @@ def start_decommissioning(context: Context) -> Decommissioning:
     Fail if a host is not a chassis, or is registered under another name than its ovn_system_id.
     """
     site = context.site
-    run_state.save(MOVING, True)
     # pylint takes an exported property for a method.
     if Maintenance(site).dry_run:  # pylint: disable=using-constant-test
         journal.start_preview()
@@ -142,4 +141,4 @@ def require_no_memberships(context: Context) -> None:
                 "chassis from these objects yourself, or list the HA chassis groups in ovn_evacuate_ha_chassis_groups and the router ports in "
                 "ovn_evacuate_router_ports. Then run the playbook again. The chassis was removed from its other HA chassis groups; nothing else was changed."
             )
-    run_state.save(MOVING, False)
+    run_state.save(MOVED, True)

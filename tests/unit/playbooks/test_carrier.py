@@ -118,6 +118,13 @@ def test_a_failed_move_ends_decommission_while_a_central_host_is_down(cloud):
 
 
 @pytest.mark.long
+def test_decommission_keeps_the_hosts_if_the_move_never_starts(cloud):
+    answers = {"overlay.ovn.survey": {"central": {"failed": True, "msg": "Missing sudo password"}}}
+    done = cloud.maintain("decommission.yml", failed=None, ovn_hosts="h0", ovn_decommission_confirm=True, scale_answers=answers)
+    assert done.status == 2 and len(cloud.members()) == 3 and not done.on("chassis") and not done.on("uplink"), done.text
+
+
+@pytest.mark.long
 def test_an_unreachable_successor_is_not_a_failed_host(cloud):
     cloud.down = ["h1"]
     done = cloud.maintain("evacuate.yml", "--check", failed="h1", ovn_hosts="h0")
