@@ -129,6 +129,10 @@ def test_ports_give_a_cold_standby_zones_and_keep_those_of_the_old_gateway(hosts
         result = hosts.run("_handover_ports", moves=[{**MOVE, "source": "hv1", "ranked": ["hv0"]}])
     assert not result["copies"] and "hv1" in result["warnings"][0] and names(hosts) == rows
 
+    with hosts.crashed(0):
+        result = hosts.run("_handover_ports", moves=[{**MOVE, "source": "hv1", "ranked": ["hv0", "hv2"]}])
+    assert {each["chassis"] for each in result["copies"]} == {"hv1", "hv2"} and "hv0" in result["warnings"][0]
+
 
 def interrupt(site):
     """Leave the rows of both steps behind."""

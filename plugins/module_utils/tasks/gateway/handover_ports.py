@@ -66,9 +66,10 @@ def _create_ports(connection: Connection, moves: list[Move], unreachable: set[st
     lost |= {move["source"] for move in moves} - responding
     for move in (each for each in moves if each["source"] in responding):
         group, router, usable = routers[move["network"]]
-        # A chassis that Ansible cannot reach gets no time to respond. It may still take over, unless another one has responded.
-        final = [name for name in move["ranked"] if name in responding][:1] or move["ranked"][:1]
-        lost |= {name for name in final or move["passing"] if name in unreachable or name not in responding}
+        final = [name for name in move["ranked"] if name in responding][:1]
+        # The preferred successor takes over without the state if it is only slow, or if Ansible cannot reach it.
+        successors = [*move["ranked"][:1], *final] or move["passing"]
+        lost |= {name for name in successors if name in unreachable or name not in responding}
         receivers = [name for name in (*move["passing"], *final) if name in usable & responding - unreachable]
         # A port on a member that leaves would pass for a witness in the check of the remaining gateways.
         if with_port := [name for name in receivers if name in final or name not in group.members]:
