@@ -125,6 +125,7 @@ def test_the_trunk_follows_each_task_and_leaves_other_settings(site: Site, tmp_p
     nbctl(site, "lsp-del overlay-lan-fw-instance-fw-eth0")
     assert not is_trunk(networks=[OWN], network_nics=[PLAIN])
     assert not is_trunk(uplinks=[{**UPLINK, "vlan_tagged": ["1"]}], network_nics=[FIREWALL])
+    assert not is_trunk(uplinks=[{**UPLINK, "vlan": 5, "vlan_tagged": ["1"]}], network_nics=[FIREWALL])
 
     nbctl(site, "set Logical_Switch overlay-lan-fw-ls-int other_config:vlan-passthru=true other_config:fdb_age_threshold=600")
     site.document(**SITE, network_nics=[PLAIN])
@@ -165,6 +166,8 @@ def test_warnings(site: Site) -> None:
     site.document(**SITE, network_nics=[{**TV, "security_acls": ["rude"]}, PLAIN])
     assert "RARP" not in warnings(network_nics=[{**PLAIN, "migrate_to": "hv1"}])
     assert "RARP" in warnings(network_nics=[{**PLAIN, "migrate_to": "hv1", "port_security": True}])
+    for vlan, warns in (({"vlan": 5}, True), ({}, False)):
+        assert ("VLAN 1 " in warnings(uplinks=[{**UPLINK, **vlan, "vlan_tagged": ["1-3"]}], network_nics=[FIREWALL])) == warns
     for source, warns in ((["rude"], True), (["rude", TV["ipv4_address"]], False), (["web"], False)):
         assert ("the NICs of lan," in warnings(network_acls=[{"name": "web", "ingress": [{**ALLOW, "source": source}]}])) == warns
     for number, warns in ((34, False), (35, True)):

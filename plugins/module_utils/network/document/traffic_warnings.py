@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from ...errors import first_few
+from ...errors import first_few, sure
+from ...model.vlans import vlan_range
 from ..acl.rows import acls_in_force
 from ..acl.rule import NAMED_SIDE
 from ..base.reading import Reading
@@ -40,6 +41,7 @@ def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, 
     """Return the warnings for the resources of a task, whose addresses have been allocated."""
     found: list[str] = []
     networks: list[Network] = []
+    with_nics: list[Network] = []
     listening: set[str] = set()
     for kind, identity in resources:
         if kind == "networks":
@@ -47,7 +49,7 @@ def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, 
             networks.append(document.networks[identity[0]])
         elif kind == "network_nics":
             found += _nic(document.entries[kind][identity], document)
-            networks.append(document.networks[identity[0]])
+            with_nics.append(document.networks[identity[0]])
         elif kind == "network_acls" and "acl" in document.entries[kind][identity].subject_kinds:
             networks += document.users_of(identity[0])
         elif kind in LISTENERS:
@@ -55,9 +57,15 @@ def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, 
             listening.add(identity[0])
     for name in sorted(listening):
         found += _chained_listeners(name, document)
-    for name in sorted({each.settings.provider.name for each in networks if each.settings.provider}):
-        found += [*_crowded_hosts(name, document), *_names_in_other_networks(name, document)]
+    for name in _provider_uplinks(with_nics):
+        found += _crowded_hosts(name, document)
+    for name in _provider_uplinks([*networks, *with_nics]):
+        found += _names_in_other_networks(name, document)
     return list(dict.fromkeys(found))
+
+
+def _provider_uplinks(networks: Iterable[Network]) -> list[str]:
+    return sorted({each.settings.provider.name for each in networks if each.settings.provider})
 
 
 def _chained_listeners(network: str, document: Document) -> Iterator[str]:
@@ -150,6 +158,13 @@ def _nic(nic: Nic, document: Document) -> Iterator[str]:
 
 
 def _exclusive_nic(nic: Nic, document: Document) -> Iterator[str]:
+    uplink = sure(document.networks[nic.network].settings.provider)
+    has_default_vlan = any(1 in vlan_range(text) for text in uplink.options.get("vlan_tagged") or ())
+    if nic.promiscuous and has_default_vlan and uplink.options.get("vlan") not in (None, 1):
+        yield (
+            f"NIC {nic.instance} {nic.device} does not get VLAN 1 of uplink {uplink.name}, because a Linux bridge removes that tag by default, "
+            "which would open other VLANs. Add a NIC on an uplink with vlan: 1."
+        )
     if nic.promiscuous and "fdb_age_threshold" in document.observed.unsupported:
         yield (
             f"Before OVN 23.09, learned MAC addresses never expire, so NIC {nic.instance} {nic.device} cannot reach a MAC address that has "

@@ -89,7 +89,7 @@ class Uplink:
     @property
     def tagged_vlans(self) -> set[int]:
         """The VLANs that it carries with their tags. A Linux bridge strips the tag of VLAN 1 by default, which would expose an inner one."""
-        return {vlan for text in self.options.get("vlan_tagged") or () for vlan in vlan_range(text)} - {0, self.options.get("vlan") or 1}
+        return {vlan for text in self.options.get("vlan_tagged") or () for vlan in vlan_range(text)} - {0, 1, self.options.get("vlan")}
 
     def anycast(self, version: int) -> bool:
         """Whether several networks may have the same outside addresses of a family."""
