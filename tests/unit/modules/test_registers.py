@@ -59,7 +59,7 @@ def read_elsewhere(task: dict) -> bool:
 
 
 # A skipped task must replace these results, so that those of an earlier play are never used.
-OVERWRITTEN = {"__network_made", "__common_entered"}
+OVERWRITTEN = {"__network_made", "__network_moves", "__common_entered"}
 # The interconnect role tests these results for having been skipped.
 OVERWRITTEN |= {"__interconnect_applied", "__interconnect_info"}
 OVERWRITTEN |= {"__bgp_database", "__bgp_refreshed"}

@@ -313,7 +313,12 @@ def test_only_the_fail_safe_procedure_records_pinned_chassis() -> None:
 
 
 def test_the_tasks_run_without_an_upgrade_only_on_request():
-    states = site("25.03.0", "25.03.0")
+    states = site()
+    upgrade = planner(states).plan("0")
+    for step, host in steps_of(upgrade):
+        perform(states, upgrade, step, host)
+    for state in states.values():
+        state["progress"]["active"] = False
     assert not planner(states, tasks="reboot.yml").plan("1")["hosts"] and not planner(states, tasks_always=True).plan("1")["hosts"]
     phases = planner(states, tasks="reboot.yml", tasks_always=True).plan("1")["phases"]
     assert {phase["step"]: sorted(phase["hosts"]) for phase in phases if phase["hosts"]} == {"hosts": sorted(states)}

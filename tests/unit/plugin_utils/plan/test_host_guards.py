@@ -219,19 +219,8 @@ def test_the_tunnels_of_a_new_gateway_are_tested(site):
     site.add_group("ovn_gateways", ["h2"])
     site.set("h2", __uplink_wired={"results": [{"item": UPLINK}]})
     test = gateways.plan_tunnel_test(site.context())["test"]
-    assert test["joins"] == [[site.ids["h2"], site.ids["h1"], [site.ids["h1"]]]]
+    assert test["joins"] == [[site.ids["h2"], site.ids["h1"], [site.ids["h1"]]]] and not journal.read().notices
     assert {probe["host"]: probe["chassis"] for probes in test["probes"].values() for probe in probes} == site.ids
-
-
-@pytest.mark.parametrize(("limit", "warns"), [({}, True), ({"ovn_max_gateways": 1}, False), ({"ovn_max_gateways": 2}, True)])
-def test_a_second_gateway_gets_a_warning(site, limit, warns):
-    site.variables.update(limit, ovn_gateway_tunnel_test=True)
-    gateways.plan_tunnel_test(site.context())
-    assert not journal.read().notices
-    site.add_group("ovn_gateways", ["h2"])
-    site.set("h2", __uplink_wired={"results": [{"item": UPLINK}]})
-    assert gateways.plan_tunnel_test(site.context())["test"]
-    assert [site.ids["h2"] in each for each in journal.read().notices] == [True] * warns
 
 
 def test_a_disabled_tunnel_test_needs_no_system_ids(site):

@@ -413,3 +413,9 @@
         - {network: apps, host: h0, listen_address: 198.18.0.1, session_affinity: true,
            pools: [{name: shop, target_port: 8081, instances: [{name: shop}]}],
            ports: [{protocol: tcp, listen_port: 82, target_pool: shop}]}
+
+1.1.0:
+  all:
+    vars:
+      ovn_gateway_handover: false
+      ovn_upgrade_tasks_always: true
