@@ -109,7 +109,7 @@
     # The central hosts can fail without ending the playbook: in a play with other hosts, or if one of them was unreachable before.
     - name: Keep the hosts unchanged if their gateways could not be moved
       ansible.builtin.meta: end_play
-      when: lookup('overlay.ovn._settings', 'plan.maintenance:Maintenance.move_failed')
+      when: not lookup('overlay.ovn._settings', 'plan.maintenance:Maintenance.has_moved')
 
     - name: Check whether the host is reachable
       ansible.builtin.ping:

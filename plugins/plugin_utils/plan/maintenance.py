@@ -47,8 +47,8 @@ class Maintenance(RoleSettings):
         return self.site.run.check_mode or not self.variables.flag("ovn_decommission_confirm")
 
     @property
-    def move_failed(self) -> bool:
-        return not run_state.load(MOVED, False)
+    def has_moved(self) -> bool:
+        return run_state.load(MOVED, False)
 
 
 def choose(context: Context) -> None:
@@ -61,6 +61,7 @@ def choose(context: Context) -> None:
             f"{problem}. Select hosts with -e ovn_hosts=HOST[,HOST]. The chassis hosts are {', '.join(hosts.chassis)}. {UNTOUCHED}"
         )
     run_state.save(CHOSEN, [host for host in hosts.named if host in hosts.chassis])
+    run_state.discard(MOVED)
 
 
 def require_no_instances(context: Context) -> None:
