@@ -80,7 +80,10 @@ def _create_ports(connection: Connection, moves: list[Move], unreachable: set[st
     if pairs:
         create_pairs(connection, NAT_STATE_OWNER, pairs)
         Liveness(connection, SECONDS).await_all({name for pair in pairs for name in pair[:2]})
-    warning = f"Cannot copy the NAT state from or to {first_few(sorted(lost))}, because Ansible or OVN cannot reach it. {CONSEQUENCE}"
+    warning = (
+        f"Cannot copy the NAT state from or to {first_few(sorted(lost))}, because Ansible cannot reach it or its ovn-controller did not "
+        "respond in time. If a network moves from or to it, established connections that use NAT can break."
+    )
     return {
         "copies": [{**dict(zip(("phase", "operation", "chassis"), key)), "routers": copies[key]} for key in sorted(copies)],
         "warnings": [warning] if lost else [],
