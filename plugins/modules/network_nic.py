@@ -243,8 +243,9 @@ options:
   security_promiscuous:
     description:
       - Whether the NIC also receives packets for unknown destination MAC addresses.
-      - In a provider network, the NIC can then use any MAC address and the uplink's tagged VLANs. It must be the only NIC of its network,
-        and its ACLs cannot have ingress rules with the action C(reject). The same two limits apply to a NIC that migrates or has several hosts.
+      - In a provider network, the NIC can then use any MAC address and the uplink's tagged VLANs, except VLAN 1. It must be the only NIC of
+        its network, and its ACLs cannot have ingress rules with the action C(reject). The same two limits apply to a NIC that migrates or has
+        several hosts.
     type: bool
     default: false
   shared_addresses:

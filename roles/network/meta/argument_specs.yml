@@ -985,8 +985,8 @@ argument_specs:
             description:
               - Additional VLANs that the uplink carries with their tags, as VLAN IDs or ranges such as V(100-199). The uplink's parent must
                 be a Linux bridge with VLAN filtering.
-              - Networks use the untagged VLAN. The promiscuous NICs of provider networks also get the tagged VLANs, and so does a
-                C(localnet) port with such a tag.
+              - Networks use the untagged VLAN. The promiscuous NICs of provider networks also get the tagged VLANs, except VLAN 1. A
+                C(localnet) port can have one of these tags.
             type: list
             elements: str
           shared_switch:

@@ -272,8 +272,8 @@ argument_specs:
             description:
               - Additional VLANs that the uplink carries with their tags, as VLAN IDs or ranges such as V(100-199). The uplink's parent must
                 be a Linux bridge with VLAN filtering.
-              - Networks use the untagged VLAN. The promiscuous NICs of provider networks also get the tagged VLANs, and so does a
-                C(localnet) port with such a tag.
+              - Networks use the untagged VLAN. The promiscuous NICs of provider networks also get the tagged VLANs, except VLAN 1. A
+                C(localnet) port can have one of these tags.
             type: list
             elements: str
           shared_switch:
@@ -952,9 +952,9 @@ argument_specs:
               security_promiscuous:
                 description:
                   - Whether the NIC also receives packets for unknown destination MAC addresses.
-                  - In a provider network, the NIC can then use any MAC address and the uplink's tagged VLANs. It must be the only NIC of
-                    its network, and its ACLs cannot have ingress rules with the action C(reject). The same two limits apply to a NIC that
-                    migrates or has several hosts.
+                  - In a provider network, the NIC can then use any MAC address and the uplink's tagged VLANs, except VLAN 1. It must be the
+                    only NIC of its network, and its ACLs cannot have ingress rules with the action C(reject). The same two limits apply to
+                    a NIC that migrates or has several hosts.
                 type: bool
                 default: false
               user:

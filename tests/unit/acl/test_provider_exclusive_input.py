@@ -159,6 +159,17 @@ def test_an_upgrade_of_ovn_adds_the_settings_that_it_supports(site: Site, monkey
     assert not site.document(refresh=True).get("warnings") and pending(site) == ([], [])
 
 
+def test_the_warning_about_vlan_1_follows_the_nic_and_the_uplink(site: Site) -> None:
+    def warns(**task: object) -> bool:
+        return "VLAN 1," in str(site.document(**{"uplinks": [], **task}).get("warnings"))
+
+    uplink = {**UPLINK, "vlan_tagged": ["1-3"]}
+    assert not warns(**{**SITE, "uplinks": [{**uplink, "vlan": 5}]}, network_nics=[PLAIN])
+    assert warns(network_nics=[FIREWALL])
+    assert not warns(uplinks=[uplink])
+    assert warns(uplinks=[{**uplink, "vlan": 5}])
+
+
 def test_warnings(site: Site) -> None:
     def warnings(**task: object) -> str:
         return str(site.document(check=True, **task).get("warnings"))
@@ -166,8 +177,6 @@ def test_warnings(site: Site) -> None:
     site.document(**SITE, network_nics=[{**TV, "security_acls": ["rude"]}, PLAIN])
     assert "RARP" not in warnings(network_nics=[{**PLAIN, "migrate_to": "hv1"}])
     assert "RARP" in warnings(network_nics=[{**PLAIN, "migrate_to": "hv1", "port_security": True}])
-    for vlan, warns in (({"vlan": 5}, True), ({}, False)):
-        assert ("VLAN 1 " in warnings(uplinks=[{**UPLINK, **vlan, "vlan_tagged": ["1-3"]}], network_nics=[FIREWALL])) == warns
     for source, warns in ((["rude"], True), (["rude", TV["ipv4_address"]], False), (["web"], False)):
         assert ("the NICs of lan," in warnings(network_acls=[{"name": "web", "ingress": [{**ALLOW, "source": source}]}])) == warns
     for number, warns in ((34, False), (35, True)):

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from ...errors import first_few, sure
+from ...errors import first_few
 from ...model.vlans import vlan_range
 from ..acl.rows import acls_in_force
 from ..acl.rule import NAMED_SIDE
@@ -50,6 +50,8 @@ def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, 
         elif kind == "network_nics":
             found += _nic(document.entries[kind][identity], document)
             with_nics.append(document.networks[identity[0]])
+        elif kind == "uplinks":
+            found += _default_vlan(identity[0], document)
         elif kind == "network_acls" and "acl" in document.entries[kind][identity].subject_kinds:
             networks += document.users_of(identity[0])
         elif kind in LISTENERS:
@@ -58,7 +60,7 @@ def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, 
     for name in sorted(listening):
         found += _chained_listeners(name, document)
     for name in _provider_uplinks(with_nics):
-        found += _crowded_hosts(name, document)
+        found += [*_crowded_hosts(name, document), *_default_vlan(name, document)]
     for name in _provider_uplinks([*networks, *with_nics]):
         found += _names_in_other_networks(name, document)
     return list(dict.fromkeys(found))
@@ -97,6 +99,17 @@ def _crowded_hosts(uplink: str, document: Document) -> Iterator[str]:
                 f"reach only about 200 NICs on one host. Each further network counts as {NICS_PER_NETWORK} more, and each router on the "
                 "uplink as 4. Use smaller pools, more hosts or another VLAN."
             )
+
+
+def _default_vlan(uplink: str, document: Document) -> Iterator[str]:
+    options = document.entries["uplinks"][uplink,].options
+    if options.get("vlan") in (None, 1) or not any(1 in vlan_range(text) for text in options.get("vlan_tagged") or ()):
+        return
+    if any(nic.promiscuous for network in provider_networks(uplink, document) for nic in document.nics_of(network.name)):
+        yield (
+            f"The promiscuous NICs on uplink {uplink} do not get VLAN 1, because a Linux bridge removes that tag by default, so a guest could "
+            "reach any VLAN with a second tag. Remove 1 from vlan_tagged, and add a NIC on another uplink with vlan: 1."
+        )
 
 
 def _names_in_other_networks(uplink: str, document: Document) -> Iterator[str]:
@@ -158,13 +171,6 @@ def _nic(nic: Nic, document: Document) -> Iterator[str]:
 
 
 def _exclusive_nic(nic: Nic, document: Document) -> Iterator[str]:
-    uplink = sure(document.networks[nic.network].settings.provider)
-    has_default_vlan = any(1 in vlan_range(text) for text in uplink.options.get("vlan_tagged") or ())
-    if nic.promiscuous and has_default_vlan and uplink.options.get("vlan") not in (None, 1):
-        yield (
-            f"NIC {nic.instance} {nic.device} does not get VLAN 1 of uplink {uplink.name}, because a Linux bridge removes that tag by default, "
-            "which would open other VLANs. Add a NIC on an uplink with vlan: 1."
-        )
     if nic.promiscuous and "fdb_age_threshold" in document.observed.unsupported:
         yield (
             f"Before OVN 23.09, learned MAC addresses never expire, so NIC {nic.instance} {nic.device} cannot reach a MAC address that has "
