@@ -68,7 +68,7 @@ def record_pass(listing: Path, name: str, record: Record) -> None:
     """Rewrite the line of the part TARGET:PART. A run with another Debian suite has no line."""
     started = datetime.fromtimestamp(record.started, timezone.utc).isoformat(timespec="minutes")
     line = f"{name:<24} {record.commit} {started} {math.ceil(record.seconds / 60):>3} min"
-    text = re.sub(rf"(?m)^{re.escape(name)} .*", line, listing.read_text(encoding="utf-8"))
+    text = re.sub(rf"(?m)^{re.escape(name)}( .*)?$", line, listing.read_text(encoding="utf-8"))
     listing.write_text(text, encoding="utf-8")
 
 
