@@ -155,8 +155,9 @@ def test_a_failing_unit_creates_one_backup_per_day(site: Deployment, monkeypatch
 @pytest.mark.parametrize("zone, hour", [("UTC", 12), ("CET-1", 11), ("GMT0", 12)])
 @pytest.mark.integration
 def test_schedules_use_the_time_zone_of_the_host(monkeypatch: pytest.MonkeyPatch, zone: str, hour: int) -> None:
-    monkeypatch.setenv("TZ", zone)
-    assert next_elapse("12:30", calendar.timegm((2026, 1, 1, 15, 0, 0))) == calendar.timegm((2026, 1, 2, hour, 30, 0))
+    with monkeypatch.context() as patch:
+        patch.setenv("TZ", zone)
+        assert next_elapse("12:30", calendar.timegm((2026, 1, 1, 15, 0, 0))) == calendar.timegm((2026, 1, 2, hour, 30, 0))
 
 
 @needs_systemd
