@@ -96,7 +96,9 @@ def check():
 
 
 def command():
-    name, *arguments = json.loads(sys.stdin.readline() or sys.exit())
+    if not (line := sys.stdin.readline()):
+        sys.exit()
+    name, *arguments = json.loads(line)
     print(json.dumps({"connect": connect, "check": check, "reset": answered.clear}[name](*arguments)), flush=True)
 
 

@@ -19,7 +19,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import nat_
 
 from ...support.fabric import wait_for_chassis
 from ...support.long import rounds
-from .test_crashes import hosts, until  # noqa: F401
+from .test_crashes import hosts, until  # noqa: F401  # pylint: disable=unused-import
 
 pytestmark = [pytest.mark.integration, pytest.mark.root, pytest.mark.each_release]
 MOVE = {"network": "web", "source": "hv0", "ranked": ["hv1"]}

@@ -14,7 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.connect import Connect
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import NAT_STATE_OWNER
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway.temporary_rows import Pair, create_pairs
 
-from .test_carrier import cloud  # noqa: F401
+from .test_carrier import cloud  # noqa: F401  # pylint: disable=unused-import
 
 pytestmark = pytest.mark.once
 ENTRIES = {"overlay-net0-lr/snat": "private-connections"}

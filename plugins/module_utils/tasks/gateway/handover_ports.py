@@ -23,7 +23,8 @@ from .liveness import Liveness
 from .temporary_rows import Pair, create_pairs, remove_pairs
 
 NAMES = {"type": "list", "elements": "str", "default": []}
-MOVE = {"network": {"type": "str", "required": True}, "source": {"type": "str", "required": True}, "passing": NAMES, "ranked": NAMES}
+NAME = {"type": "str", "required": True}
+MOVE = {"network": NAME, "source": NAME, "passing": {**NAMES, "no_log": False}, "ranked": NAMES}
 ARGUMENTS = {
     **CONNECTION,
     "sb_connection": SOUTHBOUND["sb_connection"],
