@@ -134,8 +134,8 @@ def start_decommissioning(context: Context) -> Decommissioning:
 def require_no_memberships(context: Context) -> None:
     """Fail if a chassis is still a gateway for routers that the collection does not manage."""
     settings = Maintenance(context.site)
-    is_confirmed = not settings.dry_run
-    for each in context.module("chassis_membership_info", context.site.db.connections)["chassis"] if is_confirmed else ():
+    applies_changes = not settings.dry_run
+    for each in context.module("chassis_membership_info", context.site.db.connections)["chassis"] if applies_changes else ():
         if each["name"] in settings.chassis and each["member_of"]:
             raise PlanError(
                 f"Chassis {each['name']} is still a gateway in {', '.join(each['member_of'])}, which this collection did not create. Remove the "

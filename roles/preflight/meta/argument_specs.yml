@@ -273,7 +273,7 @@ argument_specs:
               - Additional VLANs that the uplink carries with their tags, as VLAN IDs or ranges such as V(100-199). The uplink's parent must
                 be a Linux bridge with VLAN filtering.
               - Networks use the untagged VLAN. The promiscuous NICs of provider networks also get the tagged VLANs, except VLAN 1. A
-                C(localnet) port can have one of these tags.
+                C(localnet) port can have any tag in this list.
             type: list
             elements: str
           shared_switch:

@@ -42,6 +42,8 @@ def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, 
     found: list[str] = []
     networks: list[Network] = []
     with_nics: list[Network] = []
+    uplinks: list[str] = []
+    acls: list[str] = []
     listening: set[str] = set()
     for kind, identity in resources:
         if kind == "networks":
@@ -51,18 +53,22 @@ def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, 
             found += _nic(document.entries[kind][identity], document)
             with_nics.append(document.networks[identity[0]])
         elif kind == "uplinks":
-            found += _default_vlan(identity[0], document)
+            uplinks.append(identity[0])
         elif kind == "network_acls" and "acl" in document.entries[kind][identity].subject_kinds:
-            networks += document.users_of(identity[0])
+            acls.append(identity[0])
         elif kind in LISTENERS:
             found += _listener(document.entries[kind][identity], document)
             listening.add(identity[0])
     for name in sorted(listening):
         found += _chained_listeners(name, document)
     for name in _provider_uplinks(with_nics):
-        found += [*_crowded_hosts(name, document), *_default_vlan(name, document)]
-    for name in _provider_uplinks([*networks, *with_nics]):
-        found += _names_in_other_networks(name, document)
+        found += _crowded_hosts(name, document)
+    # The transaction must not conflict with changes to what only these warnings read.
+    with document.looks.aside():
+        for name in (*uplinks, *_provider_uplinks(with_nics)):
+            found += _default_vlan(name, document)
+        for name in _provider_uplinks([*networks, *with_nics, *(user for acl in acls for user in document.users_of(acl))]):
+            found += _names_in_other_networks(name, document)
     return list(dict.fromkeys(found))
 
 
@@ -107,8 +113,8 @@ def _default_vlan(uplink: str, document: Document) -> Iterator[str]:
         return
     if any(nic.promiscuous for network in provider_networks(uplink, document) for nic in document.nics_of(network.name)):
         yield (
-            f"The promiscuous NICs on uplink {uplink} do not get VLAN 1, because a Linux bridge removes that tag by default, so a guest could "
-            "reach any VLAN with a second tag. Remove 1 from vlan_tagged, and add a NIC on another uplink with vlan: 1."
+            f"The promiscuous NICs on uplink {uplink} do not get VLAN 1. A Linux bridge removes that tag by default, so passing it would "
+            "let a guest reach any VLAN with a second tag. Remove 1 from vlan_tagged, and add a NIC on another uplink with vlan: 1."
         )
 
 
