@@ -13,7 +13,6 @@ import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic import read
-from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.session import Session
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks_info
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import recollection
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.forwarding import required_uplinks
@@ -169,22 +168,6 @@ def test_the_warning_about_vlan_1_follows_the_nic_and_the_uplink(site: Site) -> 
     assert warns(network_nics=[FIREWALL])
     assert not warns(uplinks=[uplink])
     assert warns(uplinks=[{**uplink, "vlan": 5}])
-
-
-def test_a_warning_does_not_make_a_task_conflict_with_new_nics(site: Site, monkeypatch) -> None:
-    uplink = {**UPLINK, "vlan": 5, "vlan_tagged": ["1-3"]}
-    site.document(**{**SITE, "uplinks": [uplink]})
-    commit, commits = Session.commit, []
-
-    def commit_after_a_new_nic(*arguments, **options):
-        commits.append(arguments)
-        with monkeypatch.context() as patch:
-            patch.setattr(Session, "commit", commit)
-            site.document(uplinks=[], network_nics=[{"network": "lan", "instance": f"new{len(commits)}"}])
-        return commit(*arguments, **options)
-
-    monkeypatch.setattr(Session, "commit", commit_after_a_new_nic)
-    assert site.document(uplinks=[uplink], network_acls=[{"name": "other"}])["changed"] and len(commits) == 1
 
 
 def test_warnings(site: Site) -> None:

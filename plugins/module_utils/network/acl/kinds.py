@@ -38,9 +38,12 @@ def _of_acl(identity: tuple, document: Document, former: Document) -> list[Addre
 def _exclusive_nics(name: str, document: Document, former: Document) -> list[Address]:
     """Return the NICs to validate again because an ACL gets its first ingress reject rule (nic/provider.py)."""
     now, before = (name in side.acls and side.acls[name].ingress_rejects for side in (document, former))
-    networks = document.users_of(name) if now and not before else []
-    nics = [nic for network in networks if network.settings.provider for nic in document.nics_of(network.name)]
-    return [("network_nics", nic.identity) for nic in nics if nic.exclusive_feature]
+    if before or not now:
+        return []
+    acl, networks = ("network_acls", (name,)), document.networks
+    inheriting = [nic for each in document.users("networks", acl) if each.provider for nic in document.nics_of(each.name)]
+    nics = [nic for nic in (*document.users("network_nics", acl), *inheriting) if nic.exclusive_feature]
+    return [("network_nics", nic.identity) for nic in nics if nic.network in networks and networks[nic.network].settings.provider]
 
 
 def _of_address_set(identity: tuple, document: Document, former: Document) -> list[Address]:
