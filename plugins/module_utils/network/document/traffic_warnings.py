@@ -65,9 +65,9 @@ def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, 
         found += _crowded_hosts(name, document)
     # The transaction must not conflict with changes to what only these warnings read.
     with document.looks.aside():
-        for name in (*uplinks, *_provider_uplinks(with_nics)):
-            found += _default_vlan(name, document)
-        for name in _provider_uplinks([*networks, *with_nics, *(user for acl in acls for user in document.users_of(acl))]):
+        networks += [*with_nics, *(user for acl in acls for user in document.users_of(acl))]
+        found += [text for name in (*uplinks, *_provider_uplinks(with_nics)) for text in _default_vlan(name, document)]
+        for name in _provider_uplinks(networks):
             found += _names_in_other_networks(name, document)
     return list(dict.fromkeys(found))
 
