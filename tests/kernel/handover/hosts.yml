@@ -4,9 +4,9 @@
 # A RAFT cluster with TLS for tests/test_handover.py. host3 has the instances, and is never rebooted.
 ovn_central:
   hosts:
-    host1: {ansible_host: 198.18.255.11, ovn_encap_ip: 198.18.0.11, ovn_central_address: 198.18.0.11}
-    host2: {ansible_host: 198.18.255.12, ovn_encap_ip: 198.18.0.12, ovn_central_address: 198.18.0.12}
-    host3: {ansible_host: 198.18.255.13, ovn_encap_ip: 198.18.0.13, ovn_central_address: 198.18.0.13}
+    host1: {ansible_host: 198.18.255.11, ansible_user: deploy, ovn_encap_ip: 198.18.0.11, ovn_central_address: 198.18.0.11}
+    host2: {ansible_host: 198.18.255.12, ansible_user: deploy, ovn_encap_ip: 198.18.0.12, ovn_central_address: 198.18.0.12}
+    host3: {ansible_host: 198.18.255.13, ansible_user: deploy, ovn_encap_ip: 198.18.0.13, ovn_central_address: 198.18.0.13}
 ovn_chassis:
   children:
     ovn_central:
@@ -16,6 +16,7 @@ two_gateways:
     host2:
 all:
   vars:
+    ansible_become: true
     ovn_gateways_group: two_gateways
     ranking: [host1, host2]
     ovn_uplinks:

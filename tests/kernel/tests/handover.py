@@ -10,6 +10,7 @@ import time
 from itertools import count, product
 
 from conftest import ADDRESSES, COMMAND, HERE, address, comes_true, output
+from test_hardened import LOGIN
 
 ROOT = HERE.parents[1]
 OUTSIDE = ["ip", "netns", "exec", os.environ.get("LAB_NAME", "ovnlab") + "-kernel"]
@@ -30,6 +31,10 @@ def play(name, *options, **variables):
 
 
 def deploy(**variables):
+    for host in ("host1", "host2", "host3"):
+        download = [ROOT / "tests/tools/kernel-lab", "packages", host[-1], os.environ["LAB_SUITE"], "sudo"]
+        subprocess.run(download, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=True)
+        output(host, f"set -e; DEBIAN_FRONTEND=noninteractive apt-get -qy install --no-install-recommends sudo; {LOGIN}")
     for each in (f"{ROUTER[4]}/24", f"{ROUTER[6]}/64 nodad"):
         subprocess.run([*OUTSIDE, "ip", "address", "replace", *each.split(), "dev", "wire2"], check=True)
     play("site", **variables)
