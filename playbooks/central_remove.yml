@@ -20,19 +20,33 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   strategy: *linear
-  ignore_unreachable: true
+  pre_tasks:
+    - &start_play
+      name: Verify that a host finished the previous play
+      overlay.ovn._plan:
+        step: plan.play_order.start
+      run_once: true
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
         module: gather_facts
         args:
           gather_subset: ["!all", min, network]
+      ignore_unreachable: true
+      any_errors_fatal: false
+  post_tasks:
+    - &finish_play
+      name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      run_once: true
 
 - name: Remove central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
@@ -54,6 +68,7 @@
       vars:
         common_event: central_removed
       when: inventory_hostname in __central_removal.answering
+  post_tasks: [*finish_play]
 
 - name: Summarize the changes
   hosts: "{{ ovn_central_group | default('ovn_central') }}"

@@ -24,23 +24,37 @@
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   gather_facts: false
   strategy: *linear
+  pre_tasks:
+    - &start_play
+      name: Verify that a host finished the previous play
+      overlay.ovn._plan:
+        step: plan.play_order.start
+      run_once: true
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
         module: gather_facts
         args:
           gather_subset: ["!all", min, network]
+  post_tasks:
+    - &finish_play
+      name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      run_once: true
 
 - name: Plan the database restore
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Select the backup and preview the changes
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: restore
+  post_tasks: [*finish_play]
 
 # Central hosts may be new, and the one that had the authorities may be lost.
 - name: Configure TLS certificates
@@ -48,6 +62,7 @@
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
@@ -61,12 +76,14 @@
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: issue_certificates
+  post_tasks: [*finish_play]
 
 - name: Restore the databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Rebuild the databases from the backup
       ansible.builtin.import_role:
@@ -96,6 +113,7 @@
       vars:
         common_event: networks_changed
       when: not ansible_check_mode
+  post_tasks: [*finish_play]
 
 - name: Summarize the changes
   hosts: *certified

@@ -26,6 +26,12 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   strategy: *linear
+  pre_tasks:
+    - &start_play
+      name: Verify that a host finished the previous play
+      overlay.ovn._plan:
+        step: plan.play_order.start
+      run_once: true
   tasks:
     - name: Validate the host names in the variable ovn_hosts
       ansible.builtin.import_role:
@@ -33,17 +39,25 @@
         tasks_from: select_hosts
       vars:
         common_strangers_too: true
+  post_tasks:
+    - &finish_play
+      name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      run_once: true
 
 - name: Gather facts from the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   strategy: *linear
+  pre_tasks: [*start_play]
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
         module: gather_facts
         args:
           gather_subset: ["!all", min, network]
+  post_tasks: [*finish_play]
 
 - name: Check the deployment of the hosts
   hosts: >-
@@ -51,6 +65,7 @@
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts') }}
   gather_facts: false
   strategy: *linear
+  pre_tasks: [*start_play]
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
@@ -59,17 +74,20 @@
         rolespec_validate: false
       vars:
         common_removes_hosts: true
+  post_tasks: [*finish_play]
 
 - name: Verify that optional features no longer need the hosts
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
   strategy: *linear
+  pre_tasks: [*start_play]
   tasks:
     - name: Read which optional features are configured on the host
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: read_features
       ignore_unreachable: true
+      any_errors_fatal: false
 
     - name: Verify that the optional features can be removed
       ansible.builtin.import_role:
@@ -77,12 +95,14 @@
         tasks_from: feature_event
       vars:
         common_event: before_decommission
+  post_tasks: [*finish_play]
 
 - name: Move the gateways off the hosts that are being decommissioned
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Remove the chassis from all HA chassis groups
       ansible.builtin.import_role:
@@ -97,6 +117,7 @@
       check_mode: "{{ __network_maintenance.dry_run }}"
       diff: true
       run_once: true
+  post_tasks: [*finish_play]
 
 - name: Remove the OVN configuration from reachable hosts
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
@@ -105,8 +126,9 @@
   vars:
     ovn_state: absent
     __uplink_decommissioned: true
+  pre_tasks: [*start_play]
   tasks:
-    # The central hosts can fail without ending the playbook: in a play with other hosts, or if one of them was unreachable before.
+    # If all central hosts were lost earlier, the previous play did not even start.
     - name: Keep the hosts unchanged if their gateways could not be moved
       ansible.builtin.meta: end_play
       when: not lookup('overlay.ovn._settings', 'plan.maintenance:Maintenance.has_moved')
@@ -115,6 +137,12 @@
       ansible.builtin.ping:
       register: answer
       ignore_unreachable: true
+      any_errors_fatal: false
+
+    - name: Record that an unreachable host has finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      when: answer.unreachable | default(false)
 
     - name: Skip unreachable hosts
       ansible.builtin.meta: end_host
@@ -149,18 +177,21 @@
         - name: Stop ovn-controller and remove the chassis settings
           ansible.builtin.import_role:
             name: overlay.ovn.chassis
+  post_tasks: [*finish_play]
 
 - name: Remove the decommissioned hosts from the southbound database
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Delete the chassis records
       ansible.builtin.import_role:
         name: overlay.ovn.network
         tasks_from: decommission
       run_once: true
+  post_tasks: [*finish_play]
 
 - name: Summarize the changes
   hosts: "{{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen') }}"

@@ -20,6 +20,12 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_dns_group | default('ovn_dns') }}"
   gather_facts: false
   strategy: *linear
+  pre_tasks:
+    - &start_play
+      name: Verify that a host finished the previous play
+      overlay.ovn._plan:
+        step: plan.play_order.start
+      run_once: true
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -41,18 +47,27 @@
         name: overlay.ovn.common
         tasks_from: check_deployment
         rolespec_validate: false
+  post_tasks:
+    - &finish_play
+      name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      run_once: true
 
 - name: Configure DNS servers
   hosts: "{{ ovn_dns_group | default('ovn_dns') }}"
   gather_facts: false
   strategy: *linear
   pre_tasks:
+    - *start_play
+
     - name: Issue client certificates for the northbound database
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: issue_certificates
   roles:
     - role: overlay.ovn.dns_zone
+  post_tasks: [*finish_play]
 
 - name: Summarize the changes
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_dns_group | default('ovn_dns') }}"

@@ -26,6 +26,7 @@
         args:
           gather_subset: ["!all", min, network]
       ignore_unreachable: true
+      any_errors_fatal: false
 
     - name: Read the state of the databases
       ansible.builtin.import_role:
@@ -69,6 +70,7 @@
         step: plan.feature_inspection.drift
       register: __common_feature_drift
       ignore_unreachable: true
+      any_errors_fatal: false
 
     - name: Compare instance interfaces with the inventory
       ansible.builtin.import_role:

@@ -29,6 +29,12 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   strategy: *linear
+  pre_tasks:
+    - &start_play
+      name: Verify that a host finished the previous play
+      overlay.ovn._plan:
+        step: plan.play_order.start
+      run_once: true
   tasks:
     - name: Select the hosts listed in the variable ovn_hosts
       ansible.builtin.import_role:
@@ -45,11 +51,18 @@
           ({{ ovn_evacuate_services | default('keep') }}) must each be keep or stop. Nothing was changed.
         quiet: true
       run_once: true
+  post_tasks:
+    - &finish_play
+      name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      run_once: true
 
 - name: Gather facts from the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   strategy: *linear
+  pre_tasks: [*start_play]
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -58,6 +71,8 @@
           gather_subset: ["!all", min, network]
       # The host to evacuate may be a central host that is down.
       ignore_unreachable: true
+      any_errors_fatal: false
+  post_tasks: [*finish_play]
 
 - name: Check the deployment of the hosts
   hosts: >-
@@ -65,6 +80,7 @@
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts') }}
   gather_facts: false
   strategy: *linear
+  pre_tasks: [*start_play]
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
@@ -73,11 +89,13 @@
         rolespec_validate: false
       vars:
         common_access_optional: "{{ ovn_evacuate_nics | default('keep') == 'keep' and ovn_evacuate_services | default('keep') == 'keep' }}"
+  post_tasks: [*finish_play]
 
 - name: Fail over gateways to other hosts
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
   strategy: *linear
+  pre_tasks: [*start_play]
   tasks:
     - name: Verify that this collection manages the ovn-controller service
       ansible.builtin.assert:
@@ -112,11 +130,13 @@
         tasks_from: feature_event
       vars:
         common_event: networks_changed
+  post_tasks: [*finish_play]
 
 - name: Detach NICs and stop ovn-controller if requested
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.chosen') or '!all' }}"
   gather_facts: false
   strategy: *linear
+  pre_tasks: [*start_play]
   tasks:
     - name: Detach instance NICs
       ansible.builtin.include_role:
@@ -129,6 +149,7 @@
         name: overlay.ovn.common
         tasks_from: stop_controller
       when: ovn_evacuate_services | default('keep') == 'stop'
+  post_tasks: [*finish_play]
 
 - name: Summarize the changes
   hosts: "{{ [ovn_central_group | default('ovn_central')] + lookup('overlay.ovn._settings', 'hosts.chosen') }}"

@@ -23,12 +23,24 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   strategy: *linear
+  pre_tasks:
+    - &start_play
+      name: Verify that a host finished the previous play
+      overlay.ovn._plan:
+        step: plan.play_order.start
+      run_once: true
   tasks:
     - name: Validate the inventory and look up the instances named in the variable ovn_only
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: only
         rolespec_validate: false
+  post_tasks:
+    - &finish_play
+      name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      run_once: true
 
 - name: Check the deployment of the hosts
   vars: {__common_play: instances}
@@ -37,18 +49,21 @@
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.refreshed_hosts') }}
   gather_facts: false
   strategy: *linear
+  pre_tasks: [*start_play]
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: check_deployment
         rolespec_validate: false
+  post_tasks: [*finish_play]
 
 - name: Configure instance NICs
   vars: {__common_play: instances}
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.pattern') }}"
   gather_facts: false
   strategy: *linear
+  pre_tasks: [*start_play]
   tasks:
     - name: Apply the NICs and the changes that depend on them
       block:
@@ -70,6 +85,7 @@
             rolespec_validate: false
           vars:
             common_event: networks_changed
+  post_tasks: [*finish_play]
 
 - name: Summarize the changes
   vars: {__common_play: summary}

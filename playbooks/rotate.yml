@@ -23,6 +23,12 @@
        + groups[ovn_clients_group | default('ovn_clients')] | default([]) }}
   gather_facts: false
   strategy: *linear
+  pre_tasks:
+    - &start_play
+      name: Verify that a host finished the previous play
+      overlay.ovn._plan:
+        step: plan.play_order.start
+      run_once: true
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -35,12 +41,19 @@
         name: overlay.ovn.common
         tasks_from: check_deployment
         rolespec_validate: false
+  post_tasks:
+    - &finish_play
+      name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      run_once: true
 
 - name: Check the health of the OVN databases
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Require all RAFT members to be healthy
       ansible.builtin.import_role:
@@ -53,23 +66,27 @@
         tasks_from: feature_event
       vars:
         common_event: before_rotation
+  post_tasks: [*finish_play]
 
 - name: Rotate TLS certificates
   hosts: *certified
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Replace the TLS keys and certificates
       ansible.builtin.import_role:
         name: overlay.ovn.pki
         tasks_from: rotate
+  post_tasks: [*finish_play]
 
 # Before the database servers restart, because a client would try to reconnect with its previous certificate.
 - name: Load the new certificates into database clients
   hosts: *certified
   gather_facts: false
   strategy: *linear
+  pre_tasks: [*start_play]
   tasks:
     - name: Update the optional features that connect to the databases
       ansible.builtin.import_role:
@@ -77,6 +94,7 @@
         tasks_from: feature_event
       vars:
         common_event: certificates_rotated
+  post_tasks: [*finish_play]
 
 # A server never forgets an authority that it has trusted.
 - name: Restart central services after a CA rotation
@@ -84,6 +102,7 @@
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Find services that still trust a retired CA
       ansible.builtin.import_role:
@@ -101,6 +120,7 @@
         tasks_from: feature_event
       vars:
         common_event: after_rotation
+  post_tasks: [*finish_play]
 
 - name: Summarize the changes
   hosts: *certified

@@ -56,6 +56,16 @@
     tags: *stages
     gather_facts: false
     strategy: *linear
+    pre_tasks:
+      - name: Verify that a host finished the previous play
+        overlay.ovn._plan:
+          step: plan.play_order.start
+        run_once: true  # noqa: run-once[task]
+    post_tasks:
+      - name: Record that a host finished this play
+        overlay.ovn._plan:
+          step: plan.play_order.finish
+        run_once: true  # noqa: run-once[task]
   tasks:
     - name: Run the planned roles  # noqa: key-order[task]
       <<: &planned_roles
@@ -137,6 +147,9 @@
 - name: Summarize the changes and verify reachability  # noqa: key-order[play]
   vars: {__common_play: summary}
   <<: *planned_hosts
+  # The summary itself verifies that a host finished the previous play.
+  pre_tasks: []
+  post_tasks: []
   tasks:
     - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles

@@ -25,6 +25,12 @@
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"
   gather_facts: false
   strategy: *linear
+  pre_tasks:
+    - &start_play
+      name: Verify that a host finished the previous play
+      overlay.ovn._plan:
+        step: plan.play_order.start
+      run_once: true
   tasks:
     - name: Require a confirmation if ovn_teardown_confirm is set
       ansible.builtin.assert:
@@ -57,6 +63,12 @@
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: gather
+  post_tasks:
+    - &finish_play
+      name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      run_once: true
 
 - name: Verify that the networks can be deleted
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
@@ -64,6 +76,7 @@
   strategy: *linear
   vars:
     ovn_state: absent
+  pre_tasks: [*start_play]
   tasks:
     - name: Validate the types of the network variables
       overlay.ovn._plan:
@@ -75,6 +88,7 @@
         name: overlay.ovn.network
         tasks_from: validate
       run_once: true
+  post_tasks: [*finish_play]
 
 - name: Remove optional features
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}:{{ ovn_central_group | default('ovn_central') }}"
@@ -82,6 +96,7 @@
   strategy: *linear
   vars:
     ovn_state: absent
+  pre_tasks: [*start_play]
   tasks:
     - name: Remove the configuration created by optional roles
       ansible.builtin.import_role:
@@ -89,6 +104,7 @@
         tasks_from: remove_optional_roles
       vars:
         common_playbook: teardown
+  post_tasks: [*finish_play]
 
 - name: Delete instance NICs, networks and uplinks
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
@@ -96,6 +112,7 @@
   strategy: *linear
   vars:
     ovn_state: absent
+  pre_tasks: [*start_play]
   tasks:
     - name: Detach instance NICs
       ansible.builtin.import_role:
@@ -120,12 +137,14 @@
       loop_control:
         loop_var: __common_step
         label: "{{ __common_step.role }}/{{ __common_step.entry }}"
+  post_tasks: [*finish_play]
 
 # An unfinished upgrade makes ovn-controller keep its chassis record when it stops, so this play comes first.
 - name: Delete the upgrade records
   hosts: "{{ [ovn_central_group | default('ovn_central'), ovn_chassis_group | default('ovn_chassis')] }}"
   gather_facts: false
   strategy: *linear
+  pre_tasks: [*start_play]
   tasks:
     - name: Delete the record and the temporary files of the last OVN upgrade
       overlay.ovn.upgrade_step:
@@ -133,6 +152,7 @@
         central: >-
           {{ not ovn_teardown_central | default(false) | overlay.ovn._bool('ovn_teardown_central')
              and inventory_hostname in groups[ovn_central_group | default('ovn_central')] | default([]) }}
+  post_tasks: [*finish_play]
 
 - name: Remove the chassis configuration
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"
@@ -140,8 +160,10 @@
   strategy: *linear
   vars:
     ovn_state: absent
+  pre_tasks: [*start_play]
   roles:
     - role: overlay.ovn.chassis
+  post_tasks: [*finish_play]
 
 - name: Remove the OVN central services if requested
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
@@ -149,11 +171,13 @@
   strategy: *linear
   vars:
     ovn_state: absent
+  pre_tasks: [*start_play]
   tasks:
     - name: Remove the OVN central services
       ansible.builtin.include_role:
         name: overlay.ovn.central
       when: ovn_teardown_central | default(false) | overlay.ovn._bool('ovn_teardown_central')
+  post_tasks: [*finish_play]
 
 - name: Summarize the changes
   hosts: "{{ ovn_central_group | default('ovn_central') }}:{{ ovn_chassis_group | default('ovn_chassis') }}"

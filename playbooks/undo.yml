@@ -26,17 +26,31 @@
        + lookup('overlay.ovn._settings', 'contract.hooks:Hooks.rollback_hosts') }}
   gather_facts: false
   strategy: *linear
+  pre_tasks:
+    - &start_play
+      name: Verify that a host finished the previous play
+      overlay.ovn._plan:
+        step: plan.play_order.start
+        remedy: Run the playbook without ovn_undo to list the history. If the rollback is there, ovn_undo=last would revert it.
+      run_once: true
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: check_deployment
         rolespec_validate: false
+  post_tasks:
+    - &finish_play
+      name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      run_once: true
 
 - name: Roll back a network change
   hosts: "{{ ovn_central_group | default('ovn_central') }}"
   gather_facts: false
   strategy: *linear
+  pre_tasks: [*start_play]
   tasks:
     - name: Gather facts
       overlay.ovn._builtin:
@@ -64,6 +78,7 @@
       vars:
         common_event: networks_changed
       when: not ansible_check_mode and ovn_undo_confirm | default(false) | overlay.ovn._bool('ovn_undo_confirm')
+  post_tasks: [*finish_play]
 
 - name: Summarize the changes
   hosts: "{{ ovn_central_group | default('ovn_central') }}"

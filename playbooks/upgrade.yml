@@ -27,6 +27,12 @@
   strategy: *linear
   any_errors_fatal: true
   pre_tasks:
+    - &start_play
+      name: Verify that a host finished the previous play
+      overlay.ovn._plan:
+        step: plan.play_order.start
+      run_once: true
+
     - name: Gather facts
       overlay.ovn._builtin:
         module: gather_facts
@@ -40,17 +46,25 @@
         rolespec_validate: false
   roles:
     - role: overlay.ovn.upgrade
+  post_tasks:
+    - &finish_play
+      name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      run_once: true
 
 - name: Prepare the upgrade
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.hosts') }}"
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Create a backup and record the installed versions
       ansible.builtin.import_role:
         name: overlay.ovn.upgrade
         tasks_from: start
+  post_tasks: [*finish_play]
 
 # The order of the next six phases depends on the procedure, so the plan assigns a phase to each play.
 - name: Upgrade phase 1 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
@@ -61,6 +75,7 @@
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks: &phase
     - name: Run the upgrade phase and check the health of the site
       ansible.builtin.import_role:
@@ -81,6 +96,7 @@
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks: *phase
 
 - name: Upgrade phase 3 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
@@ -91,6 +107,7 @@
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks: *phase
 
 - name: Upgrade phase 4 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
@@ -101,6 +118,7 @@
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks: *phase
 
 - name: Upgrade phase 5 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
@@ -111,6 +129,7 @@
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks: *phase
 
 - name: Upgrade phase 6 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
@@ -121,6 +140,7 @@
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks: *phase
 
 - name: Upgrade phase 7 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
@@ -131,6 +151,7 @@
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Move gateways away, run the user's tasks and restart Open vSwitch
       ansible.builtin.import_role:
@@ -144,6 +165,7 @@
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Restart the services of optional features and convert their databases
       ansible.builtin.import_role:
@@ -151,12 +173,14 @@
         tasks_from: feature_event
       vars:
         common_event: upgraded
+  post_tasks: [*finish_play]
 
 - name: Finish the upgrade
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.finishing') }}"
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Verify that all planned phases ran
       overlay.ovn._plan:
@@ -175,6 +199,7 @@
         tasks_from: feature_event
       vars:
         common_event: networks_changed
+  post_tasks: [*finish_play]
 
 - name: Summarize the changes
   hosts: *all

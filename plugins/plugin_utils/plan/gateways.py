@@ -16,6 +16,7 @@ from ..runtime import run_state
 from ..settings.networks import REJECTED_GATEWAYS, Networks
 from ..settings.scale import Scale
 from ..settings.site import Site
+from ..settings.uplinks import Uplinks
 from ..settings.work import Work
 from ..summary import journal
 from .deployment import REPORT
@@ -130,8 +131,33 @@ def plan_return(context: Context) -> ReturnToService:
     if Scale(site).max_gateways:
         existing &= {each["name"] for each in _with_gateways(site) if site.host.system_id in each["chassis"]}
     uplinks = {each["name"]: each["network"] for each in site.resources.networks if "network" in each}
+    lost = _lost_uplinks(site, set(uplinks.values()) - attached)
+    leaves = [name for name, uplink in uplinks.items() if uplink in lost]
+    _warn_about_leaving(site, leaves)
     return {
         "joins": [name for name, uplink in uplinks.items() if uplink in attached and name in existing],
-        "leaves": [name for name, uplink in uplinks.items() if uplink not in attached],
+        "leaves": leaves,
         "evacuated": site.host.name in site.stored.evacuated,
     }
+
+
+def _lost_uplinks(site: Site, unattached: set[str]) -> set[str]:
+    """Return those of the uplinks that the host is known to lack. Without the uplink role, nothing is known."""
+    result = Work(site).result("uplink", site.host.name)
+    if not result:
+        return set()
+    if result.get("failed") or result.get("unreachable") or not site.host.is_gateway:
+        return unattached
+    return unattached.intersection(Uplinks(site).unwanted)
+
+
+def _warn_about_leaving(site: Site, leaves: list[str]) -> None:
+    """Name the networks that the host served before its evacuation, and does not return to."""
+    membership = site.stored.membership
+    left = {each["name"]: each["left"] for each in membership["chassis"]}.get(site.host.system_id, ())
+    served = {each["network"] for each in membership["gateways"] if each["group"] in left}
+    if dropped := sorted(served.intersection(leaves)):
+        journal.warn(
+            f"{site.host.name} is no longer a gateway of {first_few(dropped)}, because it does not have their uplink. If that is not "
+            "intended, correct ovn_gateways and ovn_uplink_parents, and run overlay.ovn.site."
+        )

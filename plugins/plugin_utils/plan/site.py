@@ -30,7 +30,20 @@ from ..settings.work import Play, SitePlan, Step
 from ..summary import journal
 from ..summary.progress import Planned, provisional_artifact
 from ..summary.results import resource_phrases
-from . import approval, deployment, features, gateways, handover, limit, orphans, packages, role_arguments, schema_mismatch, stored
+from . import (
+    approval,
+    deployment,
+    features,
+    gateways,
+    handover,
+    limit,
+    orphans,
+    packages,
+    play_order,
+    role_arguments,
+    schema_mismatch,
+    stored,
+)
 from .batches import batch_sizes
 from .control_plane import ControlPlane, has_no_databases
 from .hosts import PORTS
@@ -388,4 +401,5 @@ def create(context: Context) -> StepResult:
     run_state.save(journal.UNREPORTED, True)
     # The validation assumed all changes, including those that the tags leave out.
     hooks.record_prediction(site, {})
+    play_order.finish(context)
     return {"ansible_stats": provisional_artifact()} if in_awx() and not site.run.verifies_plan else {}

@@ -13,6 +13,7 @@ from ..settings.work import Work
 from ..summary import journal, progress, unreachable
 from ..summary.disruptions import disruptions
 from ..summary.report import summarize
+from . import play_order
 from .orphans import report_interfaces
 
 CONVERGED: run_state.Key[bool] = run_state.Key("run/converged")
@@ -25,6 +26,7 @@ class Summary(StepResult):
 def publish(context: Context) -> Summary:
     """Return the summary as the custom statistic ovn_plan, which AWX stores as a job artifact, and the `lines` to print."""
     site = context.site
+    play_order.require_previous(site)
     hosts = [host for host in site.hosts.active if host != "localhost" or host in site.hosts.certified]
     work = Work(site)
     work.require_finished()
@@ -66,7 +68,9 @@ def verify(context: Context) -> None:
 def record_progress(context: Context) -> None:
     """Record that the task's host has finished the current play, or the option `phase` of a playbook that has no site plan."""
     work = Work(context.site)
-    if not (phase := context.options.get("phase")):
+    if phase := context.options.get("phase"):
+        play_order.finish(context)
+    else:
         work.require_plan()
     progress.finish(phase or work.play_name, context.site.host.name)
 

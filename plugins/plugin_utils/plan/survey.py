@@ -18,7 +18,7 @@ from ..settings.nics import HostNics
 from ..settings.pki import Pki
 from ..settings.uplinks import Uplinks
 from ..settings.work import REGISTERS, SCOPE, SURVEY_RESULTS
-from . import approval, control_plane, deployment, features, packages, role_arguments, validation
+from . import approval, control_plane, deployment, features, packages, play_order, role_arguments, validation
 from .detection import require_root
 from .hosts import UNPRIVILEGED
 from .networks import Validation
@@ -72,6 +72,7 @@ class HostState:
 
 def validate(context: Context) -> None:
     """Fail if a chassis lacks root privileges or the inventory is invalid."""
+    play_order.start(context)
     require_root(sorted(run_state.items(UNPRIVILEGED)))
     validation.inventory(context)
     role_arguments.check_network_role(context)

@@ -28,8 +28,8 @@ from ..settings.distributions import DISTRIBUTIONS
 from ..settings.site import Site
 from ..settings.variables import require_resolved
 from ..settings.work import NOT_PLANNED, Work
-from ..summary import journal, unreachable
-from . import unused_input
+from ..summary import aborted, journal, unreachable
+from . import play_order, unused_input
 from .facts import DECIDED, Facts
 from .provider_networks import placement_faults
 
@@ -52,6 +52,7 @@ class Preparation(StepResult):
 
 def invocation(context: Context) -> Preparation:
     """Start a playbook, validate its tags, limit and groups, and return the `tasks` files that must run next."""
+    context.lines += aborted.unreported_changes()
     run_state.start_playbook()
     play_variables.record(context.play_variables)
     run_state.save(DECIDED, True)
@@ -60,6 +61,7 @@ def invocation(context: Context) -> Preparation:
     # An importing playbook may be limited to hosts that have nothing to do with OVN.
     if imported and not set(hosts.selected) & {*hosts.central, *hosts.chassis}:
         return {"tasks": []}
+    play_order.accept_early_end(site)
     if error := invocation_error(
         Invocation(
             supported_tags=tags,

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from ..runtime import run_state
 from ..runtime.awx_output import wrapped
-from . import journal, progress, unreachable
+from . import journal, progress, unfinished, unreachable
 from .report import summarize
 
 
@@ -19,10 +19,26 @@ def print_unreported() -> None:
     """Write the changes that no summary has shown to standard error, because standard output may be JSON."""
     if multiprocessing.parent_process() is not None:
         return
-    if run_state.load(journal.UNREPORTED):
-        recorded = journal.read()
-        remaining = progress.not_applied(recorded.networks_checked)
-        lines = summarize(replace(recorded, plan_id=""), (), recorded.failures, progress.Planned.load().check_mode, remaining)["lines"]
-        print("Summary of the changes before the playbook ended:", *wrapped(lines), sep="\n  ", file=sys.stderr)
-    if advice := unreachable.take_advice():
-        print(advice, file=sys.stderr)
+    for line in [*unreported_changes(), *_next_steps()]:
+        print(line, file=sys.stderr)
+
+
+def unreported_changes() -> list[str]:
+    """Return the summary of a playbook that ended before it showed its changes."""
+    if not run_state.load(journal.UNREPORTED):
+        return []
+    recorded = journal.read()
+    remaining = progress.not_applied(recorded.networks_checked)
+    # A host that was only kept from starting the next play has no error of its own.
+    failed = [host for host, error in recorded.failures.items() if unfinished.STOPPED not in error]
+    lines = summarize(replace(recorded, plan_id=""), (), failed, progress.Planned.load().check_mode, remaining)["lines"]
+    return ["Summary of the changes before the playbook ended:", *(f"  {line}" for line in wrapped(lines))]
+
+
+def _next_steps() -> list[str]:
+    """Return how to continue. A playbook that only rejected its input has already given a remedy."""
+    stopped = unfinished.batches().values()
+    if stopped and (run_state.load(journal.UNREPORTED) or run_state.items(run_state.UNREACHABLE)):
+        return [batch.explanation() for batch in stopped]
+    advice = unreachable.take_advice()
+    return [advice] if advice else []

@@ -5,7 +5,6 @@
 - name: Read the prefixes to announce by BGP
   ansible.builtin.import_tasks: read.yml
 
-# With run_once or any_errors_fatal, an unreachable gateway would end the play in spite of ignore_unreachable.
 - name: Select the gateway hosts to update, and the host that delegates the updates
   overlay.ovn._plan:
     step: features.bgp.feature.plan_refresh

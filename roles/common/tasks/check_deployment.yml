@@ -9,6 +9,7 @@
     sources: "{{ common_backups | default([]) }}"
   # The later tasks decide whether they need an unreachable host.
   ignore_unreachable: true
+  any_errors_fatal: false
   ignore_errors: "{{ common_access_optional | default(false) }}"  # noqa: ignore-errors
 
 - name: Reject hosts that serve another OVN deployment

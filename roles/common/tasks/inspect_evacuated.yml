@@ -5,6 +5,7 @@
   overlay.ovn._plan:
     step: plan.role_review.inspect_evacuated
   ignore_unreachable: true
+  any_errors_fatal: false
 
 - name: Skip the evacuated hosts that the role cannot configure
   overlay.ovn._plan:

@@ -17,6 +17,7 @@
   register: __diagnostics_host_seen
   failed_when: false
   ignore_unreachable: true
+  any_errors_fatal: false
   when: inventory_hostname in __diagnostics_trace.hosts
 
 - name: Read the most recent entries in the history of network changes

@@ -10,3 +10,4 @@
   when: lookup('overlay.ovn._settings', 'settings.diagnostics:Diagnostics.needs_facts')
   failed_when: false
   ignore_unreachable: true
+  any_errors_fatal: false

@@ -21,6 +21,7 @@
   changed_when: false
   failed_when: false
   ignore_unreachable: true
+  any_errors_fatal: false
   check_mode: false
 
 - name: Find the addresses of the central hosts

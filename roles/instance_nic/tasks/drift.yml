@@ -13,4 +13,5 @@
   changed_when: false
   failed_when: false
   ignore_unreachable: true
+  any_errors_fatal: false
   register: __instance_nic_compared

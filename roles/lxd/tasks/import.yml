@@ -10,6 +10,7 @@
   register: __lxd_info
   failed_when: false
   ignore_unreachable: true
+  any_errors_fatal: false
   no_log: true
 
 - name: Convert the network configuration to inventory variables

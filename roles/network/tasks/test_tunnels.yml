@@ -4,6 +4,7 @@
 # The other end of a tunnel may be outside --limit, so the tasks are delegated. The evaluation handles failed and unreachable hosts.
 - name: Exchange test packets between the chassis
   ignore_unreachable: true
+  any_errors_fatal: false
   block:
     - name: Read the packet counters of the tunnels
       overlay.ovn.tunnel_info:

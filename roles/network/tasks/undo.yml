@@ -48,10 +48,13 @@
     streams: "{{ __network_result.stale_udp.streams }}"
     nb_cfg: "{{ __network_result.stale_udp.nb_cfg }}"
     ovs_connection: "{{ hostvars[item].ovn_ovs_connection | default(omit) }}"
-  loop: "{{ groups[ovn_chassis_group | default('ovn_chassis')] | default([]) if __network_result.stale_udp is defined else [] }}"
+  loop: >-
+    {{ groups[ovn_chassis_group | default('ovn_chassis')] | default([])
+       if __network_result.stale_udp is defined and inventory_hostname == ansible_play_batch | first else [] }}
   delegate_to: "{{ item | default(inventory_hostname) }}"
-  run_once: true
+  run_once: false
   ignore_unreachable: true
+  any_errors_fatal: false
 
 - name: Show the rollback summary
   ansible.builtin.debug:

@@ -14,3 +14,4 @@
   changed_when: false
   failed_when: false
   ignore_unreachable: true
+  any_errors_fatal: false

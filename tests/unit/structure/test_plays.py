@@ -14,6 +14,10 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.strategies imp
 pytestmark = pytest.mark.once
 PLAYBOOKS = Path(__file__).parents[3] / "playbooks"
 STRATEGY = "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
+# These only read, so they go on to report what failed. The backup playbook has one play before its summary, on the same hosts.
+UNORDERED = {"acl_log", "awx", "backup", "drift", "explain", "graph", "import_lxd", "restore", "status", "support", "validate"}
+TASK_LISTS = ("pre_tasks", "tasks", "post_tasks", "block", "rescue", "always")
+INHERITED = ("ignore_unreachable", "ignore_errors", "any_errors_fatal", "run_once")
 
 
 def test_every_play_sets_a_linear_strategy():
@@ -42,3 +46,45 @@ def test_playbooks_with_arguments_pass_their_name():
     """The validate playbook has no facts, so it reports templates in its own way."""
     for name in set().union(*PLAYBOOK_ARGUMENTS.values()) - {"validate"}:
         assert f"common_playbook: {name}\n" in (PLAYBOOKS / f"{name}.yml").read_text()
+
+
+def step(task):
+    return task.get("overlay.ovn._plan", {}).get("step")
+
+
+@pytest.mark.parametrize("name", sorted({file.stem for file in PLAYBOOKS.glob("*.yml")} - UNORDERED))
+def test_every_play_requires_that_a_host_finished_the_previous_one(name):
+    """The steps of the survey role, of the summary and of an upgrade phase make these calls themselves."""
+    _invocation, *plays, _summary = yaml.safe_load((PLAYBOOKS / f"{name}.yml").read_text())
+    for play in plays:
+        if play.get("roles") == [{"role": "overlay.ovn.survey"}]:
+            continue
+        first, last = play["pre_tasks"][0], (play.get("post_tasks") or play["tasks"])[-1]
+        assert step(first) == "plan.play_order.start" and first["run_once"], play["name"]
+        assert step(last) == "plan.play_order.finish" or "phase" in last["overlay.ovn._plan"], play["name"]
+
+
+def with_inherited_keywords(items, inherited):
+    for item in items or ():
+        keywords = {**inherited, **{key: item[key] for key in INHERITED if key in item}}
+        children = [child for key in TASK_LISTS for child in item.get(key) or ()]
+        if children:
+            yield from with_inherited_keywords(children, keywords)
+        else:
+            yield item.get("name"), keywords
+
+
+def survives_unreachable_host(keywords):
+    """Ansible fails all hosts if such a task is fatal, which a play or ansible.cfg can make it. A template does not count as true."""
+    return keywords.get("ignore_errors") is True or (keywords.get("any_errors_fatal") is False and not keywords.get("run_once"))
+
+
+def test_ignore_unreachable_takes_effect():
+    files = [*PLAYBOOKS.glob("*.yml"), *PLAYBOOKS.parent.glob("roles/*/tasks/*.yml")]
+    ignoring = [
+        (f"{file}: {name}", keywords)
+        for file in files
+        for name, keywords in with_inherited_keywords(yaml.safe_load(file.read_text()), {})
+        if keywords.get("ignore_unreachable")
+    ]
+    assert ignoring and [name for name, keywords in ignoring if not survives_unreachable_host(keywords)] == []

@@ -1,0 +1,50 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+
+"""The play or batch of each site that has started, and that no host has finished."""
+
+from __future__ import annotations
+
+from dataclasses import asdict, dataclass
+from typing import Any
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+
+from ..runtime import run_state
+from . import unreachable
+
+# By site. The key outlasts a playbook, so that the next imported playbook stops too.
+BATCHES: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("process/unfinished")
+STOPPED = "The playbook stopped, because no host finished the play"
+REPEAT = "Correct the cause, and run the same command again."
+
+
+@dataclass(frozen=True)
+class Batch:
+    """The hosts that run a play together."""
+
+    play: str
+    hosts: list[str]
+    # How the user continues if no host finishes.
+    remedy: str
+
+    def explanation(self) -> str:
+        """Return why the playbook stopped, which hosts it lost, and how to continue."""
+        sentences = [f"{STOPPED} '{self.play}' ({first_few(self.hosts)}).", unreachable.advice(), self.remedy]
+        return " ".join(filter(None, sentences))
+
+
+def batches() -> dict[str, Batch]:
+    """Return the unfinished batch of each site."""
+    return {site_id: Batch(**fields) for site_id, fields in run_state.load(BATCHES, {}).items()}
+
+
+def record(site_id: str, batch: Batch) -> None:
+    run_state.save(BATCHES, {**run_state.load(BATCHES, {}), site_id: asdict(batch)})
+
+
+def discard(site_id: str) -> None:
+    saved = run_state.load(BATCHES, {})
+    if saved.pop(site_id, None):
+        run_state.save(BATCHES, saved)
