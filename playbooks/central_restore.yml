@@ -62,7 +62,12 @@
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
-  pre_tasks: [*start_play]
+  pre_tasks:
+    - name: Verify that a central host finished the previous play
+      overlay.ovn._plan:
+        step: plan.play_order.start
+        previous_group: ovn_central
+      run_once: true
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:

@@ -51,11 +51,12 @@
 - name: Validate the changes on the hosts  # noqa: key-order[play]
   vars: {__common_play: validation}
   any_errors_fatal: true
-  <<: &planned_hosts
-    hosts: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.pattern') }}"
-    tags: *stages
-    gather_facts: false
-    strategy: *linear
+  <<: &planned_play
+    <<: &planned_hosts
+      hosts: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.pattern') }}"
+      tags: *stages
+      gather_facts: false
+      strategy: *linear
     pre_tasks:
       - name: Verify that a host finished the previous play
         overlay.ovn._plan:
@@ -80,14 +81,14 @@
 - name: Configure TLS certificates  # noqa: key-order[play]
   vars: {__common_play: certificates}
   any_errors_fatal: true
-  <<: *planned_hosts
+  <<: *planned_play
   tasks:
     - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Configure the firewalls of the hosts  # noqa: key-order[play]
   vars: {__common_play: first_features}
-  <<: *planned_hosts
+  <<: *planned_play
   tasks:
     - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
@@ -95,7 +96,7 @@
 - name: Configure the OVN databases and ovn-northd  # noqa: key-order[play]
   vars: {__common_play: databases}
   any_errors_fatal: true
-  <<: *planned_hosts
+  <<: *planned_play
   tasks:
     - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
@@ -103,14 +104,14 @@
 - name: Configure Open vSwitch and ovn-controller  # noqa: key-order[play]
   vars: {__common_play: chassis}
   serial: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.serial') }}"
-  <<: *planned_hosts
+  <<: *planned_play
   tasks:
     - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Configure optional features that networks depend on  # noqa: key-order[play]
   vars: {__common_play: early_features}
-  <<: *planned_hosts
+  <<: *planned_play
   tasks:
     - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
@@ -118,38 +119,36 @@
 - name: Configure uplinks on gateway hosts  # noqa: key-order[play]
   vars: {__common_play: uplinks}
   serial: "{{ lookup('overlay.ovn._settings', 'settings.work:Work.serial') }}"
-  <<: *planned_hosts
+  <<: *planned_play
   tasks:
     - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Configure networks and instance NICs  # noqa: key-order[play]
   vars: {__common_play: networks}
-  <<: *planned_hosts
+  <<: *planned_play
   tasks:
     - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Configure the other optional features  # noqa: key-order[play]
   vars: {__common_play: late_features}
-  <<: *planned_hosts
+  <<: *planned_play
   tasks:
     - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
 - name: Remove obsolete gateways and uplinks  # noqa: key-order[play]
   vars: {__common_play: removal}
-  <<: *planned_hosts
+  <<: *planned_play
   tasks:
     - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
+# The summary itself verifies that a host finished the previous play.
 - name: Summarize the changes and verify reachability  # noqa: key-order[play]
   vars: {__common_play: summary}
   <<: *planned_hosts
-  # The summary itself verifies that a host finished the previous play.
-  pre_tasks: []
-  post_tasks: []
   tasks:
     - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles

@@ -96,7 +96,12 @@
   strategy: *linear
   vars:
     ovn_state: absent
-  pre_tasks: [*start_play]
+  pre_tasks:
+    - name: Verify that a chassis finished the previous play
+      overlay.ovn._plan:
+        step: plan.play_order.start
+        previous_group: ovn_chassis
+      run_once: true
   tasks:
     - name: Remove the configuration created by optional roles
       ansible.builtin.import_role:

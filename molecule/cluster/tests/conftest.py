@@ -35,12 +35,18 @@ class Site:
     dead: str = ""
     clients: Sequence[str] = ()
 
-    def play(self, name: str, *options: str) -> Run:
+    @contextmanager
+    def inventory(self) -> Iterator[tuple[str, ...]]:
+        """Yield the options that select this inventory."""
         told = {"ovn_central_group": "cluster", "ovn_tls": self.tls, "unreachable": self.dead and underlay(self.dead)}
         with tempfile.NamedTemporaryFile("w", suffix=".json") as group:
             json.dump({"cluster": {"hosts": dict.fromkeys(self.centrals)}, "ovn_clients": {"hosts": dict.fromkeys(self.clients)}}, group)
             group.flush()
-            return playbook(name, "--inventory", str(SCENARIO / "inventory"), "--inventory", group.name, "-e", json.dumps(told), *options)
+            yield "--inventory", str(SCENARIO / "inventory"), "--inventory", group.name, "-e", json.dumps(told)
+
+    def play(self, name: str, *options: str) -> Run:
+        with self.inventory() as inventory:
+            return playbook(name, *inventory, *options)
 
     def succeeds(self, name: str, *options: str) -> Run:
         run = self.play(name, *options)

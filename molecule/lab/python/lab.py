@@ -177,6 +177,25 @@ def break_off(words: str, name: str, *options: str) -> None:
         os.killpg(run.pid, signal.SIGKILL)
 
 
+def with_event(words: str, event: Callable[[], None], name: str, *options: str) -> Run:
+    """Run a playbook to its end. When it first prints these words, pause it and call a function."""
+    pipes = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
+    with subprocess.Popen(_command(name, *options), **pipes, text=True, env=_environment(), start_new_session=True) as run:
+        before = ""
+        for line in run.stdout:
+            before += line
+            if words in line:
+                break
+        assert words in before, before[-5000:]
+        os.killpg(run.pid, signal.SIGSTOP)
+        try:
+            event()
+        finally:
+            os.killpg(run.pid, signal.SIGCONT)
+        after = run.stdout.read()
+    return Run(run.returncode, before + after)
+
+
 def playbook(name: str, *options: str) -> Run:
     """Run a playbook of the collection on the lab; its changed results come along as dicts."""
     return run_playbook_command(_command(name, *options))

@@ -136,6 +136,8 @@ def plan(context: Context) -> ClusterWork:
         key: [{**turn, "units": [{"name": UNITS[name], "state": "restarted"} for name in turn["daemons"]]} for turn in planned[key]]
         for key in ("restarts", "rejoins")
     }
+    for turn in turns["restarts"][1:]:
+        turn["checks_members"] = turn["daemons"] != ["ovn-northd"] and not site.run.check_mode
     phases = _phases(site, planned)
     return {
         "setup": phases["setup"],
@@ -209,6 +211,17 @@ def allow_restarts(context: Context) -> None:
             f"The central services on {', '.join(turn['host'] for turn in planned['restarts'])} must restart, but these RAFT members are "
             f"already down: {', '.join(planned['failing'])}. Start them, or remove them with the central_remove playbook, and run this "
             "playbook again. The new options were written, but the services still use the old ones."
+        )
+
+
+def allow_next_restart(context: Context) -> None:
+    """Stop a rolling restart before the option `host` if a member has failed since it began."""
+    site = context.site
+    planned = cluster_plan(read_members(site), running=site.hosts.active, **Central(site).plan_arguments)
+    if planned["failing"]:
+        raise PlanError(
+            f"The central services on {context.options['host']} were not restarted, because these RAFT members have gone down: "
+            f"{', '.join(planned['failing'])}. Start them, or remove them with the central_remove playbook, and run this playbook again."
         )
 
 

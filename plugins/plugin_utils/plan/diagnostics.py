@@ -76,6 +76,10 @@ def report_acl_log(context: Context) -> StepResult:
 def report_drift(context: Context) -> None:
     """Collect the differences that the earlier plays found, and print what is not drift or was not compared."""
     site = context.site
+    if "__common_status" not in site.variables or "__network_compared" not in site.variables:
+        raise PlanError(
+            "Nothing was compared, because the earlier plays of the drift playbook did not run. Import overlay.ovn.drift instead."
+        )
     info = {**site.variables["__common_status"], "prune_ignore": site.on_chassis.run.prune_ignore}
     found = drift(info, site.variables["__network_compared"], site.hostvars, site.hosts.system_ids)
     run_state.save(OUTPUT, {"artifacts": {"ovn_differences": found["differences"]}})

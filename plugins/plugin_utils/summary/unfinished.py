@@ -17,7 +17,7 @@ from . import unreachable
 # By site. The key outlasts a playbook, so that the next imported playbook stops too.
 BATCHES: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("process/unfinished")
 STOPPED = "The playbook stopped, because no host finished the play"
-REPEAT = "Correct the cause, and run the same command again."
+REPEAT = "Correct the error or start the lost host, and run the same command again."
 
 
 @dataclass(frozen=True)
@@ -31,7 +31,7 @@ class Batch:
 
     def explanation(self) -> str:
         """Return why the playbook stopped, which hosts it lost, and how to continue."""
-        sentences = [f"{STOPPED} '{self.play}' ({first_few(self.hosts)}).", unreachable.advice(), self.remedy]
+        sentences = [f"{STOPPED} '{self.play}', which ran on {first_few(self.hosts)}.", unreachable.advice(), self.remedy]
         return " ".join(filter(None, sentences))
 
 

@@ -15,7 +15,7 @@ description:
   - No module reaches a host. The answers are those of hosts where all is as it should be. What is left to the controller is done.
   - Hosts of the lab run their modules. Other hosts that are not local are down.
   - If the variable C(scale_send) is set, each module is also packed and piped to a process that discards it.
-  - The variable C(scale_lost) has, by host, the beginning of the name of the task at which that host goes down for the rest of the run.
+  - The variable C(scale_lost) has, by host, the beginning of a task name. The host goes down when any host runs that task.
   - The variable C(scale_protected) lists the addresses in the underlay firewall of the hosts.
 author: overlay.ovn contributors
 """
@@ -124,13 +124,11 @@ def send(action, **call) -> None:
 
 def is_lost(task, task_vars: dict) -> bool:
     """Return whether the host of a module has gone down in this run."""
-    host = task.delegate_to or task_vars.get("inventory_hostname")
-    if host not in task_vars.get("scale_lost", {}):
-        return False
-    mark = Path(os.environ["SCALE_LOG"]).with_name(f"lost-{host}-{os.getppid()}")
-    if task.name.startswith(task_vars["scale_lost"][host]):
-        mark.touch()
-    return mark.exists()
+    directory = Path(os.environ["SCALE_LOG"]).parent
+    for host, task_name in task_vars.get("scale_lost", {}).items():
+        if task.name.startswith(task_name):
+            (directory / f"lost-{host}-{os.getppid()}").touch()
+    return (directory / f"lost-{task.delegate_to or task_vars.get('inventory_hostname')}-{os.getppid()}").exists()
 
 
 def _execute_module(self, module_name=None, module_args=None, task_vars=None, **more) -> dict:
