@@ -180,18 +180,19 @@ def break_off(words: str, name: str, *options: str) -> None:
 def with_event(words: str, event: Callable[[], None], name: str, *options: str) -> Run:
     """Run a playbook to its end. When it first prints these words, pause it and call a function."""
     pipes = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
-    with subprocess.Popen(_command(name, *options), **pipes, text=True, env=_environment(), start_new_session=True) as run:
+    with subprocess.Popen(_command(name, *options), **pipes, text=True, env=_environment()) as run:
         before = ""
         for line in run.stdout:
             before += line
             if words in line:
                 break
         assert words in before, before[-5000:]
-        os.killpg(run.pid, signal.SIGSTOP)
+        # The workers continue, because a container cannot stop until they have reaped their processes in it.
+        run.send_signal(signal.SIGSTOP)
         try:
             event()
         finally:
-            os.killpg(run.pid, signal.SIGCONT)
+            run.send_signal(signal.SIGCONT)
         after = run.stdout.read()
     return Run(run.returncode, before + after)
 

@@ -1098,9 +1098,10 @@ argument_specs:
   return_to_service:
     short_description: Add an evacuated host back to its HA chassis groups
     description:
-      - Makes an evacuated host a gateway again for the networks that it served before, if it still has their uplink. If the
-        P(overlay.ovn.uplink#role) role attached the host to an uplink earlier in the playbook, the host also becomes a gateway of each
-        network in C(ovn_networks) that uses this uplink.
+      - Makes an evacuated host a gateway again for the networks that it served before.
+      - If the P(overlay.ovn.uplink#role) role ran on the host earlier in the playbook, the host also becomes a gateway of each network in
+        C(ovn_networks) whose uplink the role attached. With a warning, it leaves the networks of an uplink that the inventory no longer
+        gives it.
       - The C(return_to_service) playbook uses this entry point.
     author:
       - overlay.ovn contributors
