@@ -36,9 +36,10 @@ def unreported_changes() -> list[str]:
 
 
 def _next_steps() -> list[str]:
-    """Return how to continue. A playbook that only rejected its input has already given a remedy."""
+    """Return how to continue, unless the playbook only rejected its input with an error that has a remedy."""
     stopped = unfinished.batches().values()
-    if stopped and (run_state.load(journal.UNREPORTED) or run_state.items(run_state.UNREACHABLE)):
+    has_effects = run_state.load(journal.UNREPORTED) or run_state.items(run_state.UNREACHABLE)
+    if stopped and (has_effects or not run_state.items(journal.FAILURES)):
         return [batch.explanation() for batch in stopped]
     advice = unreachable.take_advice()
     return [advice] if advice else []

@@ -58,13 +58,18 @@ def assert_traffic(victim):
 
 
 def assert_quorum(victim):
-    """A change passes through both databases."""
-    assert comes_true(lambda: host(others(victim)[0]).run("ovn-nbctl --no-leader-only --timeout=10 --wait=sb sync").rc == 0, 60)
+    """Both databases commit a change. ovn-northd may still wait for the lock of the crashed host."""
+    survivor = host(others(victim)[0])
+    for database in DATABASES:
+        command = f"ovn-{database}ctl --no-leader-only --timeout=30"
+        survivor.check_output(f"{command} set {database.upper()}_Global . external_ids:probe=yes")
+        survivor.check_output(f"{command} remove {database.upper()}_Global . external_ids probe")
 
 
 def repeat(site, *command):
-    """The host has only just booted."""
+    """Repeat a command as soon as the host has booted. The lab's NICs are not persistent, so they are attached again afterwards."""
     site.succeeds(*command)
+    site.succeeds("instances.yml", "-e", "ovn_only=c1,c2")
     assert comes_true(site.is_whole, 60) and site.reaches_chassis()
     site.succeeds("status.yml")
 
