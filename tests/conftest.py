@@ -55,7 +55,7 @@ def pytest_configure(config):
     choose_seed()
     config.addinivalue_line("markers", "any_release: it shows the same with any release of OVN, and runs with the newest one and the lab's Python")
     config.addinivalue_line("markers", "once: it shows the same with any release and any Python, and runs with the newest release only")
-    config.addinivalue_line("markers", "long: as once, and left to make test-long")
+    config.addinivalue_line("markers", "long: as once, and left to make test-release")
     config.addinivalue_line("markers", "each_release: releases differ in it, and it runs with each of them")
     config.addinivalue_line("markers", "integration: it is slow or needs extra programs, and runs in make test-integration instead of make test")
     config.addinivalue_line("markers", "root: as integration, and skipped for other users than root")

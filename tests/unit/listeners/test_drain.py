@@ -23,13 +23,12 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import 
 
 from ...support import published_ports
 from ...support.cloud import PLACE
-from ...support.long import rounds
 from ...support.northd import Northd
 from ...support.pki import filled
 from .conftest import NICS, SITE, Tasks
 from .test_dead_backends import control
 
-LONG = pytest.mark.skipif(not rounds(0, 1), reason="runs with every release in make test-long")
+LONG = pytest.mark.long  # This file also runs with every release in make test-long.
 ONE, TWO = "10.10.1.11", "10.10.1.12"
 POOL = {
     "network": "net1",

@@ -25,7 +25,7 @@ from .random_sites import CHECKED_PORT, FAST_CHECKS, GUARD, UPLINK
 from .world import PATIENCE, Machine
 
 FLAVORS = pytest.mark.parametrize("flavor", ["lxd", "incus"][: rounds(1, 2)])
-LONG = pytest.mark.skipif(not rounds(0, 1), reason="runs with every release in make test-long")
+LONG = pytest.mark.long  # This file also runs with every release in make test-long.
 ADDRESS = "198.18.1.200"
 GETADDRINFO = """
 #include <netdb.h>

@@ -18,7 +18,7 @@ from .model import Request
 from .random_sites import UPLINK
 from .world import PATIENCE
 
-LONG = pytest.mark.skipif(not rounds(0, 1), reason="runs with every release in make test-long")
+LONG = pytest.mark.long  # This file also runs with every release in make test-long.
 ADDRESSES = {4: "198.18.1.200", 6: "fd42:18:1::200"}
 MEMBERS = ("a1h11", "a1h12", "a1h13")
 CLIENT = "a1h10"

@@ -11,13 +11,12 @@ from contextlib import ExitStack, contextmanager
 
 import pytest
 
-from ....support.long import rounds
 from ....support.recompute import settle
 from ....support.tenants import network
 from ...acl.conftest import Site
 from .hosts import PROBE, Hosts, until
 
-pytestmark = [pytest.mark.root, pytest.mark.skipif(not rounds(0, 1), reason="runs in make test-long")]
+pytestmark = [pytest.mark.root, pytest.mark.long]
 NETWORKS, NICS = 7, 200
 
 

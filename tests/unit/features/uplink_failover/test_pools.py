@@ -17,12 +17,11 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import PRO
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import drop_backends
 
-from ....support.long import rounds
 from ....support.pki import filled
 from .hosts import PROBE, Hosts, until
 
 pytestmark = pytest.mark.root
-LONG = pytest.mark.skipif(not rounds(0, 1), reason="runs with every release in make test-long")
+LONG = pytest.mark.long  # This file also runs with every release in make test-long.
 ALL = {"hv0", "hv1", "hv2"}
 # Seconds in which BFD and the monitors would have reported a host.
 DETECTION = 6
