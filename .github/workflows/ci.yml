@@ -60,6 +60,8 @@ jobs:
         uses: actions/checkout@v6
         with:
           persist-credentials: false
+          # A unit test compares the product with the latest release.
+          fetch-depth: 0
 
       - name: Allow root to use the runner's Git checkout
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"

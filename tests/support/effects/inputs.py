@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
+from packaging.version import Version
 
 DIRECTORY = Path(__file__).parents[2] / "unit/compat/effects"
 
@@ -39,10 +40,11 @@ def load(name: str) -> Any:
 
 def includes(release: str | None, other: str) -> bool:
     """Return whether `release` is at least `other`. None stands for the checkout."""
-    return release is None or list(map(int, release.split("."))) >= list(map(int, other.split(".")))
+    return release is None or Version(release) >= Version(other)
 
 
 def version_of(tree: Path) -> str:
+    """Return the version of a tree, such as 1.0.0 or 1.1.0-dev."""
     return yaml.safe_load((tree / "galaxy.yml").read_text(encoding="utf-8"))["version"]
 
 
