@@ -7,6 +7,7 @@
 #   LAB_NAME   name of the lab; two labs can run side by side
 #   LAB_CENTRALS  how many hosts of the demo have the databases: 3 or 1
 #   PARTS      the parts of test-release, test-long or test-kernel to run, for example update,restore
+#   JOBS       how many of those parts run at a time (default: 2)
 #   UNTESTED   yes lets "make release" continue although parts of test-release have not passed
 #   OVN_TEST_SUITES  suites whose Open vSwitch, OVN and ovsdbapp the unit tests use (default: bookworm trixie sid)
 LAB_SUITE ?= trixie
@@ -36,7 +37,7 @@ test: ## run Ruff, mypy and most unit tests, without root or containers
 test-integration: ## run the other linters and unit tests, and the short molecule scenarios, as root
 	@$(T)/run-tests integration
 
-test-release: ## run the parts that each release must pass, which deploy every feature (seven hours)
+test-release: ## run the parts that each release must pass, which deploy every feature (four hours)
 	@$(T)/run-tests "release-$(PARTS)"
 
 test-long: ## run the other long scenarios and the extended property tests, oldest pass first
@@ -51,7 +52,7 @@ format: ## format the Python files with Ruff
 docs: ## build the HTML manual and test it in a browser
 	@$(T)/run-tests docs docsite browser && echo 'The manual is at .cache/docs/build/html/index.html'
 
-unit: ## run unit tests against temporary OVSDB servers; select tests with SUITE=trixie ARGS="-k qos"
+unit: ## run unit tests against temporary OVSDB servers; select tests with SUITE=trixie ARGS="FILE -n0 -k NAME"
 	@$(if $(or $(SUITE),$(ARGS)),$(T)/unit $(or $(SUITE),$(lastword sid $(OVN_TEST_SUITES))) $(ARGS),$(T)/run-tests unit)
 
 table: ## print a table declaration generated from the northbound schema, for example NAME=QoS
@@ -75,7 +76,7 @@ importer: ## build the collection tarball and check it with galaxy-importer
 controller: ## test the AWX job templates and the Event-Driven Ansible rulebooks
 	@$(T)/run-tests controller
 
-release: ## prepare a release without uploading it, for example VERSION=1.0.0
+release: ## prepare a release without uploading it, for example VERSION=X.Y.Z
 	@$(T)/release "$(VERSION)"
 
 molecule: ## run the short molecule scenarios in containers
@@ -85,7 +86,7 @@ test-kernel: ## run the other tests of the kernel datapath on User Mode Linux ho
 	@$(T)/run-tests "kernel-$(PARTS)"
 
 test-stock: ## run the quick start on an emulated machine with Debian's kernel, before a release
-	@$(T)/setup lab vm && $(T)/test-kernel stock
+	@$(T)/run-tests kernel-stock
 
 bench: ## benchmark the modules, and the playbooks on lab hosts
 	@$(T)/bench-engine
@@ -105,6 +106,7 @@ bench-scale: ## measure controller time and memory for 100 simulated hosts and 1
 
 bench bench-failover bench-hosts: setup-lab
 bench-engine bench-scale table unit: setup-unit
+unit: setup-host
 release: setup-lint
 
 setup: setup-lab setup-host setup-lint setup-docs

@@ -109,6 +109,12 @@ def downloads(prefix="ip netns exec c1"):
     return hashlib.sha256(CONTENT).hexdigest() in sh(f"{prefix} curl -s --max-time 60 http://www.example.com/file | sha256sum")
 
 
+def save_journal() -> None:
+    """Save the journal of both boots, which tests/tools/test-kernel prints after a failure."""
+    done = ssh("journalctl --no-pager --output=short-precise")
+    (STATE / "journal").write_text(done.stdout + done.stderr)
+
+
 @pytest.fixture(scope="module", autouse=True)
 def _machine():
     """Start the machine and its router, which has no route to the overlay. `kernel-lab down` deletes the namespace and the files."""
@@ -125,6 +131,7 @@ def _machine():
         for command in (MACHINE, RESOLVER, WEB_SERVER):
             process = stack.enter_context(subprocess.Popen(["nsenter", f"--net=/run/netns/{NETNS}", *command], stdin=subprocess.DEVNULL))
             stack.callback(process.terminate)
+        stack.callback(save_journal)
         wait_for_boot()
         yield
 

@@ -16,7 +16,7 @@ from ...support.guides import GUIDES
 pytestmark = pytest.mark.once
 
 ROOT = Path(__file__).parents[3]
-PARTS_WITHOUT_FEATURE = {"effects", "manual", "pylint"}
+PARTS_WITHOUT_FEATURE = {"effects", "manual", "pylint", "unit-long"}
 INTERNAL = "(internal) "
 
 
