@@ -37,10 +37,10 @@
         args:
           gather_subset: ["!all", min, network]
   post_tasks:
-    - &finish_play
-      name: Record that a host finished this play
+    - name: Record that a host finished this play, and require a central host for the next one
       overlay.ovn._plan:
         step: plan.play_order.finish
+        next_group: ovn_central
       run_once: true
 
 - name: Plan the database restore
@@ -54,7 +54,12 @@
       ansible.builtin.import_role:
         name: overlay.ovn.central
         tasks_from: restore
-  post_tasks: [*finish_play]
+  post_tasks:
+    - &finish_play
+      name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      run_once: true
 
 # Central hosts may be new, and the one that had the authorities may be lost.
 - name: Configure TLS certificates
@@ -62,12 +67,7 @@
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
-  pre_tasks:
-    - name: Verify that a central host finished the previous play
-      overlay.ovn._plan:
-        step: plan.play_order.start
-        previous_group: ovn_central
-      run_once: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:

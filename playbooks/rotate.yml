@@ -42,10 +42,10 @@
         tasks_from: check_deployment
         rolespec_validate: false
   post_tasks:
-    - &finish_play
-      name: Record that a host finished this play
+    - name: Record that a host finished this play, and require a central host for the next one
       overlay.ovn._plan:
         step: plan.play_order.finish
+        next_group: ovn_central
       run_once: true
 
 - name: Check the health of the OVN databases
@@ -66,19 +66,19 @@
         tasks_from: feature_event
       vars:
         common_event: before_rotation
-  post_tasks: [*finish_play]
+  post_tasks:
+    - &finish_play
+      name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      run_once: true
 
 - name: Rotate TLS certificates
   hosts: *certified
   gather_facts: false
   strategy: *linear
   any_errors_fatal: true
-  pre_tasks:
-    - name: Verify that a central host finished the previous play
-      overlay.ovn._plan:
-        step: plan.play_order.start
-        previous_group: ovn_central
-      run_once: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Replace the TLS keys and certificates
       ansible.builtin.import_role:

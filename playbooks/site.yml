@@ -145,7 +145,7 @@
     - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
 
-# The summary itself verifies that a host finished the previous play.
+# If no host finished the previous play, the summary is still published, and then fails.
 - name: Summarize the changes and verify reachability  # noqa: key-order[play]
   vars: {__common_play: summary}
   <<: *planned_hosts

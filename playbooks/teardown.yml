@@ -64,10 +64,12 @@
         name: overlay.ovn.common
         tasks_from: gather
   post_tasks:
-    - &finish_play
-      name: Record that a host finished this play
+    - &finish_with_chassis
+      name: Record that a host finished this play, and require a chassis for the next one
       overlay.ovn._plan:
         step: plan.play_order.finish
+        next_group: ovn_chassis
+        force_variable: ovn_networks_force
       run_once: true
 
 - name: Verify that the networks can be deleted
@@ -88,7 +90,12 @@
         name: overlay.ovn.network
         tasks_from: validate
       run_once: true
-  post_tasks: [*finish_play]
+  post_tasks:
+    - &finish_play
+      name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+      run_once: true
 
 - name: Remove optional features
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}:{{ ovn_central_group | default('ovn_central') }}"
@@ -96,12 +103,7 @@
   strategy: *linear
   vars:
     ovn_state: absent
-  pre_tasks:
-    - name: Verify that a chassis finished the previous play
-      overlay.ovn._plan:
-        step: plan.play_order.start
-        previous_group: ovn_chassis
-      run_once: true
+  pre_tasks: [*start_play]
   tasks:
     - name: Remove the configuration created by optional roles
       ansible.builtin.import_role:
@@ -157,7 +159,7 @@
         central: >-
           {{ not ovn_teardown_central | default(false) | overlay.ovn._bool('ovn_teardown_central')
              and inventory_hostname in groups[ovn_central_group | default('ovn_central')] | default([]) }}
-  post_tasks: [*finish_play]
+  post_tasks: [*finish_with_chassis]
 
 - name: Remove the chassis configuration
   hosts: "{{ ovn_chassis_group | default('ovn_chassis') }}"

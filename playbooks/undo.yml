@@ -31,7 +31,9 @@
       name: Verify that a host finished the previous play
       overlay.ovn._plan:
         step: plan.play_order.start
-        remedy: Run the playbook without ovn_undo to list the history. If the rollback is there, ovn_undo=last would revert it.
+        remedy: >-
+          Correct the error or start the lost host, and run the playbook without ovn_undo to list the history. Repeat the command only if
+          the rollback is not listed, because ovn_undo=last would undo it.
       run_once: true
   tasks:
     - name: Check that no host serves another deployment

@@ -87,6 +87,7 @@
       overlay.ovn._plan:
         step: plan.summary.record_progress
         phase: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').step }}"
+  post_tasks: [*finish_play]
 
 - name: Upgrade phase 2 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
@@ -98,6 +99,7 @@
   any_errors_fatal: true
   pre_tasks: [*start_play]
   tasks: *phase
+  post_tasks: [*finish_play]
 
 - name: Upgrade phase 3 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
@@ -109,6 +111,7 @@
   any_errors_fatal: true
   pre_tasks: [*start_play]
   tasks: *phase
+  post_tasks: [*finish_play]
 
 - name: Upgrade phase 4 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
@@ -120,6 +123,7 @@
   any_errors_fatal: true
   pre_tasks: [*start_play]
   tasks: *phase
+  post_tasks: [*finish_play]
 
 - name: Upgrade phase 5 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
@@ -131,6 +135,7 @@
   any_errors_fatal: true
   pre_tasks: [*start_play]
   tasks: *phase
+  post_tasks: [*finish_play]
 
 - name: Upgrade phase 6 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
@@ -142,6 +147,7 @@
   any_errors_fatal: true
   pre_tasks: [*start_play]
   tasks: *phase
+  post_tasks: [*finish_play]
 
 - name: Upgrade phase 7 of 7 {{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.phase').label }}
   vars:
@@ -159,6 +165,7 @@
         tasks_from: host
 
     - *record_progress
+  post_tasks: [*finish_play]
 
 - name: Upgrade optional features
   hosts: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.finishing_central') }}"

@@ -44,6 +44,7 @@ class ActionModule(ActionBase):
             partial(self._run_module, task_vars or {}, result),
             options,
             tags=list(self._task.tags),
+            has_condition=bool(self._task.when),
             with_defaults=lambda name, arguments: self._subtask(name, arguments).args,
             play_variables=self._task.get_play().vars,
             play_patterns=self._task.get_play().hosts,

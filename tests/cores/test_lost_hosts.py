@@ -38,8 +38,13 @@ def assert_stopped(run, lost):
     assert run.status in (2, 4) and STOPPED in run.text and f"Cannot reach {lost}." in advice, run.text
 
 
-def test_upgrade_does_not_patch_the_next_host(cloud):
-    (tasks := cloud.folder / "tasks.yml").write_text("- name: Patch\n  ping:\n")
+@pytest.mark.parametrize("in_handler", [False, pytest.param(True, marks=pytest.mark.long)])
+def test_upgrade_does_not_patch_the_next_host(cloud, in_handler):
+    reboot, role = "- {name: Reboot, ping: }", cloud.folder / "role"
+    for directory, text in {"tasks": "- {debug: , changed_when: true, notify: Reboot}", "handlers": reboot}.items():
+        (role / directory).mkdir(parents=True)
+        (role / directory / "main.yml").write_text(text)
+    (tasks := cloud.folder / "tasks.yml").write_text(f"- include_role: {{name: {role}}}" if in_handler else reboot)
     states = site("25.03.0", "25.03.0", central="a", chassis="de")
     states["a"]["databases"]["OVN_Northbound"]["convert"] = False
     for state in states.values():
@@ -52,9 +57,10 @@ def test_upgrade_does_not_patch_the_next_host(cloud):
     }
     # With privilege escalation, the database modules are simulated too.
     cloud.variables |= {"scale_answers": answers, "ansible_become": True, "ansible_become_user": "nobody"}
-    cloud.variables["scale_lost"] = {"d": "Patch"}
+    cloud.variables["scale_lost"] = {"d": "Reboot"}
     run = cloud.play("upgrade.yml", "-e", json.dumps({"ovn_upgrade_tasks": str(tasks), "ovn_upgrade_tasks_always": True}))
-    assert not run.on("ping"), run.text
+    steps = [each["args"].get("step") for each in run.modules]
+    assert not run.on("ping") and "end_maintenance" not in steps, run.text
     assert run.status in (2, 4) and "which ran on d." in run.text.rpartition(STOPPED)[2], run.text
 
 
@@ -141,6 +147,37 @@ def test_nothing_changes_if_all_hosts_of_the_checking_play_were_lost_before_it(c
     run = cloud.play(f"{book}.yml", *TEARDOWN)
     assert not run.on("_certificates") and not run.on("_host_config"), run.text
     assert_stopped(run, ", ".join(lost))
+
+
+@pytest.mark.long
+def test_a_forced_teardown_needs_no_chassis(cloud):
+    cloud.variables["scale_lost"] = dict.fromkeys(cloud.hosts, FROM_THE_START)
+    run = cloud.play("teardown.yml", *TEARDOWN, "-e", "ovn_networks_force=true")
+    assert run.status == 4 and "delete their databases" in run.text and STOPPED not in run.text, run.text
+
+
+@pytest.mark.long
+def test_site_stops_if_it_loses_the_central_host_before_the_databases(cloud):
+    cloud.variables |= {"ovn_underlay_firewall": True, "scale_lost": {"central": "Load the rules of the underlay firewall"}}
+    run = cloud.play("site.yml")
+    assert "The next play needs" in run.text and not run.on("chassis"), run.text
+    assert_stopped(run, "central")
+
+
+@pytest.mark.long
+def test_the_summary_is_published_before_it_ends_the_run(cloud):
+    cloud.variables |= {"scale_lost": {"h0": FROM_THE_START}, "scale_failing": "overlay.ovn.uplink"}
+    run = cloud.play([{"import_playbook": "overlay.ovn.site"}, LATER])
+    assert "Failed: h1." in run.text.partition("Show the summary")[2] and not run.on("ping"), run.text
+    assert_stopped(run, "h0")
+
+
+@pytest.mark.long
+def test_a_condition_that_changes_with_the_facts_stops_nothing(cloud):
+    cloud.variables["scale_facts"] = {"central": {"os_family": "RedHat"}}
+    plays = [{"import_playbook": "overlay.ovn.evacuate", "when": "ansible_facts.os_family | default('Debian') == 'Debian'"}]
+    run = cloud.play(plays, "-e", "ovn_hosts=h1")
+    assert run.status == 0 and STOPPED not in run.text, run.text
 
 
 @pytest.mark.long

@@ -50,6 +50,8 @@ class Context:
     lines: list[str] = field(default_factory=list)
     # The tags of the task, including inherited ones.
     tags: Sequence[str] = ()
+    # Whether the task has a `when`, including an inherited one.
+    has_condition: bool = False
     # Returns the arguments for a module without null values, and with the module_defaults of the play.
     with_defaults: Callable[[str, Mapping[str, Any]], Result] = field(default=lambda _module, arguments: dict(arguments))
     # The `vars` of the play and of its import, before templating.

@@ -16,11 +16,11 @@ from ..runtime import run_state
 from ..settings.networks import REJECTED_GATEWAYS, Networks
 from ..settings.scale import Scale
 from ..settings.site import Site
-from ..settings.uplinks import Uplinks
 from ..settings.work import Work
 from ..summary import journal
 from .deployment import REPORT
 from .gateway_admission import tunnel_test_plan, tunnel_test_verdict
+from .uplinks import EXAMINED_UPLINKS
 
 
 class TunnelTest(StepResult):
@@ -131,7 +131,7 @@ def plan_return(context: Context) -> ReturnToService:
     if Scale(site).max_gateways:
         existing &= {each["name"] for each in _with_gateways(site) if site.host.system_id in each["chassis"]}
     uplinks = {each["name"]: each["network"] for each in site.resources.networks if "network" in each}
-    lost = _lost_uplinks(site, set(uplinks.values()) - attached)
+    lost = set(run_state.load(EXAMINED_UPLINKS.of(site.host.name), [])) - attached
     leaves = [name for name, uplink in uplinks.items() if uplink in lost]
     _warn_about_leaving(site, leaves)
     return {
@@ -139,16 +139,6 @@ def plan_return(context: Context) -> ReturnToService:
         "leaves": leaves,
         "evacuated": site.host.name in site.stored.evacuated,
     }
-
-
-def _lost_uplinks(site: Site, unattached: set[str]) -> set[str]:
-    """Return those of the uplinks that the host is known to lack. Without the uplink role, nothing is known."""
-    result = Work(site).result("uplink", site.host.name)
-    if not result:
-        return set()
-    if result.get("failed") or result.get("unreachable") or not site.host.is_gateway:
-        return unattached
-    return unattached.intersection(Uplinks(site).unwanted)
 
 
 def _warn_about_leaving(site: Site, leaves: list[str]) -> None:

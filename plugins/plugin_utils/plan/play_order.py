@@ -10,47 +10,58 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 
 from ..contract.step import Context, PlanError
 from ..settings.site import Site
+from ..settings.work import Work
 from ..summary import unfinished
 
 
 def start(context: Context) -> None:
-    """Fail unless a host finished the previous batch, and record this one.
-
-    The option `remedy` replaces the advice to repeat the run. The option `previous_group` names the hosts of the previous play, which
-    leaves no record if all of them were lost before it.
-    """
+    """Fail unless a host finished the previous batch, and record this one. The option `remedy` replaces the advice to repeat the run."""
     site = context.site
-    require_previous(site)
-    play = str(site.variables["ansible_play_name"]).strip()
-    remedy = context.options.get("remedy", unfinished.REPEAT)
-    unfinished.record(site.hosts.site_id, unfinished.Batch(play, site.hosts.batch, remedy))
-    if group := context.options.get("previous_group"):
-        _require_member(site, group)
-
-
-def _require_member(site: Site, group: str) -> None:
-    """Fail if all hosts of a group that this play selects have left the run."""
-    members = [host for host in site.hosts.group(group) if host in site.hosts.selected]
-    if members and set(members).isdisjoint(site.hosts.active):
-        raise PlanError(
-            f"The previous play could not run, because it needs one of these failed or unreachable hosts: {first_few(members)}."
-        )
+    if previous := unfinished_batch(site):
+        raise PlanError(previous.explanation())
+    batch = unfinished.Batch(
+        play=str(site.variables["ansible_play_name"]).strip(),
+        hosts=site.hosts.batch,
+        remedy=context.options.get("remedy", unfinished.REPEAT),
+        has_condition=context.has_condition,
+    )
+    unfinished.record(site.hosts.site_id, batch)
 
 
 def finish(context: Context) -> None:
-    """Record that a host has finished the current batch."""
-    unfinished.discard(context.site.hosts.site_id)
+    """Record that a host has finished the current batch.
+
+    Ansible skips a play whose hosts have all left the run, so the option `next_group` names hosts that the next play must not lack.
+    The option `force_variable` names a variable that turns this check off.
+    """
+    site = context.site
+    group = context.options.get("next_group") or _planned_next_group(site)
+    members = [host for host in site.hosts.group(group) if host in site.hosts.selected] if group else []
+    if members and set(members).isdisjoint(site.hosts.active):
+        force = context.options.get("force_variable")
+        if not (force and site.variables.flag(force)):
+            remedy = f" If they are permanently lost, add -e {force}=true." if force else ""
+            raise PlanError(f"The next play needs one of these failed or unreachable hosts: {first_few(members)}.{remedy}")
+    unfinished.discard(site.hosts.site_id)
 
 
-def require_previous(site: Site) -> None:
-    """Fail unless a host finished the previous batch."""
-    accept_early_end(site)
-    if batch := unfinished.batches().get(site.hosts.site_id):
-        raise PlanError(batch.explanation())
+def _planned_next_group(site: Site) -> str:
+    """The site playbook configures the databases after the firewalls. Its earlier plays end at the first failure."""
+    work = Work(site)
+    return "ovn_central" if work.play_name == "first_features" and work.plan and work.plan.work["central"] else ""
 
 
-def accept_early_end(site: Site) -> None:
-    """Count the previous batch as finished if one of its hosts has not failed, as after end_host or clear_host_errors."""
+def unfinished_batch(site: Site) -> unfinished.Batch | None:
+    """Return the previous batch if no host finished it. Forget a batch that only ended early."""
     batch = unfinished.batches().get(site.hosts.site_id)
-    if batch and set(batch.hosts).intersection(site.hosts.active):
+    if batch and _ended_without_failure(batch, site):
         unfinished.discard(site.hosts.site_id)
+        return None
+    return batch
+
+
+def _ended_without_failure(batch: unfinished.Batch, site: Site) -> bool:
+    """A host can miss the end of a play through end_host, or if the condition of an import changes. clear_host_errors revives it."""
+    if set(batch.hosts).intersection(site.hosts.active):
+        return True
+    return batch.has_condition and not site.hosts.lost and not unfinished.failed_hosts()

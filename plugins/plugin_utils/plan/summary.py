@@ -21,12 +21,13 @@ CONVERGED: run_state.Key[bool] = run_state.Key("run/converged")
 
 class Summary(StepResult):
     lines: list[str]
+    # Whether no host finished the previous play.
+    stopped: bool
 
 
 def publish(context: Context) -> Summary:
     """Return the summary as the custom statistic ovn_plan, which AWX stores as a job artifact, and the `lines` to print."""
     site = context.site
-    play_order.require_previous(site)
     hosts = [host for host in site.hosts.active if host != "localhost" or host in site.hosts.certified]
     work = Work(site)
     work.require_finished()
@@ -34,7 +35,10 @@ def publish(context: Context) -> Summary:
         report_interfaces(site)
     if skipped := run_state.load(progress.SKIPPED, []):
         journal.notice(f"Skipped by the condition of the import: {first_few(skipped, progress.MAX_HOSTS)}.")
-    if advice := unreachable.take_advice():
+    advice = unreachable.take_advice()
+    if stopped := play_order.unfinished_batch(site):
+        advice = stopped.explanation()
+    if advice:
         journal.notice(advice)
     recorded, lost = journal.read(), set(site.hosts.lost) & set(site.hosts.selected)
     remaining = progress.not_applied(work.networks_applied)
@@ -53,7 +57,7 @@ def publish(context: Context) -> Summary:
         run_state.save(CONVERGED, converged)
         # The later jobs of a workflow still receive the ovn_plan that was applied.
         artifacts = {"ovn_differences": [] if converged else plan["lines"]}
-    return {"ansible_stats": {"data": artifacts, "per_host": False, "aggregate": False}, "lines": lines}
+    return {"ansible_stats": {"data": artifacts, "per_host": False, "aggregate": False}, "lines": lines, "stopped": bool(stopped)}
 
 
 def verify(context: Context) -> None:
@@ -68,9 +72,7 @@ def verify(context: Context) -> None:
 def record_progress(context: Context) -> None:
     """Record that the task's host has finished the current play, or the option `phase` of a playbook that has no site plan."""
     work = Work(context.site)
-    if phase := context.options.get("phase"):
-        play_order.finish(context)
-    else:
+    if not (phase := context.options.get("phase")):
         work.require_plan()
     progress.finish(phase or work.play_name, context.site.host.name)
 

@@ -17,6 +17,9 @@ from ..settings.work import Work
 from ..summary import journal
 from .chassis import needs_new_bridge
 
+# By host: the uplinks that the uplink role was given. The host lacks those that the role did not attach.
+EXAMINED_UPLINKS: run_state.Key[list[str]] = run_state.Key("run/uplinks.examined")
+
 
 def validate(context: Context) -> None:
     """Reject managed bridges that conflict with the host or with each other. This works without Open vSwitch."""
@@ -39,6 +42,7 @@ def prepare(context: Context) -> UplinkWork:
     if site.host.skipped:
         return {"packages": [], "uplinks": []}
     uplinks = Uplinks(site)
+    run_state.save(EXAMINED_UPLINKS.of(site.host.name), [each["name"] for each in site.resources.uplinks])
     if not Work(site).plan:
         validate(context)
     # The networks of a decommissioned host stay, on other gateways. In check mode, all networks stay.

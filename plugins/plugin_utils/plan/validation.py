@@ -61,7 +61,8 @@ def invocation(context: Context) -> Preparation:
     # An importing playbook may be limited to hosts that have nothing to do with OVN.
     if imported and not set(hosts.selected) & {*hosts.central, *hosts.chassis}:
         return {"tasks": []}
-    play_order.accept_early_end(site)
+    # Only this play has all hosts, so only here is it certain whether those of an earlier playbook have failed.
+    play_order.unfinished_batch(site)
     if error := invocation_error(
         Invocation(
             supported_tags=tags,

@@ -29,8 +29,7 @@ def unreported_changes() -> list[str]:
         return []
     recorded = journal.read()
     remaining = progress.not_applied(recorded.networks_checked)
-    # A host that was only kept from starting the next play has no error of its own.
-    failed = [host for host, error in recorded.failures.items() if unfinished.STOPPED not in error]
+    failed = unfinished.failed_hosts()
     lines = summarize(replace(recorded, plan_id=""), (), failed, progress.Planned.load().check_mode, remaining)["lines"]
     return ["Summary of the changes before the playbook ended:", *(f"  {line}" for line in wrapped(lines))]
 
@@ -39,7 +38,7 @@ def _next_steps() -> list[str]:
     """Return how to continue, unless the playbook only rejected its input with an error that has a remedy."""
     stopped = unfinished.batches().values()
     has_effects = run_state.load(journal.UNREPORTED) or run_state.items(run_state.UNREACHABLE)
-    if stopped and (has_effects or not run_state.items(journal.FAILURES)):
+    if stopped and (has_effects or not unfinished.failed_hosts()):
         return [batch.explanation() for batch in stopped]
     advice = unreachable.take_advice()
     return [advice] if advice else []

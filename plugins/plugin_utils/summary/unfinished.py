@@ -12,12 +12,13 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 
 from ..runtime import run_state
-from . import unreachable
+from . import journal
 
 # By site. The key outlasts a playbook, so that the next imported playbook stops too.
 BATCHES: run_state.Key[dict[str, dict[str, Any]]] = run_state.Key("process/unfinished")
 STOPPED = "The playbook stopped, because no host finished the play"
 REPEAT = "Correct the error or start the lost host, and run the same command again."
+STAYS_DOWN = "If a deployed host is down for longer, run overlay.ovn.status: it names the offline networks and the next step."
 
 
 @dataclass(frozen=True)
@@ -28,11 +29,24 @@ class Batch:
     hosts: list[str]
     # How the user continues if no host finishes.
     remedy: str
+    # Whether the playbook was imported with `when`.
+    has_condition: bool
 
     def explanation(self) -> str:
         """Return why the playbook stopped, which hosts it lost, and how to continue."""
-        sentences = [f"{STOPPED} '{self.play}', which ran on {first_few(self.hosts)}.", unreachable.advice(), self.remedy]
-        return " ".join(filter(None, sentences))
+        unreachable = sorted(set(run_state.items(run_state.UNREACHABLE)))
+        sentences = [f"{STOPPED} '{self.play}', which ran on {first_few(self.hosts)}."]
+        if unreachable:
+            sentences += [f"Cannot reach {first_few(unreachable)}.", self.remedy, STAYS_DOWN]
+        else:
+            sentences.append(self.remedy)
+        return " ".join(sentences)
+
+
+def failed_hosts() -> list[str]:
+    """Return the hosts with a recorded error, except those that were only kept from starting a play."""
+    errors = dict(run_state.items(journal.FAILURES))
+    return [host for host, error in errors.items() if STOPPED not in error]
 
 
 def batches() -> dict[str, Batch]:

@@ -23,11 +23,6 @@ def take_advice() -> str:
     if not run_state.load(PENDING):
         return ""
     run_state.discard(PENDING)
-    return advice()
-
-
-def advice() -> str:
-    """Return the unreachable hosts and the next step, or an empty string if there are none."""
     if hosts := first_few(sorted(set(run_state.items(run_state.UNREACHABLE)))):
         return f"Cannot reach {hosts}. If a deployed host is down, run overlay.ovn.status: it names the offline networks and the next step."
     return ""

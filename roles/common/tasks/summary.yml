@@ -10,4 +10,5 @@
 - name: Show the summary of changes
   ansible.builtin.debug:
     msg: "{{ __common_summary.lines }}"
+  failed_when: __common_summary.stopped
   run_once: true

@@ -79,7 +79,7 @@ def test_return_to_service_keeps_an_uplink_that_the_role_did_not_examine(site, u
 
 @pytest.mark.long
 def test_return_to_service_warns_if_the_host_has_lost_its_uplink(site):
-    done = return_to_service(site, include("uplink/main"), ovn_uplink_parents={"UPLINK": "none"})
+    done = return_to_service(site, include("uplink/main", vars={"ovn_uplink_parents": {"UPLINK": "none"}}))
     assert site.members() == GATEWAYS[:2] and "h2 is no longer a gateway of net0" in done.text, done.text
 
 
@@ -102,7 +102,8 @@ def northbound_rows(site):
 
 @pytest.mark.long
 @pytest.mark.parametrize("entry_point", ENTRY_POINTS)
-def test_an_entry_point_deletes_nothing(site, entry_point):
+def test_an_entry_point_deletes_nothing(site, entry_point, monkeypatch):
+    monkeypatch.chdir(site.folder)
     hosts, variables = ENTRY_POINTS[entry_point]
     before = northbound_rows(site)
     done = play(site, hosts, include(entry_point), **variables)

@@ -54,14 +54,14 @@ def step(task):
 
 @pytest.mark.parametrize("name", sorted({file.stem for file in PLAYBOOKS.glob("*.yml")} - UNORDERED))
 def test_every_play_requires_that_a_host_finished_the_previous_one(name):
-    """The steps of the survey role, of the summary and of an upgrade phase make these calls themselves."""
+    """The steps of the survey role and of the summary make these calls themselves."""
     _invocation, *plays, _summary = yaml.safe_load((PLAYBOOKS / f"{name}.yml").read_text())
     for play in plays:
         if play.get("roles") == [{"role": "overlay.ovn.survey"}]:
             continue
-        first, last = play["pre_tasks"][0], (play.get("post_tasks") or play["tasks"])[-1]
+        first, last = play["pre_tasks"][0], play["post_tasks"][-1]
         assert step(first) == "plan.play_order.start" and first["run_once"], play["name"]
-        assert step(last) == "plan.play_order.finish" or "phase" in last["overlay.ovn._plan"], play["name"]
+        assert step(last) == "plan.play_order.finish" and last["run_once"], play["name"]
 
 
 def with_inherited_keywords(items, inherited):

@@ -68,6 +68,9 @@ def assert_quorum(victim):
 
 def repeat(site, *command):
     """Repeat a command as soon as the host has booted. The lab's NICs are not persistent, so they are attached again afterwards."""
+    # Unlike a real host, a container boots with a new MAC address.
+    for name in {*CHASSIS, *site.centrals}:
+        host(name).check_output("ip neighbour flush all")
     site.succeeds(*command)
     site.succeeds("instances.yml", "-e", "ovn_only=c1,c2")
     assert comes_true(site.is_whole, 60) and site.reaches_chassis()
