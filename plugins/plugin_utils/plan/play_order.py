@@ -20,7 +20,7 @@ def start(context: Context) -> None:
     if previous := unfinished_batch(site):
         raise PlanError(previous.explanation())
     batch = unfinished.Batch(
-        play=str(site.variables["ansible_play_name"]).strip(),
+        play=str(site.variables.get("ansible_play_name", "")).strip(),
         hosts=site.hosts.batch,
         remedy=context.options.get("remedy", unfinished.REPEAT),
         has_condition=context.has_condition,
