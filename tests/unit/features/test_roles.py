@@ -19,6 +19,8 @@ pytestmark = pytest.mark.once
 ENCRYPTED = {"enabled": True, "requested": True}
 VERIFIED = {"ansible_facts": {"os_family": "Debian", "ansible_local": {"ovn_ipsec": {"verified": True}}}}
 INTERCONNECT = {"ovn_interconnect_site": "east", "ovn_interconnect_group": "ovn_central", "ovn_interconnect_address": "198.18.0.1"}
+# The newest ansible-core does not replace the key "item" of a result with the item of the loop.
+NEW_DATABASE_HOST = {key: value for key, value in state(1).items() if key != "item"}
 
 
 @pytest.fixture(scope="module")
@@ -107,7 +109,7 @@ def test_returning_chassis_is_tested_with_a_reachable_chassis(cloud: Cloud, peer
 
 
 def test_a_site_joins_and_leaves_the_interconnection(cloud: Cloud) -> None:
-    answers = {"interconnect_database_info": state(1), "interconnect": {"enabled_gateways": ["h0", "h1"]}}
+    answers = {"interconnect_database_info": NEW_DATABASE_HOST, "interconnect": {"enabled_gateways": ["h0", "h1"]}}
     added = {"ansible.builtin.add_host": {"name": "h0", "groups": "ovn_interconnect_gateways"}}
     run = play(cloud, "central", [added, role("interconnect"), role("interconnect", "absent")], answers, **INTERCONNECT)
     assert run.status == 0, run.text
@@ -122,7 +124,7 @@ def test_a_site_joins_and_leaves_the_interconnection(cloud: Cloud) -> None:
 
 @pytest.mark.long
 def test_rotation_and_upgrade_of_the_interconnection(cloud: Cloud) -> None:
-    answers = {"interconnect_database_info": {**state(1), "ca_cert": ""}}
+    answers = {"interconnect_database_info": {**NEW_DATABASE_HOST, "ca_cert": ""}}
     run = play(cloud, "central", [role("interconnect", "rotate"), role("interconnect", "upgrade")], answers, **INTERCONNECT)
     assert (run.status, calls(run, "interconnect_database", "renew", "convert")) == (0, [[True, False], [False, True]]), run.text
     assert calls(run, "pki_authority", "folder") == [["/etc/overlay-ovn/interconnect/database"]] * 2 and "databases may restart" in run.text
