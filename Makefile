@@ -5,7 +5,7 @@
 #   LAB_SUITE  Debian suite of the lab's hosts: trixie (OVN 25.03) or bookworm (OVN 23.03)
 #   LAB_BASE   where their image starts: an image reference, debootstrap, or auto
 #   LAB_NAME   name of the lab; two labs can run side by side
-#   LAB_CENTRALS  how many hosts of the demo have the databases: 3 or 1
+#   LAB_CENTRALS  how many hosts of a new demo have the databases: 3 or 1
 #   PARTS      the parts of test-release, test-long or test-kernel to run, for example update,restore
 #   UNTESTED   yes lets "make release" continue although parts of test-release have not passed
 #   OVN_TEST_SUITES  suites whose Open vSwitch, OVN and ovsdbapp the unit tests use (default: bookworm trixie sid)
@@ -24,10 +24,10 @@ T := tests/tools
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-17s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-demo: ## build an OVN cluster on three containers and pass packets
+demo: ## deploy OVN on three containers, with an inventory to edit
 	@$(T)/demo up
 
-demo-down: ## delete the demo's containers, networks and images
+demo-down: ## delete the demo's containers, networks, inventory and images
 	@$(T)/demo down
 
 test: ## run Ruff, mypy and most unit tests, without root or containers

@@ -11,11 +11,9 @@ import os
 import subprocess
 import sys
 import time
-from pathlib import Path
 from typing import Any
 
 LAB = os.environ.get("LAB_NAME", "ovnlab")
-INVENTORY = Path(__file__).parents[2] / "molecule" / "inventory"
 OUTSIDE = {"outside v4": "198.18.1.1", "outside v6": "fd42:18:1::1"}
 
 
@@ -40,9 +38,9 @@ def show(title: str, head: list[str], body: list[list[str]]) -> None:
         print("  " + "  ".join(str(cell).ljust(width) for cell, width in zip(line, widths)).rstrip())
 
 
-def inventory() -> dict[str, Any]:
+def inventory(path: str) -> dict[str, Any]:
     done = subprocess.run(
-        ["ansible-inventory", "--inventory", str(INVENTORY), "--list"], capture_output=True, text=True, check=True
+        ["ansible-inventory", "--inventory", path, "--list"], capture_output=True, text=True, check=True
     )
     return json.loads(done.stdout)
 
@@ -50,7 +48,7 @@ def inventory() -> dict[str, Any]:
 def addresses(instance: dict[str, Any]) -> dict[str, str]:
     """Global addresses of an instance's first NIC, by family."""
     nic = instance["nics"][0]
-    text = run(instance["host"], f"ip -json -netns {nic['netns']} address show dev {nic['name']} scope global")
+    text = run(instance["host"], f"ip -json -netns {nic['netns']} address show dev eth0 scope global")
     links = json.loads(text) if text else []
     found = [entry for link in links for entry in link.get("addr_info", []) if "local" in entry]
     return {entry["family"]: entry["local"] for entry in found if not entry.get("tentative")}
@@ -97,7 +95,7 @@ def matrix(instances: list[dict[str, Any]], known: dict[str, dict[str, str]]) ->
 
 
 def main() -> int:
-    data = inventory()
+    data = inventory(sys.argv[1])
     hostvars = data["_meta"]["hostvars"]
     central = data["ovn_central"]["hosts"][0]
     variables = hostvars[central]
@@ -137,14 +135,6 @@ def main() -> int:
     )
     complete = matrix(instances, known) and all(len(found) == 2 for found in known.values())
 
-    first = instances[0]
-    print(
-        f"\nExplore the demo:\n"
-        f"  podman exec {LAB}-{central} ovn-nbctl --no-leader-only show\n"
-        f"  podman exec {LAB}-{first['host']} ip netns exec {first['nics'][0]['netns']} ping -c 3 {instances[1]['name']}.ovn\n"
-        f"  podman exec -it {LAB}-{first['host']} bash\n"
-        f"  {os.environ['LAB_STATE']}/ovn.html shows networks and hosts in a browser"
-    )
     if not complete:
         print("\nThe connectivity check failed: see 'none', 'missing' and 'no answer' above.", file=sys.stderr)
     return 0 if complete else 1
