@@ -17,7 +17,7 @@ from guides import GUIDES, blocks
 from lab import comes_true, first_process, host, underlay
 
 GUIDE = (GUIDES / "guide_containers.rst").read_text(encoding="utf-8")
-EXAMPLE, COMPOSE = map(yaml.safe_load, blocks(GUIDE, "yaml")[:2])
+EXAMPLE, COMPOSE = map(yaml.safe_load, blocks(GUIDE, "yaml")[1:3])
 BASE = EXAMPLE["all"]["vars"]
 TRAEFIK = shutil.which("traefik")
 # The default networks of these projects sort before and after net1, and before and after the pool's network on host2.
@@ -97,12 +97,12 @@ def assert_stacks_work(on: str) -> None:
 
 
 def test_example() -> None:
-    assert load("inventory/example.yml") == EXAMPLE and len(blocks(GUIDE, "yaml")[0].splitlines()) <= 35
+    assert load("inventory/example.yml") == EXAMPLE and len(blocks(GUIDE, "yaml")[1].splitlines()) <= 35
     # Docker sets this policy itself on a host that did not forward packets before.
     put("/etc/systemd/system/docker.service.d/policy.conf", "[Service]\nExecStartPost=iptables -P FORWARD DROP")
     sh("systemctl daemon-reload && iptables -P FORWARD DROP && sysctl -w net.bridge.bridge-nf-call-iptables=1")
     report = play("site").text
-    for name, command in re.findall(r"(host\d)# (.*)", blocks(GUIDE, "console")[0]):
+    for name, command in re.findall(r"(host\d)# (.*)", blocks(GUIDE, "console")[1]):
         sh(command.replace(" run ", f" {RUN} "), name)
     assert eventually("curl -sf -m 2 198.18.0.11", "outside") == "client 198.18.0.1"
     assert fetch("proxy", "db.ovn:6379") == "10.173.1.200"
