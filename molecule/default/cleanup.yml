@@ -8,3 +8,8 @@
   ansible.builtin.import_playbook: ../lab/pytest.yml
   vars:
     lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/test_teardown.py"
+
+- name: Edit and apply the demo's inventory
+  ansible.builtin.import_playbook: ../lab/pytest.yml
+  vars:
+    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/test_demo.py"

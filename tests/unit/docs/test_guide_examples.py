@@ -125,6 +125,15 @@ def test_guide_examples_extend_the_tutorial_and_are_idempotent(deployment: Deplo
         deployment.apply(example)
 
 
+@pytest.mark.parametrize("page", PAGES)
+@pytest.mark.long
+def test_guide_examples_extend_the_demo(deployment: Deployment, page: str) -> None:
+    demo = yaml.safe_load((ROOT / "tests/tools/demo_inventory.yml").read_text())
+    del demo["all"]["vars"]["lab_pidfile"]
+    for example in (demo, *examples(page)):
+        deployment.apply(example)
+
+
 @pytest.mark.integration
 def test_the_untrusted_guests_extend_the_quick_start(deployment: Deployment) -> None:
     for example in (examples("quick_start")[0], *examples("untrusted")):

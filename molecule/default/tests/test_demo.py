@@ -1,0 +1,34 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The demo's instructions work in a new shell. The test reuses the packages and databases that the teardown has left."""
+
+from __future__ import annotations
+
+import re
+import subprocess
+
+from lab import PROJECT, STATE, Instance, comes_true, host, rows
+
+
+def test_an_edit_of_the_inventory_is_applied() -> None:
+    instructions = subprocess.check_output([PROJECT / "tests/tools/demo", "inventory"], text=True)
+    inventory = STATE / "inventory.yml"
+    inventory.write_text(inventory.read_text().replace("# - {name: net3", "- {name: net3"))
+    (enter,) = re.findall(r"^  cd .*", instructions, re.MULTILINE)
+    (apply,) = re.findall(r"^  .*# apply$", instructions, re.MULTILINE)
+
+    done = subprocess.run(
+        ["bash", "-ec", f"{enter}\n{apply}"],
+        env={"PATH": "/usr/sbin:/usr/bin:/sbin:/bin"},
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+
+    assert done.returncode == 0, done.stdout[-5000:] + done.stderr
+    (port,) = rows("ovn-nbctl", "Logical_Router_Port", "networks", where="name=overlay-net3-lr-lrp-ext")
+    router = port["networks"].partition("/")[0]
+    assert comes_true(lambda: host("outside").run(f"ping -c 1 -W 2 {router}").rc == 0)
+    assert comes_true(lambda: Instance("c3", "host3", "net1", "c3").pings("198.18.1.1"))
