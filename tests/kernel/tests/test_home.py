@@ -141,7 +141,7 @@ def assert_reboot_undoes_a_wrong_address(commands: str) -> None:
     assert comes_true(lambda: bridge_has(WRONG_ADDRESS))
     assert not accepts_ssh()
     assert reboot_is_scheduled()
-    reboot()
+    reboot()  # User Mode Linux loses its TAP devices if it restarts itself
     assert comes_true(accepts_ssh)
     assert "br0" not in sh("ls /sys/class/net")
 
