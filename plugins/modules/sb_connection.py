@@ -14,7 +14,7 @@ description:
   - A connection is identified by O(target). The database servers use the C(Connection) table only if they were started with a
     C(--remote=db:...) argument, as they are by distribution packages.
   - The module warns if the server cannot open a new listener, for example because its command line already uses the port. The check takes
-    up to 3 seconds and is skipped in check mode.
+    up to 3 seconds. It is skipped in check mode, and for a RAFT cluster, whose servers do not report their listeners.
   - For TLS, the database servers need a private key and certificates. Configure them with M(overlay.ovn.sb_ssl) or on the server command
     line.
 author:

@@ -18,7 +18,8 @@ from itertools import chain, islice, tee
 
 from ..errors import BrokenRule, Conflict, OutcomeUnknown, Refused, Unreachable, sure
 from . import local_cluster
-from .answers import MALFORMED, results_of, rows_of
+from . import operations as op
+from .answers import MALFORMED, database_rows, results_of, rows_of
 from .endpoint import Endpoint, Tls
 from .failures import Failure, firewall_advice, reason, remedy
 from .schema import Schema
@@ -109,6 +110,15 @@ class Session:
                 raise self._garbled(Garbled(self.raw_schema))
             self._schema = schema
         return self._schema
+
+    def is_clustered(self) -> bool:
+        """Return whether the server in use is a member of a RAFT cluster."""
+        query = op.select("Database", [["name", "==", self.database]], ["model", "leader"])
+        try:
+            rows = database_rows(self._read_call("transact", ["_Server", query]))
+        except Garbled as exc:
+            raise self._garbled(exc) from exc
+        return any(row["model"] == "clustered" for row in rows)
 
     def read(self, operations: list[dict]) -> list[list[dict]]:
         """Run selects in one request and return the rows of each, as Python values with C(_uuid)."""

@@ -61,7 +61,9 @@ def _heard(result: dict, connect: Callable[[], Session], params: dict, check_mod
     if check_mode or params["state"] != "present" or not target.startswith(LISTENING):
         return result
     with connect() as session, after_writing(result["changed"]):
-        told = _unheard(session, target, ENOUGH if result["changed"] else 0)
+        # A RAFT member never writes the status, because a clustered database has no ephemeral columns (ovsdb(7)).
+        is_pending = result["changed"] and not session.is_clustered()
+        told = _unheard(session, target, ENOUGH if is_pending else 0)
     return {**result, "warnings": [*result.get("warnings", ()), told]} if told else result
 
 

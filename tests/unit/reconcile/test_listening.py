@@ -6,16 +6,20 @@
 from __future__ import annotations
 
 import socket
+import time
+from types import SimpleNamespace
 
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks import connection
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.connection import NB_TASK, SB_TASK
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.database_listeners import run_listeners
 from ansible_collections.overlay.ovn.plugins.modules import sb_ssl
 
 from ...support import ports
+from ...support.cluster import Cluster
 from ...support.servers import Server
 from ..conftest import Database
 
@@ -69,6 +73,23 @@ def test_several_listeners_are_written_together_and_each_is_checked(following, f
     result = run_listeners({"listeners": [{**step, "target": taken}, {**step, "target": free}]}, check_mode=False)
     assert [warning.split()[1] for warning in result["warnings"]] == [taken] and len(result["changes"]) == 2
     socket.create_connection(("127.0.0.1", free_port), 5).close()
+
+
+@pytest.mark.each_release
+def test_a_raft_cluster_is_not_polled_for_a_status(short_path, schema_root, free_port, monkeypatch):
+    pauses: list[float] = []
+    monkeypatch.setattr(connection, "time", SimpleNamespace(monotonic=time.monotonic, sleep=pauses.append))
+    step = {"name": "OVN_Northbound", "role": "", "inactivity_probe": 60000, "owner": "ansible", "state": "present", "before": None}
+    cluster = Cluster(short_path, schema_root, options=(FOLLOWS, (), ()))
+    try:
+        monkeypatch.setenv("OVN_NB_DB", cluster.endpoint)
+        with cluster.session() as session:
+            session.commit([{"op": "insert", "table": "NB_Global", "row": {}}])
+        result = run_listeners({"listeners": [{**step, "target": f"ptcp:{free_port}:127.0.0.1"}]}, check_mode=False)
+        assert result["changed"] and not result["warnings"]
+        assert not pauses
+    finally:
+        cluster.stop()
 
 
 def test_a_check_run_and_a_removal_look_at_nothing(following, taken_port):
