@@ -82,7 +82,7 @@ def deploy(site: Site, fabric: Fabric, nics: list[dict], **uplink: object) -> di
 
 
 def test_a_promiscuous_nic_has_several_macs_and_vlans_and_disturbs_nobody(site: Site, fabric: Fabric) -> None:
-    deploy(site, fabric, [NEAR, FAR, FIREWALL, SNIFFER], vlan_tagged=["10", "20-21"])
+    deploy(site, fabric, [NEAR, FAR, FIREWALL, SNIFFER], vlan_tagged=["10", "12", "20-21"])
     blocked: list[tuple[dict, bytes]] = []
     for mac, tags, version in product((FIREWALL["hwaddr"], EXTRA_MAC), ((), (10,), (21,)), (4, 6)):
         guest = {**FIREWALL, "hwaddr": mac}
