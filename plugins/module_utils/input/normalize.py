@@ -21,6 +21,7 @@ from ansible.module_utils.common.validation import check_type_bool, check_type_d
 
 from ..errors import Fault, InvalidInput, path_to
 from ..model.spelling import canonical_choice, canonical_mac, fold, similar_options
+from ..model.vlans import TRUNK_REMEDY
 from .lxd_keys import convert_values, is_read_only, unsupported_error
 
 Spec = Mapping[str, Any]
@@ -304,6 +305,8 @@ def _is_unset(name: str, option: Spec, value: Any, resource: bool) -> bool:
 
 
 def _unknown_option(name: str, known: set[str]) -> str:
+    if name == "vlan_tagged" and known & {"provider", "security_promiscuous"}:
+        return f"unknown option of a network or NIC. {TRUNK_REMEDY}"
     if similar := similar_options(name, known):
         return f"unknown option. Did you mean {' or '.join(similar)}?"
     if len(listed := ", ".join(sorted(known))) <= MAX_LISTED:

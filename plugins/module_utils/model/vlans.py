@@ -7,6 +7,9 @@ from __future__ import annotations
 
 import re
 
+# How to get a trunk, for the messages about other attempts.
+TRUNK_REMEDY = "For a trunk, set vlan_tagged on the uplink, and give a NIC security_promiscuous: true and a provider network of its own."
+
 
 def vlan_range(text: str, lowest: int = 1, highest: int = 4094) -> range:
     """Return the VLAN IDs of a value such as 10 or 100-199. Raises ValueError if it is invalid."""

@@ -11,6 +11,7 @@ from itertools import chain
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.host.chassis.encapsulation import ACL_LIMIT
+from ansible_collections.overlay.ovn.plugins.module_utils.network.document.traffic_warnings import NO_TRUNK
 from ansible_collections.overlay.ovn.plugins.module_utils.run import uncollected
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import find_program
 
@@ -19,8 +20,10 @@ from ..inventory.inventory_sources import inventory_problem
 from ..inventory.lists import names
 from ..inventory.role_input import similar_name, variable_warnings
 from ..plan import availability, batches, scale, validation
+from ..plan.provider_networks import trunk_warnings
 from ..settings.host_addresses import OwnAddresses
 from ..settings.scale import Scale
+from ..sources.origins import BASE_60_VLAN
 from ..summary import journal
 from . import hosts
 from .networks import NewSite, has_ovn
@@ -30,6 +33,8 @@ from .snapshot import Snapshot
 
 MODE, MODES = "ovn_validate_expectations", ("auto", "required", "never")
 STRICT, ACCEPTED = "ovn_validate_strict", "ovn_validate_accepted_warnings"
+# Earlier releases passed the inventories with these warnings in a strict validation.
+NEVER_FATAL = (ACL_LIMIT, BASE_60_VLAN, NO_TRUNK)
 ALWAYS_UNCHECKED = (
     "the hosts (interfaces, bridges, bonds, MTU, packages and OVN release) and what is already deployed. Use overlay.ovn.site --check."
 )
@@ -58,8 +63,7 @@ def run(context: Context) -> None:
         )
     report.skip(ALWAYS_UNCHECKED)
     warnings = journal.read().notices
-    # Strict validation has always accepted a site without Geneve.
-    fatal = [text for text in warnings if ACL_LIMIT not in text]
+    fatal = [text for text in warnings if not any(phrase in text for phrase in NEVER_FATAL)]
     unaccepted = [text for text in fatal if not any(phrase in text for phrase in names(site.variables.value(ACCEPTED)))]
     if unaccepted and not report.errors and site.variables.flag(STRICT):
         raise PlanError(
@@ -94,7 +98,8 @@ class Validator:
         self._report.add(self._snapshot.independent(references))
         compiles = self._remaining.settle(self._compile)
         self._remaining.report_dependents()
-        for warning in (*self._new.warnings, *self._addresses.bridge_warnings(self._new.site.resources.uplinks)):
+        bridge_warnings = self._addresses.bridge_warnings(self._new.site.resources.uplinks)
+        for warning in (*self._new.warnings, *bridge_warnings, *trunk_warnings(self._new.site)):
             journal.warn(warning)
         for host in (host for host, addresses in self._addresses.argument.items() if not addresses):
             self._report.skip("whether a resource takes the host's address, which is unknown", host)

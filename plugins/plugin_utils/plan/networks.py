@@ -37,7 +37,7 @@ from ..summary.results import describe
 from . import approval, availability, deployment, handover, limit, orphans, role_review, scale, stored, unused_input
 from .control_plane import has_no_databases
 from .gateway_moves import Move
-from .provider_networks import validate_added_hosts
+from .provider_networks import trunk_warnings, validate_added_hosts
 from .status import attempt
 
 PREDICTED_INPUT: run_state.Key[str] = run_state.Key("run/predicted-input")
@@ -113,6 +113,7 @@ def validate(context: Context) -> None:
     if not site.run.removing:
         for warning in (
             *networks.own_addresses.bridge_warnings(site.resources.uplinks),
+            *trunk_warnings(site),
             *(() if "plan" in result else _offline_warnings(networks)),
         ):
             journal.warn(warning)

@@ -6,16 +6,23 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import suppress
 from typing import Any
 
-from ...module_utils.errors import UNTOUCHED, Fault, first_few
+from jinja2 import UndefinedError
+
+from ...module_utils.errors import UNTOUCHED, Fault, InvalidInput, first_few
+from ...module_utils.inventory.hosts import told
 from ...module_utils.inventory.nics import ABSENT, ETH0
 from ...module_utils.inventory.places import desired_place, instance_hosts, nic_hosts, place_chassis, stored_place
+from ...module_utils.model.vlans import vlan_range
 from ..contract.step import Context, PlanError, succeeded
+from ..inventory.lists import names
+from ..inventory.uplinks import host_uplinks
 from ..settings.inventory_paths import with_inventory_paths
 from ..settings.networks import Networks
 from ..settings.nics import Nics
-from ..settings.resources import Resource
+from ..settings.resources import Resource, Resources
 from ..settings.scale import Scale
 from ..settings.site import Site
 
@@ -43,6 +50,44 @@ def placement_faults(site: Site) -> Iterator[Fault]:
                     f"{host} lacks the uplink {uplink}, which {user['name']} needs in the provider network {network}. "
                     f"{KEEP_UPLINK}, or use another host.",
                 )
+
+
+def trunk_warnings(site: Site) -> Iterator[str]:
+    """Warn about promiscuous NICs whose host has other tagged VLANs than the uplink, from which OVN takes them."""
+    for host, name in _trunk_hosts(site):
+        # Other checks report invalid values, and a host outside the run may lack the facts for its variables.
+        with suppress(InvalidInput, UndefinedError, ValueError):
+            variables = site.hostvars[host]
+            on_host = host_uplinks(Resources(variables).uplinks, told(variables, "ovn_uplink_parents"), all_go=False)
+            own, shared = _tagged_vlans(on_host, name), _tagged_vlans(site.resources.uplinks, name)
+            if extra := own - shared:
+                yield (
+                    f"The promiscuous NICs on {host} do not get these VLANs, which only that host lists for uplink {name}: "
+                    f"{first_few(map(str, sorted(extra)))}. Add them to vlan_tagged in the ovn_uplinks of all hosts."
+                )
+            if missing := shared - own:
+                yield (
+                    f"{host} has promiscuous NICs, but its own vlan_tagged lacks these VLANs of uplink {name}: "
+                    f"{first_few(map(str, sorted(missing)))}. If the NICs need them, give that host the uplink's list."
+                )
+
+
+def _trunk_hosts(site: Site) -> list[tuple[str, str]]:
+    """Return each gateway host and uplink with a promiscuous NIC of a provider network."""
+    providers = _providers(site.resources.networks)
+    found = set()
+    for instance in site.resources.canonical("ovn_instances") if providers else ():
+        for nic in instance["nics"]:
+            is_present = nic.get("state", instance.get("state")) != ABSENT
+            if is_present and nic.get("security_promiscuous") and nic["network"] in providers:
+                hosts = [*instance_hosts(instance), instance.get("migrate_to", "")]
+                found.update((host, providers[nic["network"]]) for host in hosts if host in site.hosts.gateways)
+    return sorted(found)
+
+
+def _tagged_vlans(uplinks: Iterable[Resource], name: str) -> set[int]:
+    items = [text for each in uplinks if each["name"] == name for text in names(each.get("vlan_tagged"))]
+    return {vlan for text in items for vlan in vlan_range(text)}
 
 
 def validate_added_hosts(context: Context, nics: Nics, arguments: Mapping[str, Any], hosts: Collection[str]) -> None:

@@ -8,8 +8,11 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
 from typing import Any
 
+import yaml
+from ansible.module_utils.common.yaml import SafeLoader
 from jinja2 import Undefined
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model.spelling import fold
@@ -23,6 +26,8 @@ from .files import VAULT_HEADER, Definition, SourceFile, SourceFiles
 MAX_SEARCHES = 100
 MAX_DEPTH = 4
 BASE_60_PORT = re.compile(r"^[^#\n]*?\b((?:listen|target|source|destination)_port): +\[?[1-9]\d*:[0-5]?\d *(?:[],}#]|$)", re.MULTILINE)
+BASE_60 = re.compile(r"[1-9]\d*:[0-5]?\d")
+BASE_60_VLAN = "YAML reads this VLAN range as one number in base 60"
 
 
 class Origins:
@@ -60,6 +65,8 @@ class Origins:
             for match in BASE_60_PORT.finditer(file.text) if "ovn_network_" in file.text else ():
                 line = file.text.count("\n", 0, match.start()) + 1
                 yield f"{file.name}:{line}: YAML reads this {match[1]} as one number in base 60. Write a single port, or a range such as 20-21."
+            for line in _base_60_vlans(file.text) if "tagged" in file.text else ():
+                yield f"{file.name}:{line}: {BASE_60_VLAN}, so the uplink carries another VLAN. Write a range such as 10-20."
 
     def _unencrypted(self, variables: Variables) -> list[SourceFile]:
         """Return the files that every run may search. Before ansible-core 2.19, decrypting needs a temporary file."""
@@ -84,6 +91,19 @@ class Origins:
         if "ovn_extra" in variables:  # the playbooks have replaced the variable with the extended list
             sources += [*self._files.definitions(variables.raw, name), *self._definitions(variables, "ovn_extra")]
         return [each for source in sources for each in _search(source, source.value, items[index], MAX_DEPTH)]
+
+
+def _base_60_vlans(text: str) -> Iterator[int]:
+    """Yield the lines on which vlan_tagged has an unquoted value such as 10:20, in any style of list."""
+    key, previous = "", None
+    with suppress(yaml.YAMLError):
+        for token in yaml.scan(text, SafeLoader):
+            if isinstance(token, yaml.ScalarToken):
+                if isinstance(previous, yaml.KeyToken):
+                    key = fold(token.value)
+                elif key == "vlan_tagged" and token.plain and BASE_60.fullmatch(token.value):
+                    yield token.start_mark.line + 1
+            previous = token
 
 
 def _search(definition: Definition, written: Any, item: dict[str, Any], depth: int) -> Iterator[Definition]:

@@ -361,8 +361,9 @@ argument_specs:
         description:
           - Selects the interface that connects this host to each uplink. Set it for hosts whose interface differs from the one in
             C(ovn_uplinks). Each key is an uplink name, and each value is the name of an interface or bridge.
-          - A value can also be a dictionary that overrides the options C(parent), C(type), C(vlan), C(gvrp), C(mtu) and C(bridge) of
-            P(overlay.ovn.uplink#module). The type is detected by default. Set C(vlan) or C(mtu) to null to unset it on this host.
+          - A value can also be a dictionary that overrides the options C(parent), C(type), C(vlan), C(vlan_tagged), C(gvrp), C(mtu) and
+            C(bridge) of P(overlay.ovn.uplink#module). The type is detected by default. Set C(vlan), C(vlan_tagged) or C(mtu) to null to
+            unset it on this host.
           - In a dictionary, set C(force) to V(true) to replace a bridge mapping that another tool, such as LXD, created for the uplink.
           - The value V(none) disconnects everything on this host from the uplink and releases the interface. The host then stops being a
             gateway for that uplink. Removing the last gateway of a network requires C(ovn_evacuate_force=true).

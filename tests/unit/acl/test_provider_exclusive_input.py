@@ -12,6 +12,8 @@ import pytest
 import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.model.vlans import TRUNK_REMEDY
+from ansible_collections.overlay.ovn.plugins.module_utils.network.document.traffic_warnings import NO_TRUNK
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic import read
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks_info
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import recollection
@@ -168,6 +170,36 @@ def test_the_warning_about_vlan_1_follows_the_nic_and_the_uplink(site: Site) -> 
     assert warns(network_nics=[FIREWALL])
     assert not warns(uplinks=[uplink])
     assert warns(uplinks=[{**uplink, "vlan": 5}])
+
+
+def test_a_vlan_that_is_both_tagged_and_untagged_causes_a_warning(site: Site) -> None:
+    assert "VLAN 10" in str(site.document(**{**SITE, "uplinks": [{**TRUNK, "vlan": 10}]}, network_nics=[FIREWALL])["warnings"])
+    assert "VLAN 10" not in str(site.document(uplinks=[{**TRUNK, "vlan": 10, "vlan_tagged": ["5-20"]}]).get("warnings"))
+
+
+def test_a_change_warns_if_no_nic_gets_the_tagged_vlans(site: Site) -> None:
+    def warns(**task: object) -> bool:
+        return NO_TRUNK in str(site.document(**{"uplinks": [], **task}).get("warnings"))
+
+    routed = {"name": "net1", "network": "UPLINK", "ipv4_address": "10.1.0.1/24", "ipv6_address": "none"}
+    assert not warns(**SITE)
+    assert not warns(networks=[routed], network_nics=[{"network": "net1", "instance": "web"}])
+    assert warns(network_nics=[{"network": "net1", "instance": "web", "security_promiscuous": True}])
+    assert warns(network_nics=[PLAIN])
+    assert not warns(**SITE, network_nics=[PLAIN])
+    assert not warns(uplinks=[UPLINK], network_nics=[TV])
+    assert warns(uplinks=[TRUNK])
+    assert not warns(network_nics=[FIREWALL])
+    assert warns(network_nics=[PLAIN])
+
+
+def test_vlans_on_a_network_or_nic_lead_to_the_trunk(site: Site) -> None:
+    site.document(**SITE)
+    assert TRUNK_REMEDY in fault(site, networks=[{**OWN, "vlan_tagged": ["10"]}]).message
+    for options in ({"vlan.tagged": "10,20"}, {"vlan": 10, "nested": "eth1"}):
+        with pytest.raises(InvalidInput) as raised:
+            site.document(network_nics=[{**FIREWALL, **options}])
+        assert TRUNK_REMEDY in str(raised.value)
 
 
 def test_warnings(site: Site) -> None:

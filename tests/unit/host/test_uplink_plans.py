@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.links import Link
 from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.leaving import leaving_steps
-from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.native import pair_steps, vlan_steps
+from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.native import pair_steps, trunk_warnings, vlan_steps
 from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.parent import find_parent
 from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.physical import physical_wire
 from ansible_collections.overlay.ovn.plugins.module_utils.host.uplink.record import read_records
@@ -212,3 +212,28 @@ def test_tagged_vlans_require_a_filtering_bridge(session):
     with pytest.raises(InvalidInput) as error:
         find_parent(session, Kernel(CARD), replace(WISH, vlan_tagged=["7"]))
     assert error.value.faults[0].path == "vlan_tagged"
+
+
+@pytest.mark.parametrize(
+    ("link", "kind", "remedy"),
+    [
+        (CARD, "auto", "ip link add BRIDGE up type bridge vlan_filtering 1"),
+        (PLAIN, "auto", "ip link set br0 type bridge vlan_filtering 1"),
+        (FILTERING, "physical", "type auto"),
+    ],
+)
+def test_the_error_about_tagged_vlans_leads_to_a_trunk(session, link, kind, remedy):
+    with pytest.raises(InvalidInput) as error:
+        find_parent(session, Kernel(link), Uplink("UPLINK", type=kind, parent=link.name, vlan_tagged=["7-9"]))
+    (fault,) = error.value.faults
+    assert remedy in fault.message and "bridge vlan add dev PORT vid 7-9" in fault.message
+
+
+@pytest.mark.parametrize(("listed", "missing"), [(None, None), (["10", "20-29"], None), (["10", "30", "40-49"], "30, 40-49")])
+def test_tagged_vlans_that_only_the_uplink_carries_cause_a_warning(listed, missing):
+    vlans = {"br0": {1: True}, "card1": {1: True, 10: False, 25: False}, INNER: {30: False}}
+    kernel = Kernel(FILTERING, CARD, replace(CARD, name=INNER))
+    kernel.ports_of = lambda _bridge: ["card1", INNER]
+    kernel.port_vlans = lambda link: vlans[link.name]
+    warnings = trunk_warnings(kernel, Uplink("UPLINK", parent="br0", vlan_tagged=listed), FILTERING)
+    assert [f": {missing}." in text for text in warnings] == ([True] if missing else [])

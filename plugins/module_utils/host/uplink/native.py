@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 from itertools import groupby
 
-from ...errors import Fault, InvalidInput, sure
+from ...errors import Fault, InvalidInput, first_few, sure
 from ...model.vlans import vlan_range
 from ..links.actions import AddPair, AddPortVlan, AddTaggedVlans, DeleteLink, DeletePortVlan, SetLink, SetSysctl, Step
 from ..links.links import Link, Links
@@ -48,6 +48,22 @@ def native_warnings(links: Links, uplink: Uplink, bridge: Link) -> list[str]:
         "port. "
         f"Add an external interface (ip link set INTERFACE master {bridge.name}), and make that persistent in the host's network "
         "configuration."
+    )]
+
+
+def trunk_warnings(links: Links, uplink: Uplink, bridge: Link) -> list[str]:
+    """Return a warning for the items of vlan_tagged of which neither the bridge itself nor any other port carries a VLAN."""
+    missing = list(uplink.vlan_tagged or ())
+    for name in (bridge.name, *sorted(_other_ports(links, uplink, bridge))):
+        if missing and (port := links.get(name)):
+            carried = links.port_vlans(port).keys()
+            missing = [text for text in missing if carried.isdisjoint(vlan_range(text))]
+    if not missing:
+        return []
+    return [(
+        f"No other port of the Linux bridge {bridge.name} carries these VLANs of uplink {uplink.name}, so they do not leave the host: "
+        f"{first_few(missing)}. Allow each on the physical port (bridge vlan add dev PORT vid {missing[0]}), and make that persistent in "
+        "the host's network configuration."
     )]
 
 

@@ -44,14 +44,31 @@ def find_parent(session: Session, links: Links, uplink: Uplink) -> UplinkParent:
         ))
     kind = uplink.type if uplink.type != AUTO else _kind(uplink, link, known)
     if uplink.vlan_tagged and not (kind == NATIVE and link and link.filters_vlans):
-        raise _fault("vlan_tagged", (
-            f"this option requires a Linux bridge with VLAN filtering, but the parent {uplink.parent} is not used as one. "
-            "Omit the option, because other parents do not filter VLANs."
-        ))
+        raise _no_trunk(uplink, kind, link)
     if kind != OVS:
         _require_bridge(session, uplink, known)
     find = {OVS: _ovs_bridge, NATIVE: _native_bridge, PHYSICAL: _vlan if uplink.vlan else _card}[kind]
     return find(session, links, uplink, link, known)
+
+
+def _no_trunk(uplink: Uplink, kind: str, link: Link | None) -> InvalidInput:
+    """Return the error for tagged VLANs on a parent that is not used as a Linux bridge with VLAN filtering."""
+    name = uplink.parent
+    if link is None or link.kind != "bridge":
+        remedy = (
+            f"{name} is not a Linux bridge. Create one (ip link add BRIDGE up type bridge vlan_filtering 1), add the physical interface "
+            "to it, and use it as the parent."
+        )
+    elif kind != NATIVE:
+        remedy = f"the option type is {kind}. Use type auto, and enable filtering on {name} if it is off."
+    else:
+        remedy = f"{name} does not filter VLANs. Enable filtering (ip link set {name} type bridge vlan_filtering 1)."
+    return _fault("vlan_tagged", (
+        f"this option requires a Linux bridge with VLAN filtering, but {remedy} Allow each VLAN on the physical port "
+        f"(bridge vlan add dev PORT vid {sure(uplink.vlan_tagged)[0]}), and make these settings persistent in the host's network configuration. "
+        "If no NIC on this host needs the trunk, set vlan_tagged: null in its ovn_uplink_parents instead. "
+        "Omitting the option from the uplink removes the trunk from all promiscuous NICs."
+    ))
 
 
 def _kind(uplink: Uplink, link: Link | None, known: dict) -> str:

@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from ...errors import first_few
-from ...model.vlans import vlan_range
+from ...model.vlans import TRUNK_REMEDY, vlan_range
 from ..acl.rows import acls_in_force
 from ..acl.rule import NAMED_SIDE
 from ..base.reading import Reading
@@ -35,9 +35,10 @@ UPLINK_ARP_PROXY = (23, 6)
 MANY_PROVIDER_NICS = 100
 # Each further provider network of the uplink takes as many resubmits as this number of NICs.
 NICS_PER_NETWORK = 2
+NO_TRUNK = "No NIC gets the tagged VLANs"
 
 
-def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, Reading], document: Document) -> list[str]:
+def traffic_warnings(resources: Collection[Resource], readings: Mapping[Resource, Reading], document: Document) -> list[str]:
     """Return the warnings for the resources of a task, whose addresses have been allocated."""
     found: list[str] = []
     networks: list[Network] = []
@@ -66,7 +67,8 @@ def traffic_warnings(resources: Iterable[Resource], readings: Mapping[Resource, 
     # The transaction must not conflict with changes to what only these warnings read.
     with document.looks.aside():
         networks += [*with_nics, *(user for acl in acls for user in document.users_of(acl))]
-        found += [text for name in (*uplinks, *_provider_uplinks(with_nics)) for text in _default_vlan(name, document)]
+        found += [text for name in (*uplinks, *_provider_uplinks(with_nics)) for text in _untagged_vlans(name, document)]
+        found += _missing_trunks(resources, document)
         for name in _provider_uplinks(networks):
             found += _names_in_other_networks(name, document)
     return list(dict.fromkeys(found))
@@ -107,15 +109,53 @@ def _crowded_hosts(uplink: str, document: Document) -> Iterator[str]:
             )
 
 
-def _default_vlan(uplink: str, document: Document) -> Iterator[str]:
+def _provider_nics(uplink: str, document: Document) -> list[Nic]:
+    return [nic for network in provider_networks(uplink, document) for nic in document.nics_of(network.name)]
+
+
+def _untagged_vlans(uplink: str, document: Document) -> Iterator[str]:
+    """Warn about the items of vlan_tagged that a trunk does not get with a tag."""
     options = document.entries["uplinks"][uplink,].options
-    if options.get("vlan") in (None, 1) or not any(1 in vlan_range(text) for text in options.get("vlan_tagged") or ()):
+    native, listed = options.get("vlan"), options.get("vlan_tagged") or ()
+    lists_default = native not in (None, 1) and any(1 in vlan_range(text) for text in listed)
+    lists_native = str(native) in listed
+    if not (lists_default or lists_native) or not any(nic.promiscuous for nic in _provider_nics(uplink, document)):
         return
-    if any(nic.promiscuous for network in provider_networks(uplink, document) for nic in document.nics_of(network.name)):
+    if lists_default:
         yield (
             f"The promiscuous NICs on uplink {uplink} do not get VLAN 1. A Linux bridge removes that tag by default, so passing it would "
             "let a guest reach any VLAN with a second tag. Remove 1 from vlan_tagged, and add a NIC on another uplink with vlan: 1."
         )
+    if lists_native:
+        yield (
+            f"The promiscuous NICs on uplink {uplink} get VLAN {native} without a tag, because it is also the uplink's vlan. "
+            "Use it untagged in the guest and remove it from vlan_tagged, or give the uplink another vlan."
+        )
+
+
+def _missing_trunks(resources: Iterable[Resource], document: Document) -> Iterator[str]:
+    """Warn about tagged VLANs that no NIC gets. Localnet ports can use them too, so only a change that may ask for a trunk warns."""
+    uplinks = {name for resource in resources if (name := _trunk_uplink(resource, document))}
+    for name in sorted(uplinks):
+        if document.entries["uplinks"][name,].tagged_vlans and not any(nic.promiscuous for nic in _provider_nics(name, document)):
+            yield f"{NO_TRUNK} of uplink {name}. {TRUNK_REMEDY}"
+
+
+def _trunk_uplink(resource: Resource, document: Document) -> str | None:
+    """Return the uplink on which the change to a resource may be meant to create a trunk."""
+    kind, identity = resource
+    if kind == "uplinks":
+        uplink, stored = document.entries[kind][identity], document.former[kind].get(identity)
+        has_new_vlans = uplink.tagged_vlans - (stored.tagged_vlans if stored else set())
+        return uplink.name if has_new_vlans and _provider_nics(uplink.name, document) else None
+    if kind != "network_nics":
+        return None
+    nic, former = document.entries[kind][identity], document.former_nic(identity)
+    if former and former.promiscuous == nic.promiscuous:
+        return None
+    if provider := document.networks[nic.network].settings.provider:
+        return provider.name
+    return nic.uplink if nic.promiscuous else None
 
 
 def _names_in_other_networks(uplink: str, document: Document) -> Iterator[str]:

@@ -14,6 +14,7 @@ from ...errors import first_few, sure
 from ...model import northbound as nb
 from ...model.rows import Row, row
 from ...model.values import spelt
+from ...model.vlans import TRUNK_REMEDY
 from ..base.addresses import Address, is_host
 from ..base.reading import Reading
 from ..base.refs import nic_marks, refs_of
@@ -32,7 +33,7 @@ TUNNEL_ERROR = "flags.tunnel_rx"
 UNSUPPORTED = {
     ("ipv4_routes", "ipv6_routes", "ipv4_routes_external", "ipv6_routes_external"): "Add the route on the physical router instead.",
     ("ipv4_address_external", "ipv6_address_external"): "The instance's own address is not translated.",
-    ("nested", "vlan"): "For another VLAN, add an uplink with that vlan, and a provider network on it.",
+    ("nested", "vlan"): f"For another VLAN, add an uplink with that vlan, and a provider network on it. {TRUNK_REMEDY}",
 }
 
 

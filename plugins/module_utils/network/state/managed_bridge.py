@@ -77,9 +77,15 @@ def read_managed_bridge(reading: Reading, addresses: Mapping[int, Interface | No
     if reading.get("type") != "bridge":
         reading.fault("managed", "only a bridge can be managed. Set type: bridge, or remove this option.")
         return None
-    for option in ("vlan", "vlan_tagged", "gvrp"):
+    for option in ("vlan", "gvrp"):
         if reading.get(option):
             reading.fault(option, "a managed bridge is not connected to a VLAN. Remove this option.")
+    if reading.get("vlan_tagged"):
+        reading.fault(
+            "vlan_tagged",
+            "a managed bridge is not connected to a VLAN. For a trunk, move this option to an uplink whose parent is the host's own "
+            "Linux bridge with VLAN filtering.",
+        )
     return ManagedBridge(
         name=_parsed(reading, "parent" if reading.get("parent") else "name", _name),
         is_ovs=reading.get("bridge_driver") == "openvswitch",

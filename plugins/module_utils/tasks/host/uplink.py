@@ -18,7 +18,7 @@ from ...host.links.links import Link, Links
 from ...host.ovs.apply import Notes, apply_host, host_database, require_interface
 from ...host.ovs.bridges import mapping_warnings
 from ...host.uplink.leaving import leaving_steps, require_unused
-from ...host.uplink.native import detachment_warnings, native_warnings, native_wire
+from ...host.uplink.native import detachment_warnings, native_warnings, native_wire, trunk_warnings
 from ...host.uplink.network_managers import manager_warnings
 from ...host.uplink.parent import NATIVE, OVS, PHYSICAL, UplinkParent, find_parent
 from ...host.uplink.physical import physical_wire
@@ -88,6 +88,7 @@ def _present(session: Session, links: Links, uplink: Uplink, params: dict, check
     warnings = mapping_warnings(session) + bridge.warnings
     if existing_bridge:
         warnings += native_warnings(links, uplink, existing_bridge) or _firewall_warnings(links, uplink, existing_bridge, docker_firewall)
+        warnings += trunk_warnings(links, uplink, existing_bridge)
     if parent.kind == PHYSICAL and parent.link and parent.link.alias != uplink.alias:
         warnings += manager_warnings(parent.link, uplink.mtu)
     return {**result, "warnings": warnings, "bridge": wire.bridge, "type": parent.kind, "parent": parent.name}

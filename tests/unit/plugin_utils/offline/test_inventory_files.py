@@ -125,6 +125,37 @@ def test_both_playbooks_warn_about_unused_input(inventory, files, expected):
     assert not run(validate.run, source, ovn_validate_strict=True, ovn_validate_accepted_warnings=[expected])[0]
 
 
+TRUNK = """ovn_uplinks:
+- name: LAN
+  parent: br0
+  ipv4_gateway: 198.18.1.1/24
+  %s
+"""
+
+
+@pytest.mark.parametrize(
+    ("option", "lines"),
+    [
+        ("vlan_tagged: 10:20", [5]),
+        ("vlan.tagged: [5, 10:20]  # 30:40", [5]),
+        ("vlan_tagged:\n  - 5\n  # 30:40\n  - 10:20\n  - 1:2", [8, 9]),
+        ("vlan_tagged: [10-20]\n  mtu: 25:00", []),
+    ],
+)
+def test_a_vlan_range_in_base_60_warns_but_passes_a_strict_validation(inventory, option, lines):
+    source = inventory({"group_vars/all.yml": TRUNK % option})
+    result, warnings = run(validate.run, source, ovn_validate_strict=True)
+    assert not result
+    assert [text.partition(": ")[0] for text in warnings] == [f"group_vars/all.yml:{line}" for line in lines]
+    assert run(validation.invocation, source, common_playbook="site") == ({}, warnings)
+
+
+def test_tagged_vlans_without_a_promiscuous_nic_warn_but_pass_a_strict_validation(inventory):
+    source = inventory({"group_vars/all.yml": TRUNK % "vlan_tagged: [10]" + "ovn_instances:" + INSTANCE % "fw"})
+    result, (warning,) = run(validate.run, source, ovn_validate_strict=True, ovn_networks=[{"name": "n", "provider": "LAN"}])
+    assert not result and "security_promiscuous" in warning
+
+
 def test_a_partly_parsed_file_is_reported(inventory):
     source = inventory({"hosts": HOSTS + "ovn_gateways: {hosts: [h1]}"})
     assert str(source) in run(validate.run, source)[0]["report"][0]

@@ -16,6 +16,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import nics
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.validation import inventory_errors
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.inventory_view import logical
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.survey import without_nulls
+from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
 from ....support.planning import SurveyedSite
 from ....support.validation import errors
@@ -66,6 +67,24 @@ def test_a_host_keeps_the_uplink_of_its_stored_nics(instances):
 def test_a_host_keeps_the_uplink_of_a_nic_that_can_migrate_to_it(place):
     with pytest.raises(PlanError, match=r"LAN from h1 .* media"):
         DeployedSite([], "none", **place).plan()
+
+
+@pytest.mark.parametrize(
+    ("shared", "own", "promiscuous", "vlans"),
+    [
+        ([], {"vlan_tagged": [10, 20]}, True, ["10, 20"]),
+        (["10-12"], {"vlan_tagged": None}, True, ["10, 11, 12"]),
+        (["10-12"], {"vlan_tagged": "10, 11-13"}, True, ["13"]),
+        (["10-12"], {"parent": "br1"}, True, []),
+        (["10-12"], {"vlan_tagged": None}, False, []),
+    ],
+)
+def test_the_host_of_a_promiscuous_nic_needs_the_vlans_of_the_uplink(shared, own, promiscuous, vlans):
+    site = DeployedSite([{**MEDIA, "nics": [{**MEDIA["nics"][0], "security_promiscuous": promiscuous}]}], own)
+    site.variables["ovn_uplinks"] = [{**UPLINK, "vlan_tagged": shared}]
+    site.plan()
+    warnings = [text for text in journal.read().notices if "promiscuous NICs" in text]
+    assert [text.partition("uplink LAN: ")[2].partition(".")[0] for text in warnings] == vlans
 
 
 class CompilingSite(DeployedSite):
