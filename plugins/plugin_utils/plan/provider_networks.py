@@ -119,7 +119,8 @@ def require_uplinks_kept(networks: Networks, orphans: Iterable[Resource], tags: 
         if instances := [nic["instance"] for nic in on_host if providers.get(nic["network"]) == uplink]:
             raise PlanError(
                 f"Removing the uplink {uplink} from {host} would disconnect these instances of its provider network: "
-                f"{first_few(instances)}. {KEEP_UPLINK} until a run has moved or deleted them. {UNTOUCHED}"
+                f"{first_few(instances)}. {KEEP_UPLINK} until a run has moved or deleted them. "
+                f"To delete an instance, list it with state: absent. {UNTOUCHED}"
             )
 
 

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.network.document.compiler import DELETE_STORED
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import recollection
 
 from .conftest import UPLINK, WHOLE, network, nic
@@ -213,6 +214,7 @@ def test_a_network_does_not_lose_the_router_that_acls_of_its_nics_need(site):
                 "network_nics": [{**NIC, "security_acls": ["web"]}]})
     with pytest.raises(InvalidInput) as caught:
         site.apply({"networks": [SWITCH]})
-    assert str(caught.value) == f"NIC net1 c1 eth0 (in the database).security_acls: {NEEDS}"
+    advised = NEEDS.replace(UNTOUCHED, f"{DELETE_STORED} {UNTOUCHED}")
+    assert str(caught.value) == f"NIC net1 c1 eth0 (in the database).security_acls: {advised}"
     site.apply({"networks": [SWITCH], "network_nics": [NIC]})
     assert site.info()["drift"] == [] and not site.rows("Logical_Router")["Logical_Router"]

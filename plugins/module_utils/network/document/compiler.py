@@ -14,7 +14,7 @@ from ipaddress import IPv4Network, ip_network
 from itertools import chain, product
 from typing import Any
 
-from ...errors import Fault, InvalidInput, first_few
+from ...errors import Fault, InvalidInput, first_few, sure
 from ...model.edits import Merge
 from ...model.marks import BASE_FORMAT, CONFIG_MARK, FORMAT, FORMAT_KINDS, KIND_MARK, MARKED, ORIGIN_MARK, OWNER_MARK, USES_MARK
 from ...model.purge import PurgeLimits
@@ -81,6 +81,10 @@ Entry = tuple[str, dict, str]
 UPLINK_ADDRESSES = "uplink_addresses"
 NIC_ADDRESSES = "nic_addresses"
 
+# The advice for an error in a stored resource that the task does not list, and for one that such a resource causes elsewhere.
+DELETE_STORED = "To delete this resource instead, list it with state: absent."
+DELETE_LEFTOVER = "The cause is a resource that still exists but is no longer listed. To delete it, list it with state: absent."
+
 
 @dataclass
 class DocumentChange:
@@ -138,12 +142,47 @@ def compile_change(change: DocumentChange, memory: list[Remembered], observed: O
     """
     compiler = _Compiler(change, memory, observed, known, made or ParseCache())
     try:
+        return _compile(compiler)
+    except InvalidInput as exc:
+        if all(orphan.status == DELETED for orphan in compiler.orphans):
+            raise
+        pruning = _Compiler(_pruning_all(change), memory, observed, known, compiler.made)
+        raise InvalidInput(_with_leftover_advice(exc.faults, pruning)) from exc
+
+
+def _compile(compiler: _Compiler) -> Compiled:
+    try:
         return compiler.compile()
     except Missing:
         raise
     except Exception:
         compiler.looks.require()  # what comes of entries that were not read is worth nothing
         raise
+
+
+def _pruning_all(change: DocumentChange) -> DocumentChange:
+    """Return a change that also deletes every leftover resource that nothing else needs."""
+    scope = replace(sure(change.prune), delete=True, types=None, chassis=None, only=None, allow_empty=True)
+    return replace(change, prune=scope, limits=PurgeLimits(change.limits.ignore))
+
+
+def _with_leftover_advice(faults: list[Fault], pruning: _Compiler) -> list[Fault]:
+    """Add the advice to the errors of listed resources that do not occur once `pruning` has deleted the leftovers."""
+    remaining: set[Fault] = set()
+    try:
+        _compile(pruning)
+    except InvalidInput as exc:
+        remaining = set(exc.faults)
+    listed = {path for _kind, _options, path in (*pruning.change.present, *pruning.change.absent)}
+    return [
+        _advised(fault, DELETE_LEFTOVER) if fault.path.partition(".")[0] in listed and fault not in remaining else fault
+        for fault in faults
+    ]
+
+
+def _advised(fault: Fault, advice: str) -> Fault:
+    """Append a sentence to an error. The message keeps its type, by which callers recognize a missing resource."""
+    return replace(fault, message=type(fault.message)(f"{fault.message} {advice}"))
 
 
 def survey(chosen: Iterable[Address], memory: list[Remembered], observed: Observed) -> Compiled:
@@ -496,7 +535,9 @@ class _Compiler:
     def _raise(self, entries: Iterable[Address]) -> None:
         """No row is made of an entry that something is wrong with, whether it is given or follows from what is."""
         self.looks.require()
-        faults = [*self.faults, *(fault for address in entries if address in self.readings for fault in self.readings[address].faults)]
+        faults = list(self.faults)
+        for reading in (self.readings[address] for address in entries if address in self.readings):
+            faults += [_advised(fault, DELETE_STORED) for fault in reading.faults] if reading.is_remembered else reading.faults
         if faults:
             damaged = [Fault("", damage(each)) for each in self.observed.unread]
             raise InvalidInput(list(dict.fromkeys(self._named([*faults, *damaged]))))
