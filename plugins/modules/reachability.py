@@ -144,6 +144,15 @@ expectations:
               inside OVN.
           returned: with O(details)
           type: str
+        forwarded_to:
+          description:
+            - The destinations to which a forward, load balancer or NAT rule can send the connection. Each is an address, with the target
+              port if the rule has one. Empty if the destination is not translated.
+          returned: with O(details)
+          type: list
+          elements: str
+          sample: ["10.10.1.20:8080"]
+          version_added: 1.1.0
         remedy:
           description: The suggested action to make a failing connection work.
           type: str

@@ -79,6 +79,8 @@ class Verdict:
     via: tuple[str, ...] = ()
     # An expectation forbids the connection.
     is_forbidden: bool = False
+    # The destinations that DNAT can give the first packet, as ADDRESS or ADDRESS:PORT.
+    forwarded_to: tuple[str, ...] = ()
 
     @property
     def is_reached(self) -> bool:
@@ -194,6 +196,8 @@ class VerdictEvaluator:
         except Unsendable as exc:
             unsent = self._unmodelled(pair, [], tracer) or Obstacle(str(exc), NO_WAY)
             return Verdict(pair, unsent, stops=tuple(end.port for end in (pair.source, pair.target) if end.port))
+        forwarded_to = _forwarded_to(pair.as_sent, traces)
+        verdicts = [replace(each, forwarded_to=forwarded_to) for each in verdicts]
         arrived, stopped = [each for each in verdicts if each.is_reached], [each for each in verdicts if each.obstacle]
         if not arrived:
             verdict = min(stopped, key=lambda each: each.is_as(False))
@@ -492,6 +496,12 @@ def _other_port(pair: Pair, trace: Trace) -> Obstacle | None:
     if pair.via and trace.targets and not {address_and_port(each)[1] for each in trace.targets} & {None, pair.service.port}:
         return Obstacle("the packet is forwarded to another port", "Check the port mappings of the forward or load balancer.")
     return None
+
+
+def _forwarded_to(sent: Pair, traces: list[Trace]) -> tuple[str, ...]:
+    """Return the results of DNAT in all branches. Proxy ARP uses NAT rules that keep the address."""
+    targets = dict.fromkeys(each for trace in traces for each in trace.targets)
+    return tuple(each for each in targets if each != str(sent.target.address))
 
 
 def _as_seen(sender: Spot, trace: Trace) -> Spot:

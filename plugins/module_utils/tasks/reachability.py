@@ -112,6 +112,7 @@ def _details(verdict: Verdict, survey: Survey) -> dict:
         "flows": list(map(str, verdict.flows)),
         "blocking_flow": asdict(verdict.obstacle.flow) if verdict.obstacle and verdict.obstacle.flow else None,
         "uplink_source": verdict.uplink_source,
+        "forwarded_to": list(verdict.forwarded_to),
     }
 
 

@@ -59,6 +59,8 @@ def _verdicts(expectation: dict) -> Iterator[str]:
             yield f"{each['from']} does not reach {each['to']}: {each['reason']}."
         if each["path"]:
             yield f"  Path: {', '.join(each['path'])}"
+        if each.get("forwarded_to"):
+            yield f"  Forwarded to: {', '.join(each['forwarded_to'])}"
         if each.get("uplink_source"):
             yield f"  Source address on the uplink: {each['uplink_source']}"
     if left := expectation["checked"] - len(expectation["connections"]):

@@ -207,6 +207,21 @@ def test_every_combination_of_ecmp_members_is_traced(site):
         assert first["partial"] and all(not each["met"] and each["connections"] == [first] for each in results)
 
 
+@pytest.mark.parametrize("flavor", ["lxd", "incus"])
+def test_explain_shows_the_targets_of_forwards_and_load_balancers(site, flavor):
+    site.networks(wait="sb", **tenants(flavor, l3only=False))
+    for source, target, port, expected in (
+        ("outside", "198.18.2.7", 80, ["10.1.0.13:22, 10.1.0.14:22"]),
+        ("balanced", "198.18.2.7", 80, ["10.1.0.13:22, 10.1.0.14:22"]),
+        ("outside", "fd42:18:2::6", 2222, ["[fd42:a1::12]:22"]),
+        ("b", "198.18.2.5", 22, ["10.1.0.11"]),
+        ("outside", "198.18.2.65", 22, []),
+        ("whole", "10.1.0.12", 22, []),
+    ):
+        lines = explain(site.expect({"from": source, "to": target, "port": port}, details=True), {}, {}, [])
+        assert [line.partition(": ")[2] for line in lines if "Forwarded to: " in line] == expected, lines
+
+
 def test_a_chassis_off_the_path_does_not_change_the_explanation(site):
     result = site.expect({"from": "lonely", "to": "outside"}, details=True)
     skipped = {"other": {"__diagnostics_host_seen": {"changed": False, "skipped": True}}}
