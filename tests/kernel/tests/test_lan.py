@@ -25,15 +25,19 @@ from test_containers import DOCKER_CONFIG, INSTALL
 from test_home import lab
 
 FILES, STATE = Path(os.environ["KERNEL_FILES"]), Path(os.environ["KERNEL_STATE"])
-EXAMPLE, POOLS, COMPOSE, FIREWALL = map(yaml.safe_load, blocks((GUIDES / "guide_lan.rst").read_text(encoding="utf-8"), "yaml"))
+GUIDE = (GUIDES / "guide_lan.rst").read_text(encoding="utf-8")
+EXAMPLE, POOLS, COMPOSE, FIREWALL = map(yaml.safe_load, blocks(GUIDE, "yaml"))
+ENABLE_FILTERING, ALLOW_VLANS = re.findall(r"host1# (.+)", GUIDE)
 PACKAGES = {
     "host1": "busybox-static crun docker-cli docker-compose docker.io iptables keepalived nftables podman qemu-system-x86 runc",
     "host2": "avahi-daemon busybox-static iperf3 keepalived nftables qemu-system-x86",
     "host3": "avahi-daemon avahi-utils busybox-static dbus dnsmasq-base iperf3",
 }
 # The physical port carries one VLAN more than the uplink.
-FILTERING_BRIDGE = """ip link add br1 up type bridge vlan_filtering 1; ip link set eth5 master br1 up
-for vlan in 10 20 30; do bridge vlan add dev eth5 vid $vlan; done"""
+FILTERING_BRIDGE = f"""ip link add br1 up type bridge; ip link set eth5 master br1 up
+{ENABLE_FILTERING.replace("br0", "br1")}; {ALLOW_VLANS.replace("eth0", "eth5")}; bridge vlan add dev eth5 vid 30"""
+# The ACL of the firewalls allows this port, but nothing listens on it.
+CLOSED_PORT = 81
 VLANS = """for vlan in 10 20 30; do ip link add link {parent} name vlan$vlan up type vlan id $vlan
 ip address add 198.18.$vlan.{host}/24 dev vlan$vlan; ip address add fd42:18:$vlan::{host}/64 dev vlan$vlan nodad; done"""
 # These commands also run at each boot. eth2 is the LAN, eth3 a trunk, eth4 an office network, and eth5 the trunk of the firewalls.
@@ -164,7 +168,7 @@ VARIABLES = {
     ],
     "ovn_network_acls": [
         *EXAMPLE["ovn_network_acls"],
-        allowing("guests", {"protocol": "tcp", "destination_port": 80}, {"destination": ["224.0.0.18", "ff02::12"]}),
+        allowing("guests", {"protocol": "tcp", "destination_port": [80, CLOSED_PORT]}, {"destination": ["224.0.0.18", "ff02::12"]}),
         allowing("echo", {"protocol": "tcp", "destination_port": 7}),
     ],
     "ovn_instances": [
@@ -465,7 +469,6 @@ def test_firewall_trunk_has_only_the_vlans_of_the_uplink():
     inside("host2", "fw2", "ip route add 198.18.10.1 via 198.18.20.11")
     sh("host3", "ip route add 198.18.20.12 via 198.18.10.11")
     assert_filtered("198.18.20.12")
-    sh("host3", "ip route delete 198.18.20.12")
 
     # The Linux bridge would remove the outer tag of its untagged VLAN, and send the inner one.
     sh("host3", "rm -f /run/frames")
@@ -479,6 +482,42 @@ def test_firewall_trunk_has_only_the_vlans_of_the_uplink():
         inside("host1", "fw1", f"python3 -c {quote(BROADCAST)} {source} {tags}0842")
     assert comes_true(lambda: "02:00:00:00:00:10" in sh("host3", "cat /run/frames"))
     assert "02:00:00:00:00:30" not in sh("host3", "systemctl stop frames; cat /run/frames")
+
+
+def test_closed_ports_behind_the_manuals_firewall_refuse_connections() -> None:
+    """fw1 still routes from host3 in VLAN 10 to fw2 in VLAN 20. With an ACL, the first pass of a reset ends its tracked connection."""
+
+    def probe(target: str) -> str:
+        return run("host3", f"curl -sSm 5 http://{target}:{CLOSED_PORT}").stderr
+
+    assert "(7)" in probe("198.18.10.11")
+    assert "(28)" in probe("198.18.20.12")
+    (example,) = FIREWALL["ovn_instances"][0]["nics"]
+    options = {option: value for option, value in example.items() if option not in ("network", "type", "host_name")}
+    instances = [on_trunk("fw1", "host1", 11, "trunk-fw1", **options) if each["name"] == "fw1" else each for each in VARIABLES["ovn_instances"]]
+    play("instances", ovn_instances=instances, ovn_only="fw1")
+    assert comes_true(lambda: "(7)" in probe("198.18.20.12"))
+    assert_filtered("198.18.20.12")
+    play("instances", ovn_only="fw1")
+    sh("host3", "ip route delete 198.18.20.12")
+
+
+def test_the_uplink_module_names_what_a_trunk_lacks() -> None:
+    def check_uplink() -> str:
+        arguments = "name=SPARE parent=br9 vlan_tagged=10,20"
+        command = ["ansible", f"--inventory={HERE}/lan", "host2", "--check", "--module-name=overlay.ovn.uplink", f"--args={arguments}"]
+        done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=600, check=False)
+        return " ".join((done.stdout + done.stderr).split())
+
+    sh("host2", "ip link add br9 up type bridge && ip link add spare up master br9 type veth")
+    enable = ENABLE_FILTERING.replace("br0", "br9")
+    assert enable in check_uplink()
+    sh("host2", enable)
+    assert "do not leave the host: 10, 20." in check_uplink()
+    sh("host2", ALLOW_VLANS.replace("eth0", "spare"))
+    report = check_uplink()
+    assert "CHANGED" in report and "bridge vlan add dev PORT" not in report
+    sh("host2", "ip link delete spare && ip link delete br9")
 
 
 def test_firewalls_share_a_virtual_mac():
