@@ -494,7 +494,9 @@ def test_closed_ports_behind_the_manuals_firewall_refuse_connections() -> None:
     assert "(28)" in probe("198.18.20.12")
     (example,) = FIREWALL["ovn_instances"][0]["nics"]
     options = {option: value for option, value in example.items() if option not in ("network", "type", "host_name")}
-    instances = [on_trunk("fw1", "host1", 11, "trunk-fw1", **options) if each["name"] == "fw1" else each for each in VARIABLES["ovn_instances"]]
+    instances = [
+        on_trunk("fw1", "host1", 11, "trunk-fw1", **options) if each["name"] == "fw1" else each for each in VARIABLES["ovn_instances"]
+    ]
     play("instances", ovn_instances=instances, ovn_only="fw1")
     assert comes_true(lambda: "(7)" in probe("198.18.20.12"))
     assert_filtered("198.18.20.12")

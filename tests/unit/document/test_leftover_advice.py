@@ -36,7 +36,11 @@ CASES = [
     ("networks", network("old", 3, ipv4_nat=False), {"networks": [NET1, NET2, network("new", 3, ipv4_nat=False)]}),
     ("network_peers", {"network": "net1", "target_network": "net2"}, {"networks": [NET1, network("net2", 1)]}),
     ("network_acls", ACL, {"network_address_sets": [{**PARTNERS, "state": "absent"}]}),
-    ("network_address_sets", {**PARTNERS, "name": "old", "base_name": "a"}, {"network_address_sets": [{**PARTNERS, "name": "b", "base_name": "a"}]}),
+    (
+        "network_address_sets",
+        {**PARTNERS, "name": "old", "base_name": "a"},
+        {"network_address_sets": [{**PARTNERS, "name": "b", "base_name": "a"}]},
+    ),
 ]
 
 
