@@ -70,47 +70,83 @@ class Layout:
 
 
 def read_layout(site: Site, members: list[str]) -> Layout:
-    """Read the variables of all hosts. While the site switches to TLS, the database ports count as unencrypted."""
-    hosts, variables, membership = site.hosts, site.hostvars, site.stored.membership
-    endpoints = list(
-        _endpoints([*site.db.connections.values(), *site.db.current.connections.values(), *contributions.database_endpoints(site)])
-    )
-    plain = {each.port for each in endpoints if each.scheme == "tcp"}
-    if not (site.db.tls and site.db.current.tls) and site.db.options_files:
-        plain.update(PORTS.values())
-    encapsulations = {"geneve", *(name for host in hosts.chassis for name in names(told(variables[host], "ovn_encap_type")))}
-    host_of = {name: host for host, name in hosts.system_ids.items()}
-    registered = (run_state.load(SYNC, {}).get("diagnostics") or membership).get("tunnel_addresses", {})
-    clients = (*hosts.clients, *hosts.dns, *contributions.northbound_clients(site)) if plain else ()
-    admitted = {
-        str(network)
-        for host in hosts.central
-        for each in variables[host].optional("ovn_central_admitted", [])
-        for network in source_networks(str(each)) or ()
-    }
+    """Read the variables of all hosts."""
+    settings = [*site.db.connections.values(), *site.db.current.connections.values(), *contributions.database_endpoints(site)]
+    endpoints = list(_endpoints(settings))
+    plain_ports = _plain_ports(site, endpoints)
     return Layout(
         members=members,
-        addresses=_literal(
-            [
-                *(reached_by(host, variables[host]) for host in (*hosts.central, *hosts.chassis)),
-                *site.db.central["addresses"].values(),
-                *(each for host in hosts.chassis for each in names(tunnel_addresses(host, variables[host]))),
-                *(each.host for each in endpoints),
-            ]
-        ),
-        registered={address: host_of.get(name, "") for text, name in registered.items() for address in _literal([text])},
-        knows_all_hosts=(
-            "chassis" in membership
-            and all(each["name"] in host_of or each["remote"] for each in membership["chassis"])
-            and not Central(site).cluster["plan"].get("faults")
-        ),
-        clients=[*sorted(admitted), *_literal(reached_by(host, variables[host]) for host in clients)],
-        ports=[
-            *(port for name, port in TUNNEL_PORTS.items() if name in encapsulations),
-            *(f"{port}/tcp" for port in sorted({*plain, *CLUSTER_PORTS.values(), *IC_CLUSTER_PORTS.values(), ADMIN_PORT})),
-        ],
+        addresses=_inventory_addresses(site, endpoints),
+        registered=_registered_addresses(site),
+        knows_all_hosts=_knows_all_hosts(site),
+        clients=[*_admitted_networks(site), *(_client_addresses(site) if plain_ports else ())],
+        ports=_protected_ports(site, plain_ports),
         has_named_database=any(each.scheme != "unix" and not ADDRESS.fullmatch(each.host) for each in endpoints),
     )
+
+
+def _plain_ports(site: Site, endpoints: Iterable[Endpoint]) -> set[int]:
+    """Return the unencrypted database ports. While the site switches to TLS, the default ports count as unencrypted."""
+    ports = {each.port for each in endpoints if each.scheme == "tcp"}
+    is_encrypted = site.db.tls and site.db.current.tls
+    if not is_encrypted and site.db.options_files:
+        ports.update(PORTS.values())
+    return ports
+
+
+def _inventory_addresses(site: Site, endpoints: Iterable[Endpoint]) -> list[str]:
+    """Return the connection, database and tunnel addresses of the hosts."""
+    addresses = [reached_by(host, site.hostvars[host]) for host in (*site.hosts.central, *site.hosts.chassis)]
+    addresses += site.db.central["addresses"].values()
+    for host in site.hosts.chassis:
+        addresses += names(tunnel_addresses(host, site.hostvars[host]))
+    addresses += [each.host for each in endpoints]
+    return _literal(addresses)
+
+
+def _registered_addresses(site: Site) -> dict[str, str]:
+    """Return the inventory host of each tunnel address in the southbound database, or an empty string for another chassis."""
+    host_of = {name: host for host, name in site.hosts.system_ids.items()}
+    southbound = run_state.load(SYNC, {}).get("diagnostics") or site.stored.membership
+    registered = {}
+    for text, chassis in southbound.get("tunnel_addresses", {}).items():
+        for address in _literal([text]):
+            registered[address] = host_of.get(chassis, "")
+    return registered
+
+
+def _knows_all_hosts(site: Site) -> bool:
+    membership = site.stored.membership
+    if "chassis" not in membership:
+        return False
+    known = set(site.hosts.system_ids.values())
+    if not all(each["name"] in known or each["remote"] for each in membership["chassis"]):
+        return False
+    return not Central(site).cluster["plan"].get("faults")
+
+
+def _admitted_networks(site: Site) -> list[str]:
+    """Return the networks in ovn_central_admitted of all central hosts."""
+    networks: set[str] = set()
+    for host in site.hosts.central:
+        for source in site.hostvars[host].optional("ovn_central_admitted", []):
+            networks.update(map(str, source_networks(str(source)) or ()))
+    return sorted(networks)
+
+
+def _client_addresses(site: Site) -> list[str]:
+    clients = (*site.hosts.clients, *site.hosts.dns, *contributions.northbound_clients(site))
+    return _literal(reached_by(host, site.hostvars[host]) for host in clients)
+
+
+def _protected_ports(site: Site, plain_ports: set[int]) -> list[str]:
+    """Return the ports of the tunnels, the RAFT clusters and the unencrypted databases."""
+    encapsulations = {"geneve"}
+    for host in site.hosts.chassis:
+        encapsulations.update(names(told(site.hostvars[host], "ovn_encap_type")))
+    tunnel_ports = [port for name, port in TUNNEL_PORTS.items() if name in encapsulations]
+    tcp_ports = sorted({*plain_ports, *CLUSTER_PORTS.values(), *IC_CLUSTER_PORTS.values(), ADMIN_PORT})
+    return [*tunnel_ports, *(f"{port}/tcp" for port in tcp_ports)]
 
 
 def _endpoints(settings: Iterable[Any]) -> Iterator[Endpoint]:
