@@ -159,36 +159,50 @@ class Services:
         The loss is an error only if the target is declared, or if it explains why the declared DNS servers fail.
         """
         network, target = test["nic"]["network"], test["target"]
-        outbound = [
-            each for each in _of(siblings, "resolver", "size") if family(each["target"]) == family(target) and not self._owner(each)
-        ]
+        outbound = self._outbound_tests(siblings, family(target))
         has_replies = any(each["works"] or each.get("answered") for each in outbound)
-        silent = [each for each in _of(outbound, "resolver") if each["works"] is False]
         is_isolated_case = (network, target) in self.answering
-        is_required = test["essential"] or not has_replies and self._is_expected(test)
-        message = f"{client} gets no ping reply from {target}" + (", although other pings from its network do" if is_isolated_case else "")
-        remedy = ONE_NIC if is_isolated_case else f"Check the routes and firewalls between the network and {target}, in both directions."
-        if (
-            silent
-            and not has_replies
-            and (is_isolated_case or any(each["essential"] for each in silent))
-            and self._is_attached(test["nic"])
-        ):
-            if not test["essential"] and any(_is_declared(each) and self._is_lost_ping(each) for each in outbound):
-                return None  # the declared target has the same finding
-            breaks_dns = any(self._silent_resolver(each, siblings, client).id == "resolver-down" for each in silent)
-            return Finding(
-                DEAD,
-                f"{client} gets no {family(target)} reply of any kind through its uplink, neither to pings nor to DNS queries",
-                remedy,
-                "" if is_required or breaks_dns else WARNING,
-                related=() if is_isolated_case and is_required else (ignored_with("resolver-down"),),
-            )
+        is_required = test["essential"] or (not has_replies and self._is_expected(test))
+        message = f"{client} gets no ping reply from {target}"
+        remedy = f"Check the routes and firewalls between the network and {target}, in both directions."
+        if is_isolated_case:
+            message += ", although other pings from its network do"
+            remedy = ONE_NIC
+        if not has_replies and self._is_cut_off(test, outbound):
+            return self._dead_uplink(test, siblings, client, remedy, is_required)
         if test["essential"] or is_isolated_case:
             return Finding("ping-failed", message, remedy, "" if is_required else WARNING)
         if has_replies or self._silent_paths[network, family(target)]:
             return None
         return Finding(UNCONFIRMED, f"{message}. The gateway ignores pings, or the network has no outside access")
+
+    def _outbound_tests(self, tests: Sequence[Result], address_family: str) -> list[Result]:
+        """Return the queries and pings of one address family that leave through the uplink."""
+        return [each for each in _of(tests, "resolver", "size") if family(each["target"]) == address_family and not self._owner(each)]
+
+    def _is_cut_off(self, test: Result, outbound: Sequence[Result]) -> bool:
+        """Return whether lost DNS queries confirm that a NIC without any reply has no outside access."""
+        silent = _lost_queries(outbound)
+        if not silent:
+            return False
+        is_isolated_case = (test["nic"]["network"], test["target"]) in self.answering
+        return (is_isolated_case or any(each["essential"] for each in silent)) and self._is_attached(test["nic"])
+
+    def _dead_uplink(self, test: Result, siblings: Sequence[Result], client: str, remedy: str, is_required: bool) -> Finding | None:
+        """Return the finding for a NIC that is cut off, unless the ping to a declared target has the same one."""
+        target = test["target"]
+        outbound = self._outbound_tests(siblings, family(target))
+        if not test["essential"] and any(_is_declared(each) and self._is_lost_ping(each) for each in outbound):
+            return None
+        breaks_dns = any(self._silent_resolver(each, siblings, client).id == "resolver-down" for each in _lost_queries(outbound))
+        is_isolated_case = (test["nic"]["network"], target) in self.answering
+        return Finding(
+            DEAD,
+            f"{client} gets no {family(target)} reply of any kind through its uplink, neither to pings nor to DNS queries",
+            remedy,
+            "" if is_required or breaks_dns else WARNING,
+            related=() if is_isolated_case and is_required else (ignored_with("resolver-down"),),
+        )
 
     def _is_attached(self, nic: Result) -> bool:
         """Return whether a NIC has one working interface in the site. Otherwise, a check of its port names the cause."""
@@ -295,6 +309,10 @@ class Services:
 def _is_declared(test: Result) -> bool:
     """Return whether a test pings an address in ovn_status_outside."""
     return test["service"] == "size" and bool(test.get("essential"))
+
+
+def _lost_queries(tests: Sequence[Result]) -> list[Result]:
+    return [each for each in _of(tests, "resolver") if each["works"] is False]
 
 
 def _of(tests: Sequence[Result], *services: str) -> list[Any]:
