@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
-from functools import partial
+from dataclasses import dataclass, field
 from shlex import quote
 from typing import Any
 
@@ -24,6 +24,23 @@ ONE_NIC = (
     "and the upstream router's firewall, route and neighbor entry for its outside address. "
     "If the restriction is intended, add the instance to ovn_status_skip."
 )
+
+
+@dataclass(frozen=True)
+class _Evidence:
+    """What all pings together show about the cause of a failed one."""
+
+    # The networks and addresses between which any probe's ping was answered.
+    answering: Collection[tuple[str, str]]
+    # The logical ports that were inspected from inside, and those of them with a firewall.
+    senders: set[str] = field(default_factory=set)
+    filtering: set[str] = field(default_factory=set)
+    # The logical ports with an answered ping, each with whether it used IPv6.
+    working: set[tuple[str, bool]] = field(default_factory=set)
+    # The chassis that exchanged a ping with another one.
+    connected: set[str] = field(default_factory=set)
+    # The number of failed pings of each logical port.
+    losses: Counter[str] = field(default_factory=Counter)
 
 
 def diagnosed(site: Site) -> list[dict[str, Any]]:
@@ -49,48 +66,82 @@ def failures(site: Site, pings: Sequence[Result], answering: Collection[tuple[st
     `answering` has the networks and addresses between which any probe's ping was answered.
     """
     failed = sorted((each for each in pings if _is_failure(site, each, answering)), key=lambda each: not each["error"])
-    senders = {nic["lsp"] for each in pings for nic in each["nics"][:1] if not each.get("blocked")}
-    filtering = {nic["lsp"] for each in pings for nic in each["nics"][:1] if each.get("filtered")}
-    guest_cause = partial(_guest_cause, answering=answering, senders=senders, filtering=filtering)
-    working = {(nic["lsp"], ":" in each["address"]) for each in pings if each["answered"] for nic in each["nics"]}
-    counts = Counter(nic["lsp"] for each in failed for nic in each["nics"])
-    connected = {name for each in pings if each["answered"] and len(_chassis(each)) > 1 for name in _chassis(each)}
-    yield from _isolated_hosts(site, [each for each in failed if not (each["error"] or each.get("reason") or guest_cause(each))], connected)
+    evidence = _gather_evidence(pings, failed, answering)
+    unexplained = [each for each in failed if not (each["error"] or each.get("reason") or _guest_cause(each, evidence))]
+    yield from _isolated_hosts(site, unexplained, evidence.connected)
     for ping in failed:
-        why = ping["error"] or ping.get("reason")
-        message = f"{ping['from']} gets no ping reply from {ping['to']} ({ping['address']}){f': {why}' if why else ''}"
-        # The first location groups the finding with others, so it is the end that fails most often.
-        ends = ping["nics"] if ping["error"] else sorted(ping["nics"], key=lambda nic: -counts[nic["lsp"]])
-        related = tuple(name for nic in ends for name in nic_locations(nic))
-        if len(ends) == 1 and not ping["error"]:
-            related = (*outbound_locations(site, ends[0]["network"], ping["address"]), *related)
-        hosts_work = len(_chassis(ping)) == 1 or _chassis(ping) <= connected
-        # An upstream firewall or a route in the guest can restrict an instance on purpose.
-        is_required = not ping.get("optional") or site.expects_ping(ends[0], ping["address"])
-        severity = "" if is_required else WARNING
-        if rule := ping.get("rule"):
-            if is_required:
-                yield rules.blocking(site, rule)
-            yield Finding("ping-failed", message, _trace_remedy(ping), severity, related=(rules.location(rule),))
-        elif not ping.get("reason") and (cause := guest_cause(ping)):
-            remedy = "If that is intended, add the instance to ovn_status_skip. Otherwise, check its firewall, addresses and routes."
-            yield Finding("ping-failed", f"{message.rstrip('.')}; {cause}", remedy, WARNING, related=related)
-        elif why:
-            yield Finding("ping-failed", message, "" if ping["error"] else _trace_remedy(ping), severity, related=related)
-        elif len(ends) == 2 and all((nic["lsp"], ":" in ping["address"]) in working for nic in ends) and hosts_work:
-            yield Finding(
-                "ping-failed",
-                f"{message}, although other pings of both instances work",
-                f"If {ping['to']} ignores pings, add it to ovn_status_skip.",
-                WARNING,
-                related=related,
-            )
-        elif len(ends) == 1 and (ends[0]["network"], ping["address"]) in answering:
-            yield Finding(
-                "ping-failed", f"{message}, although it answers other pings from that network", ONE_NIC, severity, related=related
-            )
-        else:
-            yield Finding("ping-failed", message, f"The cause is unknown. {_trace_remedy(ping)}", related=related)
+        yield from _findings(site, ping, evidence)
+
+
+def _gather_evidence(pings: Sequence[Result], failed: Sequence[Result], answering: Collection[tuple[str, str]]) -> _Evidence:
+    evidence = _Evidence(answering)
+    for ping in pings:
+        sender = [nic["lsp"] for nic in ping["nics"][:1]]
+        if not ping.get("blocked"):
+            evidence.senders.update(sender)
+        if ping.get("filtered"):
+            evidence.filtering.update(sender)
+        if ping["answered"]:
+            evidence.working.update(_ends_with_family(ping))
+        if ping["answered"] and len(_chassis(ping)) > 1:
+            evidence.connected.update(_chassis(ping))
+    for ping in failed:
+        evidence.losses.update(nic["lsp"] for nic in ping["nics"])
+    return evidence
+
+
+def _findings(site: Site, ping: Result, evidence: _Evidence) -> Iterator[Finding]:
+    """Yield the finding of a failed ping, after that of an unmanaged rule that blocks it."""
+    why = ping["error"] or ping.get("reason")
+    message = f"{ping['from']} gets no ping reply from {ping['to']} ({ping['address']})"
+    if why:
+        message += f": {why}"
+    ends = _ranked_ends(ping, evidence)
+    related = _locations(site, ping, ends)
+    # An upstream firewall or a route in the guest can restrict an instance on purpose.
+    is_required = not ping.get("optional") or site.expects_ping(ends[0], ping["address"])
+    severity = "" if is_required else WARNING
+    if rule := ping.get("rule"):
+        if is_required:
+            yield rules.blocking(site, rule)
+        yield Finding("ping-failed", message, _trace_remedy(ping), severity, related=(rules.location(rule),))
+    elif not ping.get("reason") and (cause := _guest_cause(ping, evidence)):
+        remedy = "If that is intended, add the instance to ovn_status_skip. Otherwise, check its firewall, addresses and routes."
+        yield Finding("ping-failed", f"{message.rstrip('.')}; {cause}", remedy, WARNING, related=related)
+    elif why:
+        yield Finding("ping-failed", message, "" if ping["error"] else _trace_remedy(ping), severity, related=related)
+    elif _both_ends_work(ping, evidence):
+        remedy = f"If {ping['to']} ignores pings, add it to ovn_status_skip."
+        yield Finding("ping-failed", f"{message}, although other pings of both instances work", remedy, WARNING, related=related)
+    elif len(ends) == 1 and (ends[0]["network"], ping["address"]) in evidence.answering:
+        yield Finding("ping-failed", f"{message}, although it answers other pings from that network", ONE_NIC, severity, related=related)
+    else:
+        yield Finding("ping-failed", message, f"The cause is unknown. {_trace_remedy(ping)}", related=related)
+
+
+def _ranked_ends(ping: Result, evidence: _Evidence) -> list[Result]:
+    """The first location groups a finding with others, so it is the end that could not send, or else the one that fails most often."""
+    if ping["error"]:
+        return ping["nics"]
+    return sorted(ping["nics"], key=lambda nic: -evidence.losses[nic["lsp"]])
+
+
+def _locations(site: Site, ping: Result, ends: Sequence[Result]) -> tuple[str, ...]:
+    of_nics = tuple(name for nic in ends for name in nic_locations(nic))
+    if len(ends) == 1 and not ping["error"]:
+        return (*outbound_locations(site, ends[0]["network"], ping["address"]), *of_nics)
+    return of_nics
+
+
+def _both_ends_work(ping: Result, evidence: _Evidence) -> bool:
+    """Return whether other pings show that both NICs of a ping work, and the tunnels of their hosts."""
+    hosts_work = len(_chassis(ping)) == 1 or _chassis(ping) <= evidence.connected
+    return len(ping["nics"]) == 2 and _ends_with_family(ping) <= evidence.working and hosts_work
+
+
+def _ends_with_family(ping: Result) -> set[tuple[str, bool]]:
+    """Return the logical port of each end, and whether the ping uses IPv6."""
+    return {(nic["lsp"], ":" in ping["address"]) for nic in ping["nics"]}
 
 
 def size_losses(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
@@ -103,16 +154,16 @@ def size_losses(site: Site, pings: Sequence[Result]) -> Iterator[Finding]:
         )
 
 
-def _guest_cause(ping: Result, answering: Collection[tuple[str, str]], senders: set[str], filtering: set[str]) -> str:
-    """Return how an instance's own settings can explain a loss. Only the ports in `senders` were inspected from inside."""
+def _guest_cause(ping: Result, evidence: _Evidence) -> str:
+    """Return how an instance's own settings can explain a loss."""
     source, *targets = ping["nics"]
-    if not targets and (source["network"], ping["address"]) not in answering:
+    if not targets and (source["network"], ping["address"]) not in evidence.answering:
         return ""
-    if names := [nic["instance"] for nic in ping["nics"] if nic["lsp"] in filtering and not ping["error"]]:
+    if names := [nic["instance"] for nic in ping["nics"] if nic["lsp"] in evidence.filtering and not ping["error"]]:
         return f"the firewall of {names[-1]} may drop pings"
     if ping.get("optional") and (ping["error"] or ping.get("multihomed")):
         return f"{ping['from']} may not use its network's router"
-    return f"{ping['to']} may ignore pings" if targets and targets[0]["lsp"] not in senders and not ping["error"] else ""
+    return f"{ping['to']} may ignore pings" if targets and targets[0]["lsp"] not in evidence.senders and not ping["error"] else ""
 
 
 def _is_failure(site: Site, ping: Result, answering: Collection[tuple[str, str]]) -> bool:
