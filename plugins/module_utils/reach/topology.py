@@ -449,44 +449,76 @@ class Topology:
 
 def read_topology(tables: Mapping[str, list[dict]]) -> Topology:
     """Build a Topology from the rows of the tables in COLUMNS."""
-    router_ports = {
-        row["name"]: RouterPort(row["name"], row["mac"], tuple(_read(ipaddress.ip_interface, sorted(row["networks"]))), row["peer"])
-        for row in tables["Logical_Router_Port"]
-    }
-    switch_ports = {
-        row["_uuid"]: row for row in tables["Logical_Switch_Port"] if not (row["type"] == "external" and row["name"].endswith(WITNESS_PORT))
-    }
-    acls = {
-        row["external_ids"][ACL_MARK]: entry["name"]
-        for row in tables["Port_Group"]
-        if (entry := _entry(row, "network_acls", NAMED)) and ACL_MARK in row["external_ids"]
-    }
+    router_ports = {row["name"]: _router_port(row) for row in tables["Logical_Router_Port"]}
+    switch_ports = {row["_uuid"]: row for row in tables["Logical_Switch_Port"] if not _is_witness(row)}
+    acls = _acl_names(tables["Port_Group"])
     members = _members(tables["Port_Group"], acls)
     balancers = _balancers(tables)
     routers = _routers(tables, {row["_uuid"]: router_ports[row["name"]] for row in tables["Logical_Router_Port"]}, balancers)
     found = Topology({}, {}, {}, routers, acls=acls)
-    found.names.update({row["_uuid"]: f"router {row['name']}" for row in tables["Logical_Router"]})
+    for row in tables["Logical_Router"]:
+        found.names[row["_uuid"]] = f"router {row['name']}"
     for row in tables["Port_Group"]:
-        found.groups[row["name"]] = sorted(switch_ports[each]["name"] for each in row["ports"] if each in switch_ports)
+        found.groups[row["name"]] = sorted(port["name"] for port in _ports_of(row, switch_ports))
     found.intents.update(_intents(tables))
     found.published = {(each.address, each.protocol, each.port): each for each in _published(tables["Load_Balancer"], balancers)}
-    marks = (row["external_ids"].get(LISTENER_MARK, "") for row in tables["Load_Balancer"] if not _host_listener(row))
-    found.listen_addresses.update(_read(ipaddress.ip_address, (each.rpartition("/")[2] for each in marks)))
-    for switch in (row for row in tables["Logical_Switch"] if row["external_ids"].get(OWNER_MARK) != BFD_OWNER):
-        stored = _entry(switch, "networks", NAMED) or switch
-        network, provider = stored["name"], str(stored.get("provider") or "")
-        name = switch["name"] or switch["_uuid"]
-        found.names[switch["_uuid"]], found.switches[name] = f"network {network}", network or name
-        found.balancing[name] = _attached(switch, balancers)
-        for row in (switch_ports[each] for each in sorted(switch["ports"]) if each in switch_ports):
-            port = _port(row, name, network, members.get(row["_uuid"], frozenset()), provider)
-            found.ports[port.name] = port
-            if port.kind == LOCALNET and not provider:
-                found.names[switch["_uuid"]] = f"uplink {port.network}"
-            if port.kind == ROUTER and (beside := router_ports.get(row["options"].get("router-port"))):
-                found.gateways.setdefault(port.switch, []).append(beside)
-                found.entrances[beside.name] = port, beside
+    found.listen_addresses.update(_listen_addresses(tables["Load_Balancer"]))
+    for switch in tables["Logical_Switch"]:
+        if switch["external_ids"].get(OWNER_MARK) == BFD_OWNER:
+            continue
+        found.balancing[switch["name"] or switch["_uuid"]] = _attached(switch, balancers)
+        _add_switch(found, switch, _ports_of(switch, switch_ports), members, router_ports)
     return found
+
+
+def _router_port(row: dict) -> RouterPort:
+    networks = _read(ipaddress.ip_interface, sorted(row["networks"]))
+    return RouterPort(row["name"], row["mac"], tuple(networks), row["peer"])
+
+
+def _is_witness(port: dict) -> bool:
+    return port["type"] == "external" and port["name"].endswith(WITNESS_PORT)
+
+
+def _acl_names(port_groups: Iterable[dict]) -> dict[str, str]:
+    """Return the name of each ACL, by the ID that its rows have in external_ids."""
+    names = {}
+    for row in port_groups:
+        stored = _entry(row, "network_acls", NAMED)
+        if stored and ACL_MARK in row["external_ids"]:
+            names[row["external_ids"][ACL_MARK]] = stored["name"]
+    return names
+
+
+def _ports_of(parent: dict, switch_ports: Mapping[str, dict]) -> list[dict]:
+    """Return the rows of the ports of a switch or port group."""
+    return [switch_ports[uuid] for uuid in sorted(parent["ports"]) if uuid in switch_ports]
+
+
+def _listen_addresses(load_balancers: Iterable[dict]) -> Iterable[Address]:
+    """Return the addresses of the forwards and load balancers, except those that are published on a host."""
+    marks = [row["external_ids"].get(LISTENER_MARK, "") for row in load_balancers if not _host_listener(row)]
+    return _read(ipaddress.ip_address, [each.rpartition("/")[2] for each in marks])
+
+
+def _add_switch(
+    topology: Topology, switch: dict, ports: list[dict], members: Mapping[str, frozenset[str]], router_ports: Mapping[str, RouterPort]
+) -> None:
+    """Add a switch with its ports and their routers. C(members) has the ACLs of each port, by UUID."""
+    stored = _entry(switch, "networks", NAMED) or switch
+    network = stored["name"]
+    provider = str(stored.get("provider") or "")
+    name = switch["name"] or switch["_uuid"]
+    topology.names[switch["_uuid"]] = f"network {network}"
+    topology.switches[name] = network or name
+    for row in ports:
+        port = _port(row, name, network, members.get(row["_uuid"], frozenset()), provider)
+        topology.ports[port.name] = port
+        if port.kind == LOCALNET and not provider:
+            topology.names[switch["_uuid"]] = f"uplink {port.network}"
+        if port.kind == ROUTER and (router_port := router_ports.get(row["options"].get("router-port"))):
+            topology.gateways.setdefault(port.switch, []).append(router_port)
+            topology.entrances[router_port.name] = port, router_port
 
 
 def _balancers(tables: Mapping[str, list[dict]]) -> dict[str, list[Listener]]:
