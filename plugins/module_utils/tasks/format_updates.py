@@ -72,8 +72,47 @@ def split_plan(plan: Plan, have: Have, stored: list[Remembered]) -> tuple[Plan, 
     return replace(plan, changes=drift, labels=labels), Plan(updates, labels=labels)
 
 
-def _predates(resource: Remembered, version: int) -> bool:
-    return format_of(resource.marks) < version
+def _rows(plan: Plan, have: Have) -> dict[str, Any]:
+    """Return the columns of the existing rows and of those that the plan creates, by UUID."""
+    rows = {row.uuid: row.columns for row in chain(have.scoped, *have.found.values())}
+    for change in plan.changes:
+        if change.action == "create":
+            rows[change.uuid] = {name: column.new for name, column in change.columns.items()}
+        elif change.action != "update":
+            rows[change.uuid] = {name: column.old for name, column in change.columns.items()}
+    return rows
+
+
+def _of_type(resources: Iterable[Remembered], *types: str) -> list[Remembered]:
+    return [each for each in resources if each.kind in types]
+
+
+def _before_format(resources: Iterable[Remembered], version: int) -> list[Remembered]:
+    return [each for each in resources if format_of(each.marks) < version]
+
+
+def _before_acl_layout(resources: Iterable[Remembered], *types: str) -> list[Remembered]:
+    return [each for each in _of_type(resources, *types) if ACL_LAYOUT not in each.marks.items()]
+
+
+def _in_incus_networks(resources: Iterable[Remembered], networks: Iterable[Remembered]) -> list[Remembered]:
+    names = {each.options["name"] for each in networks if each.options.get("flavor") == "incus"}
+    return [each for each in resources if each.options.get("network") in names]
+
+
+def _resource_ids(resources: Iterable[Remembered], *keys: str) -> set[str]:
+    """Return the values that the resources have for some keys of external_ids."""
+    return {each.marks[key] for each in resources for key in keys if key in each.marks}
+
+
+def _network_ids(resources: Iterable[Remembered]) -> set[str]:
+    return {each.marks.get(NETWORK_MARK, "") for each in resources}
+
+
+def _first_networks(unversioned: Iterable[Remembered]) -> set[str]:
+    """Return the networks of the first release, which did not list a resource's dependencies in its external_ids."""
+    networks = {each.marks.get(NETWORK_MARK, ""): each for each in _of_type(unversioned, "networks")}
+    return {base for base, each in networks.items() if not _lists_dependencies(each.marks)}
 
 
 def _lists_dependencies(keys: Iterable[str]) -> bool:
@@ -106,74 +145,58 @@ class _Formats:
     """Knows which resources have an earlier format, and how their rows differ from the current one."""
 
     def __init__(self, plan: Plan, have: Have, stored: list[Remembered]):
-        self.rows = {row.uuid: row.columns for row in chain(have.scoped, *have.found.values())}
-        self.rows |= {
-            change.uuid: {name: each.new if change.action == "create" else each.old for name, each in change.columns.items()}
-            for change in plan.changes
-            if change.action != "update"
-        }
-        old = [each for each in stored if FORMAT[0] not in each.marks]
+        self.rows = _rows(plan, have)
+        networks = _of_type(stored, "networks")
+        unversioned = [each for each in stored if FORMAT[0] not in each.marks]
         # The networks, forwards and load balancers that predate format 4.
-        self.outdated = {
-            each.marks[key]
-            for each in stored
-            for key in RESOURCE_MARKS
-            if each.kind in FORMAT_KINDS and key in each.marks and _predates(each, 4)
-        }
-        self.before_format_5 = {each.marks.get(NETWORK_MARK, "") for each in stored if each.kind == "networks" and _predates(each, 5)}
-        self.before_format_6 = {each.marks.get(NETWORK_MARK, "") for each in stored if each.kind == "networks" and _predates(each, 6)}
-        networks = {each.marks.get(NETWORK_MARK, ""): each for each in old if each.kind == "networks"}
-        self.networks = set(networks)
-        # The first release did not list a resource's dependencies in its external_ids.
-        self.first_networks = {base for base, each in networks.items() if not _lists_dependencies(each.marks)}
-        # It also had no row for an uplink, and updating a network does not add one. Only networks of earlier releases lack an origin.
-        self.uplinks = {each.options.get("network", "") for each in stored if each.kind == "networks" and ORIGIN_MARK not in each.marks}
-        self.portless_tunnels = {
-            each.marks.get(NETWORK_MARK, "") for each in stored if each.options.get("tunnels") and TUNNELS_MARK not in each.marks
-        }
-        self.acls = {
-            each.marks.get(ACL_MARK, "") for each in stored if each.kind == "network_acls" and ACL_LAYOUT not in each.marks.items()
-        }
-        self.old_policies = {
-            each.marks.get(PEER_MARK) or each.marks.get(NETWORK_MARK)
-            for each in stored
-            if each.kind in ("networks", "network_peers") and ACL_LAYOUT not in each.marks.items()
-        }
-        self.listeners = {each.marks[key] for each in old for key in (FORWARD_MARK, LOAD_BALANCER_MARK) if key in each.marks}
-        incus = {each.options["name"] for each in stored if each.kind == "networks" and each.options.get("flavor") == "incus"}
-        self.incus_forwards = {
-            each.marks[FORWARD_MARK] for each in old if FORWARD_MARK in each.marks and each.options.get("network") in incus
-        }
-        self.default_targets = {change.uuid for change in plan.changes if self._adds_default_target(change)}
-        # Format 4 moved each default target from the TCP load balancer to one of its own.
-        had = {
-            (self._ids(change.uuid).get(FORWARD_MARK), *vip)
-            for change in plan.changes
-            if "vips" in change.columns
-            for vip in change.columns["vips"].old.items()
-        }
-        self.moved = {
-            change.uuid: vip
-            for change in plan.changes
-            if change.action == "create" and self._is_outdated(change.uuid)
-            for vip in self.rows[change.uuid].get("vips", {}).items()
-            if (self._ids(change.uuid).get(FORWARD_MARK), *vip) in had
-        }
-        # The TCP load balancer is attached whenever a forward gains one for its default target.
-        gaining = {self._ids(uuid)[FORWARD_MARK] for uuid in self.default_targets}
-        self.attached = {uuid for uuid, row in self.rows.items() if self._ids(uuid).get(FORWARD_MARK) in gaining and not row.get("vips")}
-        self.default_targets |= self.moved.keys()
-        self.attached |= self.default_targets
-        # Earlier releases wrote an empty DNS row for each NIC with dns_mode none.
-        self.empty_dns = {
-            change.uuid
-            for change in plan.changes
-            if (change.table, change.action) == ("DNS", "delete")
-            and not self.rows[change.uuid].get("records")
-            and self._ids(change.uuid).get(NIC_NETWORK_MARK) in self.networks
-        }
+        self.outdated = _resource_ids(_before_format(_of_type(stored, *FORMAT_KINDS), 4), *RESOURCE_MARKS)
+        self.before_format_5 = _network_ids(_before_format(networks, 5))
+        self.before_format_6 = _network_ids(_before_format(networks, 6))
+        self.networks = _network_ids(_of_type(unversioned, "networks"))
+        self.first_networks = _first_networks(unversioned)
+        # The first release had no row for an uplink, and updating a network does not add one. Only earlier releases omit the origin.
+        self.uplinks = {each.options.get("network", "") for each in networks if ORIGIN_MARK not in each.marks}
+        self.portless_tunnels = _network_ids(each for each in stored if each.options.get("tunnels") and TUNNELS_MARK not in each.marks)
+        self.acls = {each.marks.get(ACL_MARK, "") for each in _before_acl_layout(stored, "network_acls")}
+        with_policies = _before_acl_layout(stored, "networks", "network_peers")
+        self.old_policies = {each.marks.get(PEER_MARK) or each.marks.get(NETWORK_MARK) for each in with_policies}
+        self.listeners = _resource_ids(unversioned, FORWARD_MARK, LOAD_BALANCER_MARK)
+        self.incus_forwards = _resource_ids(_in_incus_networks(unversioned, networks), FORWARD_MARK)
+        added_targets = {change.uuid for change in plan.changes if self._adds_default_target(change)}
+        self.moved = self._moved_default_targets(plan)
+        self.default_targets = added_targets | self.moved.keys()
+        self.attached = self._empty_balancers_beside(added_targets) | self.default_targets
+        self.empty_dns = {change.uuid for change in plan.changes if self._deletes_empty_dns(change)}
         self.split_rules = self._split_rules(plan)
         self.unfiltered_groups = unfiltered_groups(plan)
+
+    def _moved_default_targets(self, plan: Plan) -> dict[str, tuple[str, str]]:
+        """Return the VIP of each new load balancer. Format 4 moved each default target from the TCP load balancer to one of its own."""
+        former = set()
+        for change in plan.changes:
+            if "vips" in change.columns:
+                forward = self._ids(change.uuid).get(FORWARD_MARK)
+                former.update((forward, vip) for vip in change.columns["vips"].old.items())
+        moved = {}
+        for change in plan.changes:
+            if change.action != "create" or not self._is_outdated(change.uuid):
+                continue
+            forward = self._ids(change.uuid).get(FORWARD_MARK)
+            for vip in self.rows[change.uuid].get("vips", {}).items():
+                if (forward, vip) in former:
+                    moved[change.uuid] = vip
+        return moved
+
+    def _empty_balancers_beside(self, balancers: set[str]) -> set[str]:
+        """Return the rows without VIPs of the same forwards. The TCP load balancer is attached when a forward gains a default target."""
+        forwards = {self._ids(uuid)[FORWARD_MARK] for uuid in balancers}
+        return {uuid for uuid, row in self.rows.items() if self._ids(uuid).get(FORWARD_MARK) in forwards and not row.get("vips")}
+
+    def _deletes_empty_dns(self, change: RowChange) -> bool:
+        """Earlier releases wrote an empty DNS row for each NIC with dns_mode none."""
+        if (change.table, change.action) != ("DNS", "delete"):
+            return False
+        return not self.rows[change.uuid].get("records") and self._ids(change.uuid).get(NIC_NETWORK_MARK) in self.networks
 
     def manual_part(self, change: RowChange) -> RowChange | None:
         """Return C(change) without its format updates, or None if nothing else remains."""
