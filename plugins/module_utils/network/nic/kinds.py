@@ -46,29 +46,60 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     """
     nics = [side.entries["network_nics"].get(identity) for side in (document, former)]
     network = identity[0]
-    names = {acl for nic in nics if nic for acl in nic.acls}
+    own_network: Address = ("networks", (network,))
+    acls = {acl for nic in nics if nic for acl in nic.acls}
     inherited = document.networks[network].settings.acls if network in document.networks else ()
-    found = migration_dependents({*names, *inherited}, network, document)
-    if changed := {acl for acl in names if document.is_in_force(acl, network) != former.is_in_force(acl, network)}:
-        found += [("networks", (network,)), *usage_dependents(changed, network, document)]
+    found = migration_dependents({*acls, *inherited}, network, document)
+    changed_acls = {acl for acl in acls if document.is_in_force(acl, network) != former.is_in_force(acl, network)}
+    if changed_acls:
+        found += [own_network, *usage_dependents(changed_acls, network, document)]
     found += member_dependents(identity, document)
-    if not any(nics) and any(home.kind == "network_nics" for home in document.observed.unread):  # rules may list a NIC that cannot be read
-        found.append(("networks", (network,)))
-    if len({nic.shared if nic else () for nic in nics}) > 1 or uses_port_security(network, document) != uses_port_security(network, former):
-        found.append(("networks", (network,)))
-    if network in document.networks and len({translated_routes(nic, document.networks[network].settings, document) for nic in nics}) > 1:
-        found.append(("networks", (network,)))
-    if network in document.networks and _affects_resolvers(nics, document.networks[network].settings, document):
-        found.append(("networks", (network,)))
-    is_provider = network in document.networks and document.networks[network].settings.provider
-    if is_provider and len({bool(nic and nic.promiscuous) for nic in nics}) > 1:
-        found.append(("networks", (network,)))
-    uplinks = {nic.uplink for nic in nics if nic and nic.uplink and nic.published}
-    if any(document.has_publishers(network) != (network in document.publishing.get(uplink, ())) for uplink in uplinks):
-        found.append(("networks", (network,)))
-    if changed or any(nic and nic.has_prefixes for nic in nics):
+    if _affects_network(nics, network, document, former):
+        found.append(own_network)
+    if changed_acls or any(nic and nic.has_prefixes for nic in nics):
         found += [("network_peers", each.identity) for each, _other in document.peers_of(network)]
     return found + [(each.kind, each.identity) for each in listeners(network, document) if each.follows_nics]
+
+
+def _affects_network(nics: list[Nic | None], network: str, document: Document, former: Document) -> bool:
+    """Return whether the change between two forms of a NIC changes its network's rows, apart from the ACLs.
+
+    Every check runs, because what it reads becomes a precondition of the transaction.
+    """
+    reasons = [_may_be_unreadable(nics, document), _affects_port_security(nics, network, document, former)]
+    if network in document.networks:
+        settings = document.networks[network].settings
+        reasons.append(_affects_nat(nics, settings, document))
+        reasons.append(_affects_resolvers(nics, settings, document))
+        reasons.append(_affects_trunk(nics, settings))
+    reasons.append(_affects_publishing(nics, network, document))
+    return any(reasons)
+
+
+def _may_be_unreadable(nics: list[Nic | None], document: Document) -> bool:
+    """Return whether a deleted NIC may be one whose stored configuration is corrupt. The network's rules may still list it."""
+    return not any(nics) and any(home.kind == "network_nics" for home in document.observed.unread)
+
+
+def _affects_port_security(nics: list[Nic | None], network: str, document: Document, former: Document) -> bool:
+    shared_addresses = {nic.shared if nic else () for nic in nics}
+    return len(shared_addresses) > 1 or uses_port_security(network, document) != uses_port_security(network, former)
+
+
+def _affects_nat(nics: list[Nic | None], settings: Settings, document: Document) -> bool:
+    routes = {translated_routes(nic, settings, document) for nic in nics}
+    return len(routes) > 1
+
+
+def _affects_trunk(nics: list[Nic | None], settings: Settings) -> bool:
+    modes = {bool(nic and nic.promiscuous) for nic in nics}
+    return bool(settings.provider) and len(modes) > 1
+
+
+def _affects_publishing(nics: list[Nic | None], network: str, document: Document) -> bool:
+    """Return whether the network starts or stops having NICs with addresses on an uplink."""
+    uplinks = {nic.uplink for nic in nics if nic and nic.uplink and nic.published}
+    return any(document.has_publishers(network) != (network in document.publishing.get(uplink, ())) for uplink in uplinks)
 
 
 def _affects_resolvers(nics: list[Nic | None], settings: Settings, document: Document) -> bool:
