@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, dataclass
+from pathlib import Path
 from typing import Any
 
 from ...errors import REST, HalfDone, Refused, having_done
@@ -54,6 +55,30 @@ RULES = {
     "required_by": {"source_addresses": "peers", "bridges": "peers"},
 }
 CHECK_ARGUMENTS = {**ARGUMENTS, "secret_digest": {"type": "str", "required": True}}
+
+
+@dataclass(frozen=True)
+class _Plan:
+    """The changes that bring the daemon and its files to the desired state."""
+
+    current: Config
+    was_running: bool
+    # The commands for a running daemon.
+    edits: list[str]
+    # The new content of each file that differs.
+    outdated: dict[Path, str]
+    restart: bool
+    enable: bool
+
+    @property
+    def changed(self) -> bool:
+        return bool(self.edits or self.outdated or self.restart or self.enable)
+
+    @property
+    def actions(self) -> list[str]:
+        if not self.restart:
+            return []
+        return [f"restart {SERVICE}" if self.was_running else f"start {SERVICE}"]
 
 
 def run_bgp_speaker(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
@@ -103,37 +128,57 @@ def _apply(daemon: Daemon, speaker: Speaker, desired: Config, routes_only: bool,
         if check_mode:
             return {**_result(Config(), desired), "changes": [f"start {SERVICE}"]}
         raise Refused("FRR's bgpd is not installed. Install the package frr, or use the role overlay.ovn.bgp.")
-    files = {**daemon.files(program, desired), SETTINGS_FILE: json.dumps(asdict(speaker), indent=2) + "\n"}
-    outdated = [path for path in ([CONFIG_FILE] if routes_only else files) if read_text(str(path)) != files[path]]
-    state = daemon.systemd.state(SERVICE)
-    running = state.active
-    current = daemon.running_config() if running else parse(read_text(str(CONFIG_FILE)))
-    # A running daemon cannot change its ASN.
-    new_asn = running and any(view.asn != speaker.asn for view in (*current.views.values(), *current.empty_views.values()))
-    edits = list(commands(current, Config(current.route_maps) if new_asn else desired))
-    marker = restart_marker(SERVICE)
-    restart = new_asn or not routes_only and (not running or UNIT_FILE in outdated or RULES_FILE in outdated or marker.exists())
-    enable = not routes_only and not state.enabled
-    actions = [f"{'restart' if running else 'start'} {SERVICE}"] if restart else []
-    changed = bool(edits or outdated or restart or enable)
-    if changed:
-        daemon.validate([desired.text(), *edits])
-    if changed and not check_mode:
+    plan = _plan(daemon, program, speaker, desired, routes_only)
+    running = plan.was_running
+    if plan.changed:
+        daemon.validate([desired.text(), *plan.edits])
+    if plan.changed and not check_mode:
         with having_done("The BGP configuration may be partly applied."):
-            if running and edits:
-                daemon.load(edits)
-            for path in [marker, *outdated] if restart else outdated:
-                write_file(path, files.get(path, ""))
-            if enable:
-                daemon.systemd.enable(SERVICE)
-            if restart:
-                daemon.restart()
-            if running or restart:
-                _verify(daemon, desired)
-        running = running or restart
-    result = _result(current, desired, [("change", "service", f"service {SERVICE}")] if changed else [])
-    peers = (current if check_mode else desired).views if running else ()
-    return {**result, "changes": actions, "running": running, "sessions": [daemon.session(address) for address in peers]}
+            _execute(daemon, plan, desired)
+        running = running or plan.restart
+    result = _result(plan.current, desired, [("change", "service", f"service {SERVICE}")] if plan.changed else [])
+    config = plan.current if check_mode else desired
+    sessions = [daemon.session(address) for address in config.views] if running else []
+    return {**result, "changes": plan.actions, "running": running, "sessions": sessions}
+
+
+def _plan(daemon: Daemon, program: str, speaker: Speaker, desired: Config, routes_only: bool) -> _Plan:
+    """Compare the daemon and its files with the desired state. With `routes_only`, only a new ASN restarts the service."""
+    files = {**daemon.files(program, desired), SETTINGS_FILE: json.dumps(asdict(speaker), indent=2) + "\n"}
+    compared = [CONFIG_FILE] if routes_only else list(files)
+    outdated = {path: files[path] for path in compared if read_text(str(path)) != files[path]}
+    state = daemon.systemd.state(SERVICE)
+    current = daemon.running_config() if state.active else parse(read_text(str(CONFIG_FILE)))
+    # A running daemon cannot change its ASN.
+    views = (*current.views.values(), *current.empty_views.values())
+    new_asn = state.active and any(view.asn != speaker.asn for view in views)
+    return _Plan(
+        current=current,
+        was_running=state.active,
+        edits=list(commands(current, Config(current.route_maps) if new_asn else desired)),
+        outdated=outdated,
+        restart=new_asn or (not routes_only and _needs_restart(state.active, outdated)),
+        enable=not routes_only and not state.enabled,
+    )
+
+
+def _needs_restart(running: bool, outdated: Mapping[Path, str]) -> bool:
+    return not running or UNIT_FILE in outdated or RULES_FILE in outdated or restart_marker(SERVICE).exists()
+
+
+def _execute(daemon: Daemon, plan: _Plan, desired: Config) -> None:
+    if plan.was_running and plan.edits:
+        daemon.load(plan.edits)
+    if plan.restart:
+        write_file(restart_marker(SERVICE), "")
+    for path, text in plan.outdated.items():
+        write_file(path, text)
+    if plan.enable:
+        daemon.systemd.enable(SERVICE)
+    if plan.restart:
+        daemon.restart()
+    if plan.was_running or plan.restart:
+        _verify(daemon, desired)
 
 
 def _verify(daemon: Daemon, desired: Config) -> None:
