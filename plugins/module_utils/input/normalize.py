@@ -147,35 +147,33 @@ class Normalizer:
     def _canonical_keys(self, spec: Spec, given: Mapping[str, Any], path: str) -> dict[str, Any]:
         """Rename keys such as ipv4.nat to their options, and unpack LXD's config dictionary and user.* keys."""
         known = {*spec, *(alias for option in spec.values() for alias in option.get("aliases", ()))}
-        items = list(given.items())
-        if _is_resource(spec) and isinstance(given.get("config"), dict):
-            items = [*(item for item in items if item[0] != "config"), *given["config"].items()]
-        from_lxd = _is_resource(spec) or "listen_port" in spec
-        items = [item for item in items if not (from_lxd and is_read_only(spec, given, item[0]))]
-        if "tunnels" in spec:
-            items = _group_tunnel_keys(items)
         result: dict[str, Any] = {}
         user = {}
-        for key, value in items:
-            name = key if key in known or not path and str(key).startswith("_ansible_") else fold(key)
-            if name == "attached" and "connected" in spec:  # Incus's key for a NIC
-                name = "enabled"
+        for key, value in _configured_items(spec, given):
             if _is_resource(spec) and str(key).startswith("user."):
                 user[key.partition(".")[2]] = value
-            elif name not in known and (path or not name.startswith("_ansible_")):
+                continue
+            name = _option_name(spec, known, key, path)
+            if name not in known and not _is_internal(name, path):
                 self._error(path_to(path, key), unsupported_error(spec, name) or _unknown_option(name, known))
-            elif result.setdefault(name, value) is not value and result[name] != value:
+                continue
+            first = result.setdefault(name, value)
+            if first is not value and first != value:
                 self._error(path_to(path, key), f"{name} is set twice, with different values. Remove one of them.")
         if user:
-            others = result.get("user") or {}
-            if not isinstance(others, dict) or any(others.get(key, value) != value for key, value in user.items()):
-                self._error(
-                    path_to(path, "user"),
-                    ("the user dictionary conflicts with the separate user.* keys. Use either the user dictionary or user.* keys."),
-                )
-            else:
-                result["user"] = {**others, **user}
+            self._merge_user_keys(result, user, path)
         return result
+
+    def _merge_user_keys(self, options: dict[str, Any], user: dict[str, Any], path: str) -> None:
+        """Add the values of the user.* keys to the option user."""
+        others = options.get("user") or {}
+        if isinstance(others, dict) and not any(others.get(key, value) != value for key, value in user.items()):
+            options["user"] = {**others, **user}
+            return
+        self._error(
+            path_to(path, "user"),
+            "the user dictionary conflicts with the separate user.* keys. Use either the user dictionary or user.* keys.",
+        )
 
     def _list(self, name: str, option: Spec, value: Any, path: str, resource: bool) -> Any:
         element = {"type": option.get("elements", "raw"), **{key: option[key] for key in ("options", "choices") if key in option}}
@@ -302,6 +300,30 @@ def _is_unset(name: str, option: Spec, value: Any, resource: bool) -> bool:
     if "choices" in option:
         return "" not in option["choices"]
     return kind in CONVERTERS or resource and "fallback" not in option
+
+
+def _configured_items(spec: Spec, given: Mapping[str, Any]) -> list[tuple[str, Any]]:
+    """Return the keys and values, with those of LXD's config dictionary and without its read-only fields."""
+    items = list(given.items())
+    if _is_resource(spec) and isinstance(given.get("config"), dict):
+        items = [(key, value) for key, value in items if key != "config"]
+        items += given["config"].items()
+    if _is_resource(spec) or "listen_port" in spec:
+        items = [(key, value) for key, value in items if not is_read_only(spec, given, key)]
+    return _group_tunnel_keys(items) if "tunnels" in spec else items
+
+
+def _option_name(spec: Spec, known: set[str], key: str, path: str) -> str:
+    """Return the option that a key spells."""
+    name = key if key in known or _is_internal(key, path) else fold(key)
+    if name == "attached" and "connected" in spec:  # Incus's key for a NIC
+        return "enabled"
+    return name
+
+
+def _is_internal(key: object, path: str) -> bool:
+    """Return whether a key is one that Ansible adds to the parameters of a module."""
+    return not path and str(key).startswith("_ansible_")
 
 
 def _unknown_option(name: str, known: set[str]) -> str:
