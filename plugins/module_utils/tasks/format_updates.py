@@ -172,7 +172,7 @@ class _Formats:
 
     def _moved_default_targets(self, plan: Plan) -> dict[str, tuple[str, str]]:
         """Return the VIP of each new load balancer. Format 4 moved each default target from the TCP load balancer to one of its own."""
-        former = set()
+        former: set[tuple[str | None, tuple[str, str]]] = set()
         for change in plan.changes:
             if "vips" in change.columns:
                 forward = self._ids(change.uuid).get(FORWARD_MARK)

@@ -75,7 +75,7 @@ def trunk_warnings(site: Site) -> Iterator[str]:
 def _trunk_hosts(site: Site) -> list[tuple[str, str]]:
     """Return each gateway host and uplink with a promiscuous NIC of a provider network."""
     providers = _providers(site.resources.networks)
-    found = set()
+    found: set[tuple[str, str]] = set()
     for instance in site.resources.canonical("ovn_instances") if providers else ():
         for nic in instance["nics"]:
             is_present = nic.get("state", instance.get("state")) != ABSENT

@@ -119,14 +119,14 @@ def _findings(site: Site, ping: Result, evidence: _Evidence) -> Iterator[Finding
         yield Finding("ping-failed", message, f"The cause is unknown. {_trace_remedy(ping)}", related=related)
 
 
-def _ranked_ends(ping: Result, evidence: _Evidence) -> list[Result]:
+def _ranked_ends(ping: Result, evidence: _Evidence) -> list[dict[str, Any]]:
     """The first location groups a finding with others, so it is the end that could not send, or else the one that fails most often."""
     if ping["error"]:
         return ping["nics"]
     return sorted(ping["nics"], key=lambda nic: -evidence.losses[nic["lsp"]])
 
 
-def _locations(site: Site, ping: Result, ends: Sequence[Result]) -> tuple[str, ...]:
+def _locations(site: Site, ping: Result, ends: Sequence[dict[str, Any]]) -> tuple[str, ...]:
     of_nics = tuple(name for nic in ends for name in nic_locations(nic))
     if len(ends) == 1 and not ping["error"]:
         return (*outbound_locations(site, ends[0]["network"], ping["address"]), *of_nics)
