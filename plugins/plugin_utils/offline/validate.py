@@ -11,7 +11,7 @@ from itertools import chain
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.host.chassis.encapsulation import ACL_LIMIT
-from ansible_collections.overlay.ovn.plugins.module_utils.network.document.traffic_warnings import NO_TRUNK
+from ansible_collections.overlay.ovn.plugins.module_utils.model.vlans import BASE_60_VLAN, NO_TRUNK
 from ansible_collections.overlay.ovn.plugins.module_utils.run import uncollected
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import find_program
 
@@ -23,7 +23,6 @@ from ..plan import availability, batches, scale, validation
 from ..plan.provider_networks import trunk_warnings
 from ..settings.host_addresses import OwnAddresses
 from ..settings.scale import Scale
-from ..sources.origins import BASE_60_VLAN
 from ..summary import journal
 from . import hosts
 from .networks import NewSite, has_ovn

@@ -16,6 +16,7 @@ from ansible.module_utils.common.yaml import SafeLoader
 from jinja2 import Undefined
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model.spelling import fold
+from ansible_collections.overlay.ovn.plugins.module_utils.model.vlans import BASE_60_VLAN
 
 from ..inventory.lists import LISTS
 from ..settings.templates import Templates
@@ -27,7 +28,6 @@ MAX_SEARCHES = 100
 MAX_DEPTH = 4
 BASE_60_PORT = re.compile(r"^[^#\n]*?\b((?:listen|target|source|destination)_port): +\[?[1-9]\d*:[0-5]?\d *(?:[],}#]|$)", re.MULTILINE)
 BASE_60 = re.compile(r"[1-9]\d*:[0-5]?\d")
-BASE_60_VLAN = "YAML reads this VLAN range as one number in base 60"
 
 
 class Origins:

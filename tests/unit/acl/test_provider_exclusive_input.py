@@ -12,8 +12,7 @@ import pytest
 import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.model.vlans import TRUNK_REMEDY
-from ansible_collections.overlay.ovn.plugins.module_utils.network.document.traffic_warnings import NO_TRUNK
+from ansible_collections.overlay.ovn.plugins.module_utils.model.vlans import NO_TRUNK, TRUNK_REMEDY
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic import read
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks_info
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import recollection

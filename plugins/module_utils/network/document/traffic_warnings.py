@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from ...errors import first_few
-from ...model.vlans import TRUNK_REMEDY, vlan_range
+from ...model.vlans import NO_TRUNK, TRUNK_REMEDY, vlan_range
 from ..acl.rows import acls_in_force
 from ..acl.rule import NAMED_SIDE
 from ..base.reading import Reading
@@ -35,7 +35,6 @@ UPLINK_ARP_PROXY = (23, 6)
 MANY_PROVIDER_NICS = 100
 # Each further provider network of the uplink takes as many resubmits as this number of NICs.
 NICS_PER_NETWORK = 2
-NO_TRUNK = "No NIC gets the tagged VLANs"
 
 
 def traffic_warnings(resources: Collection[Resource], readings: Mapping[Resource, Reading], document: Document) -> list[str]:
