@@ -4,7 +4,8 @@
 """Read the TCP and UDP entries of conntrack zones, and create them on another host.
 
 This speaks ctnetlink directly, because pyroute2 needs over 30 s to read and write 20,000 entries once. An entry is kept as its netlink
-attributes. The constants are from linux/netlink.h and linux/netfilter/nfnetlink_conntrack.h.
+attributes. The constants are from linux/netlink.h, and from nfnetlink_conntrack.h, nf_conntrack_common.h and nf_conntrack_tcp.h in
+linux/netfilter.
 """
 
 from __future__ import annotations
@@ -17,22 +18,88 @@ from collections.abc import Container, Iterator, Mapping
 from typing import Any
 
 NETLINK_NETFILTER = 12
-CT_NEW, CT_GET, CT_DELETE = 0x100, 0x101, 0x102
-NLMSG_ERROR, NLMSG_DONE = 2, 3
-F_REQUEST, F_ACK, F_DUMP, F_CREATE_EXCL, F_NESTED = 0x1, 0x4, 0x300, 0x600, 0x8000
-ORIGINAL, REPLY, STATUS, PROTOINFO, NAT_SRC, TIMEOUT, MARK, NAT_DST, ZONE, LABELS = 1, 2, 3, 4, 6, 7, 8, 13, 18, 22
-TUPLE_IP, TUPLE_PROTO = 1, 2
-V4_SRC, V6_SRC, PROTO_NUM, SRC_PORT, DST_PORT = 1, 3, 1, 2, 3
-NAT_V4, NAT_PROTO, NAT_V6 = 1, 3, 4
-TCP, TCP_STATE, TCP_FLAGS_ORIGINAL, TCP_FLAGS_REPLY = 1, 1, 4, 5
-# ESTABLISHED, FIN_WAIT and CLOSE_WAIT.
-OPEN_STATES = (b"\3", b"\4", b"\5")
-# The flag IP_CT_TCP_FLAG_BE_LIBERAL and its mask. The sequence numbers have advanced since the entry was read.
-LIBERAL = b"\10\10"
-SEEN_REPLY_AND_ASSURED, CONFIRMED = 0x6, 0x8
+HEADER = struct.Struct("=IHHII")
+ATTRIBUTE = struct.Struct("=HH")
+
+# Message types
+NLMSG_ERROR = 2
+NLMSG_DONE = 3
+CT_NEW = 0x100
+CT_GET = 0x101
+CT_DELETE = 0x102
+
+# Message flags (NLM_F_*)
+F_REQUEST = 0x1
+F_ACK = 0x4
+F_DUMP = 0x300
+F_CREATE_EXCL = 0x600
+
+# The bits of an attribute's type (NLA_*)
+F_NESTED = 0x8000
+TYPE_MASK = 0x3FFF
+
+# Attributes of an entry (CTA_*)
+ORIGINAL = 1
+REPLY = 2
+STATUS = 3
+PROTOINFO = 4
+NAT_SRC = 6
+TIMEOUT = 7
+MARK = 8
+NAT_DST = 13
+ZONE = 18
+LABELS = 22
+
+# Attributes of ORIGINAL and REPLY (CTA_TUPLE_*)
+TUPLE_IP = 1
+TUPLE_PROTO = 2
+
+# Attributes of TUPLE_IP (CTA_IP_*)
+V4_SRC = 1
+V4_DST = 2
+V6_SRC = 3
+V6_DST = 4
+
+# Attributes of TUPLE_PROTO (CTA_PROTO_*)
+PROTO_NUM = 1
+SRC_PORT = 2
+DST_PORT = 3
+
+# Attributes of NAT_SRC and NAT_DST (CTA_NAT_*)
+NAT_V4 = 1
+NAT_PROTO = 3
+NAT_V6 = 4
+
+# Attributes of NAT_PROTO (CTA_PROTONAT_*)
+PORT_MIN = 1
+PORT_MAX = 2
+
+# Attributes of PROTOINFO (CTA_PROTOINFO_*)
+TCP = 1
+
+# Attributes of TCP (CTA_PROTOINFO_TCP_*)
+TCP_STATE = 1
+TCP_FLAGS_ORIGINAL = 4
+TCP_FLAGS_REPLY = 5
+
+# Values of TCP_STATE (TCP_CONNTRACK_*)
+ESTABLISHED = b"\3"
+FIN_WAIT = b"\4"
+CLOSE_WAIT = b"\5"
+
+# Bits of TCP_FLAGS_ORIGINAL and TCP_FLAGS_REPLY (IP_CT_TCP_FLAG_*)
+BE_LIBERAL = 0x8
+
+# Bits of STATUS (IPS_*)
+SEEN_REPLY = 0x2
+ASSURED = 0x4
+CONFIRMED = 0x8
+
+OPEN_STATES = (ESTABLISHED, FIN_WAIT, CLOSE_WAIT)
+# The flags and their mask. The sequence numbers have advanced since the entry was read.
+LIBERAL = bytes([BE_LIBERAL, BE_LIBERAL])
 # An entry must outlast the move, although it sees no packet until then.
 MIN_TIMEOUT = 120
-HEADER, ATTRIBUTE = struct.Struct("=IHHII"), struct.Struct("=HH")
 
 
 def attributes(data: bytes) -> Iterator[tuple[int, bytes]]:
@@ -40,7 +107,7 @@ def attributes(data: bytes) -> Iterator[tuple[int, bytes]]:
     offset = 0
     while offset < len(data):
         length, kind = ATTRIBUTE.unpack_from(data, offset)
-        yield kind & 0x3FFF, data[offset + ATTRIBUTE.size : offset + length]
+        yield kind & TYPE_MASK, data[offset + ATTRIBUTE.size : offset + length]
         offset += max(length + 3 & ~3, ATTRIBUTE.size)
 
 
@@ -124,21 +191,21 @@ def _tcp_state(entry: Mapping[int, bytes]) -> bytes | None:
 def _creation(entry: Mapping[int, bytes], original: dict[int, dict[int, bytes]], reply: dict[int, dict[int, bytes]]) -> dict[int, Any]:
     """Return the attributes of a new entry. The kernel translates packets only if it derives the reply tuple from NAT ranges itself."""
     addresses, ports = original[TUPLE_IP], original[TUPLE_PROTO]
-    source, nat_address = (V4_SRC, NAT_V4) if V4_SRC in addresses else (V6_SRC, NAT_V6)
+    source, destination, nat_address = (V4_SRC, V4_DST, NAT_V4) if V4_SRC in addresses else (V6_SRC, V6_DST, NAT_V6)
     inverse = {
-        TUPLE_IP: {source: addresses[source + 1], source + 1: addresses[source]},
+        TUPLE_IP: {source: addresses[destination], destination: addresses[source]},
         TUPLE_PROTO: {**ports, SRC_PORT: ports[DST_PORT], DST_PORT: ports[SRC_PORT]},
     }
     values: dict[int, Any] = {
         ORIGINAL: original,
         REPLY: inverse,
-        STATUS: (int.from_bytes(entry[STATUS], "big") & SEEN_REPLY_AND_ASSURED | CONFIRMED).to_bytes(4, "big"),
+        STATUS: (int.from_bytes(entry[STATUS], "big") & (SEEN_REPLY | ASSURED) | CONFIRMED).to_bytes(4, "big"),
         TIMEOUT: max(int.from_bytes(entry.get(TIMEOUT, b""), "big"), MIN_TIMEOUT).to_bytes(4, "big"),
         **{key: entry[key] for key in (MARK, LABELS) if key in entry},
     }
     if state := _tcp_state(entry):
         values[PROTOINFO] = {TCP: {TCP_STATE: state, TCP_FLAGS_ORIGINAL: LIBERAL, TCP_FLAGS_REPLY: LIBERAL}}
     # Both ends get a range of one value. Otherwise, the kernel could resolve a collision by choosing another source port.
-    for key, address, port in ((NAT_SRC, source + 1, DST_PORT), (NAT_DST, source, SRC_PORT)) if reply != inverse else ():
-        values[key] = {nat_address: reply[TUPLE_IP][address], NAT_PROTO: dict.fromkeys((1, 2), reply[TUPLE_PROTO][port])}
+    for key, address, port in ((NAT_SRC, destination, DST_PORT), (NAT_DST, source, SRC_PORT)) if reply != inverse else ():
+        values[key] = {nat_address: reply[TUPLE_IP][address], NAT_PROTO: dict.fromkeys((PORT_MIN, PORT_MAX), reply[TUPLE_PROTO][port])}
     return values
