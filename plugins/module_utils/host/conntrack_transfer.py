@@ -15,6 +15,8 @@ import os
 import socket
 import struct
 from collections.abc import Container, Iterator, Mapping
+from functools import cached_property
+from pathlib import Path
 from typing import Any
 
 NETLINK_NETFILTER = 12
@@ -79,6 +81,8 @@ TCP = 1
 
 # Attributes of TCP (CTA_PROTOINFO_TCP_*)
 TCP_STATE = 1
+TCP_WSCALE_ORIGINAL = 2
+TCP_WSCALE_REPLY = 3
 TCP_FLAGS_ORIGINAL = 4
 TCP_FLAGS_REPLY = 5
 
@@ -88,7 +92,9 @@ FIN_WAIT = b"\4"
 CLOSE_WAIT = b"\5"
 
 # Bits of TCP_FLAGS_ORIGINAL and TCP_FLAGS_REPLY (IP_CT_TCP_FLAG_*)
+WINDOW_SCALE = 0x1
 BE_LIBERAL = 0x8
+DATA_UNACKNOWLEDGED = 0x10
 
 # Bits of STATUS (IPS_*)
 SEEN_REPLY = 0x2
@@ -96,10 +102,14 @@ ASSURED = 0x4
 CONFIRMED = 0x8
 
 OPEN_STATES = (ESTABLISHED, FIN_WAIT, CLOSE_WAIT)
-# The flags and their mask. The sequence numbers have advanced since the entry was read.
-LIBERAL = bytes([BE_LIBERAL, BE_LIBERAL])
+# The flags of a copy, and their mask. BE_LIBERAL accepts sequence numbers that have advanced since the entry was read. Without
+# WINDOW_SCALE, the kernel ignores the scales, loses track of a large transfer, and keeps the short timeout for unacknowledged data.
+COPY_FLAGS = bytes([WINDOW_SCALE | BE_LIBERAL] * 2)
+# The kernel dumps an offloaded connection without a timeout or TCP details. The largest window scale covers any real window.
+OFFLOADED = {TCP_STATE: ESTABLISHED, TCP_WSCALE_ORIGINAL: bytes([14]), TCP_WSCALE_REPLY: bytes([14])}
 # An entry must outlast the move, although it sees no packet until then.
 MIN_TIMEOUT = 120
+IDLE_TIMEOUT = Path("/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_established")
 
 
 def attributes(data: bytes) -> Iterator[tuple[int, bytes]]:
@@ -134,8 +144,7 @@ class Conntrack:
         for message in self._request(CT_GET, F_DUMP, socket.AF_UNSPEC, {}):
             entry = dict(attributes(message))
             if (zone := int.from_bytes(entry.get(ZONE, b""), "big")) in zones:
-                is_udp = _tuple(entry[ORIGINAL])[TUPLE_PROTO][PROTO_NUM][0] == socket.IPPROTO_UDP
-                if is_udp or _tcp_state(entry) in OPEN_STATES:
+                if _protocol(entry) == socket.IPPROTO_UDP or _tcp_info(entry).get(TCP_STATE) in OPEN_STATES:
                     yield (
                         zone,
                         pack({key: entry[key] for key in (ORIGINAL, REPLY, STATUS, PROTOINFO, TIMEOUT, MARK, LABELS) if key in entry}),
@@ -147,13 +156,24 @@ class Conntrack:
         original, reply = _tuple(entry[ORIGINAL]), _tuple(entry[REPLY])
         family = socket.AF_INET if V4_SRC in original[TUPLE_IP] else socket.AF_INET6
         in_zone = {ZONE: zone.to_bytes(2, "big")}
-        request = {**_creation(entry, original, reply), **in_zone}
+        request = {**_creation(entry, original, reply), TIMEOUT: self._timeout(entry).to_bytes(4, "big"), **in_zone}
         created = self._try(CT_NEW, F_CREATE_EXCL, family, request, errno.EEXIST)
         if created or not replace:
             return created
         for each in (original, reply):
             self._try(CT_DELETE, 0, family, {ORIGINAL: each, **in_zone}, errno.ENOENT)
         return self._try(CT_NEW, F_CREATE_EXCL, family, request, errno.EEXIST)
+
+    @cached_property
+    def _idle_timeout(self) -> int:
+        return int(IDLE_TIMEOUT.read_text(encoding="ascii"))
+
+    def _timeout(self, entry: Mapping[int, bytes]) -> int:
+        """Return the seconds for which a copy lasts without a packet."""
+        if _is_transferring(entry):
+            # The transfer can end before the move. No packet would then extend the copy's timeout.
+            return max(self._idle_timeout, MIN_TIMEOUT)
+        return max(int.from_bytes(entry.get(TIMEOUT, b""), "big"), MIN_TIMEOUT)
 
     def _try(self, kind: int, flags: int, family: int, values: Mapping[int, Any], tolerated: int) -> bool:
         try:
@@ -184,8 +204,28 @@ def _tuple(data: bytes) -> dict[int, dict[int, bytes]]:
     return {kind: dict(attributes(value)) for kind, value in attributes(data) if kind in (TUPLE_IP, TUPLE_PROTO)}
 
 
-def _tcp_state(entry: Mapping[int, bytes]) -> bytes | None:
-    return dict(attributes(dict(attributes(entry.get(PROTOINFO, b""))).get(TCP, b""))).get(TCP_STATE)
+def _protocol(entry: Mapping[int, bytes]) -> int:
+    return _tuple(entry[ORIGINAL])[TUPLE_PROTO][PROTO_NUM][0]
+
+
+def _tcp_info(entry: Mapping[int, bytes]) -> Mapping[int, bytes]:
+    """Return the state, window scales and flags of a TCP entry, and nothing for another protocol."""
+    if _protocol(entry) != socket.IPPROTO_TCP:
+        return {}
+    if PROTOINFO not in entry:
+        return OFFLOADED
+    by_protocol = dict(attributes(entry[PROTOINFO]))
+    return dict(attributes(by_protocol[TCP]))
+
+
+def _is_transferring(entry: Mapping[int, bytes]) -> bool:
+    """Return whether an established TCP connection is offloaded or has unacknowledged data."""
+    tcp = _tcp_info(entry)
+    if tcp.get(TCP_STATE) != ESTABLISHED:
+        return False
+    if PROTOINFO not in entry:
+        return True
+    return any(tcp[direction][0] & DATA_UNACKNOWLEDGED for direction in (TCP_FLAGS_ORIGINAL, TCP_FLAGS_REPLY))
 
 
 def _creation(entry: Mapping[int, bytes], original: dict[int, dict[int, bytes]], reply: dict[int, dict[int, bytes]]) -> dict[int, Any]:
@@ -200,11 +240,10 @@ def _creation(entry: Mapping[int, bytes], original: dict[int, dict[int, bytes]],
         ORIGINAL: original,
         REPLY: inverse,
         STATUS: (int.from_bytes(entry[STATUS], "big") & (SEEN_REPLY | ASSURED) | CONFIRMED).to_bytes(4, "big"),
-        TIMEOUT: max(int.from_bytes(entry.get(TIMEOUT, b""), "big"), MIN_TIMEOUT).to_bytes(4, "big"),
         **{key: entry[key] for key in (MARK, LABELS) if key in entry},
     }
-    if state := _tcp_state(entry):
-        values[PROTOINFO] = {TCP: {TCP_STATE: state, TCP_FLAGS_ORIGINAL: LIBERAL, TCP_FLAGS_REPLY: LIBERAL}}
+    if tcp := _tcp_info(entry):
+        values[PROTOINFO] = {TCP: {**tcp, TCP_FLAGS_ORIGINAL: COPY_FLAGS, TCP_FLAGS_REPLY: COPY_FLAGS}}
     # Both ends get a range of one value. Otherwise, the kernel could resolve a collision by choosing another source port.
     for key, address, port in ((NAT_SRC, destination, DST_PORT), (NAT_DST, source, SRC_PORT)) if reply != inverse else ():
         values[key] = {nat_address: reply[TUPLE_IP][address], NAT_PROTO: dict.fromkeys((PORT_MIN, PORT_MAX), reply[TUPLE_PROTO][port])}
