@@ -9,7 +9,8 @@ ovn-controller creates a router's zones when the chassis first needs the router,
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
-from typing import Any
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
 
 from ...arguments import CONNECTION, SOUTHBOUND
 from ...connect import Connection
@@ -39,6 +40,66 @@ CONSEQUENCE = "Established connections that use NAT can break."
 Move = Mapping[str, Any]
 
 
+class Router(NamedTuple):
+    """A router whose NAT state can be copied."""
+
+    group: GatewayGroup
+    # The UUID of its southbound datapath.
+    datapath: str
+    # The chassis that can import its state.
+    importers: set[str]
+
+
+@dataclass
+class Preparation:
+    """Collects the ports and the copies that a set of moves needs."""
+
+    unreachable: set[str]
+    responding: frozenset[str]
+    pairs: list[Pair] = field(default_factory=list)
+    # The routers of each phase, operation and chassis.
+    copies: dict[tuple[str, str, str], list[dict[str, str]]] = field(default_factory=dict)
+    # The chassis that cannot take part in a copy.
+    lost: set[str] = field(default_factory=set)
+
+    def add(self, move: Move, router: Router) -> None:
+        source, available = move["source"], self.responding - self.unreachable
+        if source not in available:
+            self.lost.add(source)
+            return
+        final = [name for name in move["ranked"] if name in self.responding][:1]
+        # The preferred successor takes over without the state if it is only slow, or if Ansible cannot reach it.
+        successors = [*move["ranked"][:1], *final] or move["passing"]
+        self.lost |= set(successors) - available
+        receivers = [name for name in (*move["passing"], *final) if name in router.importers & available]
+        # A port on a member that leaves would pass for a witness in the check of the remaining gateways.
+        with_port = [name for name in receivers if name in final or name not in router.group.members]
+        if not with_port:
+            return
+        for name in with_port:
+            self.pairs.append(Pair(name, source, Names(router.group.name).internal_switch))
+        self._add_copy("before", router, source, receivers)
+        self._add_copy("after", router, source, with_port)
+
+    def _add_copy(self, phase: str, router: Router, source: str, receivers: list[str]) -> None:
+        option = {"name": Names(router.group.name).router, "datapath": router.datapath}
+        self.copies.setdefault((phase, "export", source), []).append(option)
+        for name in receivers:
+            self.copies.setdefault((phase, "import", name), []).append(option)
+
+    def result(self) -> dict[str, Any]:
+        """Return the `copies`, in which the exports of a phase precede its imports, and the `warnings`."""
+        copies = [
+            {"phase": phase, "operation": operation, "chassis": chassis, "routers": routers}
+            for (phase, operation, chassis), routers in sorted(self.copies.items())
+        ]
+        warning = (
+            f"Cannot copy the NAT state from or to {first_few(sorted(self.lost))}, because Ansible cannot reach it or its ovn-controller "
+            "did not respond in time. If a network moves from or to it, established connections that use NAT can break."
+        )
+        return {"copies": copies, "warnings": [warning] if self.lost else []}
+
+
 def run_handover_ports(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
     """Run the module and return its result. A database error causes only a warning."""
     connection = Connection.of(params)
@@ -55,44 +116,31 @@ def run_handover_ports(params: dict[str, Any], check_mode: bool) -> dict[str, An
 
 
 def _create_ports(connection: Connection, moves: list[Move], unreachable: set[str]) -> dict[str, Any]:
-    """Create the ports, and return the `copies`, in which the exports of a phase precede its imports, and the `warnings`."""
+    """Create the ports, wait until their chassis have loaded the flows, and return the `copies` and the `warnings`."""
     routers = _movable_routers(connection, moves)
     moves = [move for move in moves if move["network"] in routers]
-    lost = unreachable.intersection(move["source"] for move in moves)
-    moves = [move for move in moves if move["source"] not in lost]
-    expected = {name for move in moves for name in (move["source"], *move["passing"], *move["ranked"][:1])} - unreachable
-    responding = Liveness(connection, SECONDS).compare(expected).responding if moves else frozenset()
-    pairs: list[Pair] = []
-    copies: dict[tuple[str, str, str], list[dict[str, str]]] = {}
-    lost |= {move["source"] for move in moves} - responding
-    for move in (each for each in moves if each["source"] in responding):
-        group, router, usable = routers[move["network"]]
-        final = [name for name in move["ranked"] if name in responding][:1]
-        # The preferred successor takes over without the state if it is only slow, or if Ansible cannot reach it.
-        successors = [*move["ranked"][:1], *final] or move["passing"]
-        lost |= {name for name in successors if name in unreachable or name not in responding}
-        receivers = [name for name in (*move["passing"], *final) if name in usable & responding - unreachable]
-        # A port on a member that leaves would pass for a witness in the check of the remaining gateways.
-        if with_port := [name for name in receivers if name in final or name not in group.members]:
-            pairs += [Pair(name, move["source"], Names(group.name).internal_switch) for name in with_port]
-            for phase, names in (("before", receivers), ("after", with_port)):
-                for copy in ((phase, "export", move["source"]), *((phase, "import", name) for name in names)):
-                    copies.setdefault(copy, []).append(router)
-    if pairs:
+    preparation = Preparation(unreachable, _responding_chassis(connection, moves, unreachable))
+    for move in moves:
+        preparation.add(move, routers[move["network"]])
+    if pairs := preparation.pairs:
         create_pairs(connection, NAT_STATE_OWNER, pairs)
-        Liveness(connection, SECONDS).await_all({name for pair in pairs for name in pair[:2]})
-    warning = (
-        f"Cannot copy the NAT state from or to {first_few(sorted(lost))}, because Ansible cannot reach it or its ovn-controller did not "
-        "respond in time. If a network moves from or to it, established connections that use NAT can break."
-    )
-    return {
-        "copies": [{**dict(zip(("phase", "operation", "chassis"), key)), "routers": copies[key]} for key in sorted(copies)],
-        "warnings": [warning] if lost else [],
-    }
+        Liveness(connection, SECONDS).await_all({name for pair in pairs for name in (pair.preferred, pair.other)})
+    return preparation.result()
 
 
-def _movable_routers(connection: Connection, moves: Collection[Move]) -> dict[str, tuple[GatewayGroup, dict[str, str], set[str]]]:
-    """Return the group and the router of each network whose state can be copied, and the chassis that can receive it."""
+def _responding_chassis(connection: Connection, moves: list[Move], unreachable: set[str]) -> frozenset[str]:
+    """Return the chassis that confirm a test change. Only the sources and their likely successors are waited for."""
+    expected: set[str] = set()
+    for move in moves:
+        if move["source"] not in unreachable:
+            expected.update([move["source"]], move["passing"], move["ranked"][:1])
+    if not expected:
+        return frozenset()
+    return Liveness(connection, SECONDS).compare(expected - unreachable).responding
+
+
+def _movable_routers(connection: Connection, moves: Collection[Move]) -> dict[str, Router]:
+    """Return the router of each network whose state can be copied."""
     with connection.northbound() as session:
         groups = {each.network: each for each in read_gateways(session, frozenset()).places if not each.on_managed_bridge}
     with connection.southbound() as session:
@@ -109,5 +157,5 @@ def _movable_routers(connection: Connection, moves: Collection[Move]) -> dict[st
         group = groups[move["network"]]
         names = Names(group.name)
         if datapath := active.get((REDIRECT + names.external_router_port, move["source"])):
-            routers[move["network"]] = group, {"name": names.router, "datapath": datapath}, set(kernel.values()) - {move["source"]}
+            routers[move["network"]] = Router(group, datapath, set(kernel.values()) - {move["source"]})
     return routers
