@@ -101,6 +101,7 @@ SEEN_REPLY = 0x2
 ASSURED = 0x4
 CONFIRMED = 0x8
 
+EXPORTED = (ORIGINAL, REPLY, STATUS, PROTOINFO, TIMEOUT, MARK, LABELS)
 OPEN_STATES = (ESTABLISHED, FIN_WAIT, CLOSE_WAIT)
 # The flags of a copy, and their mask. BE_LIBERAL accepts sequence numbers that have advanced since the entry was read. Without
 # WINDOW_SCALE, the kernel ignores the scales, loses track of a large transfer, and keeps the short timeout for unacknowledged data.
@@ -143,12 +144,11 @@ class Conntrack:
         """Yield the zone and the attributes of each UDP entry and each open TCP connection in these zones."""
         for message in self._request(CT_GET, F_DUMP, socket.AF_UNSPEC, {}):
             entry = dict(attributes(message))
-            if (zone := int.from_bytes(entry.get(ZONE, b""), "big")) in zones:
-                if _protocol(entry) == socket.IPPROTO_UDP or _tcp_info(entry).get(TCP_STATE) in OPEN_STATES:
-                    yield (
-                        zone,
-                        pack({key: entry[key] for key in (ORIGINAL, REPLY, STATUS, PROTOINFO, TIMEOUT, MARK, LABELS) if key in entry}),
-                    )
+            zone = int.from_bytes(entry.get(ZONE, b""), "big")
+            if zone not in zones:
+                continue
+            if _protocol(entry) == socket.IPPROTO_UDP or _tcp_info(entry).get(TCP_STATE) in OPEN_STATES:
+                yield zone, pack({key: entry[key] for key in EXPORTED if key in entry})
 
     def add(self, zone: int, data: bytes, replace: bool) -> bool:
         """Create an entry from read(), and return whether it was created. With `replace`, delete the entries that have its tuples."""
