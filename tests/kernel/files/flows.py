@@ -50,9 +50,9 @@ def watch(connection, flow=None):
         elif flow:
             flow.receive(data)
         else:
-            flow = Flow(data.decode().split()[0], "server", connection.send)
+            flow = Flow(data.decode().split()[0], "server", connection.sendall)
 
-    connection.setblocking(False)
+    connection.settimeout(30)
     selector.register(connection, selectors.EVENT_READ, read)
 
 
@@ -84,7 +84,7 @@ def connect(name, address, port=0):
         connection.send(f"{name} ".encode())
     except OSError:
         return False
-    watch(connection, Flow(name, "client", connection.send))
+    watch(connection, Flow(name, "client", connection.sendall))
     return True
 
 
@@ -95,11 +95,18 @@ def check():
     return sorted(answered)
 
 
+def transfer(size):
+    """Let each speaker of an idle flow send this many bytes."""
+    for flow in flows.values():
+        if flow.speaks and not flow.streams:
+            flow.send(b"." * size)
+
+
 def command():
     if not (line := sys.stdin.readline()):
         sys.exit()
     name, *arguments = json.loads(line)
-    print(json.dumps({"connect": connect, "check": check, "reset": answered.clear}[name](*arguments)), flush=True)
+    print(json.dumps({"connect": connect, "check": check, "reset": answered.clear, "transfer": transfer}[name](*arguments)), flush=True)
 
 
 for each in sys.argv[1:]:

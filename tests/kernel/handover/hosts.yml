@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# A RAFT cluster with TLS for tests/test_handover.py. host3 has the instances, and is never rebooted.
+# A RAFT cluster with TLS for tests/test_handover.py. host3 has the instances, and only the last test reboots it.
 ovn_central:
   hosts:
     host1: {ansible_host: 198.18.255.11, ansible_user: deploy, ovn_encap_ip: 198.18.0.11, ovn_central_address: 198.18.0.11}
@@ -14,6 +14,12 @@ two_gateways:
   hosts:
     host1:
     host2:
+shop_hosts:
+  hosts:
+    host1:
+    host3:
+  vars:
+    backends: ["shop-{{ inventory_hostname }}"]
 all:
   vars:
     ansible_become: true
@@ -38,7 +44,8 @@ all:
         ipv4_nat: true
         ipv6_nat: true
       - {name: net2, network: UPLINK, chassis_order: [host2, host1], ipv4_address: 10.10.2.1/24, ipv4_nat: true, ipv6_address: none}
-    ovn_instances:
+    ovn_instances: "{{ instances + more_instances | default([]) }}"
+    instances:
       - {name: c1, host: host3, nics: [{network: net1, netns: c1, configure_netns: true}]}
       - {name: c2, host: host3, nics: [{network: net1, netns: c2, configure_netns: true}]}
       - {name: c3, host: host3, nics: [{network: net2, netns: c3, configure_netns: true}]}
@@ -46,7 +53,8 @@ all:
     forwards:
       - {network: net1, listen_address: 198.18.1.51, target_instance: c1}
       - {network: net1, listen_address: "fd42:18:1::51", target_instance: c1}
-    ovn_network_load_balancers:
+    ovn_network_load_balancers: "{{ load_balancers + more_load_balancers | default([]) }}"
+    load_balancers:
       - network: net1
         listen_address: 198.18.1.52
         pools: &pools [{name: app, target_port: 7000, instances: [c1, c2]}]

@@ -5,12 +5,18 @@
 
 import json
 import os
+import re
 import subprocess
+import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from itertools import count, product
+from pathlib import Path
 
 from conftest import ADDRESSES, COMMAND, HERE, address, comes_true, output
 from test_hardened import LOGIN
+from test_home import lab
 
 ROOT = HERE.parents[1]
 OUTSIDE = ["ip", "netns", "exec", os.environ.get("LAB_NAME", "ovnlab") + "-kernel"]
@@ -19,6 +25,8 @@ ROUTER = {4: "198.18.1.1", 6: "fd42:18:1::1"}
 LISTENERS = {"forward4": "198.18.1.51", "forward6": "fd42:18:1::51", "balancer4": "198.18.1.52", "balancer6": "fd42:18:1::52"}
 KINDS = [*map("/".join, product(["tcp"], ["client", "server"], ["busy", "idle"])), "udp/client/busy", "udp/server/busy"]
 NUMBERS = count(10000 + os.getpid() % 20 * 1000)  # an earlier run on the same hosts may have left its ports in use
+REBOOT_POWERS_OFF = """set -e; mkdir -p /etc/systemd/system/systemd-reboot.service.d
+printf '[Unit]\\nSuccessAction=poweroff-force\\n' > /etc/systemd/system/systemd-reboot.service.d/lab.conf; systemctl daemon-reload"""
 
 
 def play(name, *options, **variables):
@@ -41,12 +49,42 @@ def deploy(**variables):
     assert "system@ovs-system" in output("host1", "ovs-appctl dpif/show")
 
 
+@contextmanager
+def working_reboots():
+    """Let the hosts reboot themselves. User Mode Linux loses its interfaces when it restarts, so they power off and are started again."""
+
+    def start_when_off(host):
+        pid_file = Path(os.environ["KERNEL_STATE"], host, "pid")
+        while not finished.wait(0.5):
+            if not Path("/proc", pid_file.read_text().strip()).exists():
+                lab("boot", host[-1])
+
+    for host in ADDRESSES:
+        output(host, REBOOT_POWERS_OFF)
+    finished = threading.Event()
+    with ThreadPoolExecutor(len(ADDRESSES)) as pool:
+        watchers = [pool.submit(start_when_off, host) for host in ADDRESSES]
+        try:
+            yield
+        finally:
+            finished.set()
+    for watcher in watchers:
+        watcher.result()
+
+
 def southbound(arguments):
     return output("host3", f"ovn-sbctl --no-leader-only {arguments}").strip()
 
 
 def gateway(network="net1"):
     return southbound(f"get Chassis {southbound(f'get Port_Binding cr-overlay-{network}-lr-lrp-ext chassis')} name")
+
+
+def tcp_timeouts(host):
+    """Return the seconds that remain for the conntrack entries of the established flows."""
+    entries = output(host, "ovs-appctl dpctl/dump-conntrack -s").splitlines()
+    established = [each for each in entries if "dport=7000" in each and "state=ESTABLISHED" in each]
+    return [int(re.search(r"timeout=(\d+)", each)[1]) for each in established]
 
 
 class End:
@@ -102,6 +140,11 @@ class Flows:
                 for _number in range(1 if "forward" in path else 3 * ("tcp" in kind)):
                     assert self.connect("outside", path, kind, listener), path
         assert not self.broken()
+
+    def transfer(self):
+        """Send 256 kB on each idle flow."""
+        for end in self.ends.values():
+            end.ask("transfer", 256 * 1024)
 
     def broken(self, seconds=30):
         """Return the flows whose speaker gets no answer."""
