@@ -82,8 +82,9 @@ def gateway(network="net1"):
 
 def tcp_timeouts(host):
     """Return the seconds that remain for the conntrack entries of the established flows."""
-    entries = output(host, "ovs-appctl dpctl/dump-conntrack -s").splitlines()
-    established = [each for each in entries if "dport=7000" in each and "state=ESTABLISHED" in each]
+    entries = output(host, "ovs-appctl dpctl/dump-conntrack -m -s").splitlines()
+    # An inbound flow also has an entry in the SNAT zone, which translates nothing and sees no reply.
+    established = [each for each in entries if "dport=7000" in each and "=ESTABLISHED" in each and "SEEN_REPLY" in each]
     return [int(re.search(r"timeout=(\d+)", each)[1]) for each in established]
 
 
