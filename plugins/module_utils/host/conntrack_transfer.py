@@ -4,7 +4,8 @@
 """Read the TCP and UDP entries of conntrack zones, and create them on another host.
 
 This speaks ctnetlink directly, because pyroute2 needs over 30 s to read and write 20,000 entries once. An entry is kept as its netlink
-attributes. The constants are from linux/netlink.h and linux/netfilter/nfnetlink_conntrack.h.
+attributes. The constants are from linux/netlink.h, and from nfnetlink_conntrack.h, nf_conntrack_common.h and nf_conntrack_tcp.h in
+linux/netfilter.
 """
 
 from __future__ import annotations
@@ -14,25 +15,102 @@ import os
 import socket
 import struct
 from collections.abc import Container, Iterator, Mapping
+from functools import cached_property
+from pathlib import Path
 from typing import Any
 
 NETLINK_NETFILTER = 12
-CT_NEW, CT_GET, CT_DELETE = 0x100, 0x101, 0x102
-NLMSG_ERROR, NLMSG_DONE = 2, 3
-F_REQUEST, F_ACK, F_DUMP, F_CREATE_EXCL, F_NESTED = 0x1, 0x4, 0x300, 0x600, 0x8000
-ORIGINAL, REPLY, STATUS, PROTOINFO, NAT_SRC, TIMEOUT, MARK, NAT_DST, ZONE, LABELS = 1, 2, 3, 4, 6, 7, 8, 13, 18, 22
-TUPLE_IP, TUPLE_PROTO = 1, 2
-V4_SRC, V6_SRC, PROTO_NUM, SRC_PORT, DST_PORT = 1, 3, 1, 2, 3
-NAT_V4, NAT_PROTO, NAT_V6 = 1, 3, 4
-TCP, TCP_STATE, TCP_FLAGS_ORIGINAL, TCP_FLAGS_REPLY = 1, 1, 4, 5
-# ESTABLISHED, FIN_WAIT and CLOSE_WAIT.
-OPEN_STATES = (b"\3", b"\4", b"\5")
-# The flag IP_CT_TCP_FLAG_BE_LIBERAL and its mask. The sequence numbers have advanced since the entry was read.
-LIBERAL = b"\10\10"
-SEEN_REPLY_AND_ASSURED, CONFIRMED = 0x6, 0x8
+HEADER = struct.Struct("=IHHII")
+ATTRIBUTE = struct.Struct("=HH")
+
+# Message types
+NLMSG_ERROR = 2
+NLMSG_DONE = 3
+CT_NEW = 0x100
+CT_GET = 0x101
+CT_DELETE = 0x102
+
+# Message flags (NLM_F_*)
+F_REQUEST = 0x1
+F_ACK = 0x4
+F_DUMP = 0x300
+F_CREATE_EXCL = 0x600
+
+# The bits of an attribute's type (NLA_*)
+F_NESTED = 0x8000
+TYPE_MASK = 0x3FFF
+
+# Attributes of an entry (CTA_*)
+ORIGINAL = 1
+REPLY = 2
+STATUS = 3
+PROTOINFO = 4
+NAT_SRC = 6
+TIMEOUT = 7
+MARK = 8
+NAT_DST = 13
+ZONE = 18
+LABELS = 22
+
+# Attributes of ORIGINAL and REPLY (CTA_TUPLE_*)
+TUPLE_IP = 1
+TUPLE_PROTO = 2
+
+# Attributes of TUPLE_IP (CTA_IP_*)
+V4_SRC = 1
+V4_DST = 2
+V6_SRC = 3
+V6_DST = 4
+
+# Attributes of TUPLE_PROTO (CTA_PROTO_*)
+PROTO_NUM = 1
+SRC_PORT = 2
+DST_PORT = 3
+
+# Attributes of NAT_SRC and NAT_DST (CTA_NAT_*)
+NAT_V4 = 1
+NAT_PROTO = 3
+NAT_V6 = 4
+
+# Attributes of NAT_PROTO (CTA_PROTONAT_*)
+PORT_MIN = 1
+PORT_MAX = 2
+
+# Attributes of PROTOINFO (CTA_PROTOINFO_*)
+TCP = 1
+
+# Attributes of TCP (CTA_PROTOINFO_TCP_*)
+TCP_STATE = 1
+TCP_WSCALE_ORIGINAL = 2
+TCP_WSCALE_REPLY = 3
+TCP_FLAGS_ORIGINAL = 4
+TCP_FLAGS_REPLY = 5
+
+# Values of TCP_STATE (TCP_CONNTRACK_*)
+ESTABLISHED = b"\3"
+FIN_WAIT = b"\4"
+CLOSE_WAIT = b"\5"
+
+# Bits of TCP_FLAGS_ORIGINAL and TCP_FLAGS_REPLY (IP_CT_TCP_FLAG_*)
+WINDOW_SCALE = 0x1
+BE_LIBERAL = 0x8
+DATA_UNACKNOWLEDGED = 0x10
+
+# Bits of STATUS (IPS_*)
+SEEN_REPLY = 0x2
+ASSURED = 0x4
+CONFIRMED = 0x8
+
+EXPORTED = (ORIGINAL, REPLY, STATUS, PROTOINFO, TIMEOUT, MARK, LABELS)
+OPEN_STATES = (ESTABLISHED, FIN_WAIT, CLOSE_WAIT)
+# The flags of a copy, and their mask. BE_LIBERAL accepts sequence numbers that have advanced since the entry was read. Without
+# WINDOW_SCALE, the kernel ignores the scales, loses track of a large transfer, and keeps the short timeout for unacknowledged data.
+COPY_FLAGS = bytes([WINDOW_SCALE | BE_LIBERAL] * 2)
+# The kernel dumps an offloaded connection without a timeout or TCP details. The largest window scale covers any real window.
+OFFLOADED = {TCP_STATE: ESTABLISHED, TCP_WSCALE_ORIGINAL: bytes([14]), TCP_WSCALE_REPLY: bytes([14])}
 # An entry must outlast the move, although it sees no packet until then.
 MIN_TIMEOUT = 120
-HEADER, ATTRIBUTE = struct.Struct("=IHHII"), struct.Struct("=HH")
+IDLE_TIMEOUT = Path("/proc/sys/net/netfilter/nf_conntrack_tcp_timeout_established")
 
 
 def attributes(data: bytes) -> Iterator[tuple[int, bytes]]:
@@ -40,7 +118,7 @@ def attributes(data: bytes) -> Iterator[tuple[int, bytes]]:
     offset = 0
     while offset < len(data):
         length, kind = ATTRIBUTE.unpack_from(data, offset)
-        yield kind & 0x3FFF, data[offset + ATTRIBUTE.size : offset + length]
+        yield kind & TYPE_MASK, data[offset + ATTRIBUTE.size : offset + length]
         offset += max(length + 3 & ~3, ATTRIBUTE.size)
 
 
@@ -66,13 +144,11 @@ class Conntrack:
         """Yield the zone and the attributes of each UDP entry and each open TCP connection in these zones."""
         for message in self._request(CT_GET, F_DUMP, socket.AF_UNSPEC, {}):
             entry = dict(attributes(message))
-            if (zone := int.from_bytes(entry.get(ZONE, b""), "big")) in zones:
-                is_udp = _tuple(entry[ORIGINAL])[TUPLE_PROTO][PROTO_NUM][0] == socket.IPPROTO_UDP
-                if is_udp or _tcp_state(entry) in OPEN_STATES:
-                    yield (
-                        zone,
-                        pack({key: entry[key] for key in (ORIGINAL, REPLY, STATUS, PROTOINFO, TIMEOUT, MARK, LABELS) if key in entry}),
-                    )
+            zone = int.from_bytes(entry.get(ZONE, b""), "big")
+            if zone not in zones:
+                continue
+            if _protocol(entry) == socket.IPPROTO_UDP or _tcp_info(entry).get(TCP_STATE) in OPEN_STATES:
+                yield zone, pack({key: entry[key] for key in EXPORTED if key in entry})
 
     def add(self, zone: int, data: bytes, replace: bool) -> bool:
         """Create an entry from read(), and return whether it was created. With `replace`, delete the entries that have its tuples."""
@@ -80,13 +156,24 @@ class Conntrack:
         original, reply = _tuple(entry[ORIGINAL]), _tuple(entry[REPLY])
         family = socket.AF_INET if V4_SRC in original[TUPLE_IP] else socket.AF_INET6
         in_zone = {ZONE: zone.to_bytes(2, "big")}
-        request = {**_creation(entry, original, reply), **in_zone}
+        request = {**_creation(entry, original, reply), TIMEOUT: self._timeout(entry).to_bytes(4, "big"), **in_zone}
         created = self._try(CT_NEW, F_CREATE_EXCL, family, request, errno.EEXIST)
         if created or not replace:
             return created
         for each in (original, reply):
             self._try(CT_DELETE, 0, family, {ORIGINAL: each, **in_zone}, errno.ENOENT)
         return self._try(CT_NEW, F_CREATE_EXCL, family, request, errno.EEXIST)
+
+    @cached_property
+    def _idle_timeout(self) -> int:
+        return int(IDLE_TIMEOUT.read_text(encoding="ascii"))
+
+    def _timeout(self, entry: Mapping[int, bytes]) -> int:
+        """Return the seconds for which a copy lasts without a packet."""
+        if _is_transferring(entry):
+            # The transfer can end before the move. No packet would then extend the copy's timeout.
+            return max(self._idle_timeout, MIN_TIMEOUT)
+        return max(int.from_bytes(entry.get(TIMEOUT, b""), "big"), MIN_TIMEOUT)
 
     def _try(self, kind: int, flags: int, family: int, values: Mapping[int, Any], tolerated: int) -> bool:
         try:
@@ -117,28 +204,47 @@ def _tuple(data: bytes) -> dict[int, dict[int, bytes]]:
     return {kind: dict(attributes(value)) for kind, value in attributes(data) if kind in (TUPLE_IP, TUPLE_PROTO)}
 
 
-def _tcp_state(entry: Mapping[int, bytes]) -> bytes | None:
-    return dict(attributes(dict(attributes(entry.get(PROTOINFO, b""))).get(TCP, b""))).get(TCP_STATE)
+def _protocol(entry: Mapping[int, bytes]) -> int:
+    return _tuple(entry[ORIGINAL])[TUPLE_PROTO][PROTO_NUM][0]
+
+
+def _tcp_info(entry: Mapping[int, bytes]) -> Mapping[int, bytes]:
+    """Return the state, window scales and flags of a TCP entry, and nothing for another protocol."""
+    if _protocol(entry) != socket.IPPROTO_TCP:
+        return {}
+    if PROTOINFO not in entry:
+        return OFFLOADED
+    by_protocol = dict(attributes(entry[PROTOINFO]))
+    return dict(attributes(by_protocol[TCP]))
+
+
+def _is_transferring(entry: Mapping[int, bytes]) -> bool:
+    """Return whether an established TCP connection is offloaded or has unacknowledged data."""
+    tcp = _tcp_info(entry)
+    if tcp.get(TCP_STATE) != ESTABLISHED:
+        return False
+    if PROTOINFO not in entry:
+        return True
+    return any(tcp[direction][0] & DATA_UNACKNOWLEDGED for direction in (TCP_FLAGS_ORIGINAL, TCP_FLAGS_REPLY))
 
 
 def _creation(entry: Mapping[int, bytes], original: dict[int, dict[int, bytes]], reply: dict[int, dict[int, bytes]]) -> dict[int, Any]:
     """Return the attributes of a new entry. The kernel translates packets only if it derives the reply tuple from NAT ranges itself."""
     addresses, ports = original[TUPLE_IP], original[TUPLE_PROTO]
-    source, nat_address = (V4_SRC, NAT_V4) if V4_SRC in addresses else (V6_SRC, NAT_V6)
+    source, destination, nat_address = (V4_SRC, V4_DST, NAT_V4) if V4_SRC in addresses else (V6_SRC, V6_DST, NAT_V6)
     inverse = {
-        TUPLE_IP: {source: addresses[source + 1], source + 1: addresses[source]},
+        TUPLE_IP: {source: addresses[destination], destination: addresses[source]},
         TUPLE_PROTO: {**ports, SRC_PORT: ports[DST_PORT], DST_PORT: ports[SRC_PORT]},
     }
     values: dict[int, Any] = {
         ORIGINAL: original,
         REPLY: inverse,
-        STATUS: (int.from_bytes(entry[STATUS], "big") & SEEN_REPLY_AND_ASSURED | CONFIRMED).to_bytes(4, "big"),
-        TIMEOUT: max(int.from_bytes(entry.get(TIMEOUT, b""), "big"), MIN_TIMEOUT).to_bytes(4, "big"),
+        STATUS: (int.from_bytes(entry[STATUS], "big") & (SEEN_REPLY | ASSURED) | CONFIRMED).to_bytes(4, "big"),
         **{key: entry[key] for key in (MARK, LABELS) if key in entry},
     }
-    if state := _tcp_state(entry):
-        values[PROTOINFO] = {TCP: {TCP_STATE: state, TCP_FLAGS_ORIGINAL: LIBERAL, TCP_FLAGS_REPLY: LIBERAL}}
+    if tcp := _tcp_info(entry):
+        values[PROTOINFO] = {TCP: {**tcp, TCP_FLAGS_ORIGINAL: COPY_FLAGS, TCP_FLAGS_REPLY: COPY_FLAGS}}
     # Both ends get a range of one value. Otherwise, the kernel could resolve a collision by choosing another source port.
-    for key, address, port in ((NAT_SRC, source + 1, DST_PORT), (NAT_DST, source, SRC_PORT)) if reply != inverse else ():
-        values[key] = {nat_address: reply[TUPLE_IP][address], NAT_PROTO: dict.fromkeys((1, 2), reply[TUPLE_PROTO][port])}
+    for key, address, port in ((NAT_SRC, destination, DST_PORT), (NAT_DST, source, SRC_PORT)) if reply != inverse else ():
+        values[key] = {nat_address: reply[TUPLE_IP][address], NAT_PROTO: dict.fromkeys((PORT_MIN, PORT_MAX), reply[TUPLE_PROTO][port])}
     return values
