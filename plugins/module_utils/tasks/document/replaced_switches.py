@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ...errors import Fault, InvalidInput, first_few
 from ...model import northbound as nb
-from ...model.marks import ENTRY_MARKS
+from ...model.marks import ENTRY_MARKS, OWNER_MARK, TEMPORARY_OWNERS
 from ...network.document.compiler import Compiled
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
@@ -41,6 +41,7 @@ def check_replaced_switches(database: Database, change: Compiled) -> None:
         for (name, _uuid, table, label), rows in zip(children, replies)
         for row in rows
         if ENTRY_MARKS.isdisjoint(row["external_ids"]) and row[label] not in (f"{name}-lsp-router", f"{name}-lsp-provider")
+        if row["external_ids"].get(OWNER_MARK) not in TEMPORARY_OWNERS
     )
     if added:
         raise InvalidInput(
