@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+import subprocess
 import time
 
 import pytest
@@ -13,13 +14,13 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.connect import Connection
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import BFD_OWNER, NAT_STATE_OWNER
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import bfd_start, liveness
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway import bfd_start, handover_ports, liveness
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway.temporary_rows import Pair, create_pairs
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import nat_state
 
 from ...support.fabric import wait_for_chassis
 from ...support.long import rounds
-from .test_crashes import hosts, until  # noqa: F401  # pylint: disable=unused-import
+from .test_crashes import STATIC_UPLINK, hosts, until  # noqa: F401  # pylint: disable=unused-import
 
 pytestmark = [pytest.mark.integration, pytest.mark.root, pytest.mark.each_release]
 MOVE = {"network": "web", "source": "hv0", "ranked": ["hv1"]}
@@ -107,7 +108,7 @@ def test_ports_give_a_cold_standby_zones_and_keep_those_of_the_old_gateway(hosts
         host.vsctl("del-port vm")
     rows = names(hosts)
     assert hosts.run("_handover_ports", moves=[MOVE]) == {"changed": False, "copies": [], "warnings": []}, "not the kernel datapath"
-    monkeypatch.setattr("ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway.handover_ports.KERNEL", ("dummy",))
+    monkeypatch.setattr(handover_ports, "KERNEL", ("dummy",))
     assert not hosts.run("_handover_ports", moves=[{**MOVE, "source": "hv1", "ranked": ["hv0"]}])["copies"], "not the active gateway"
     for name in ("hv0", "hv1"):
         (warning,) = hosts.run("_handover_ports", moves=[MOVE], unreachable=[name])["warnings"]
@@ -132,6 +133,38 @@ def test_ports_give_a_cold_standby_zones_and_keep_those_of_the_old_gateway(hosts
     with hosts.crashed(0):
         result = hosts.run("_handover_ports", moves=[{**MOVE, "source": "hv1", "ranked": ["hv0", "hv2"]}])
     assert {each["chassis"] for each in result["copies"]} == {"hv1", "hv2"} and "hv0" in result["warnings"][0]
+
+
+def patch_ports(host):
+    command = ["ovs-vsctl", f"--db={host.server.endpoint}", "list-ports", "br-ext"]
+    return [name for name in subprocess.check_output(command, text=True).split() if name.startswith("patch-")]
+
+
+@pytest.mark.parametrize("shared", [False, True], ids=["own", "shared"])
+def test_a_returning_gateway_connects_to_the_uplink_before_it_joins(hosts, monkeypatch, shared):  # noqa: F811
+    def reports():
+        return [hosts.run("networks_info", strangers=True), hosts.run("drift_info"), hosts.run("topology_graph")]
+
+    monkeypatch.setattr(handover_ports, "KERNEL", ("dummy",))
+    (web,) = hosts.variables["ovn_networks"]
+    second = {"name": "www", "network": "UPLINK", "ipv4_address": "10.10.9.1/24", "ipv6_address": "none", "chassis_order": ["hv0", "hv1"]}
+    hosts.deploy(ovn_uplinks=[{**STATIC_UPLINK, "shared_switch": shared}], ovn_networks=[web, second])
+    active, returning = hosts.hosts
+    leave(hosts)
+    until(lambda: not patch_ports(returning))
+    rows, before = names(hosts), reports()
+
+    hosts.run("_handover_ports", moves=[{"network": name, "source": "hv0", "passing": ["hv1"]} for name in ("web", "www")])
+    until(lambda: patch_ports(returning) == patch_ports(active))
+    switches = 1 if shared else 2
+    assert len(patch_ports(returning)) == switches
+    assert len(names(hosts)) - len(rows) == 1 + 2 + switches, "one group, and one port for each switch"
+    assert reports() == before and hosts.is_settled() and hosts.leaves(1, through=0)
+
+    # The same run of site, or the one after an interruption, can delete the external switches.
+    hosts.deploy(ovn_uplinks=[{**STATIC_UPLINK, "shared_switch": not shared}])
+    hosts.run("_handover_ports")
+    assert hosts.is_settled() and not any("temporary" in name for name in names(hosts))
 
 
 def interrupt(site):

@@ -16,7 +16,7 @@ from ...arguments import CONNECTION, SOUTHBOUND
 from ...connect import Connection
 from ...errors import OvnError, first_few
 from ...model.marks import NAT_STATE_OWNER, TEMPORARY_OWNERS
-from ...network.base.names import Names
+from ...network.base.names import Names, shared_switch_name
 from ...network.gateway.membership import GatewayGroup
 from ...ovsdb import operations as op
 from .gateways import REDIRECT, read_gateways
@@ -48,6 +48,7 @@ class Router(NamedTuple):
     datapath: str
     # The chassis that can import its state.
     importers: set[str]
+    external_switch: str | None
 
 
 @dataclass
@@ -78,6 +79,9 @@ class Preparation:
             return
         for name in with_port:
             self.pairs.append(Pair(name, source, Names(router.group.name).internal_switch))
+            # Only the members of the group follow the router to its external switch, and create the patch ports to the uplink.
+            if router.external_switch and name not in router.group.members:
+                self.pairs.append(Pair(name, source, router.external_switch))
         self._add_copy("before", router, source, receivers)
         self._add_copy("after", router, source, with_port)
 
@@ -122,7 +126,8 @@ def _create_ports(connection: Connection, moves: list[Move], unreachable: set[st
     preparation = Preparation(unreachable, _responding_chassis(connection, moves, unreachable))
     for move in moves:
         preparation.add(move, routers[move["network"]])
-    if pairs := preparation.pairs:
+    # The networks of an uplink can share their external switch.
+    if pairs := list(dict.fromkeys(preparation.pairs)):
         create_pairs(connection, NAT_STATE_OWNER, pairs)
         Liveness(connection, SECONDS).await_all({name for pair in pairs for name in (pair.preferred, pair.other)})
     return preparation.result()
@@ -143,6 +148,7 @@ def _movable_routers(connection: Connection, moves: Collection[Move]) -> dict[st
     """Return the router of each network whose state can be copied."""
     with connection.northbound() as session:
         groups = {each.network: each for each in read_gateways(session, frozenset()).places if not each.on_managed_bridge}
+        switches = {row["name"] for row in session.read([op.select("Logical_Switch", [], ["name"])])[0]}
     with connection.southbound() as session:
         chassis, bindings = session.read(
             [
@@ -157,5 +163,14 @@ def _movable_routers(connection: Connection, moves: Collection[Move]) -> dict[st
         group = groups[move["network"]]
         names = Names(group.name)
         if datapath := active.get((REDIRECT + names.external_router_port, move["source"])):
-            routers[move["network"]] = Router(group, datapath, set(kernel.values()) - {move["source"]})
+            importers = set(kernel.values()) - {move["source"]}
+            routers[move["network"]] = Router(group, datapath, importers, _external_switch(group, switches))
     return routers
+
+
+def _external_switch(group: GatewayGroup, existing: set[str]) -> str | None:
+    """Return the network's own external switch, or else the shared switch of its uplink."""
+    for name in (Names(group.name).external_switch, shared_switch_name(group.uplink or "")):
+        if name in existing:
+            return name
+    return None
