@@ -7,7 +7,6 @@ bugfixes:
     next host, even a second RAFT member. A refused ``teardown`` could delete the databases, and a refused ``rotate`` could replace keys.
     ``site`` could configure chassis and networks after the databases had failed, and ``central_restore`` and ``central_recover`` could issue
     certificates. A play or batch now starts only if a host finished the previous one, and the error says how to continue.
-  - upgrade playbook - handlers that ``ovn_upgrade_tasks`` notifies, such as a reboot, run while the host is still evacuated.
   - site and rotate playbooks, central role - no further database server restarts if a RAFT member goes down during a rolling restart.
   - central_remove playbook - remove a dead host that is still in the inventory with ansible-core 2.22.
   - undo playbook - finish the rollback, including published ports and BGP, while a chassis is down.

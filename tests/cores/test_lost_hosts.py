@@ -59,8 +59,7 @@ def test_upgrade_does_not_patch_the_next_host(cloud, in_handler):
     cloud.variables |= {"scale_answers": answers, "ansible_become": True, "ansible_become_user": "nobody"}
     cloud.variables["scale_lost"] = {"d": "Reboot"}
     run = cloud.play("upgrade.yml", "-e", json.dumps({"ovn_upgrade_tasks": str(tasks), "ovn_upgrade_tasks_always": True}))
-    steps = [each["args"].get("step") for each in run.modules]
-    assert not run.on("ping") and "end_maintenance" not in steps, run.text
+    assert not run.on("ping"), run.text
     assert run.status in (2, 4) and "which ran on d." in run.text.rpartition(STOPPED)[2], run.text
 
 

@@ -11,7 +11,13 @@ from itertools import chain
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.host.chassis.encapsulation import ACL_LIMIT
-from ansible_collections.overlay.ovn.plugins.module_utils.model.vlans import BASE_60_VLAN, NO_TRUNK
+from ansible_collections.overlay.ovn.plugins.module_utils.model.vlans import (
+    BASE_60_VLAN,
+    HOST_LACKS_VLANS,
+    HOST_ONLY_VLANS,
+    NATIVE_VLAN,
+    NO_TRUNK,
+)
 from ansible_collections.overlay.ovn.plugins.module_utils.run import uncollected
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import find_program
 
@@ -33,7 +39,7 @@ from .snapshot import Snapshot
 MODE, MODES = "ovn_validate_expectations", ("auto", "required", "never")
 STRICT, ACCEPTED = "ovn_validate_strict", "ovn_validate_accepted_warnings"
 # Earlier releases passed the inventories with these warnings in a strict validation.
-NEVER_FATAL = (ACL_LIMIT, BASE_60_VLAN, NO_TRUNK)
+NEVER_FATAL = (ACL_LIMIT, BASE_60_VLAN, HOST_LACKS_VLANS, HOST_ONLY_VLANS, NATIVE_VLAN, NO_TRUNK)
 ALWAYS_UNCHECKED = (
     "the hosts (interfaces, bridges, bonds, MTU, packages and OVN release) and what is already deployed. Use overlay.ovn.site --check."
 )

@@ -131,7 +131,11 @@ def plan_return(context: Context) -> ReturnToService:
     if Scale(site).max_gateways:
         existing &= {each["name"] for each in _with_gateways(site) if site.host.system_id in each["chassis"]}
     uplinks = {each["name"]: each["network"] for each in site.resources.networks if "network" in each}
-    lost = set(run_state.load(EXAMINED_UPLINKS.of(site.host.name), [])) - attached
+    examined = run_state.load(EXAMINED_UPLINKS.of(site.host.name))
+    if examined is not None and not site.host.is_gateway:
+        # A former gateway has no uplink, and may also have lost ovn_uplinks with its group.
+        examined = list(uplinks.values())
+    lost = set(examined or ()) - attached
     leaves = [name for name, uplink in uplinks.items() if uplink in lost]
     _warn_about_leaving(site, leaves)
     return {

@@ -54,9 +54,6 @@
   ansible.builtin.include_tasks: "{{ __upgrade_settings.tasks_file }}"
   when: __upgrade_result.maintenance and __upgrade_settings.tasks_file is truthy
 
-- name: Run the handlers of the custom tasks while the host is evacuated
-  ansible.builtin.meta: flush_handlers
-
 - name: Restart Open vSwitch if it is outdated, keeping its flows
   overlay.ovn.upgrade_step:
     step: switch

@@ -234,6 +234,6 @@ def test_tagged_vlans_that_only_the_uplink_carries_cause_a_warning(listed, missi
     vlans = {"br0": {1: True}, "card1": {1: True, 10: False, 25: False}, INNER: {30: False}}
     kernel = Kernel(FILTERING, CARD, replace(CARD, name=INNER))
     kernel.ports_of = lambda _bridge: ["card1", INNER]
-    kernel.port_vlans = lambda link: vlans[link.name]
+    kernel.carried_vlans = lambda names: {vlan for name in names for vlan in vlans[name]}
     warnings = trunk_warnings(kernel, Uplink("UPLINK", parent="br0", vlan_tagged=listed), FILTERING)
     assert [f": {missing}." in text for text in warnings] == ([True] if missing else [])

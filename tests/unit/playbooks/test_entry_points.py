@@ -84,6 +84,12 @@ def test_return_to_service_warns_if_the_host_has_lost_its_uplink(site):
 
 
 @pytest.mark.long
+def test_a_former_gateway_does_not_return_although_it_has_lost_the_list_of_uplinks(site):
+    done = return_to_service(site, include("uplink/main", vars={"ovn_uplinks": []}), ovn_gateways_group="ovn_central")
+    assert site.members() == GATEWAYS[:2], done.text
+
+
+@pytest.mark.long
 def test_evacuate_moves_only_its_own_host(site):
     done = play(site, "h2", include("network/evacuate"))
     assert done.status == 0 and site.members() == GATEWAYS[:2], done.text

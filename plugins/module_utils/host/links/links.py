@@ -170,6 +170,15 @@ class Links:
                 found[info["vid"]] = info["flags"] & PVID_UNTAGGED_FLAGS == PVID_UNTAGGED_FLAGS
         return found
 
+    def carried_vlans(self, names: set[str]) -> set[int]:
+        """Return the VLANs of any of these Linux bridges and ports. The kernel always lists all ports, so they are read once."""
+        found: set[int] = set()
+        for message in read_listing(self._socket.get_vlans):
+            spec = message.get_attr("IFLA_AF_SPEC")
+            if spec and message.get_attr("IFLA_IFNAME") in names:
+                found.update(info["vid"] for info in spec.get_attrs("IFLA_BRIDGE_VLAN_INFO"))
+        return found
+
     def global_addresses(self, link: Link) -> list[str]:
         """The link's addresses that others can reach: not link-local, not loopback."""
         return self._addresses(index=link.index).get(link.index, [])

@@ -53,11 +53,10 @@ def native_warnings(links: Links, uplink: Uplink, bridge: Link) -> list[str]:
 
 def trunk_warnings(links: Links, uplink: Uplink, bridge: Link) -> list[str]:
     """Return a warning for the items of vlan_tagged of which neither the bridge itself nor any other port carries a VLAN."""
-    missing = list(uplink.vlan_tagged or ())
-    for name in (bridge.name, *sorted(_other_ports(links, uplink, bridge))):
-        if missing and (port := links.get(name)):
-            carried = links.port_vlans(port).keys()
-            missing = [text for text in missing if carried.isdisjoint(vlan_range(text))]
+    if not uplink.vlan_tagged:
+        return []
+    carried = links.carried_vlans({bridge.name, *_other_ports(links, uplink, bridge)})
+    missing = [text for text in uplink.vlan_tagged if carried.isdisjoint(vlan_range(text))]
     if not missing:
         return []
     return [(

@@ -45,6 +45,8 @@ def run(step, *sources, **variables):
     """Return the result of a failed step, or else an empty dictionary, and the warnings."""
     project = Inventory({})
     project.loader = loader = DataLoader()
+    # Ansible caches the real path of the default ".", so later tests would read the group_vars of the first one.
+    loader.set_basedir(str(Path(__file__).parent))
     inventory = InventoryManager(loader, list(map(str, sources)))
     project.hostvars = HostVars(inventory, VariableManager(loader, inventory), loader)
     project.hosts = project.active = inventory.get_groups_dict()["ovn_chassis"]
@@ -197,3 +199,17 @@ def test_common_guesses_get_the_right_option(variable, item, option):
 )
 def test_the_examples_have_no_unused_input(source):
     assert run(validation.invocation, ROOT / source, common_playbook="site") == ({}, [])
+
+
+@pytest.mark.parametrize(
+    ("shared", "own"),
+    [("vlan: 10, vlan_tagged: [10, 20]", "[10, 20]"), ("vlan_tagged: [10, 20]", "[10]"), ("vlan_tagged: [10]", "[10, 30]")],
+)
+def test_an_incomplete_trunk_warns_but_passes_a_strict_validation(inventory, shared, own):
+    site = (
+        f"ovn_uplinks: [{{name: LAN, parent: br0, ipv4_gateway: 198.18.1.1/24, {shared}}}]\n"
+        "ovn_instances: [{name: fw, host: h1, nics: [{network: n, type: tap, security_promiscuous: true}]}]\n"
+    )
+    source = inventory({"group_vars/all.yml": site, "host_vars/h1.yml": f"ovn_uplink_parents: {{LAN: {{vlan_tagged: {own}}}}}"})
+    result, warnings = run(validate.run, source, ovn_validate_strict=True, ovn_networks=[{"name": "n", "provider": "LAN"}])
+    assert not result and any("promiscuous" in text for text in warnings)
