@@ -9,6 +9,9 @@ bugfixes:
     certificates. A play or batch now starts only if a host finished the previous one, and the error says how to continue.
   - site and rotate playbooks, central role - no further database server restarts if a RAFT member goes down during a rolling restart.
   - central_remove playbook - remove a dead host that is still in the inventory with ansible-core 2.22.
+  - >-
+    ipsec role, upgrade playbook - with ansible-core 2.16, disabling IPsec and an ``import_tasks`` in ``ovn_upgrade_tasks`` no longer fail with
+    ``'inventory_hostname'``.
   - undo playbook - finish the rollback, including published ports and BGP, while a chassis is down.
   - >-
     network role - without the ``uplink`` role in the same playbook, the entry point ``return_to_service`` silently removed the host from

@@ -44,7 +44,10 @@ def test_upgrade_does_not_patch_the_next_host(cloud, in_handler):
     for directory, text in {"tasks": "- {debug: , changed_when: true, notify: Reboot}", "handlers": reboot}.items():
         (role / directory).mkdir(parents=True)
         (role / directory / "main.yml").write_text(text)
-    (tasks := cloud.folder / "tasks.yml").write_text(f"- include_role: {{name: {role}}}" if in_handler else reboot)
+    # With ansible-core 2.16, a static import evaluates the name of the task file again, without a host.
+    (cloud.folder / "reboot.yml").write_text(reboot)
+    imported = f"- import_tasks: {cloud.folder}/reboot.yml"
+    (tasks := cloud.folder / "tasks.yml").write_text(f"- include_role: {{name: {role}}}" if in_handler else imported)
     states = site("25.03.0", "25.03.0", central="a", chassis="de")
     states["a"]["databases"]["OVN_Northbound"]["convert"] = False
     for state in states.values():
@@ -60,7 +63,7 @@ def test_upgrade_does_not_patch_the_next_host(cloud, in_handler):
     cloud.variables["scale_lost"] = {"d": "Reboot"}
     run = cloud.play("upgrade.yml", "-e", json.dumps({"ovn_upgrade_tasks": str(tasks), "ovn_upgrade_tasks_always": True}))
     assert not run.on("ping"), run.text
-    assert run.status in (2, 4) and "which ran on d." in run.text.rpartition(STOPPED)[2], run.text
+    assert "UNREACHABLE" in run.text and run.status in (2, 4) and "which ran on d." in run.text.rpartition(STOPPED)[2], run.text
 
 
 def refuse_teardown(cloud):

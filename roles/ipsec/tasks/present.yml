@@ -16,6 +16,9 @@
   ansible.builtin.include_tasks:
     file: "{{ 'plan.yml' if __common_play is defined else 'validate.yml' }}"
 
+# For a nested import_tasks, ansible-core 2.16 evaluates the file name again without a host. It still knows the loop variable.
 - name: Enable or disable tunnel encryption
-  ansible.builtin.include_tasks:
-    file: "{{ 'enable.yml' if __ipsec_plan.wanted else 'disable.yml' }}"
+  ansible.builtin.include_tasks: "{{ __ipsec_file }}"
+  loop: ["{{ 'enable.yml' if __ipsec_plan.wanted else 'disable.yml' }}"]
+  loop_control:
+    loop_var: __ipsec_file

@@ -50,8 +50,9 @@
         common_handover: "{{ __common_moves.handover }}"
       when: __common_moves.handover | default({}) | length > 0
 
+# For a nested import_tasks, ansible-core 2.16 evaluates the file name again without a host, which __upgrade_settings needs.
 - name: Run the custom task file set in ovn_upgrade_tasks
-  ansible.builtin.include_tasks: "{{ __upgrade_settings.tasks_file }}"
+  ansible.builtin.include_tasks: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.tasks_file') }}"
   when: __upgrade_result.maintenance and __upgrade_settings.tasks_file is truthy
 
 - name: Restart Open vSwitch if it is outdated, keeping its flows

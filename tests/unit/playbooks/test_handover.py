@@ -116,7 +116,7 @@ def test_a_users_play_does_not_connect_to_an_unreachable_gateway_again(site):
     site.down = ["h1"]
     tasks = [{"import_role": {"name": "overlay.ovn.network", "tasks_from": "evacuate"}}]
     done = evacuate(site, book=[{"hosts": "h0", "gather_facts": False, "tasks": tasks}])
-    assert done.status == 0 and not copies(done) and "Ansible cannot reach it" in done.text, done.text
+    assert done.status == 0 and not copies(done) and "Ansible cannot reach it" in " ".join(done.text.split()), done.text
 
 
 @pytest.mark.long
