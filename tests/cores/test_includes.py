@@ -3,7 +3,10 @@
 
 """A task file that a host selects can import others. ansible-core 2.16 then evaluates the selection again, without the host."""
 
+from ..unit.features import test_roles
 from ..unit.features.test_roles import ENCRYPTED, VERIFIED, ipsec_steps, membership, play, role
+
+cloud = test_roles.cloud
 
 
 def test_ipsec_can_be_disabled(cloud):
