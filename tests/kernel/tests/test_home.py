@@ -332,7 +332,7 @@ def test_rented_server_routes_public_addresses(public: str, client: str) -> None
     with subprocess.Popen([*ON_ROUTER, sys.executable, "-c", PEER_SERVER]) as server:
         try:
             ask = f"ip netns exec mail python3 -c {quote(PEER_CLIENT)} {client}"
-            assert comes_true(lambda: run("host1", ask).stdout.strip()) == public
+            assert comes_true(lambda: run("host1", ask).stdout.rstrip("\n")) == public
         finally:
             server.terminate()
 
