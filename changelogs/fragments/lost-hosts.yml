@@ -7,6 +7,9 @@ bugfixes:
     next host, even a second RAFT member. A refused ``teardown`` could delete the databases, and a refused ``rotate`` could replace keys.
     ``site`` could configure chassis and networks after the databases had failed, and ``central_restore`` and ``central_recover`` could issue
     certificates. A play or batch now starts only if a host finished the previous one, and the error says how to continue.
+  - >-
+    teardown playbook - do not delete the databases if no chassis can be reached, because the check for foreign NICs cannot run. If all
+    chassis are permanently lost, add ``-e ovn_networks_force=true``.
   - site and rotate playbooks, central role - no further database server restarts if a RAFT member goes down during a rolling restart.
   - central_remove playbook - remove a dead host that is still in the inventory with ansible-core 2.22.
   - >-
