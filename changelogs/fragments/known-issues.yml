@@ -9,7 +9,8 @@ known_issues:
     Connections that use NAT can still break when a gateway crashes, and in some planned moves, such as on a managed bridge or the userspace
     datapath. The guide to maintenance lists the cases.
   - >-
-    Before OVN 26.03, a trunk NIC cannot reach a MAC address that it uses in another VLAN. Use VRRP and CARP IDs that are unique on the trunk.
+    Before OVN 26.03, a trunk NIC cannot reach a MAC address that it uses in another VLAN. Use VRRP and CARP IDs that are unique on the
+    trunk.
   - >-
     On an overloaded site, a sender can get an ICMP error that lowers its path MTU during the migration of a NIC on a provider network.
   - >-
