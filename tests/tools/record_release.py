@@ -58,6 +58,16 @@ root = pathlib.Path(sys.argv[1])
 docker_driver.NETWORKS = root / "networks"
 assert docker_driver.Driver(root).answer("CreateNetwork", {"NetworkID": "a", "Options": {"com.docker.network.generic": {"network": "secure"}}}) == {}
 """
+# Leaves the temporary rows of a gateway change, as an interrupted run does.
+INTERRUPTED_HANDOVER = """
+import sys
+from ansible_collections.overlay.ovn.plugins.module_utils.connect import Connection
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import BFD_OWNER, NAT_STATE_OWNER
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway.temporary_rows import Pair, create_pairs
+connection = Connection(nb=(sys.argv[1],))
+create_pairs(connection, BFD_OWNER, [Pair("host1", "host2")], "chassis host2")
+create_pairs(connection, NAT_STATE_OWNER, [Pair("host2", "host1", "overlay-red-ls-int")])
+"""
 # Prints the lines that the site playbook records on a host for the optional features of two inventories.
 OPTIONAL_ROLES = """
 from ansible_collections.overlay.ovn.plugins.plugin_utils.optional_roles import OPTIONAL_ROLES, role_runs
@@ -183,6 +193,17 @@ class Recorder:
             )
             make_relocatable(services, "@ROOT@")
             self.save(server, "demoted.db")
+        if (self.source / "plugins/module_utils/tasks/gateway/temporary_rows.py").exists():
+            self._record_format_10(server)
+
+    def _record_format_10(self, server: Server) -> None:
+        """These NICs have a file of their own, because their rows depend on the release of OVN."""
+        self.run("networks", **self.facts["format_10"]["document"])
+        self.facts["format_10"]["networks_info"] = self.run("networks_info")
+        self.save(server, "exclusive.db")
+        environment = {**os.environ, "PYTHONPATH": str(self.work)}
+        subprocess.run([sys.executable, "-c", INTERRUPTED_HANDOVER, server.endpoint], env=environment, check=True)
+        self.save(server, "interrupted.db")
 
     def _start_host(self, stack: ExitStack, setup: list[str]) -> Server:
         """Enter a new network namespace, and start Open vSwitch in it."""

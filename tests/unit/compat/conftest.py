@@ -31,6 +31,8 @@ WITH_CONTAINERS = LATER[2:]
 WITH_POOLS = LATER[3:]
 # The releases that have witnesses, cold standbys, uplink failover, the underlay firewall and records of other host features.
 WITH_RESERVES = LATER[4:]
+# The releases that have the gateway handover, and promiscuous or migrating NICs on provider networks.
+WITH_HANDOVER = LATER[9:]
 # The recorded host modules that have no option ovs_connection.
 WITHOUT_DATABASE = ("published_ports", "_underlay_firewall")
 

@@ -253,6 +253,18 @@ format_9:
         ports: [{protocol: tcp, listen_port: "8000", target_pool: app}]
   drain: {network: secure, instance: s2, state: drained, force: true, wait: none}
 
+# Since 1.1.0: several provider networks on one uplink, with a trunk and a migrating NIC.
+format_10:
+  document:
+    uplinks:
+      - {name: TRUNK, ipv4_gateway: 198.18.9.1/24, vlan_tagged: [10, 20]}
+    networks:
+      - {name: lan-fw, provider: TRUNK}
+      - {name: lan-vm, provider: TRUNK}
+    network_nics:
+      - {network: lan-fw, instance: firewall, security_promiscuous: true}
+      - {network: lan-vm, instance: mover, ipv4_address: 198.18.9.20, requested_chassis: host1, migrate_to: host2}
+
 # Only 7779d40 accepted all of these.
 questionable:
   uplinks:

@@ -17,7 +17,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.databases impo
 
 from ...support.northd import Northd
 from ..document.conftest import Site
-from .conftest import FIRST, LATER, WITH_RESERVES
+from .conftest import FIRST, LATER, WITH_HANDOVER, WITH_RESERVES
 
 
 @pytest.fixture
@@ -212,3 +212,16 @@ def test_pending_format_updates_do_not_prevent_adapting_to_a_new_ovn(release, si
     assert not any("not adapted" in each for each in result.get("warnings", ()))
     records = database.rows("DNS")
     assert "options" not in records[0] or any(row["options"] for row in records)
+
+
+@pytest.mark.parametrize("release", WITH_HANDOVER, indirect=True)
+def test_the_rows_of_an_interrupted_handover_can_be_deleted(release, site, run):
+    def rows():
+        return site.rows("Logical_Switch", "Logical_Switch_Port", "HA_Chassis_Group", "HA_Chassis")
+
+    release.load(site.server, "exclusive.db")
+    before = rows()
+    release.load(site.server, "interrupted.db")
+    assert run("chassis_membership_info")["temporary_groups"] == 2
+    run("_handover_ports")
+    assert rows() == before

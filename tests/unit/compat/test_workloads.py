@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.splitting 
 
 from ...support.chassis import Vswitchd
 from ...support.host_system import forwarding, sh, start
-from .conftest import WITH_CONTAINERS, WITH_POOLS, WITH_RESERVES, WITHOUT_DATABASE
+from .conftest import WITH_CONTAINERS, WITH_HANDOVER, WITH_POOLS, WITH_RESERVES, WITHOUT_DATABASE
 from .test_host import interfaces
 
 pytestmark = pytest.mark.once
@@ -36,6 +36,24 @@ def test_a_recorded_migration_completes_and_port_security_can_be_disabled(releas
     assert (port()["options"], port()["port_security"]) == ({"requested-chassis": "host2"}, secured)
     run("networks", networks=[{**release.facts["format_4"]["document"]["networks"][0], "port_security": False}])
     assert not port()["port_security"]
+
+
+@pytest.mark.parametrize("release", WITH_HANDOVER, indirect=True)
+def test_a_recorded_trunk_and_migration_on_provider_networks_can_be_ended(release, northbound, database, run):
+    def settings():
+        switch = next(row for row in database.rows("Logical_Switch") if "lan-fw" in row["name"])
+        port = next(row for row in database.rows("Logical_Switch_Port") if "mover" in row["name"])
+        return switch["other_config"].get("vlan-passthru"), port["options"]["requested-chassis"]
+
+    release.load(northbound, "exclusive.db")
+    recorded = release.facts["format_10"]
+    assert run("networks_info")["document"] == recorded["networks_info"]["document"]
+    run("networks", refresh=True)  # as the upgrade playbook does for a newer OVN
+    assert not run("networks", **recorded["document"])["changed"]
+    assert settings() == ("true", "host1,host2")
+    run("network_nic", network="lan-fw", instance="firewall", security_promiscuous=False)
+    run("network_nic", network="lan-vm", instance="mover", requested_chassis="host2")
+    assert settings() == (None, "host2")
 
 
 @pytest.mark.parametrize("release", WITH_POOLS, indirect=True)
