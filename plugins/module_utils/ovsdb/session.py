@@ -40,7 +40,8 @@ AHEAD = 8
 # What another writer can cause between our read and our write: read again, plan again.
 CONFLICTS = ("timed out", "duplicate uuid")
 RULES = ("referential integrity violation",)
-TAKEN = 'Transaction causes multiple rows in "'
+# Another writer has taken a unique name, or has created the only row of a table, as ovn-northd does at its first start.
+TAKEN = ('Transaction causes multiple rows in "', 'transaction causes "')
 # What a server says that has just lost its leader or its quorum: kinds of errors, and the one of them that was said before the cluster
 # has seen the transaction. Whatever else it says of itself, others may have written it already. The rest of an error may quote values.
 LEADERLESS = ("cluster error", "inconsistent data", "not leader")
