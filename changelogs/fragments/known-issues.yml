@@ -12,8 +12,6 @@ known_issues:
     Before OVN 26.03, a trunk NIC cannot reach a MAC address that it uses in another VLAN. Use VRRP and CARP IDs that are unique on the
     trunk.
   - >-
-    On an overloaded site, a sender can get an ICMP error that lowers its path MTU during the migration of a NIC on a provider network.
-  - >-
     As in 1.0.0, if ``ovn_undo_since`` rolls back both the deletion and the recreation of a network, the network keeps its later gateways
     too. Undo the changes one at a time instead.
   - >-

@@ -46,6 +46,8 @@ ENTRY_MARKS = frozenset(
 ADDRESSES_MARK = "overlay_addresses"
 # On the port of a drained NIC: "true". On a load balancer: the addresses of its drained backends, separated by spaces.
 DRAINED_MARK = "overlay_drained"
+# On the port of a provider NIC that can no longer migrate, and keeps the meter that it got for that (nic/provider.py): "true".
+MIGRATED_MARK = "overlay_migrated"
 # On a DHCP_Options row: the additional options that its network declares, separated by spaces.
 DHCP_KEYS_MARK = "overlay_dhcp_keys"
 # On an HA_Chassis row whose priority the uplink failover service has overridden: its normal priority.

@@ -76,8 +76,26 @@ def test_an_exclusive_nic_is_alone_and_rejects_nothing(site: Site, feature: dict
     # One task can end the feature and add what it excluded.
     site.document(network_nics=[PLAIN, second], network_acls=[{**ACLS[1], "name": "web"}])
     assert {key for row in site.rows("Logical_Switch_Port") for key in row["options"]} == {"network_name", "requested-chassis"}
-    assert not site.rows("QoS")
     assert pending(site) == ([], [])
+    site.document(uplinks=[], network_nics=[{**PLAIN, "state": "absent"}])
+    assert not site.rows("QoS")
+
+
+@pytest.mark.each_release
+@pytest.mark.parametrize("feature", FEATURES[1:], ids=lambda feature: next(iter(feature)))
+def test_the_meter_for_tunnel_errors_outlasts_a_migration(site: Site, feature: dict) -> None:
+    site.document(**SITE, network_nics=[{**PLAIN, **feature}, TV])
+    meters = site.rows("QoS")
+    if not meters:
+        pytest.skip("requires OVN 24.03")
+    moved = {**PLAIN, "requested_chassis": "hv1"}
+    for nic in (moved, {**moved, "security_acls": []}, {**PLAIN, **feature}, moved):
+        assert site.document(uplinks=[], network_nics=[nic])["changed"]
+        assert not site.document(**SITE, network_nics=[nic, TV])["changed"]
+        assert site.rows("QoS") == meters and pending(site) == ([], [])
+    site.document(uplinks=[], network_nics=[{**moved, "state": "absent"}])
+    site.document(uplinks=[], network_nics=[moved])
+    assert not site.rows("QoS")
 
 
 def test_the_advice_keeps_the_mac_address_of_an_existing_nic(site: Site) -> None:

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from ...errors import first_few, sure
 from ...model import northbound as nb
+from ...model.marks import MIGRATED_MARK
 from ...model.rows import Row, row
 from ...model.values import spelt
 from ...model.vlans import TRUNK_REMEDY
@@ -78,13 +79,27 @@ def _port_options(nic: Nic) -> dict[str, str]:
     }
 
 
+def has_migrated(nic: Nic, document: Document) -> bool:
+    """Return whether a provider NIC could migrate earlier, but no longer can.
+
+    It keeps its meter, because the chassis copy its packets until they have updated the binding, which is after the transaction.
+    """
+    former = document.former_nic(nic.identity)
+    network = document.former_network((nic.network,))
+    if nic.can_migrate or not (former and network and network.provider):
+        return False
+    port = document.observed.switch_ports.get(former.port)
+    return former.can_migrate or port is not None and MIGRATED_MARK in port.row["external_ids"]
+
+
 def tunnel_error_rows(nic: Nic, document: Document) -> list[Row]:
     """Return the meter that drops the ICMP errors for a migrating NIC's tunneled copies, which would lower the senders' path MTU.
 
     OVN copies each inbound packet to the port's other chassis. The kernel answers a full-size copy with "fragmentation needed", although
     the guest gets the original. An ACL cannot drop that error, because it is related to a connection.
     """
-    if not (document.networks[nic.network].settings.provider and nic.can_migrate) or TUNNEL_ERROR in document.observed.unsupported:
+    is_migrating = document.networks[nic.network].settings.provider and nic.can_migrate
+    if not (is_migrating or has_migrated(nic, document)) or TUNNEL_ERROR in document.observed.unsupported:
         return []
     columns = {"bandwidth": NEVER_REFILLED, "external_ids": nic_marks(nic.names, nic.port)}
     key = "from-lport", PRIORITY, f'{TUNNEL_ERROR} == 1 && inport == "{nic.port}"'

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 
 from ...model import northbound as nb
 from ...model.edits import Members, Merge
-from ...model.marks import ADDRESSES_MARK, CONFIG_MARK, DRAINED_MARK, KIND_MARK, NIC_MARK
+from ...model.marks import ADDRESSES_MARK, CONFIG_MARK, DRAINED_MARK, KIND_MARK, MIGRATED_MARK, NIC_MARK
 from ...model.rows import Ref, Row, Scope, row
 from ...model.table import Table
 from ...model.values import spelt
@@ -28,7 +28,7 @@ from .dns import dns_rows
 from .migration import binding_options
 from .neighbours import neighbours
 from .port_security import port_security_columns, secured_member_rows
-from .provider import exclusive_options, tunnel_error_rows
+from .provider import exclusive_options, has_migrated, tunnel_error_rows
 from .publish import may_be_translated, publication_rows, withdrawal_rows
 from .routes import route_rows, source_rows
 from .unfiltered import unfiltered_rows
@@ -74,7 +74,8 @@ def _port(nic: Nic, here: Addressing, refs: Refs, dhcpv4: Ref, document: Documen
         "enabled": None if enabled and not nic.is_incus else enabled,
         "options": Merge({**binding_options(nic, document), **exclusive_options(nic, document)}),
         "external_ids": Merge({**nic_marks(nic.names, nic.port).items, KIND_MARK: KIND, CONFIG_MARK: nic.text, ADDRESSES_MARK: allocated,
-                               DRAINED_MARK: "true" if nic.identity in document.drained else None}),
+                               DRAINED_MARK: "true" if nic.identity in document.drained else None,
+                               MIGRATED_MARK: "true" if has_migrated(nic, document) else None}),
     }, parent=refs.internal_switch)
 
 
@@ -111,6 +112,8 @@ def nic_scopes(nic: Nic, document: Document) -> list[Scope]:
     else:
         here = addressing(nic, document)
         tables = _tables(here) if here is before else dict.fromkeys([*_tables(before), *_tables(here)])
+    if has_migrated(nic, document):
+        tables = dict.fromkeys([*tables, nb.QOS])
     was = before.nic if before else nic
     return [Scope(table, ((NIC_MARK, was.port),), refs_of(was.names).nic_places.get(table)) for table in tables] + relisted_scopes(nic, document)
 
