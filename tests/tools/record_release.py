@@ -198,8 +198,10 @@ class Recorder:
 
     def _record_format_10(self, server: Server) -> None:
         """These NICs have a file of their own, because their rows depend on the release of OVN."""
-        self.run("networks", **self.facts["format_10"]["document"])
-        self.facts["format_10"]["networks_info"] = self.run("networks_info")
+        facts = self.facts["format_10"]
+        self.run("networks", **{**facts["document"], "network_nics": [facts["earlier_nic"]]})
+        self.run("networks", **facts["document"])
+        facts["networks_info"] = self.run("networks_info")
         self.save(server, "exclusive.db")
         environment = {**os.environ, "PYTHONPATH": str(self.work)}
         subprocess.run([sys.executable, "-c", INTERRUPTED_HANDOVER, server.endpoint], env=environment, check=True)

@@ -253,7 +253,7 @@ format_9:
         ports: [{protocol: tcp, listen_port: "8000", target_pool: app}]
   drain: {network: secure, instance: s2, state: drained, force: true, wait: none}
 
-# Since 1.1.0: several provider networks on one uplink, with a trunk and a migrating NIC.
+# Since 1.1.0: several provider networks on one uplink, with a trunk, a migrating NIC and a migrated one.
 format_10:
   document:
     uplinks:
@@ -261,9 +261,12 @@ format_10:
     networks:
       - {name: lan-fw, provider: TRUNK}
       - {name: lan-vm, provider: TRUNK}
+      - {name: lan-old, provider: TRUNK}
     network_nics:
       - {network: lan-fw, instance: firewall, security_promiscuous: true}
       - {network: lan-vm, instance: mover, ipv4_address: 198.18.9.20, requested_chassis: host1, migrate_to: host2}
+      - {network: lan-old, instance: settler, requested_chassis: host2}
+  earlier_nic: {network: lan-old, instance: settler, requested_chassis: host1, migrate_to: host2}
 
 # Only 7779d40 accepted all of these.
 questionable:

@@ -51,6 +51,8 @@ def test_a_recorded_trunk_and_migration_on_provider_networks_can_be_ended(releas
     run("networks", refresh=True)  # as the upgrade playbook does for a newer OVN
     assert not run("networks", **recorded["document"])["changed"]
     assert settings() == ("true", "host1,host2")
+    meters = str(database.rows("QoS"))
+    assert ("settler" in meters) == ("mover" in meters), "both NICs have a meter, or this OVN supports none"
     run("network_nic", network="lan-fw", instance="firewall", security_promiscuous=False)
     run("network_nic", network="lan-vm", instance="mover", requested_chassis="host2")
     assert settings() == (None, "host2")
