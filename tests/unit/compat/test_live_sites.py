@@ -23,6 +23,8 @@ from .conftest import DATA, Release
 pytestmark = pytest.mark.once
 VERSIONS = sorted(each.name for each in (DATA / "live").iterdir())
 NETWORKS = {"hardened": {"net1"}, "lan": {"lan", "iot", "office", "nat"}}
+# Since 1.1.0, the site "lan" also has networks for promiscuous and migrating NICs, whose rows depend on the release of OVN.
+EXCLUSIVE = {"lan-vm1", "trunk", "trunk-fw1", "trunk-fw2"}
 
 
 def of_sites(*names):
@@ -54,13 +56,16 @@ def relocate(monkeypatch, module, constant, host):
 
 
 @of_sites(*NETWORKS)
-def test_the_database_has_no_drift_and_keeps_its_ports(name, document, database, run):
+def test_the_database_has_no_drift_and_keeps_its_ports(name, document, database, run, request):
     def ports():
         return {row["_uuid"]: row["addresses"] for row in database.rows("Logical_Switch_Port")}
 
-    before, info = ports(), run("networks_info")
-    assert {each["name"] for each in document["networks"]} == NETWORKS[name]
-    assert info["drift"] == []
+    before, networks = ports(), NETWORKS[name]
+    if name == "lan" and request.node.callspec.params["hosts"] in VERSIONS[VERSIONS.index("1.1.0") :]:
+        networks = networks | EXCLUSIVE
+        run("networks", refresh=True)  # as the upgrade playbook does for a newer OVN
+    assert {each["name"] for each in document["networks"]} == networks
+    assert run("networks_info")["drift"] == []
     run("networks", **document)
     assert ports() == before and not run("networks", **document)["changed"]
 
