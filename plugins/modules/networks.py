@@ -445,7 +445,8 @@ dropped_backends:
   version_added: 0.7.0
 repaired_health_checks:
   description:
-    - The moved ports whose health checks the task assigned to their new chassis. Until then, RBAC rejects all writes of that chassis.
+    - The moved or newly started ports whose health checks the task assigned to their chassis.
+    - Until then, RBAC rejects all writes of that chassis.
   returned: if O(sb_connection), or else the southbound socket of the same central host, is reachable and shows such ports
   type: list
   elements: str

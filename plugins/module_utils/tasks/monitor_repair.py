@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Make ovn-northd assign the health checks of moved ports to their new chassis. See health/stale_monitors.py."""
+"""Make ovn-northd assign the health checks of moved and started ports to their chassis. See health/stale_monitors.py."""
 
 from __future__ import annotations
 

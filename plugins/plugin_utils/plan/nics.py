@@ -153,7 +153,7 @@ def settle(context: Context) -> RemainingWork:
     work, moves = Work(site), nics.moves(site.hosts.in_service)
     blocked = moves.get("blocked", {})
     busy = {port for ports in (*moves["busy"].values(), *blocked.values()) for port in ports}
-    unfinished = failed = False
+    unfinished = failed = started = False
     for host in site.hosts.in_service:
         share, attached = run_state.require(SHARE.of(host)), work.result("instance_nic", host)
         skipped = busy | {each["iface_id"] for each in attached.get("left_out", ())}
@@ -169,14 +169,16 @@ def settle(context: Context) -> RemainingWork:
         )
         run_state.save(SETTLED.of(host), {"remaining": remaining, "error": error})
         unfinished, failed = unfinished or bool(remaining), failed or bool(error)
+        started = started or bool(attached.get("changed"))
     # The site playbook reports failures after its remaining changes.
     report = failed and work.play_name != "networks"
+    checks_monitors = (started or bool(moves["moving"])) and not site.run.check_mode and _has_health_checks(Networks(site))
     return {
         "moving": moves["moving"],
         "left": moves["left"],
-        "checks_monitors": bool(moves["moving"]) and not site.run.check_mode and _has_health_checks(Networks(site)),
+        "checks_monitors": checks_monitors,
         "report": report,
-        "unfinished": any((unfinished, report, moves["moving"], moves["left"])),
+        "unfinished": any((unfinished, report, checks_monitors, moves["moving"], moves["left"])),
     }
 
 

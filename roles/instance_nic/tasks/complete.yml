@@ -36,7 +36,7 @@
       environment: "{{ __common_db.credentials }}"
   always:
     # Without resources, the module only repairs the southbound database. A blocked host may be the reason for a failure above.
-    - name: Assign the health checks of moved NICs to their new chassis
+    - name: Assign the health checks of moved NICs and new NICs to their chassis
       overlay.ovn.networks:
         drop_backends: false
         nb_connection: "{{ __common_db.northbound }}"

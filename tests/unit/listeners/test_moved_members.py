@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 import signal
 import subprocess
 import time
@@ -224,6 +225,29 @@ def test_the_rejections_at_a_first_start_need_no_repair(affected: PoolSite) -> N
         assert affected.rows("Service_Monitor", "chassis_name") == [{"chassis_name": ""}]
         assert not affected.apply(wait="none")["changed"]
     affected.nbctl("--wait=hv sync")
+    wait_until(lambda: not affected.findings())
+
+
+@pytest.mark.once
+def test_a_probe_that_ends_before_the_port_is_up_is_repaired(affected: PoolSite) -> None:
+    host = affected.chassis[0]
+    host.vsctl("add-port br-int member", "set Interface member type=dummy")
+    affected.nbctl("--wait=hv sync")
+    vswitchd = int((host.folder / "vswitchd.pid").read_text())
+    os.kill(vswitchd, signal.SIGSTOP)
+    try:
+        host.vsctl(f"--no-wait set Interface member external_ids:iface-id={PORT}")
+        wait_until(lambda: affected.was_rejected(0))
+    finally:
+        os.kill(vswitchd, signal.SIGCONT)
+    host.wait_installed(["member"])
+    wait_until(lambda: affected.findings() == [("error", "hv0", True)])
+    assert affected.rows("Port_Binding", "up") == [{"up": False}]
+
+    assert affected.apply(wait="none")["repaired_health_checks"] == [PORT]
+    affected.nbctl(f"wait-until Logical_Switch_Port {PORT} up=true")
+    assert affected.rows("Service_Monitor", "chassis_name", "status") == [{"chassis_name": "hv0", "status": "offline"}]
+    assert not affected.apply(network_nics=[MEMBER], wait="hv")["changed"]
     wait_until(lambda: not affected.findings())
 
 

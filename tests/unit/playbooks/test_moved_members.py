@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which runs check the health checks of moved NICs. See listeners/test_moved_members.py for the repair itself."""
+"""Which runs check the health checks of moved and new NICs. See listeners/test_moved_members.py for the repair itself."""
 
 from __future__ import annotations
 
@@ -47,3 +47,14 @@ def test_a_move_is_checked_only_if_a_load_balancer_has_health_checks(cloud: Clou
     cloud.variables["ovn_network_load_balancers"] = "{{ undefined_in_this_play }}"
     assert not move_is_checked(cloud, "h1", ROLE, "--check")
     assert move_is_checked(cloud, "h1", ROLE)
+
+
+@pytest.mark.long
+def test_a_new_nic_is_checked_in_the_run_that_attaches_it(cloud: Cloud) -> None:
+    cloud.variables["scale_answers"] = {"overlay.ovn.nics": {"h0": {"changed": True}}}
+    assert not move_is_checked(cloud, "h0", "site.yml", "--tags=networks,nics")
+    cloud.variables["ovn_network_load_balancers"] = [POOL]
+    assert move_is_checked(cloud, "h0", "site.yml", "--tags=networks,nics")
+    assert move_is_checked(cloud, "h0", ROLE)
+    del cloud.variables["scale_answers"]
+    assert not move_is_checked(cloud, "h0", ROLE)

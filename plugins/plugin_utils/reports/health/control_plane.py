@@ -97,7 +97,7 @@ def daemons(site: Site) -> Iterator[Finding]:
 
 
 def _moved_members(site: Site, host: str) -> list[str]:
-    """Return the ports on a host whose health checks are assigned to another chassis."""
+    """Return the ports on a host whose health checks are not assigned to its chassis."""
     return sorted(port for port, chassis in site.diagnostics.get("stale_monitors", {}).items() if chassis == site.system_ids.get(host))
 
 
@@ -108,8 +108,8 @@ def _rejections(host: str, subject: str, daemon: Result, moved: list[str]) -> It
     if moved:
         yield Finding(
             "rbac-rejected",
-            f"{subject} cannot write to the southbound database, because the health checks of {first_few(moved)} are still assigned to "
-            "the previous host",
+            f"{subject} cannot write to the southbound database, because the health checks of {first_few(moved)} are not yet assigned "
+            "to it",
             f"Run {SITE}, or repeat an overlay.ovn.networks task with sb_connection, or on a central host with the default connections.",
             ERROR if daemon["rejected"] else WARNING,
             host,
