@@ -7,5 +7,6 @@ bugfixes:
     port was up. The ports of that host stayed down.
 known_issues:
   - >-
-    With RBAC and OVN 24.03 or later, a pool member that starts for the first time outside a playbook can, rarely, block its host's writes
-    to the southbound database. ``status`` then reports ``rbac-rejected``, and ``site`` repairs it.
+    With RBAC and OVN 24.03 to 25.09, the first start of a pool member can, rarely, block its host's writes to the southbound database.
+    The ``instance_nic`` role repairs this for the NICs that it attaches. Otherwise, ``status`` reports ``rbac-rejected``, and ``site``
+    repairs it.

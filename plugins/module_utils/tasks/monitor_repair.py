@@ -48,5 +48,5 @@ class MonitorRepair:
         self.run()
         if not (ports := sorted(self._ports)):
             return result
-        action = {"prepared": f"Assign the health checks of {first_few(ports)} to their new chassis.\n"}
+        action = {"prepared": f"Assign the health checks of {first_few(ports)} to their chassis.\n"}
         return {**result, "changed": True, "repaired_health_checks": ports, "diff": [*result.get("diff", ()), action]}

@@ -33,7 +33,7 @@ def describe(host: str, module: str, arguments: Json, result: Json) -> list[Chan
         if "repaired_ports" in result:
             actions.append(f"restore broadcasts to {first_few(result['repaired_ports'])}")
         if "repaired_health_checks" in result:
-            actions.append(f"assign the health checks of {first_few(result['repaired_health_checks'])} to their new chassis")
+            actions.append(f"assign the health checks of {first_few(result['repaired_health_checks'])} to their chassis")
         if "dropped_backends" in result:
             actions.append(f"take the backends {first_few(result['dropped_backends'])} out of service")
         networks = Change(NETWORKS, actions, _counts(plan["entries"]), _names(plan["entries"]), _counts(plan))

@@ -228,8 +228,10 @@ def test_the_rejections_at_a_first_start_need_no_repair(affected: PoolSite) -> N
     wait_until(lambda: not affected.findings())
 
 
-@pytest.mark.once
-def test_a_probe_that_ends_before_the_port_is_up_is_repaired(affected: PoolSite) -> None:
+@pytest.mark.each_release
+def test_a_probe_that_ends_before_the_port_is_up_is_repaired(affected: PoolSite, schema_root: Path) -> None:
+    if schema_root.name == "sid":
+        pytest.skip("since OVN 26.03, probes start when the port is up")
     host = affected.chassis[0]
     host.vsctl("add-port br-int member", "set Interface member type=dummy")
     affected.nbctl("--wait=hv sync")
