@@ -28,7 +28,7 @@ BARE_HOST, PING_LOG, REQUEST_LOG = STATE / "bare-host.json", "/run/ping.log", "/
 # The expected messages of commands that do not apply to the tutorial's site.
 REFUSED = {
     "import_lxd": "ovn_lxd",
-    "upgrade -e ovn_upgrade_tasks=os-upgrade.yml": "os-upgrade.yml does not exist",
+    "upgrade -e ovn_upgrade_tasks=os-upgrade.yml -e ovn_upgrade_tasks_always=true": "os-upgrade.yml does not exist",
     **dict.fromkeys(("upgrade -e ovn_upgrade_rollback=true --check", "upgrade -e ovn_upgrade_rollback=true"), "roll back"),
     "central_recover": "there is nothing to recover",
     "central_restore -e ovn_restore_backup=last": "-e ovn_central_confirm=true",
