@@ -23,9 +23,7 @@ MACHINE = [
     "7200",
     "qemu-system-x86_64",
     "-accel",
-    "kvm",
-    "-accel",
-    "tcg",
+    "tcg",  # a nested KVM can start the machine and then fail to run its kernel
     "-m",
     "2048",
     "-nodefaults",
