@@ -216,7 +216,7 @@ def test_evacuation_withdraws_the_prefixes_of_one_gateway() -> None:
     assert not any(play("site.yml", "--tags", "ovn_bgp").changed.values())
     play("return_to_service.yml", ovn_hosts="host2")
     assert_announced(expected())
-    loss.require_below(1)
+    loss.require_below(2)  # the new gateway sends its first gratuitous ARP after one second
 
 
 def test_gateway_failure_and_reboot() -> None:
