@@ -33,7 +33,7 @@ core:
   version-pinned: A chassis ignores changes because it has ``ovn-match-northd-version`` set and the versions differ.
   rbac-rejected: >-
     Role-based access control (RBAC) is rejecting the transactions of a chassis. If the rejections stopped within the last five minutes, the
-    finding is a warning. A moved pool member can block its new host, which ``site`` repairs.
+    finding is a warning. A new or moved pool member can block its host, which ``site`` repairs.
   transaction-rejected: A database is rejecting the transactions of a daemon for a reason other than RBAC.
   rbac-blocks-feature:
     when: BFD for routes, or dynamic routing, needs a permission that role-based access control (RBAC) does not grant.
