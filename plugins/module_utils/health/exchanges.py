@@ -8,8 +8,8 @@ from __future__ import annotations
 import random
 import time
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
-from itertools import count
+from dataclasses import InitVar, dataclass, field
+from itertools import count, cycle, islice
 
 from .capture import Capture
 from .packets import Endpoints, Reply, parse_reply
@@ -22,6 +22,7 @@ BACKOFF = 3
 # ovs-vswitchd drops captured packets that are not read in time, and gateways limit the rate of their replies.
 BATCH, PAUSE = 10, 0.02
 LABEL = 15
+ECHO_IDS = range(32768, 65536)
 Sender = Callable[[bytes], None]
 Replies = dict[int, Reply]
 
@@ -29,6 +30,11 @@ Replies = dict[int, Reply]
 def request_numbers() -> Iterator[int]:
     """Return numbers that can be source ports, below the ephemeral ports of instances."""
     return count(random.randrange(11000, 26000))
+
+
+def echo_ids() -> Iterator[int]:
+    """Yield ICMP IDs above the request numbers. The order is random, so that two hosts do not use the same series."""
+    yield from cycle(random.sample(ECHO_IDS, len(ECHO_IDS)))
 
 
 @dataclass
@@ -57,13 +63,15 @@ class Query:
 
 @dataclass
 class SizeTest:
-    """A full-size ping, and a small one that shows whether the target answers. Like a real sender, the test obeys "packet too big"."""
+    """A full-size ping, and a small one that shows whether the target answers. Like a real sender, the test obeys "packet too big".
+
+    The IDs change between rounds, because the userspace datapath loses a ping whose ID another instance uses behind the same NAT address.
+    """
 
     sender: Sender
     endpoints: Endpoints
     size: int
-    large: int
-    small: int
+    ids: InitVar[Iterator[int]]
     # Whether the target must answer, so that it gets the whole waiting time.
     essential: bool = False
     min_rounds: int = MIN_ROUNDS
@@ -72,6 +80,10 @@ class SizeTest:
     _large_sent: int = 0
     # The rounds in which the small ping was answered.
     _answered: set[int] = field(default_factory=set)
+
+    def __post_init__(self, ids: Iterator[int]) -> None:
+        self._large_ids = list(islice(ids, MIN_ROUNDS))
+        self._small_ids = list(islice(ids, MIN_ROUNDS))
 
     @property
     def is_answered(self) -> bool:
@@ -87,13 +99,13 @@ class SizeTest:
         self._sent += 1
         if self._sent == 1 or self._answered:
             self._large_sent += 1
-            self.sender(self.endpoints.echo(self.large, self.size))
-        self.sender(self.endpoints.echo(self.small, SMALL))
+            self.sender(self.endpoints.echo(self._large_ids[self._large_sent % MIN_ROUNDS], self.size))
+        self.sender(self.endpoints.echo(self._small_ids[self._sent % MIN_ROUNDS], SMALL))
 
     def receive(self, replies: Replies) -> None:
-        if self.small in replies:
+        if any(each in replies for each in self._small_ids):
             self._answered.add(self._sent)
-        if reply := replies.get(self.large):
+        for reply in (replies[each] for each in self._large_ids if each in replies):
             if reply.mtu is None:
                 self._passed = True
             elif SMALL < reply.mtu < self.size:

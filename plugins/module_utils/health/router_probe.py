@@ -25,7 +25,7 @@ from ..ovsdb.transport import RpcError
 from .capture import Capture, exclusive, open_capture
 from .daemons import Daemon, find_daemon
 from .egress import Egress, has_default_route, next_hop
-from .exchanges import BATCH, LABEL, PAUSE, SizeTest, exchange, request_numbers
+from .exchanges import BATCH, LABEL, PAUSE, SizeTest, echo_ids, exchange, request_numbers
 from .forwarding import Switch
 from .inbound_probe import SENDER_MAC, Connections, await_repetitions
 from .neighbors import MARKER, ProviderBridge
@@ -212,7 +212,7 @@ class Probe:
 
     def test_sizes(self, wait: float) -> None:
         """Repeat the answered pings at full size."""
-        numbers, tests = request_numbers(), []
+        ids, tests = echo_ids(), []
         answered = [each for each in self._paths if each.stage == Stage.ANSWERED and each.path.ping_source and each.path.size]
         for path in (each.path for each in answered):
             # Any router on the way can send "packet too big".
@@ -225,8 +225,7 @@ class Probe:
                     partial(self._integration.inject, self._tables["output"], path.entry_fields),
                     Endpoints(SENDER_MAC, path.mac_number, path.ping_source, path.gateway),
                     path.size,
-                    next(numbers),
-                    next(numbers),
+                    ids,
                     min_rounds=2,
                 )
             )

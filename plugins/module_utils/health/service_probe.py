@@ -20,7 +20,7 @@ from typing import Any
 from ..ovsdb.transport import RpcError
 from .capture import Capture, exclusive, open_capture
 from .daemons import find_daemon
-from .exchanges import LABEL, Query, SizeTest, exchange, request_numbers
+from .exchanges import LABEL, Query, SizeTest, echo_ids, exchange, request_numbers
 from .forwarding import Switch
 from .inbound_probe import Connections, await_repetitions
 from .packets import DHCP4, DHCP6, DHCP_TTL, DNS_PORT, ICMP4, ICMP6, IPV4, IPV6, UDP, Endpoints, Match, mac_number
@@ -47,11 +47,12 @@ def probe_services(switch: Switch, params: Row) -> list[list[Row] | None]:
     """Return the subset `services` of health_info: the results of each NIC's tests, or None if it has no unique interface or no flows."""
     folder, numbers, ports = Path(params["ovs_run_folder"]), request_numbers(), switch.port_numbers()
     nics = [NicTests(**each) for each in params["services"]]
+    ids = echo_ids()
     probes = {}
     with exclusive(folder, LIFETIME), open_capture(folder / f"{switch.name}.mgmt", params["timeout"], LIFETIME) as capture:
         for index, nic in enumerate(nics):
             if len(ports.get(nic.port, ())) == 1 and (tables := capture.tables(nic.keys["cookie"], _outport(nic), ports[nic.port][0])):
-                probes[index] = NicProbe(capture, nic, ports[nic.port][0], max(tables), numbers)
+                probes[index] = NicProbe(capture, nic, ports[nic.port][0], max(tables), numbers, ids)
         tests = [each for probe in probes.values() for each in (*probe.tests, *probe.controls.values())]
         exchange(capture, tests, params["wait_timeout"])
         await_repetitions(each for each in tests if isinstance(each, Query))
@@ -65,8 +66,9 @@ def _outport(nic: NicTests) -> Match:
 class NicProbe:
     """The requests and temporary flows of one NIC. `table` is the one that delivers packets to it."""
 
-    def __init__(self, capture: Capture, nic: NicTests, ofport: int, table: int, numbers: Iterator[int]) -> None:
+    def __init__(self, capture: Capture, nic: NicTests, ofport: int, table: int, numbers: Iterator[int], ids: Iterator[int]) -> None:
         self._capture, self._nic, self._ofport, self._table, self._numbers = capture, nic, ofport, table, numbers
+        self._echo_ids = ids
         # For each resolver, a query that it can answer without any other server.
         self.controls: dict[str, Query] = {}
         self.tests = [self._prepare(each) for each in nic.tests]
@@ -97,7 +99,7 @@ class NicProbe:
         match = {**_outport(self._nic), "eth_type": IPV6 if is_ipv6 else IPV4, "ip_proto": UDP}
         if test["service"] == "size":
             self._capture.copy(LABEL, self._table, {**match, "ip_proto": ICMP6 if is_ipv6 else ICMP4}, "reg14")
-            return SizeTest(self._send, endpoints, test["size"], next(self._numbers), next(self._numbers), test.get("essential", False))
+            return SizeTest(self._send, endpoints, test["size"], self._echo_ids, test.get("essential", False))
         if test["service"] == "dhcp":
             self._capture.consume(LABEL, self._table, {**match, "udp_dst": (DHCP6 if is_ipv6 else DHCP4)[0], "nw_ttl": DHCP_TTL})
             number = next(self._numbers)

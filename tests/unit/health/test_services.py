@@ -9,10 +9,12 @@ import os
 import subprocess
 import sys
 from contextlib import ExitStack
+from itertools import chain, count
 from pathlib import Path
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.health import service_probe
 from ansible_collections.overlay.ovn.plugins.module_utils.health.packets import Endpoints, parse_reply
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import denials, router_plan, service_plan
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.catalog import CHECKS
@@ -115,6 +117,17 @@ def test_services_work_behind_a_default_deny_acl_and_the_instance_gets_no_reply(
     received = (cloud.fabric.chassis_of("far").folder / "far.pcap").read_bytes()
     assert not any(each in received for each in (bytes([0, 67, 0, 68]), bytes([2, 35, 2, 34]), b"\x03far\x03ovn"))
     assert not cloud.temporary_flows()
+
+
+@pytest.mark.once
+def test_two_instances_ping_with_the_same_id_behind_nat(cloud, monkeypatch):
+    cloud.serve(*SERVERS)
+    cloud.start(network(1, ipv6_address="none"))
+    cloud.check()
+    # The first large ping of the second host collides with that of the first.
+    series = iter([count(40000), chain([50000, 40001], count(50001))])
+    monkeypatch.setattr(service_probe, "echo_ids", lambda: next(series))
+    assert all(works(cloud.check()))
 
 
 @pytest.mark.once
