@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import 
 from ...support.frames import SYN
 from ...support.recompute import settle
 from ...support.tenants import network, nic, syn
-from .conftest import SITE, Site
+from .conftest import SITE, UPLINK, Site
 from .test_paths import forbid
 
 pytestmark = pytest.mark.each_release
@@ -75,6 +75,70 @@ def test_a_second_host_that_does_not_watch_the_gateways(site):
     watching = {each for group in groups for each in group["ref_chassis"]}
     assert first in watching
     assert warns(result, "gateway failover") == (second not in watching)
+
+
+STANDBY_ARP = "a standby gateway can attract"
+GATEWAYS = {"chassis": ["hv0", "hv1"]}
+FORWARD = {"network": "a1", "listen_address": "203.0.113.5", "target_address": "10.0.1.10"}
+QUIET = {"name": "a1", "network": "UPLINK", "ipv4_address": "10.0.1.1/24", "ipv4_nat": True, "ipv6_address": "none", **GATEWAYS}
+
+
+def with_release(northbound, version):
+    """Return a site without ovn-northd, whose database names a release."""
+    nbctl(northbound, "init")
+    nbctl(northbound, f"set NB_Global . options:northd_internal_version={version}-20.41.0-78.8")
+    return lambda check=False, **task: Site(northbound, northbound).networks(
+        check, **{"uplinks": [UPLINK], "networks": [QUIET], "sb_connection": None, "strict": True, **task}
+    )
+
+
+def nbctl(northbound, command):
+    subprocess.check_call(["ovn-nbctl", f"--db={northbound.endpoint}", *command.split()])
+
+
+@pytest.mark.once
+def test_the_releases_whose_standby_gateways_send_arp_requests(northbound):
+    affected = ["24.03.6", "24.03.7", "24.09.3", "25.03.0", "25.03.2", "25.09.0", "25.09.2"]
+    others = ["23.03.1", "24.03.5", "24.03.8", "24.09.2", "25.03.3", "25.09.3", "26.03.0"]
+    warned = [each for each in affected + others if warns(with_release(northbound, each)(network_forwards=[FORWARD]), STANDBY_ARP)]
+    assert warned == affected
+
+
+@pytest.mark.once
+@pytest.mark.parametrize(
+    ("task", "is_exposed"),
+    [
+        ({}, False),
+        ({"network_forwards": [FORWARD]}, True),
+        ({"network_forwards": [{**FORWARD, "listen_address": "0.0.0.0"}]}, True),
+        ({"network_forwards": [{**FORWARD, "listen_address": "10.0.1.200"}]}, False),
+        ({"network_forwards": [{**FORWARD, "state": "absent"}]}, False),
+        ({"network_load_balancers": [{"network": "a1", "listen_address": "203.0.113.6"}]}, True),
+        ({"network_nics": [{"network": "a1", "instance": "c1", "ipv4_routes_external": ["203.0.113.8/30"]}]}, True),
+        ({"networks": [{**QUIET, "ipv4_address": "203.0.113.129/25", "ipv4_nat": False}]}, True),
+        ({"networks": [{**QUIET, "chassis": ["hv0"]}], "network_forwards": [FORWARD]}, False),
+        ({"networks": [{**QUIET, "chassis": ["hv0"], "chassis_standby": ["hv1"]}], "network_forwards": [FORWARD]}, True),
+        (
+            {
+                "uplinks": [{**UPLINK, "type": "bridge", "ipv4_gateway": None, "ipv4_address": "198.18.1.1/24"}],
+                "network_forwards": [FORWARD],
+            },
+            False,
+        ),
+    ],
+)
+def test_a_standby_gateway_affects_only_inbound_traffic_on_a_shared_link(northbound, task, is_exposed):
+    apply = with_release(northbound, "25.03.0")
+    assert [warns(apply(check, **task), STANDBY_ARP) for check in (True, False, False)] == [is_exposed] * 3
+
+
+@pytest.mark.once
+def test_the_command_in_the_warning_about_standby_gateways_ends_it(northbound):
+    apply = with_release(northbound, "25.03.0")
+    (warning,) = [each for each in apply(network_forwards=[FORWARD])["warnings"] if STANDBY_ARP in each]
+    nbctl(northbound, warning.partition("ovn-nbctl ")[2])
+    result = apply(network_forwards=[FORWARD])
+    assert not result["changed"] and not warns(result, STANDBY_ARP)
 
 
 def test_only_port_security_stops_the_mac_address_of_health_checks(northbound, fabric):

@@ -7,11 +7,19 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
+from shlex import quote
 
 from ...connect import Connection
 from ...errors import OvnError, first_few
+from ...model import northbound as nb
+from ...model.marks import MAC_AGING
 from ...network.document.compiler import Compiled
+from ...network.gateway.member_changes import desired_reserves
+from ...network.listener.addresses import is_internal
 from ...network.listener.health import northd_release
+from ...network.listener.kinds import LISTENERS
+from ...network.state.document import Document, Network
+from ...network.state.uplink import BRIDGE
 from ...ovsdb import operations as op
 from ...prerequisites.releases import includes
 
@@ -19,12 +27,16 @@ from ...prerequisites.releases import includes
 DNS_FIXED, DNS_FIXED_MATCH = "22.03.8 24.03.5 24.09.2", "flags.from_ctrl && udp.src == 53"
 # The first releases that add a port's additional chassis to HA_Chassis_Group:ref_chassis, so that they run BFD with the gateways.
 FAILOVER_FIXED = "24.03.5 24.09.2"
+# The first releases that refresh MAC bindings with ARP, and the first that do so only on the active gateway (ovn-org/ovn commit 215b0a1e3).
+STANDBY_ARP_SINCE, STANDBY_ARP_FIXED = "24.03.6 24.09.3", "24.03.8 25.03.3 25.09.3"
 
 
 def release_warnings(connection: Connection, compiled: Compiled) -> Iterator[str]:
     """Yield at most one warning for each bug. The release is unknown until ovn-northd has run."""
     document = compiled.document
     release, version = northd_release(document.observed.northd), document.observed.northd.partition("-")[0]
+    if includes(release, STANDBY_ARP_SINCE) and not includes(release, STANDBY_ARP_FIXED):
+        yield from _standby_arp(connection, compiled, version)
     if not release or all(includes(release, since) for since in (DNS_FIXED, FAILOVER_FIXED)):
         return
     nics = [document.entries[kind][identity] for kind, identity in compiled.given if kind == "network_nics"]
@@ -44,6 +56,66 @@ def release_warnings(connection: Connection, compiled: Compiled) -> Iterator[str
             f"In OVN {version}, these instances can lose external traffic in a gateway failover unless they run on their first host: "
             f"{first_few(mobile)}. Upgrade OVN to {_newer(release, FAILOVER_FIXED)} or newer, or list their current host first."
         )
+
+
+def _standby_arp(connection: Connection, compiled: Compiled, version: str) -> Iterator[str]:
+    """Yield a warning if a standby gateway's ARP requests can redirect the inbound traffic of the task's networks."""
+    document = compiled.document
+    networks = [document.networks[name] for name in sorted(_accepting_connections(compiled))]
+    exposed = _with_aging(connection, [each for each in networks if _has_standby_on_link(each, document)])
+    if exposed:
+        first = exposed[0]
+        yield (
+            f"In OVN {version}, a standby gateway can attract and drop the inbound traffic of these networks while they are quiet: "
+            f"{first_few([each.name for each in exposed])}. Upgrade OVN to {_newer(northd_release(version), STANDBY_ARP_FIXED)} or newer, "
+            "or turn off the aging of MAC bindings for each network, as the guide to uplinks describes. "
+            f"For {first.name}, use this command on a central host: "
+            f"ovn-nbctl --no-leader-only set Logical_Router {quote(first.names.router)} options:{MAC_AGING[0]}=0"
+        )
+
+
+def _accepting_connections(compiled: Compiled) -> set[str]:
+    """Return the networks to which the task's resources admit connections from an uplink."""
+    document = compiled.document
+    names = set()
+    for kind, identity in compiled.given:
+        entry = document.entries[kind][identity]
+        if kind == "networks":
+            accepts = _has_routed_subnet(document.networks[entry.name])
+        elif kind == "network_nics":
+            accepts = bool(entry.published)
+        elif kind in LISTENERS:
+            accepts = not is_internal(entry.address, document.networks[entry.network])
+        else:
+            continue
+        if accepts:
+            names.add(identity[0])
+    return names
+
+
+def _has_routed_subnet(network: Network) -> bool:
+    sides = [network.settings.sides[version] for version in network.outer]
+    return any(side.subnet and not side.nat for side in sides)
+
+
+def _has_standby_on_link(network: Network, document: Document) -> bool:
+    """With an uplink of the type bridge, each host has a link of its own."""
+    settings = network.settings
+    if not settings.uplink or settings.uplink.options.get("type") == BRIDGE:
+        return False
+    reserves = desired_reserves(settings, document.former_network(settings.identity), document.observed)
+    gateways = {*network.members, *settings.chassis, *reserves.standby}.difference(settings.chassis_absent)
+    return len(gateways) > 1
+
+
+def _with_aging(connection: Connection, networks: list[Network]) -> list[Network]:
+    """Return the networks whose MAC bindings expire, or none if the database cannot be read."""
+    if networks:
+        with suppress(OvnError), connection.northbound() as session:
+            disabled = ["options", "includes", ["map", [[MAC_AGING[0], "0"]]]]
+            routers = {row["name"] for row in session.read([op.select(nb.LOGICAL_ROUTER.name, [disabled], ["name"])])[0]}
+            return [each for each in networks if each.names.router not in routers]
+    return []
 
 
 def _newer(release: tuple[int, ...], fixed: str) -> str:
