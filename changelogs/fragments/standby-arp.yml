@@ -3,6 +3,6 @@
 ---
 known_issues:
   - >-
-    As in 1.0.0, with OVN 24.03.6, 24.03.7, 24.09.3, 25.03.0 to 25.03.2 (Debian 13) and 25.09.0 to 25.09.2, a standby gateway can attract
-    and drop the inbound traffic of a quiet network, sometimes for over 30 seconds. ``site`` now warns about this, but ``status`` does not
-    report it. The guide to uplinks has a workaround.
+    With OVN 24.03.6, 24.03.7, 24.09.3, 25.03.0 to 25.03.2 (Debian 13) and 25.09.0 to 25.09.2, a standby gateway can attract and drop the
+    inbound traffic of a quiet network, sometimes for over 30 seconds. Release 1.0.0 is also affected. ``site`` and the network modules now
+    warn about this, but ``status`` does not report it. The guide to uplinks has a workaround.

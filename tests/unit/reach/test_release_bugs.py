@@ -81,6 +81,12 @@ STANDBY_ARP = "a standby gateway can attract"
 GATEWAYS = {"chassis": ["hv0", "hv1"]}
 FORWARD = {"network": "a1", "listen_address": "203.0.113.5", "target_address": "10.0.1.10"}
 QUIET = {"name": "a1", "network": "UPLINK", "ipv4_address": "10.0.1.1/24", "ipv4_nat": True, "ipv6_address": "none", **GATEWAYS}
+SHARED = {**UPLINK, "shared_switch": True}
+
+
+def beside(gateway):
+    """Return two networks with one gateway each."""
+    return [{**QUIET, "chassis": ["hv0"]}, {**QUIET, "name": "a2", "ipv4_address": "10.0.2.1/24", "chassis": [gateway]}]
 
 
 def with_release(northbound, version):
@@ -117,7 +123,10 @@ def test_the_releases_whose_standby_gateways_send_arp_requests(northbound):
         ({"network_nics": [{"network": "a1", "instance": "c1", "ipv4_routes_external": ["203.0.113.8/30"]}]}, True),
         ({"networks": [{**QUIET, "ipv4_address": "203.0.113.129/25", "ipv4_nat": False}]}, True),
         ({"networks": [{**QUIET, "chassis": ["hv0"]}], "network_forwards": [FORWARD]}, False),
-        ({"networks": [{**QUIET, "chassis": ["hv0"], "chassis_standby": ["hv1"]}], "network_forwards": [FORWARD]}, True),
+        ({"networks": [{**QUIET, "chassis": ["hv0"], "chassis_standby": ["hv1"]}], "network_forwards": [FORWARD]}, False),
+        ({"networks": beside("hv1"), "network_forwards": [FORWARD]}, False),
+        ({"uplinks": [SHARED], "networks": beside("hv1"), "network_forwards": [FORWARD]}, True),
+        ({"uplinks": [SHARED], "networks": beside("hv0"), "network_forwards": [FORWARD]}, False),
         (
             {
                 "uplinks": [{**UPLINK, "type": "bridge", "ipv4_gateway": None, "ipv4_address": "198.18.1.1/24"}],

@@ -14,7 +14,7 @@ from ...errors import OvnError, first_few
 from ...model import northbound as nb
 from ...model.marks import MAC_AGING
 from ...network.document.compiler import Compiled
-from ...network.gateway.member_changes import desired_reserves
+from ...network.gateway.member_changes import member_changes
 from ...network.listener.addresses import is_internal
 from ...network.listener.health import northd_release
 from ...network.listener.kinds import LISTENERS
@@ -62,12 +62,13 @@ def _standby_arp(connection: Connection, compiled: Compiled, version: str) -> It
     """Yield a warning if a standby gateway's ARP requests can redirect the inbound traffic of the task's networks."""
     document = compiled.document
     networks = [document.networks[name] for name in sorted(_accepting_connections(compiled))]
-    exposed = _with_aging(connection, [each for each in networks if _has_standby_on_link(each, document)])
+    gateways = _gateways_by_switch(document)
+    exposed = _with_aging(connection, [each for each in networks if len(gateways.get(_external_switch(each), ())) > 1])
     if exposed:
-        first = exposed[0]
+        first, names = exposed[0], first_few(each.name for each in exposed)
         yield (
-            f"In OVN {version}, a standby gateway can attract and drop the inbound traffic of these networks while they are quiet: "
-            f"{first_few([each.name for each in exposed])}. Upgrade OVN to {_newer(northd_release(version), STANDBY_ARP_FIXED)} or newer, "
+            f"In OVN {version}, a standby gateway can attract and drop the inbound traffic of these networks ({names}) while they are "
+            f"quiet. Upgrade OVN to {_newer(northd_release(version), STANDBY_ARP_FIXED)} or newer, "
             "or turn off the aging of MAC bindings for each network, as the guide to uplinks describes. "
             f"For {first.name}, use this command on a central host: "
             f"ovn-nbctl --no-leader-only set Logical_Router {quote(first.names.router)} options:{MAC_AGING[0]}=0"
@@ -98,14 +99,21 @@ def _has_routed_subnet(network: Network) -> bool:
     return any(side.subnet and not side.nat for side in sides)
 
 
-def _has_standby_on_link(network: Network, document: Document) -> bool:
-    """With an uplink of the type bridge, each host has a link of its own."""
-    settings = network.settings
-    if not settings.uplink or settings.uplink.options.get("type") == BRIDGE:
-        return False
-    reserves = desired_reserves(settings, document.former_network(settings.identity), document.observed)
-    gateways = {*network.members, *settings.chassis, *reserves.standby}.difference(settings.chassis_absent)
-    return len(gateways) > 1
+def _gateways_by_switch(document: Document) -> dict[str, set[str]]:
+    """Return the gateways of each external switch after the task. Only they can send on it, so cold standbys do not count."""
+    gateways: dict[str, set[str]] = {}
+    for network in dict.values(document.networks):
+        uplink = network.settings.uplink
+        # With an uplink of the type bridge, each host has a link of its own.
+        if uplink and uplink.options.get("type") != BRIDGE:
+            joining, leaving = member_changes(network, document.former_network(network.settings.identity), document.observed.evacuated)
+            members = {*network.members, *joining}.difference(leaving)
+            gateways.setdefault(_external_switch(network), set()).update(members)
+    return gateways
+
+
+def _external_switch(network: Network) -> str:
+    return network.settings.shared_switch or network.names.external_switch
 
 
 def _with_aging(connection: Connection, networks: list[Network]) -> list[Network]:
