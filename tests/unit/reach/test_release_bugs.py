@@ -77,7 +77,7 @@ def test_a_second_host_that_does_not_watch_the_gateways(site):
     assert warns(result, "gateway failover") == (second not in watching)
 
 
-STANDBY_ARP = "a standby gateway can attract"
+STANDBY_ARP = "can attract and drop"
 GATEWAYS = {"chassis": ["hv0", "hv1"]}
 FORWARD = {"network": "a1", "listen_address": "203.0.113.5", "target_address": "10.0.1.10"}
 QUIET = {"name": "a1", "network": "UPLINK", "ipv4_address": "10.0.1.1/24", "ipv4_nat": True, "ipv6_address": "none", **GATEWAYS}

@@ -67,8 +67,8 @@ def _standby_arp(connection: Connection, compiled: Compiled, version: str) -> It
     if exposed:
         first, names = exposed[0], first_few(each.name for each in exposed)
         yield (
-            f"In OVN {version}, a standby gateway can attract and drop the inbound traffic of these networks ({names}) while they are "
-            f"quiet. Upgrade OVN to {_newer(northd_release(version), STANDBY_ARP_FIXED)} or newer, "
+            f"In OVN {version}, a gateway that is not active for these networks ({names}) can attract and drop their inbound traffic "
+            f"while they are quiet. Upgrade OVN to {_newer(northd_release(version), STANDBY_ARP_FIXED)} or newer, "
             "or turn off the aging of MAC bindings for each network, as the guide to uplinks describes. "
             f"For {first.name}, use this command on a central host: "
             f"ovn-nbctl --no-leader-only set Logical_Router {quote(first.names.router)} options:{MAC_AGING[0]}=0"
@@ -100,7 +100,7 @@ def _has_routed_subnet(network: Network) -> bool:
 
 
 def _gateways_by_switch(document: Document) -> dict[str, set[str]]:
-    """Return the gateways of each external switch after the task. Only they can send on it, so cold standbys do not count."""
+    """Return the gateways of each external switch after the task, for the networks that it read. Cold standbys cannot send on it."""
     gateways: dict[str, set[str]] = {}
     for network in dict.values(document.networks):
         uplink = network.settings.uplink
