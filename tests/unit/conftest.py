@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import subprocess
+import sys
 import uuid
 from dataclasses import dataclass
 
@@ -122,6 +123,13 @@ def _check_mode_changes_nothing():
     with pytest.MonkeyPatch.context() as monkeypatch:
         guard_check_mode(monkeypatch)
         yield
+
+
+@pytest.fixture(autouse=True)
+def _no_unfinished_play():
+    """An unfinished play is remembered until the process ends, so it would reach the next test. Its module requires ansible-core."""
+    if unfinished := sys.modules.get("ansible_collections.overlay.ovn.plugins.plugin_utils.summary.unfinished"):
+        unfinished.run_state.discard(unfinished.BATCHES)
 
 
 @pytest.fixture
