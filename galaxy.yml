@@ -3,7 +3,7 @@
 ---
 namespace: overlay
 name: ovn
-version: 1.1.0-dev
+version: 1.1.0
 readme: README.md
 authors:
   - overlay.ovn contributors

@@ -1462,3 +1462,141 @@ releases:
     - testinfra-plugin.yml
     - vxlan.yml
     release_date: '2027-01-04'
+  1.1.0:
+    changes:
+      bugfixes:
+      - central role, database modules - a first deployment no longer fails with ``"NB_Global"
+        table to contain 2 rows`` if ovn-northd initializes the database during a
+        task.
+      - central role, nb_connection, sb_connection - do not wait three seconds for
+        the status of each listener of a RAFT cluster, which never reports one.
+      - central_remove playbook - remove a dead host that is still in the inventory
+        with ansible-core 2.22.
+      - chassis_membership, networks - a joining gateway no longer makes the active
+        one release its routers. A task that waits starts BFD before the join. The
+        option ``start_bfd`` and the variable ``ovn_gateway_handover`` turn this off.
+      - decommission playbook - if a central host had failed or was unreachable, and
+        the gateways were not moved, the playbook could still remove the uplinks and
+        stop ovn-controller on the hosts, even on an active gateway. It now leaves
+        them unchanged.
+      - diagnostics role - the entry point ``drift`` explains that it needs the earlier
+        plays of the ``drift`` playbook.
+      - instance_nic role, networks - repair a chassis that RBAC blocks because the
+        first health check of a new pool member ended before its port was up. The
+        ports of that host stayed down.
+      - ipsec role, upgrade playbook - with ansible-core 2.16, disabling IPsec and
+        an ``import_tasks`` in ``ovn_upgrade_tasks`` no longer fail with ``'inventory_hostname'``.
+      - network role - without the ``uplink`` role in the same playbook, the entry
+        point ``return_to_service`` silently removed the host from the networks in
+        ``ovn_networks``. It now returns the host, and warns about each network whose
+        uplink the host has lost.
+      - playbooks - if a host was unreachable, a playbook could continue to make changes
+        after a failure. ``upgrade`` could patch and reboot the next host, even a
+        second RAFT member. A refused ``teardown`` could delete the databases, and
+        a refused ``rotate`` could replace keys. ``site`` could configure chassis
+        and networks after the databases had failed, and ``central_restore`` and ``central_recover``
+        could issue certificates. A play or batch now starts only if a host finished
+        the previous one, and the error says how to continue.
+      - site and rotate playbooks, central role - no further database server restarts
+        if a RAFT member goes down during a rolling restart.
+      - status playbook - on the userspace datapath, no longer report ``packet-size``
+        or ``ping-failed`` because a test of packet sizes used the ICMP ID of another
+        instance.
+      - teardown playbook - do not delete the databases if no chassis can be reached,
+        because the check for foreign NICs cannot run. If all chassis are permanently
+        lost, add ``-e ovn_networks_force=true``.
+      - undo playbook - finish the rollback, including published ports and BGP, while
+        a chassis is down.
+      known_issues:
+      - As in 1.0.0, if ``ovn_undo_since`` rolls back both the deletion and the recreation
+        of a network, the network keeps its later gateways too. Undo the changes one
+        at a time instead.
+      - As in 1.0.0, restoring a backup that was taken during a fail-safe upgrade
+        leaves the aging of MAC bindings off, and ``status`` does not report it. The
+        guide to upgrades has the command that turns it on.
+      - As in 1.0.0, testinfra's ``host.ansible()`` in the Molecule scenario needs
+        the option ``ansible --tree``, which ansible-core 2.23 is due to remove.
+      - Before OVN 26.03, a trunk NIC cannot reach a MAC address that it uses in another
+        VLAN. Use VRRP and CARP IDs that are unique on the trunk.
+      - Connections that use NAT can still break when a gateway crashes, and in some
+        planned moves, such as on a managed bridge or the userspace datapath. The
+        guide to maintenance lists the cases.
+      - The ``status`` playbook does not report a host certificate from an untrusted
+        CA while the daemon's earlier connection is still open. The daemon fails at
+        its next connection.
+      - With OVN 24.03.6, 24.03.7, 24.09.3, 25.03.0 to 25.03.2 (Debian 13) and 25.09.0
+        to 25.09.2, a standby gateway can attract and drop the inbound traffic of
+        a quiet network, sometimes for over 30 seconds. With ``shared_switch``, so
+        can another network's gateway. Release 1.0.0 is also affected. ``site`` now
+        warns about this, but ``status`` does not report it. The guide to uplinks
+        has a workaround.
+      - With RBAC and OVN 24.03 to 25.09, the first start of a pool member can, rarely,
+        block its host's writes to the southbound database. The ``instance_nic`` role
+        repairs this for the NICs that it attaches. Otherwise, ``status`` reports
+        ``rbac-rejected``, and ``site`` repairs it.
+      minor_changes:
+      - chassis_membership_info - return ``temporary_groups`` while a gateway change
+        is running, or after it was interrupted.
+      - demo - ``make demo`` writes an inventory to edit, keeps the edits when it
+        runs again, and prints the commands that preview, apply and undo a change.
+      - documentation - with netplan and NetworkManager, a scheduled reboot undoes
+        a mistake in the bridge for a host's only interface. New recipes cover the
+        routed addresses of a rented server, and any hypervisor that uses Linux bridges.
+      - evacuate, return_to_service, upgrade, decommission and site playbooks - established
+        TCP connections and UDP streams survive a planned gateway move on the kernel
+        datapath, except on a managed bridge. The playbooks copy the NAT state between
+        the two gateways, even outside ``--limit``. A failure only causes a warning.
+        To turn this off, set ``ovn_gateway_handover`` to ``false``.
+      - explain playbook, reachability - show the addresses and ports to which a forward
+        or load balancer sends a connection (``forwarded_to``).
+      - network - an uplink can have several provider networks.
+      - network_nic - the only NIC of a provider network can have ``security_promiscuous``.
+        It can then use any MAC address and the uplink's ``vlan_tagged`` except VLAN
+        1, for example for a firewall, VRRP or nested guests. Its ACLs apply to all
+        of that traffic.
+      - network_nic, instance_nic role - the only NIC of a provider network can migrate
+        with ``migrate_to`` or a list of hosts.
+      - networks - an error that an unlisted resource causes says how to delete that
+        resource.
+      - upgrade playbook - the maintenance guide shows how to drain a host's load
+        balancer backends around its reboot.
+      - upgrade playbook - with ``ovn_upgrade_tasks_always``, the tasks in ``ovn_upgrade_tasks``
+        also run if OVN needs no upgrade.
+      - uplink, networks - errors about ``vlan_tagged`` say how to get a trunk. New
+        warnings name the VLANs that no NIC gets, that no other port of the bridge
+        carries, that differ on the host of a promiscuous NIC, or that YAML reads
+        in base 60, such as ``10:20``. An inventory that passed a strict validation
+        still does.
+      release_summary: Established connections now survive planned gateway moves on
+        the kernel datapath. A NIC on a physical network can be a firewall's trunk,
+        or migrate with its virtual machine. Update before your next maintenance,
+        because in 1.0.0 and earlier, an unreachable host could let ``upgrade``, ``teardown``,
+        ``rotate``, ``decommission``, ``site``, ``central_restore`` and ``central_recover``
+        continue to make changes after a failure. Inventories and playbooks of 1.0.0
+        need no changes.
+    fragments:
+    - decommission-failed-move.yml
+    - first-hour.yml
+    - first-start.yml
+    - gateway-handover.yml
+    - handover-idle-connections.yml
+    - known-issues.yml
+    - lan-exclusive-nics.yml
+    - lost-hosts.yml
+    - ping-ids.yml
+    - pool-member-start.yml
+    - release-summary.yml
+    - standby-arp.yml
+    - trunks-and-leftovers.yml
+    modules:
+    - description: (internal) Copy conntrack entries between the hosts of a delegated
+        loop
+      name: _copy_nat_state
+      namespace: ''
+    - description: (internal) Keep the conntrack zones of moving routers on two gateways
+      name: _handover_ports
+      namespace: ''
+    - description: (internal) Export or import the conntrack entries of routers
+      name: _nat_state
+      namespace: ''
+    release_date: '2027-01-05'
