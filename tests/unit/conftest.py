@@ -127,7 +127,7 @@ def _check_mode_changes_nothing():
 
 @pytest.fixture(autouse=True)
 def _no_unfinished_play():
-    """An unfinished play is remembered until the process ends, so it would reach the next test. Its module requires ansible-core."""
+    """Delete the record of unfinished plays, which lasts for the whole process. Importing its module would require ansible-core."""
     if unfinished := sys.modules.get("ansible_collections.overlay.ovn.plugins.plugin_utils.summary.unfinished"):
         unfinished.run_state.discard(unfinished.BATCHES)
 

@@ -84,9 +84,9 @@ QUIET = {"name": "a1", "network": "UPLINK", "ipv4_address": "10.0.1.1/24", "ipv4
 SHARED = {**UPLINK, "shared_switch": True}
 
 
-def beside(gateway):
+def two_networks(second_gateway):
     """Return two networks with one gateway each."""
-    return [{**QUIET, "chassis": ["hv0"]}, {**QUIET, "name": "a2", "ipv4_address": "10.0.2.1/24", "chassis": [gateway]}]
+    return [{**QUIET, "chassis": ["hv0"]}, {**QUIET, "name": "a2", "ipv4_address": "10.0.2.1/24", "chassis": [second_gateway]}]
 
 
 def with_release(northbound, version):
@@ -124,9 +124,9 @@ def test_the_releases_whose_standby_gateways_send_arp_requests(northbound):
         ({"networks": [{**QUIET, "ipv4_address": "203.0.113.129/25", "ipv4_nat": False}]}, True),
         ({"networks": [{**QUIET, "chassis": ["hv0"]}], "network_forwards": [FORWARD]}, False),
         ({"networks": [{**QUIET, "chassis": ["hv0"], "chassis_standby": ["hv1"]}], "network_forwards": [FORWARD]}, False),
-        ({"networks": beside("hv1"), "network_forwards": [FORWARD]}, False),
-        ({"uplinks": [SHARED], "networks": beside("hv1"), "network_forwards": [FORWARD]}, True),
-        ({"uplinks": [SHARED], "networks": beside("hv0"), "network_forwards": [FORWARD]}, False),
+        ({"networks": two_networks("hv1"), "network_forwards": [FORWARD]}, False),
+        ({"uplinks": [SHARED], "networks": two_networks("hv1"), "network_forwards": [FORWARD]}, True),
+        ({"uplinks": [SHARED], "networks": two_networks("hv0"), "network_forwards": [FORWARD]}, False),
         (
             {
                 "uplinks": [{**UPLINK, "type": "bridge", "ipv4_gateway": None, "ipv4_address": "198.18.1.1/24"}],
