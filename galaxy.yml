@@ -3,7 +3,7 @@
 ---
 namespace: overlay
 name: ovn
-version: 1.1.0
+version: 2.0.0-dev
 readme: README.md
 authors:
   - overlay.ovn contributors
