@@ -93,7 +93,11 @@ def test_a_development_version_lies_between_two_releases() -> None:
         ("1.10.0-dev", "bugfixes", False),
         ("1.9.1", "minor_changes", False),
         ("1.9.1", "bugfixes", True),
+        ("1.9.1", "removed_features", False),
+        ("1.9.1", "security_fixes: [pki - b.]\nbreaking_changes", True),
         ("1.10.0", "minor_changes", True),
+        ("2.0.0", "removed_features", True),
+        ("2.0.0", "breaking_changes", True),
     ],
 )
 def test_a_release_needs_a_new_version_that_suits_its_changes(collection: Collection, version: str, section: str, accepted: bool) -> None:
