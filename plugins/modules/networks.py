@@ -26,7 +26,6 @@ notes:
   - The O(origin) label is stored in C(external_ids:overlay_origin). To label one resource differently, set the key C(origin) on its list
     item.
   - With O(sb_connection) and O(state=present), the module rejects a change that chassis would ignore during an unfinished OVN upgrade.
-  - In new playbooks, use the aliases O(rollback) and O(rollback_since) instead of O(restore) and O(restore_since).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -203,8 +202,7 @@ options:
     description:
       - A comment to store in the backup file that O(backup) saves, such as the author of the change.
     type: str
-  restore:
-    aliases: [rollback]
+  rollback:
     description:
       - Rolls back a change that an earlier task made with O(backup) enabled.
       - Use V(last) for the most recent change, or the name of a backup file in O(backup_dir). If the file does not exist, the error message
@@ -250,8 +248,7 @@ options:
       - You do not normally write this option yourself. The module generates it as part of RV(previous).
       - An address is restored only if it is free and within the network's subnet and DHCP ranges.
     type: dict
-  restore_since:
-    aliases: [rollback_since]
+  rollback_since:
     description:
       - Whether a rollback also undoes all backed-up changes that were made after the change named in O(rollback). All changes are undone in
         one transaction.

@@ -26,7 +26,6 @@ notes:
   - A rollback fails without changing anything if a row that it must recreate is invalid or references a row that no longer exists.
   - A rollback does not restore VLAN IDs that OVN allocated, the unused names of C(Gateway_Chassis) rows, or the original formatting of
     values that other tools wrote. It also does not restore references in rows that belong to other systems.
-  - In new playbooks, use the alias O(rollback) instead of O(restore).
   - A percentage in O(max_deletes) is relative to the rows that have the task's O(owner) label plus the child rows of the objects in
     O(topology).
   - O(state=replaced) and O(state=overridden) never delete unlisted rows of another owner or another system. They also keep the rows that
@@ -133,8 +132,7 @@ options:
     description:
       - A comment to store in the backup file that O(backup) saves, such as the author of the change.
     type: str
-  restore:
-    aliases: [rollback]
+  rollback:
     description:
       - Rolls back a change that an earlier task made with O(backup) enabled.
       - Use V(last) for the most recent change, or the name of a backup file in O(backup_dir). If the file does not exist, the error message

@@ -22,7 +22,7 @@ ARGUMENTS = {
     "backup_comment": {"type": "str"},
     "backup_keep": {"type": "int", "default": 50},
     **PREVIOUS,
-    "restore": {"type": "str", "aliases": ["rollback"]},
+    "rollback": {"type": "str"},
 }
 LAST = "last"
 # File names sort chronologically, even for changes within the same second.
@@ -79,7 +79,7 @@ def rollback_records(params: dict, kind: str = "") -> list[dict]:
     Raises InvalidInput, listing the history, if the requested change is not in it.
     """
     files = {path.stem: path for path in history_files(Path(params["backup_dir"]), kind)}
-    name = next(iter(files), "") if params["restore"] == LAST else Path(params["restore"]).stem
+    name = next(iter(files), "") if params["rollback"] == LAST else Path(params["rollback"]).stem
     if not files:
         raise InvalidInput(
             [
@@ -94,7 +94,7 @@ def rollback_records(params: dict, kind: str = "") -> list[dict]:
         )
     if name not in files:
         known = "\n".join(f"  {each}  {_summary(path)}" for each, path in files.items())
-        problem = "no change is selected" if name == "?" else f"{params['restore']!r} is not in the undo history"
+        problem = "no change is selected" if name == "?" else f"{params['rollback']!r} is not in the undo history"
         raise InvalidInput(
             [
                 Fault(
@@ -103,7 +103,7 @@ def rollback_records(params: dict, kind: str = "") -> list[dict]:
                 )
             ]
         )
-    return [_read(path) for each, path in files.items() if each == name or each > name and params.get("restore_since")]
+    return [_read(path) for each, path in files.items() if each == name or each > name and params.get("rollback_since")]
 
 
 def history_files(directory: Path, kind: str) -> list[Path]:

@@ -55,7 +55,7 @@ ARGUMENTS = merge(
         NIC_ADDRESSES: {"type": "dict"},
         "host_addresses": {"type": "dict"},
         "reserved_ranges": {"type": "dict"},
-        "restore_since": {"type": "bool", "default": False, "aliases": ["rollback_since"]},
+        "rollback_since": {"type": "bool", "default": False},
         "origin": {"type": "str"},
         "prune": {"type": "dict", "options": {
             "delete": {"type": "bool", "default": False},
@@ -91,7 +91,7 @@ def run_networks(params: dict, check_mode: bool) -> dict:
 
 
 def _apply(params: dict, check_mode: bool) -> dict:
-    params = _taking_back(params) if params["restore"] else params
+    params = _taking_back(params) if params["rollback"] else params
     kept: dict = {}
     if params["backup"] and not check_mode:
         require_backup_dir(params)
@@ -144,7 +144,7 @@ def _remove_temporary_rows(params: dict, options: TaskOptions) -> None:
 
 
 def _refresh(params: dict, check_mode: bool) -> dict:
-    others = [name for name in (*ENTRIES, "purge", "prune", "restore", "expectations", "graph") if params[name]]
+    others = [name for name in (*ENTRIES, "purge", "prune", "rollback", "expectations", "graph") if params[name]]
     if others or params["state"] == "absent":
         raise InvalidInput([Fault("refresh", f"true cannot be combined with {', '.join(others) or 'state: absent'}. Use a separate task.")])
     return {**refresh_rows(TaskOptions.of(params, check_mode)), "networks": [], nic.KIND: []}
@@ -217,7 +217,7 @@ def _change(params: dict) -> DocumentChange:
         origins=origins,
         prune=_prune_scope(params),
         limits=read_purge_limits(params),
-        in_place=bool(params["restore"]),
+        in_place=bool(params["rollback"]),
         nic_addresses={port: _nic_address(port, text) for port, text in (params.get(NIC_ADDRESSES) or {}).items()},
         hosts=HostAddresses({name: _addresses(f"host_addresses.{name}", texts) for name, texts in (params.get("host_addresses") or {}).items()}),
         reserved_ranges={name: _blocks(f"reserved_ranges.{name}", texts) for name, texts in (params.get("reserved_ranges") or {}).items()},

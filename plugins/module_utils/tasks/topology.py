@@ -42,7 +42,7 @@ ARGUMENTS = merge(
     NORTHBOUND,
     WAIT,
 )
-RULES = {"required_one_of": [("topology", "restore")]}
+RULES = {"required_one_of": [("topology", "rollback")]}
 # What the names of the ways back begin with.
 KIND = "topology-"
 INFO_ARGUMENTS = merge(
@@ -58,7 +58,7 @@ NETWORKS = Spared(ENTRY_MARKS, (nb.HA_CHASSIS, nb.GATEWAY_CHASSIS))
 
 @uncollected
 def run_topology(params: dict, check_mode: bool) -> dict:
-    params = _taking_back(params) if params["restore"] else params
+    params = _taking_back(params) if params["rollback"] else params
     params = _split_dangling(params)
     keeps = is_wanted(params) and not check_mode
     kept: dict = {}
@@ -93,7 +93,7 @@ def _split_dangling(params: dict) -> dict:
 def _want(params: dict) -> Want:
     want = topology_want(params["topology"], params["state"])
     # A change is taken back whatever rows name each other by a text: so they did before it.
-    want.closed = bool(params["restore"])
+    want.closed = bool(params["rollback"])
     want.limits = read_purge_limits(params)
     want.dangling = params[DANGLING]
     want.spared = NETWORKS

@@ -132,7 +132,7 @@ def test_the_trunk_follows_each_task_and_leaves_other_settings(site: Site, tmp_p
     assert not is_trunk(**SITE, network_nics=[TV, PLAIN])
     before, undo = site.dump(), {"backup": True, "backup_dir": str(tmp_path)}
     change = site.document(network_nics=[FIREWALL], owner="other", **undo)
-    assert is_trunk() and not is_trunk(restore=change["backup_file"], backup_dir=str(tmp_path))
+    assert is_trunk() and not is_trunk(rollback=change["backup_file"], backup_dir=str(tmp_path))
     assert not is_trunk(network_nics=[PLAIN]) and site.dump() == before
     assert is_trunk(network_nics=[FIREWALL]) and not is_trunk(uplinks=[UPLINK]) and is_trunk(uplinks=[TRUNK])
     assert is_trunk(network_nics=[{**FIREWALL, "state": "absent"}, {**FIREWALL, "instance": "next"}])

@@ -117,7 +117,7 @@ def test_deletion_and_undo_leave_the_other_rows_unchanged(site, tmp_path):
     assert not create(site)["changed"] and not site.document(**OTHERS)["changed"]
     deletion = site.document(uplinks=[], networks=[PROVIDER], state="absent", force=True, backup=True, backup_dir=str(tmp_path))
     assert site.dump() == before
-    site.document(restore=deletion["backup_file"], backup_dir=str(tmp_path))
+    site.document(rollback=deletion["backup_file"], backup_dir=str(tmp_path))
     assert not create(site)["changed"]
 
 

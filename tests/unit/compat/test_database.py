@@ -186,8 +186,8 @@ def test_recorded_changes_can_be_undone(release, site, database, run, request, s
     drift = {each["after_header"] for each in site.info()["drift"]}
     history = release.folder / "undo"
     oldest = min(history.glob("[0-9]*.json")).stem
-    assert run("networks", restore=oldest, restore_since=True, backup_dir=str(history))["changed"]
-    assert run("topology", restore="last", backup_dir=str(history))["changed"]
+    assert run("networks", rollback=oldest, rollback_since=True, backup_dir=str(history))["changed"]
+    assert run("topology", rollback="last", backup_dir=str(history))["changed"]
     assert_as_recorded(release, run)
     assert {each["after_header"] for each in site.info()["drift"]} <= drift
 

@@ -33,9 +33,9 @@ def test_only_the_option_changes_the_nat_of_routes(release, site, database, run,
     assert after("network", **network, ipv4_nat_routes=not kept) == both - kept
     assert after("network", **network) == kept
     assert after("networks", networks=[{**network, "ipv4_nat_routes": not kept}], backup=True, **history) == both - kept
-    assert after("networks", restore="last", **history) == kept
+    assert after("networks", rollback="last", **history) == kept
     assert after("networks", networks=[network], state="absent", force=True, backup=True, **history) == set()
-    assert after("networks", restore="last", **history) == kept
+    assert after("networks", rollback="last", **history) == kept
     assert after("network", **{**network, "name": "renamed", "renamed_from": "secure"}) == kept
     assert not site.apply(site.info()["document"])["changed"]
 

@@ -73,7 +73,7 @@ def test_the_database_has_no_drift_and_keeps_its_ports(name, document, database,
 @of_sites(*NETWORKS)
 def test_the_whole_history_can_be_undone(hosts, document, database, run):
     history = hosts / "host1/var/lib/overlay-ovn/backups"
-    assert run("networks", restore=min(history.glob("*.json")).stem, restore_since=True, backup_dir=str(history))["changed"]
+    assert run("networks", rollback=min(history.glob("*.json")).stem, rollback_since=True, backup_dir=str(history))["changed"]
     assert not [row for table in ("Logical_Switch", "Logical_Router", "Port_Group") for row in database.rows(table)]
 
 

@@ -64,7 +64,7 @@ def test_rollback_restores_the_previous_rows(site, tmp_path, change):
     done = site.apply(change, backup=True, backup_dir=str(tmp_path))
     assert done["changed"] and done["backup_file"].startswith(str(tmp_path))
     site.write([op.insert("Logical_Switch", others, {"name": "somebody's"})])
-    predicted, undone, again = (site.apply({}, restore="last", backup_dir=str(tmp_path), check=check) for check in (True, False, False))
+    predicted, undone, again = (site.apply({}, rollback="last", backup_dir=str(tmp_path), check=check) for check in (True, False, False))
     assert undone["changed"] and predicted["diff"] == undone["diff"] and not again["changed"]
     after = site.rows()
     assert after["Logical_Switch"].pop(others)["name"] == "somebody's"
@@ -115,7 +115,7 @@ def test_several_changes_are_rolled_back_at_once(site, tmp_path):
                             deleted.add(each["name"])
                         elif each["name"] in deleted:
                             recreated.add(f"overlay-{each['name']}")
-        site.apply({}, restore=files[0], restore_since=True, backup_dir=str(tmp_path))
+        site.apply({}, rollback=files[0], rollback_since=True, backup_dir=str(tmp_path))
         remove_later_gateways(site, before, recreated)
         assert site.rows() == before and sorted(map(str, tmp_path.glob("*.json"))) == files
 
@@ -127,7 +127,7 @@ def test_the_first_gateways_are_rolled_back_together_with_an_earlier_change(site
         site.apply({"networks": [network("net2", 2, bridge_mtu=1400, **more)]}, backup=True, backup_dir=str(tmp_path))["backup_file"]
         for more in ({}, {"chassis": ["host1", "host3"]})
     ]
-    site.apply({}, restore=files[0], restore_since=True, backup_dir=str(tmp_path))
+    site.apply({}, rollback=files[0], rollback_since=True, backup_dir=str(tmp_path))
     assert site.rows() == before
 
 
@@ -136,7 +136,7 @@ def test_an_instance_that_has_moved_since_keeps_its_host(site, tmp_path):
     site.apply(WHOLE)
     site.apply({"network_nics": [nic("c1", 11, security_acls=["db"], requested_chassis="host1")]}, backup=True, backup_dir=str(tmp_path))
     site.apply({"network_nics": [nic("c1", 11, security_acls=["db"], requested_chassis="host2")]})
-    assert site.apply({}, restore="last", backup_dir=str(tmp_path))["changed"]
+    assert site.apply({}, rollback="last", backup_dir=str(tmp_path))["changed"]
     port = next(row for row in site.rows("Logical_Switch_Port")["Logical_Switch_Port"].values() if row["name"].endswith("-c1-eth0"))
     assert port["options"]["requested-chassis"] == "host2"
 
@@ -156,7 +156,7 @@ def test_rollback_keeps_the_last_remaining_gateway(site):
 def test_an_unknown_change_is_rejected_with_a_list_of_the_history(site, tmp_path):
     site.apply(WHOLE, backup=True, backup_dir=str(tmp_path), backup_comment="the first day")
     with pytest.raises(InvalidInput, match="rollback: 'yesterday'") as caught:
-        site.apply({}, restore="yesterday", backup_dir=str(tmp_path))
+        site.apply({}, rollback="yesterday", backup_dir=str(tmp_path))
     assert f"{sum(map(len, WHOLE.values()))} resources, the first day" in str(caught.value)
 
 
@@ -164,7 +164,7 @@ def test_two_changes_in_quick_succession_keep_their_order(site, tmp_path):
     site.apply(WHOLE)
     for number in (18, 19):
         site.apply({"network_nics": [nic(f"c{number}", number)]}, backup=True, backup_dir=str(tmp_path))
-    site.apply({}, restore="last", backup_dir=str(tmp_path))
+    site.apply({}, rollback="last", backup_dir=str(tmp_path))
     ports = {row["name"] for row in site.rows("Logical_Switch_Port")["Logical_Switch_Port"].values()}
     assert "overlay-net1-instance-c18-eth0" in ports and "overlay-net1-instance-c19-eth0" not in ports
 

@@ -69,7 +69,7 @@ def test_on_and_undo(site, tmp_path):
     assert site.document(return_bgp_routes=True)["bgp_routes"] == routes
     assert run("topology_graph", nb_connection=[site.server.endpoint], format="mermaid") == graph
     assert not site.document(uplinks=[SHARED], **CONFIG)["changed"]
-    site.document(restore="last", backup_dir=str(tmp_path))
+    site.document(rollback="last", backup_dir=str(tmp_path))
     assert rows(site) == before
 
 

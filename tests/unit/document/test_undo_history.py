@@ -29,7 +29,7 @@ def test_a_copy_replaces_a_lost_history(site, tmp_path):
     assert merged["records"] == own and len(list(copy.iterdir())) == 2 and not history(copy, records=records, keep=2)["changed"]
     shutil.rmtree(lost)
     assert history(lost)["files"] == [] and not lost.exists()
-    site.apply({}, restore=merged["files"][0]["path"], restore_since=True, backup_dir=str(copy))
+    site.apply({}, rollback=merged["files"][0]["path"], rollback_since=True, backup_dir=str(copy))
     assert [each["name"] for each in site.info()["document"]["network_acls"]] == ["a"]
 
 

@@ -112,7 +112,7 @@ def test_removal_and_undo(site, cluster, tmp_path, limit, change):
     site.variables.update(change)
     site.apply(origin="inventory", prune={"delete": True}, allow_empty=True, backup=True, backup_dir=str(tmp_path / "undo"))
     assert "overlay-web:witness" not in cluster.members()
-    site.run("networks", restore="last", backup_dir=str(tmp_path / "undo"), wait="none")
+    site.run("networks", rollback="last", backup_dir=str(tmp_path / "undo"), wait="none")
     assert site.group() == before
 
 

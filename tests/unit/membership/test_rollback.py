@@ -35,7 +35,7 @@ def test_the_later_gateways_stay_if_the_former_ones_are_dead(site, change, delet
         change(networks=[DELETED])
     for name in FORMER:
         site.damage(name)
-    change(restore=first, restore_since=True)
+    change(rollback=first, rollback_since=True)
     assert gateways(site) == FORMER + LATER
 
 
@@ -45,7 +45,7 @@ def test_the_later_gateways_stay_if_the_former_ones_are_evacuated(site, change):
     change(networks=[DELETED])
     for name in FORMER:
         site.change(name, "evacuated")
-    change(restore=first, restore_since=True)
+    change(rollback=first, rollback_since=True)
     assert gateways(site) == LATER
 
 
@@ -54,12 +54,12 @@ def test_a_gateway_stays_that_was_evacuated_during_the_deletion(site, change):  
     first = change(networks=[DELETED])["backup_file"]
     site.change("host2", "present")
     change(networks=[{**NETWORK, "chassis": FORMER}])
-    change(restore=first, restore_since=True)
+    change(rollback=first, rollback_since=True)
     assert gateways(site) == FORMER
 
 
 def test_single_rollbacks_restore_only_the_former_gateways(site, change):  # noqa: F811
     files = [change(networks=[each])["backup_file"] for each in (DELETED, {**NETWORK, "chassis": LATER})]
     for file in reversed(files):
-        change(restore=file)
+        change(rollback=file)
     assert gateways(site) == FORMER

@@ -152,9 +152,9 @@ def test_a_new_order_and_its_rollback_need_a_working_gateway(site, tmp_path):
     site.apply(backup=True, **options)
     site.cluster.bind(PORT, "host2")
     with pytest.raises(InvalidInput):
-        site.run("networks", restore="last", wait="none", **options)
+        site.run("networks", rollback="last", wait="none", **options)
     assert site.group()["members"] == ["host2"]
-    assert site.run("networks", restore="last", wait="none", force=True, **options)["changed"]
+    assert site.run("networks", rollback="last", wait="none", force=True, **options)["changed"]
 
 
 @pytest.mark.parametrize(("gateways", "leaving"), [(3, ["host1"]), (4, ["host1", "host2"]), (2, ["host2"]), (2, None)])

@@ -56,7 +56,7 @@ def test_faults_come_as_data_too(database, run):
     ("acl", {"direction": "to-lport", "priority": 1, "match": "ip"}, "one of the following is required: switch, port_group"),
     ("acl", {"direction": "to-lport", "priority": 1, "match": "ip", "switch": "s", "port_group": "p"}, "mutually exclusive"),
     ("nat", {"type": "snat", "external_ip": "1.1.1.1", "logical_ip": "10.0.0.0/8"}, "missing required arguments: router"),
-    ("topology", {"state": "merged"}, "one of the following is required: topology, restore"),
+    ("topology", {"state": "merged"}, "one of the following is required: topology, rollback"),
     ("acl", {"direction": "up", "priority": 1, "match": "ip", "switch": "s"}, "direction: must be one of"),
     ("network_acl", {"name": "web", "ingress": [{"action": "permit"}]}, "action: must be one of allow, allow-stateless, reject"),
     ("network_acl", {"name": "web", "egress": [{"protocol": "tcp"}]}, "egress[0].action"),

@@ -269,5 +269,5 @@ def test_rollback_of_a_static_address_with_the_data_of_each_release(tasks, tmp_p
         file.write_text(json.dumps(record))
     if not has_origin:
         tasks.write([op.mutate(PORTS, [], [["external_ids", "delete", "overlay_origin"]])])
-    result = apply(tasks, restore="last", backup_dir=str(tmp_path))
+    result = apply(tasks, rollback="last", backup_dir=str(tmp_path))
     assert addresses(tasks) == {"c1": expected} and bool(result.get("warnings")) != has_addresses

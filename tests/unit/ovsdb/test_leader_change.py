@@ -168,7 +168,7 @@ def lose_next_reply(monkeypatch):
 def test_a_change_without_a_reply_can_be_rolled_back(site, monkeypatch, tmp_path):
     lose_next_reply(monkeypatch)
     assert site.create_network(backup=True, backup_dir=str(tmp_path))["changed"]
-    site.run("networks", restore="last", backup_dir=str(tmp_path), wait="none")
+    site.run("networks", rollback="last", backup_dir=str(tmp_path), wait="none")
     assert not site.chassis.members()
 
 

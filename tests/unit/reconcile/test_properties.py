@@ -127,7 +127,7 @@ def is_disjoint(board, document: dict) -> bool:
 def test_a_change_that_is_taken_back_leaves_every_row_as_it_was(board, tmp_path, data):
     before, kept = board.changed(data, tmp_path)
     if kept:
-        options = {"restore": "last", "backup_dir": str(tmp_path)}
+        options = {"rollback": "last", "backup_dir": str(tmp_path)}
         foretold, undone, again = (board.topology({}, check=check, **options) for check in (True, False, False))
         assert foretold == undone and again == UNCHANGED
     assert board.settled() == before
@@ -142,7 +142,7 @@ def test_what_others_wrote_since_stays_when_a_change_is_taken_back(board, tmp_pa
     board.write(*(op.mutate(table, [], [["external_ids", "insert", ["map", [["note", "theirs"]]]]])
                   for table in before if "external_ids" in board.schema[table].columns))
     if kept:
-        board.topology({}, restore="last", backup_dir=str(tmp_path))
+        board.topology({}, rollback="last", backup_dir=str(tmp_path))
     for row in (row for rows in before.values() for row in rows if "external_ids" in row and row["_uuid"] in there):
         row["external_ids"]["note"] = "theirs"
     assert board.settled() == before
@@ -175,7 +175,7 @@ def test_rows_made_behind_our_back_come_back_as_they_were_or_stay_away(board, tm
     assume(all(row in foreign for row in of_other_systems(board)))  # a reference that they lose is theirs to put back
     after = board.dump()
     try:
-        board.topology({}, restore="last", **options)
+        board.topology({}, rollback="last", **options)
     except (InvalidInput, Refused):  # they are such that no module would make them
         assert board.dump() == after
     else:

@@ -46,7 +46,7 @@ def undo(database, tmp_path):
     def run(document: dict, others=lambda: None, **options) -> dict:
         assert database.topology(document, backup=True, backup_dir=str(tmp_path), **options)["backup_file"]
         others()
-        return database.topology({}, restore="last", backup_dir=str(tmp_path))
+        return database.topology({}, rollback="last", backup_dir=str(tmp_path))
 
     database.topology(WEB)
     return run
@@ -162,14 +162,14 @@ def test_a_rollback_can_be_rolled_back(database, undo, tmp_path):
     database.topology(document, state="replaced", backup=True, backup_dir=str(tmp_path))
     changed = database.dump()
     for dummy in range(2):
-        database.topology({}, restore="last", backup=True, backup_dir=str(tmp_path))
+        database.topology({}, rollback="last", backup=True, backup_dir=str(tmp_path))
     assert database.dump() == changed
 
 
 def test_networks_and_topologies_have_separate_histories(database, tmp_path):
     (tmp_path / "2026-12-21T11-30-05-301174Z.json").write_text("{}")
     with pytest.raises(InvalidInput, match="rollback: .* is empty"):
-        database.topology({}, restore="last", backup_dir=str(tmp_path))
+        database.topology({}, rollback="last", backup_dir=str(tmp_path))
 
 
 @pytest.mark.parametrize(
