@@ -12,7 +12,7 @@
   vars:
     common_offline: true
     __lxd_hosts: &hosts >-
-      {{ ovn_hosts | default([]) | overlay.ovn.names or groups[ovn_lxd_group | default('ovn_lxd')] | default([]) or ['!all'] }}
+      {{ ovn_hosts | default([]) | overlay.ovn._names or groups[ovn_lxd_group | default('ovn_lxd')] | default([]) or ['!all'] }}
   tasks:
     - name: Validate tags, host limit and inventory groups
       ansible.builtin.import_role:

@@ -217,9 +217,10 @@ ovn_awx_job_templates:
         type: multiplechoice
         choices: *choices
         required: false
-  - playbook: restore
-    description: >-
-      Return evacuated hosts to service, like the playbook return_to_service (to restore a database backup, use OVN central_restore)
+  # The template keeps this name, because users' schedules and permissions belong to it.
+  - name: restore
+    playbook: return_to_service
+    description: Return evacuated hosts to service (to restore a database backup, use OVN central_restore)
     survey:
       - *hosts
   - playbook: decommission

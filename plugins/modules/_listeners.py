@@ -13,7 +13,7 @@ description:
   - It runs M(overlay.ovn.nb_connection) and M(overlay.ovn.sb_connection) over the Unix sockets of the host.
 options:
   listeners:
-    description: The C(listeners) of P(overlay.ovn.cluster_plan#filter), each with its current row in C(before).
+    description: The listeners of the cluster plan, each with its current row in C(before).
     type: list
     elements: dict
     required: true

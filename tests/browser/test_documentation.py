@@ -45,7 +45,7 @@ def test_the_sidebar_is_grouped_and_has_the_release_notes(page):
 
 def test_internal_plugins_and_entry_points_are_hidden(page):
     pages = {path.stem for path in Path(os.environ["OVN_TEST_DOCS"]).glob("*.html")}
-    assert "port_name_filter" in pages and not pages & {"_plan_module", "run_plan_filter", "common_role"}
+    assert "port_name_filter" in pages and not pages & {"_plan_module", "_bool_filter", "common_role"}
     visit(page, "network_role")
     assert page.locator("h2 code").all_text_contents() == ["main", "evacuate", "return_to_service", "validate"]
 

@@ -80,7 +80,8 @@ def links(awx: Awx, workflow: str) -> set[str]:
 def test_the_playbook_configures_awx_and_is_idempotent(awx):
     configure(awx)
     surveys = {each["name"]: each.get("survey_spec", {}).get("spec", []) for each in awx.find("job_templates")}
-    assert surveys == {f"OVN {playbook}": survey for playbook, survey in TEMPLATES.items()}
+    names = {playbook: f"OVN {playbook}" for playbook in TEMPLATES} | {"return_to_service": "OVN restore"}
+    assert surveys == {names[playbook]: survey for playbook, survey in TEMPLATES.items()}
     assert [each["injectors"] for each in awx.find("credential_types")] == [each["injectors"] for each in DATA["ovn_awx_credential_types"]]
     assert awx.find("execution_environments")[0]["pull"] == "always"
     workflow = {

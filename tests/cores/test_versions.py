@@ -68,7 +68,7 @@ def test_a_task_that_has_to_be_a_module_says_why(northbound, tmp_path):
 
 
 def test_the_documentation_is_read(tmp_path):
-    for kind, name in (("module", "networks"), ("module", "acl"), ("role", "network"), ("filter", "run_plan")):
+    for kind, name in (("module", "networks"), ("module", "acl"), ("role", "network"), ("filter", "port_name")):
         said = ansible(tmp_path, "ansible-doc", "-t", kind, f"overlay.ovn.{name}")
         assert f"overlay.ovn.{name}" in said and not [line for line in said.splitlines() if "WARNING" in line and "overlay" in line]
 

@@ -12,8 +12,7 @@ from __future__ import annotations
 
 import re
 import textwrap
-from collections.abc import Callable, Iterator
-from functools import partial
+from collections.abc import Iterator
 from pathlib import Path
 
 import yaml
@@ -24,9 +23,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries 
 from . import editor_schema
 
 ROOT = Path(__file__).parents[2]
-ROLES = ("network", "uplink", "instance_nic", "preflight", "common")
+ROLES = ("network", "uplink", "instance_nic", "preflight")
 WIDTH = 140
-SEE_PREFLIGHT = "This option is described in the documentation of the P(overlay.ovn.preflight#role) role."
 KEYS = ("type", "elements", "required", "choices", "default")
 # More follows from these where a role does its part on the hosts.
 ROLES_SAY_MORE = {"type", "parent", "mtu", "vlan", "chassis_order"}
@@ -40,9 +38,6 @@ ROLES_GIVE = {
 def written(role: str) -> str:
     """Return the expected argument_specs of a role."""
     text = (ROOT / "roles" / role / "meta" / "argument_specs.yml").read_text()
-    if role == "common":  # its entry point preflight is an alias of that role
-        target = yaml.safe_load(written("preflight"))["argument_specs"]["main"]["options"]
-        return _replaced(text, ["preflight", "options"], target, partial(_aliased, anchors=set()))
     options = next(iter(yaml.safe_load(text)["argument_specs"].values()))["options"]
     for place, source in _sources().items():
         own = options
@@ -54,7 +49,6 @@ def written(role: str) -> str:
                 text,
                 ["options", *place, "options"],
                 _merged({name: each for name, each in source.items() if name not in given}, own),
-                _told,
             )
     return text
 
@@ -77,7 +71,7 @@ def _merged(source: dict, own: dict) -> dict:
     }
 
 
-def _replaced(text: str, keys: list[str], options: dict, render: Callable[[dict, int], Iterator[str]]) -> str:
+def _replaced(text: str, keys: list[str], options: dict) -> str:
     """With these options under these keys."""
     lines = text.splitlines()
     start, indent = 0, -1
@@ -87,7 +81,7 @@ def _replaced(text: str, keys: list[str], options: dict, render: Callable[[dict,
         )
         indent = _indent(lines[start - 1])
     end = next((at for at in range(start, len(lines)) if _indent(lines[at]) <= indent), len(lines))
-    return "\n".join([*lines[:start], *render(options, indent + 2), *lines[end:], ""])
+    return "\n".join([*lines[:start], *_told(options, indent + 2), *lines[end:], ""])
 
 
 def _indent(line: str) -> int:
@@ -115,27 +109,6 @@ def _told(options: dict, indent: int) -> Iterator[str]:
         if inner:
             yield f"{margin}  options:"
             yield from _told(inner, indent + 4)
-
-
-def _aliased(options: dict, indent: int, anchors: set[str]) -> Iterator[str]:
-    """Yield a compact copy of the preflight role's options, in which options of the same plain type are one YAML node.
-
-    Ansible copies the common role's specification, node by node, whenever it loads any role of this collection.
-    """
-    margin = " " * indent
-    for name, option in options.items():
-        rules = {key: option[key] for key in (*KEYS, "aliases") if key in option}
-        anchor = "_of_".join(rules.values()) if "options" not in option and set(rules) <= {"type", "elements"} else ""
-        if anchor and anchor in anchors:
-            yield f"{margin}{name}: *{anchor}"
-            continue
-        yield f"{margin}{name}:" + (f" &{anchor}" if anchor else "")
-        yield f"{margin}  description: " + ("*see" if anchors else f"&see {SEE_PREFLIGHT}")
-        anchors.add(anchor)
-        yield from (f"{margin}  {key}: {_plain(value)}" for key, value in rules.items())
-        if "options" in option:
-            yield f"{margin}  options:"
-            yield from _aliased(option["options"], indent + 4, anchors)
 
 
 def _plain(value) -> str:

@@ -28,7 +28,7 @@ def _entry_points(role: str) -> dict[str, Any]:
 
 
 def is_internal(role: str, entry: str) -> bool:
-    """Return whether an entry point is marked as an alias or a single step of a playbook. ansible-doc still shows it."""
+    """Return whether an entry point is marked as a single step of a playbook. ansible-doc still shows it."""
     return _entry_points(role)[entry]["short_description"].startswith(INTERNAL)
 
 

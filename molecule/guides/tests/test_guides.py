@@ -51,9 +51,7 @@ FIRST = (
 )
 # The errors of check mode on hosts without OVN. The other playbooks succeed.
 ON_BARE_HOSTS = {
-    **dict.fromkeys(
-        ("decommission", "drift", "explain", "graph", "instances", "restore", "return_to_service", "status"), "cannot reach the OVN_"
-    ),
+    **dict.fromkeys(("decommission", "drift", "explain", "graph", "instances", "return_to_service", "status"), "cannot reach the OVN_"),
     "backup": "OVN_Northbound server is not running",
     "central_recover": "nothing to recover",
     "central_remove": "no cluster with a leader",

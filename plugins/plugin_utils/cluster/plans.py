@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Plan changes to the RAFT clusters and the CAs from the results of cluster_info and pki_info. Each function is also a filter."""
+"""Plan changes to the RAFT clusters and the CAs from the results of cluster_info and pki_info."""
 
 from __future__ import annotations
 

@@ -167,13 +167,3 @@ def _faults(trusted: dict[str, list[str]], dead: list[str]) -> Iterator[Fault]:
                 "The two CAs must be independent. Rename the directory of one CA, and the next run generates a new CA to replace it."
             ),
         )
-
-
-def pki_requests(results: dict[str, list[dict]]) -> dict[str, list[dict]]:
-    """Group signing requests by CA. The host supplies only the key; its names come from the inventory."""
-    requests: dict[str, list[dict]] = {}
-    for each in (each for of_host in results.values() for each in of_host if each["request"]):
-        told = each["item"]
-        subject = {key: told[key] for key in ("common_name", "names", "unit") if key in told}
-        requests.setdefault(told["name"], []).append({**subject, "pem": each["request"]["pem"]})
-    return requests

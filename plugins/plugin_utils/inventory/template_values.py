@@ -51,7 +51,7 @@ KEY_NAME = Syntax(r'[^\x00-\x1f"\\]+', "a name without double quotes, backslashe
 def template_value_errors(variables: Mapping[str, Any]) -> Iterator[Fault]:
     """Yield an error for each of the given role variables that cannot be written to its file.
 
-    Zone names and ovn_central_options are validated elsewhere: by the network_zone module and the central_faults filter.
+    Zone names and ovn_central_options are validated elsewhere: by the network_zone module and central_faults().
     """
     for name, syntax in SCALARS.items():
         yield from syntax.errors(name, variables.get(name))

@@ -86,11 +86,6 @@ def surveyed_results(host: str) -> dict[str, Any]:
     return run_state.load(SURVEY_RESULTS.of(host), {})
 
 
-def with_surveyed(hostvars: Mapping[str, Any], hosts: Iterable[str]) -> dict[str, Mapping[str, Any]]:
-    """Return the variables of hosts, with the survey's results for the roles that registered none."""
-    return {host: ChainMap(hostvars[host], surveyed_results(host)) for host in hosts}
-
-
 class Work(RoleSettings):
     """The plan as the current play sees it. Only plays that set __common_play follow a plan; elsewhere, roles do all of their work."""
 

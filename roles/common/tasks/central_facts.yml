@@ -9,4 +9,4 @@
       gather_subset: ["!all", min, network]
   when: >-
     not __common_db.detected.host | default('') or not __common_db.central.addresses[inventory_hostname]
-    or inventory_hostname in __common_hosts.chassis and not (hostvars | overlay.ovn.chassis_identities([inventory_hostname]))[0].encap_ips
+    or inventory_hostname in __common_hosts.chassis and not (hostvars | overlay.ovn._chassis_identities([inventory_hostname]))[0].encap_ips

@@ -8,9 +8,6 @@
 - name: Find the evacuated hosts
   ansible.builtin.import_tasks: find_evacuated.yml
 
-# Playbooks that use the entry point preflight expect a boolean for each host.
 - name: Record the evacuated hosts
   ansible.builtin.set_fact:
-    __common_evacuated: "{{ inventory_hostname in evacuated if __common_evacuated_as_flag | default(false) else evacuated }}"
-  vars:
-    evacuated: "{{ query('overlay.ovn._settings', 'stored.evacuated')[0] }}"
+    __common_evacuated: "{{ query('overlay.ovn._settings', 'stored.evacuated')[0] }}"

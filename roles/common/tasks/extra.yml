@@ -4,7 +4,7 @@
 # To be run by one host for all: to skip it would take each of them a turn, in every run.
 - name: Parse the additional resources defined in the variable ovn_extra
   ansible.builtin.set_fact:
-    __common_extra: "{{ lookup('overlay.ovn._settings', 'resources.extended') | overlay.ovn.extra_lists(common_hosts[0], ovn_extra) }}"
+    __common_extra: "{{ lookup('overlay.ovn._settings', 'resources.extended') | overlay.ovn._extra_lists(common_hosts[0], ovn_extra) }}"
   vars: &chassis
     common_hosts: ["{{ __common_hosts.some_chassis }}"]
   # Uplinks can contain BGP passwords.
@@ -34,7 +34,7 @@
   vars:
     common_hosts: "{{ ansible_play_hosts_all | intersect(__common_hosts.certified + __common_hosts.dns) }}"
     common_lists: "{{ __common_extra.lists | default([]) | reject('eq', 'ovn_instances') | list }}"
-    merged: "{{ [item[0]] | items2dict | overlay.ovn.extra_lists(item[0].key, ovn_extra, item[1]) }}"
+    merged: "{{ [item[0]] | items2dict | overlay.ovn._extra_lists(item[0].key, ovn_extra, item[1]) }}"
   delegate_to: "{{ item[0].key }}"
   delegate_facts: true
   no_log: "{{ 'ovn_uplinks' in ovn_extra | string }}"

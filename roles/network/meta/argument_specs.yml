@@ -1044,13 +1044,6 @@ argument_specs:
     author:
       - overlay.ovn contributors
     options: *main
-  judge:
-    short_description: (internal) Validate the network and NIC configuration
-    description:
-      - Validates the network configuration without applying it. This is an alias of the C(validate) entry point.
-    author:
-      - overlay.ovn contributors
-    options: *main
   evacuate:
     short_description: Remove the host from all HA chassis groups
     description:
@@ -1105,7 +1098,7 @@ argument_specs:
       - The C(return_to_service) playbook uses this entry point.
     author:
       - overlay.ovn contributors
-    options: &return_to_service
+    options:
       ovn_central_group: *central_group
       ovn_chassis_group: *chassis_group
       ovn_gateways_group: *gateways_group
@@ -1133,13 +1126,6 @@ argument_specs:
       ovn_gateway_handover: *gateway_handover
       ovn_evacuate_force: *evacuate_force
       ovn_wait_timeout: *gateway_timeout
-  restore:
-    short_description: (internal) Add an evacuated host back to its HA chassis groups
-    description:
-      - Makes an evacuated host a gateway again. This is an alias of the C(return_to_service) entry point.
-    author:
-      - overlay.ovn contributors
-    options: *return_to_service
   leave:
     short_description: (internal) Permanently remove hosts from all HA chassis groups
     description:

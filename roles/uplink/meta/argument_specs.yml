@@ -406,13 +406,3 @@ argument_specs:
     options:
       ovn_chassis_group: *chassis_group
       ovn_gateways_group: *gateways_group
-  learn:
-    short_description: (internal) Alias of the warm_neighbours entry point
-    description:
-      - Pings the logical routers to populate their neighbour caches. This is an alias of the C(warm_neighbours) entry point, kept for
-        existing playbooks.
-    author:
-      - overlay.ovn contributors
-    options:
-      ovn_chassis_group: *chassis_group
-      ovn_gateways_group: *gateways_group

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.filter.cluster import cluster_plan, cluster_rebuild
 from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.listeners import OWNER
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.plans import cluster_plan, cluster_rebuild
 
 from .test_plan import ADDRESSES, HOSTS, NOTHING, OTHER, counted, member, stopped
 

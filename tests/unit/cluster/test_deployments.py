@@ -170,7 +170,7 @@ def test_a_rebuild_without_a_backup_needs_all_chassis(hosts):
 
 
 def test_every_playbook_that_changes_hosts_checks_them():
-    others = {"site", "restore", "awx", "acl_log", "drift", "explain", "graph", "import_lxd", "status", "support", "validate"}
+    others = {"site", "awx", "acl_log", "drift", "explain", "graph", "import_lxd", "status", "support", "validate"}
     assert {
         path.stem for path in PLACE.glob("playbooks/*.yml") if "check_deployment" not in str(yaml.safe_load(path.read_text()))
     } == others

@@ -101,8 +101,8 @@ def test_every_feature_is_used(style):
 def test_every_playbook_is_imported_with_a_condition():
     plays = [play for case in inputs.cases() if isinstance(case.playbook, list) for play in case.playbook]
     imported = {play["import_playbook"].rpartition(".")[2] for play in plays if "when" in play}
-    # The first two need a real server, and restore is another name of return_to_service.
-    assert {file.stem for file in (PLACE / "playbooks").glob("*.yml")} - imported == {"awx", "import_lxd", "restore"}
+    # These need a real server.
+    assert {file.stem for file in (PLACE / "playbooks").glob("*.yml")} - imported == {"awx", "import_lxd"}
 
 
 def test_every_accepted_difference_names_a_wrong_result():

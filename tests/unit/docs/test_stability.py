@@ -55,7 +55,7 @@ def test_internal_plugins_begin_with_the_mark():
     for file in (*ROOT.glob("plugins/modules/*.py"), *ROOT.glob("plugins/lookup/*.py"), *ROOT.glob("plugins/filter/*.yml")):
         text = file.read_text()
         for summary in re.findall(r"^ *short_description: (.+)", text, re.MULTILINE):
-            is_internal = file.name.startswith("_") or INTERNAL.strip() in summary or "filter is internal" in text
+            is_internal = file.name.startswith("_") or INTERNAL.strip() in summary
             assert summary.startswith(INTERNAL) == is_internal, file
 
 

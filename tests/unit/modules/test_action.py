@@ -219,7 +219,7 @@ init_plugin_loader([sys.argv[1]])
 action_loader.find_plugin("overlay.ovn.northbound")  # as when a playbook is parsed
 preloaded = set(sys.modules)
 import ansible_collections.overlay.ovn.plugins.modules.network_nic
-assert filter_loader.get("overlay.ovn.names")
+assert filter_loader.get("overlay.ovn._names")
 print(*(name for name in sys.modules.keys() - preloaded if "overlay.ovn.plugins.module_utils" in name))
 """
 

@@ -144,7 +144,7 @@ def test_an_acl_that_speaks_of_a_peer_comes_and_goes_with_it(site):
 
 @pytest.mark.integration
 def test_the_document_is_judged_and_nothing_is_made(site):
-    judge = {"ansible.builtin.import_role": {"name": "overlay.ovn.network", "tasks_from": "judge"}}
+    judge = {"ansible.builtin.import_role": {"name": "overlay.ovn.network", "tasks_from": "validate"}}
     assert "changed=0" in site.play([judge]), "it is no check run, and nothing is written"
     bad = [{"network": "net1", "listen_address": "203.0.113.5", "target_address": "10.10.1.20"}]
     said = site.play([judge], ovn_network_forwards=bad, fails=True)
@@ -154,7 +154,7 @@ def test_the_document_is_judged_and_nothing_is_made(site):
 
 @pytest.mark.integration
 def test_a_document_is_judged_by_itself_where_no_database_can_be_reached(site):
-    judge = {"ansible.builtin.import_role": {"name": "overlay.ovn.network", "tasks_from": "judge"}}
+    judge = {"ansible.builtin.import_role": {"name": "overlay.ovn.network", "tasks_from": "validate"}}
     nowhere = {"ovn_northbound_connection": ["unix:/nonexistent"]}
     assert "cannot be read yet" in site.play([judge], **nowhere), "nothing is wrong with it"
     bad = [{"network": "net1", "listen_address": "203.0.113.5", "target_address": "10.10.1.20"}]

@@ -14,10 +14,10 @@ from ...support.cloud import DOWN, PLACE, Cloud
 pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
 
 # All but the one that has nothing to do with hosts.
-PLAYBOOKS = sorted(path.name for path in (PLACE / "playbooks").glob("*.yml") if path.stem not in ("awx", "restore"))
+PLAYBOOKS = sorted(path.name for path in (PLACE / "playbooks").glob("*.yml") if path.stem != "awx")
 # What each must be told.
 ASKED = {
-    "evacuate.yml": ("-e", "ovn_hosts=h1"), "restore.yml": ("-e", "ovn_hosts=h1"), "instances.yml": ("-e", "ovn_only=c0"),
+    "evacuate.yml": ("-e", "ovn_hosts=h1"), "return_to_service.yml": ("-e", "ovn_hosts=h1"), "instances.yml": ("-e", "ovn_only=c0"),
     "explain.yml": ("-e", "ovn_from=c0", "-e", "ovn_to=outside"),
     "undo.yml": ("-e", "ovn_undo=last"), "decommission.yml": ("-e", "ovn_hosts=h1", "-e", "ovn_decommission_confirm=true"),
 }
@@ -58,7 +58,7 @@ def test_tags_and_a_limit_that_have_nothing_in_common(cloud):
     assert "--limit central matches no chassis" in refused(cloud, PARTIAL, "--tags", "networks", "--limit", "central")
 
 
-@pytest.mark.parametrize("playbook", ["evacuate.yml", "restore.yml", "decommission.yml"])
+@pytest.mark.parametrize("playbook", ["evacuate.yml", "return_to_service.yml", "decommission.yml"])
 def test_a_host_that_nobody_knows(cloud, playbook):
     run = cloud.play(playbook, *ASKED[playbook], "-e", "ovn_hosts=hots1")
     assert run.status != 0 and "hots1" in run.text and "changed: [" not in run.text, run.text

@@ -18,7 +18,6 @@ from ansible_collections.overlay.ovn.plugins.module_utils.pki import info
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.authority import in_use
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.generations import KEY
 from ansible_collections.overlay.ovn.plugins.module_utils.pki.openssl import openssl, without_keys
-from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster import trust
 
 from ...support.pki import Pki, filled
 
@@ -94,16 +93,6 @@ def test_invalid_input_is_rejected(pki):
     pki.host()
     with pytest.raises(Refused, match="certificate: .*private key"):
         pki.host(certificate=pki.authority(requests=[old])["signed"]["host1"])
-
-
-def test_no_host_gets_the_certificate_of_another(pki):
-    pem = openssl("req", "-new", "-newkey", "ed25519", "-nodes", "-keyout", str(pki.folder / "key"), "-subj", "/O=CN=host4/CN=host1")
-    answer = {
-        "item": {"name": "central", "common_name": "host4", "names": []},
-        "request": {"common_name": "host1", "names": ["host1"], "pem": pem},
-    }
-    signed = pki.authority(requests=trust.pki_requests({"host4": [answer]})["central"])["signed"]["host4"]
-    assert "host1" not in openssl("x509", "-noout", "-text", given=signed)
 
 
 def test_a_new_ca_is_trusted_before_it_signs_and_the_old_one_is_retired_last(pki):

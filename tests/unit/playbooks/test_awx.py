@@ -17,7 +17,7 @@ QUESTIONS = [question for survey in TEMPLATES.values() for question in survey]
 
 
 def test_each_playbook_has_a_template():
-    assert {*TEMPLATES, "restore", "return_to_service"} == {path.stem for path in (PLACE / "playbooks").glob("*.yml")} - {"awx"}
+    assert set(TEMPLATES) == {path.stem for path in (PLACE / "playbooks").glob("*.yml")} - {"awx"}
 
 
 @pytest.mark.parametrize("question", QUESTIONS, ids=lambda question: question["variable"])

@@ -73,6 +73,6 @@ def test_a_run_without_chassis_is_rejected_only_if_it_closes_a_port(cloud):
 def test_a_returning_host_gets_its_certificate_and_check_mode_works_without_it(cloud):
     chassis = {"differs": False, "usable": False, "reason": "", "common_name": ""}
     missing = json.dumps({"scale_answers": {"overlay.ovn._certificates": {"h1": {"certificates": {"chassis": chassis}}}}})
-    run = cloud.play("restore.yml", *TLS, "--check", "-e", missing, "-e", "ovn_hosts=h1", "-e", "ovn_wait_timeout=1")
+    run = cloud.play("return_to_service.yml", *TLS, "--check", "-e", missing, "-e", "ovn_hosts=h1", "-e", "ovn_wait_timeout=1")
     assert run.on("_certificates") and run.on("chassis") == ["h1"], run.text
     assert "sb_connection" not in next(each for each in run.modules if each["module"].endswith(".chassis"))["options"]

@@ -135,5 +135,5 @@ def test_an_evacuated_gateway_does_not_rejoin_an_uplink_that_it_lost(cloud):
     evacuated = {"overlay.ovn.chassis_membership": {"name": "h1", "state": "evacuated", **databases}}
     assert cloud.play([{"hosts": "central", "gather_facts": False, "tasks": [evacuated]}]).status == 0
     cloud.variables["ovn_uplink_parents"] = {"OTHER": "none"}
-    run = cloud.play("restore.yml", "-e", "ovn_hosts=h1", "-e", "ovn_wait_timeout=1")
+    run = cloud.play("return_to_service.yml", "-e", "ovn_hosts=h1", "-e", "ovn_wait_timeout=1")
     assert gateways(cloud, "net1") == {"h0"} and gateways(cloud, "net0") == set(cloud.hosts), run.text

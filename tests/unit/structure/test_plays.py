@@ -15,7 +15,7 @@ pytestmark = pytest.mark.once
 PLAYBOOKS = Path(__file__).parents[3] / "playbooks"
 STRATEGY = "{{ lookup('overlay.ovn._settings', 'run.strategy') }}"
 # These only read, so they go on to report what failed. The backup playbook has one play before its summary, on the same hosts.
-UNORDERED = {"acl_log", "awx", "backup", "drift", "explain", "graph", "import_lxd", "restore", "status", "support", "validate"}
+UNORDERED = {"acl_log", "awx", "backup", "drift", "explain", "graph", "import_lxd", "status", "support", "validate"}
 TASK_LISTS = ("pre_tasks", "tasks", "post_tasks", "block", "rescue", "always")
 INHERITED = ("ignore_unreachable", "ignore_errors", "any_errors_fatal", "run_once")
 

@@ -119,11 +119,11 @@ def test_a_gateway_whose_uplink_fails_does_not_join_a_new_network_and_others_do(
 
 
 def test_a_host_is_restored_once_its_uplink_works() -> None:
-    run = play("restore.yml", "-e", "ovn_hosts=host2", *LATE, "-e", "broken=host2")
+    run = play("return_to_service.yml", "-e", "ovn_hosts=host2", *LATE, "-e", "broken=host2")
     assert run.rc != 0 and "no-such-link" in run.text
     assert "host2" not in {**group(), **group("overlay-late")}
-    with pinging("restore.yml") as loss:
-        succeeds("restore.yml", "-e", "ovn_hosts=host2", *LATE)
+    with pinging("return_to_service.yml") as loss:
+        succeeds("return_to_service.yml", "-e", "ovn_hosts=host2", *LATE)
         assert gateway() == "host2"
     loss.require_below(GRACEFUL)
     assert ranked() == ORDER and set(group("overlay-late")) == {"host1", "host2"}, "the network that came meanwhile, too"

@@ -56,7 +56,7 @@ PLAN_TEXT = re.compile(r"Plan: \d+ to add, \d+ to change, \d+ to destroy \((.*?)
 
 
 def build_report(site: Site, ignore: Collection[str] = (), backup_max_age: float = 0, *, with_summary: bool = False) -> dict[str, Any]:
-    """Return the report, as documented in plugins/filter/status.yml. The `summary` is a short form of the `lines`."""
+    """Return the report: tables in `lines` and shorter in `summary`, and the findings in `faults`, `problems` and `health`."""
     sent, routers = pings.diagnosed(site), Routers(site)
     services, inbound = Services(site, routers), Inbound(site, routers)
     info = {**site.info, "checked_vips": site.diagnostics.get("checked_vips", ()), "stopped": site.stopped}

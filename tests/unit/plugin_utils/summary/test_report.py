@@ -24,7 +24,6 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.results import
 from ....support.cloud import UPLINK
 from ....support.servers import Server
 from ....support.tasks import as_action
-from ...modules.test_role_network import ROLE, Site
 
 pytestmark = pytest.mark.once
 Module = Callable[..., dict[str, Any]]
@@ -96,12 +95,6 @@ def test_warnings_are_grouped_and_are_no_change() -> None:
     plan = summarize(journal, ["a", "b"], check_mode=True)
     assert not plan["changed"] and plan["id"] == "1f" and plan["lines"][-1].endswith("-e ovn_plan_id=1f")
     assert plan["lines"][1:-1] == ["Hosts without changes: 2.", "Warning for a, b: Open it.", "Fix it."]
-
-
-@pytest.mark.integration
-def test_the_filter_summarizes_a_role_in_the_play_of_a_user(northbound: Server, tmp_path: Path) -> None:
-    show = {"ansible.builtin.debug": {"msg": "{{ (hostvars | overlay.ovn.run_plan(ansible_play_hosts_all)).lines }}"}}
-    assert "(add uplink UPLINK, network net1, " in Site(northbound, tmp_path).play([ROLE, show], "--check")
 
 
 @pytest.mark.parametrize(

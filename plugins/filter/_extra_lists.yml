@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 DOCUMENTATION:
-  name: extra_lists
+  name: _extra_lists
   short_description: (internal) Merge ovn_extra into the resource lists of the inventory
-  version_added: 0.1.0
+  version_added: 2.0.0
   description:
     - Parses C(ovn_extra), which an AWX survey can supply as text, and merges its resources into lists such as C(ovn_networks).
-    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
+    - This filter is internal to the roles of this collection and may change without notice.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: host, extra, only
@@ -35,7 +35,7 @@ DOCUMENTATION:
 EXAMPLES: |
   - name: Merge ovn_extra into the resource lists of the inventory
     ansible.builtin.debug:
-      msg: "{{ hostvars | overlay.ovn.extra_lists(inventory_hostname, 'ovn_networks: [{name: guests}]') }}"
+      msg: "{{ hostvars | overlay.ovn._extra_lists(inventory_hostname, 'ovn_networks: [{name: guests}]') }}"
 
 RETURN:
   _value:

@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 DOCUMENTATION:
-  name: chassis_identities
+  name: _chassis_identities
   short_description: (internal) List the system ID and tunnel addresses of each chassis
-  version_added: 0.1.0
+  version_added: 2.0.0
   description:
     - Reads system IDs and tunnel addresses from host variables, falling back to host facts.
-    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
+    - This filter is internal to the roles of this collection and may change without notice.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   positional: hosts, running
@@ -33,7 +33,7 @@ DOCUMENTATION:
 EXAMPLES: |
   - name: List the system ID and tunnel addresses of each chassis
     ansible.builtin.debug:
-      msg: "{{ hostvars | overlay.ovn.chassis_identities(groups.ovn_chassis, ansible_play_hosts) }}"
+      msg: "{{ hostvars | overlay.ovn._chassis_identities(groups.ovn_chassis, ansible_play_hosts) }}"
 
 RETURN:
   _value:

@@ -2,12 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 DOCUMENTATION:
-  name: names
+  name: _names
   short_description: (internal) Convert a string or list to a list of names
-  version_added: 0.1.0
+  version_added: 2.0.0
   description:
     - Splits a value from the command line or an AWX survey into names, trimming whitespace and dropping empty items.
-    - This filter is internal to the roles and playbooks of this collection. Existing playbooks that use it keep working.
+    - This filter is internal to the roles of this collection and may change without notice.
   author:
     - overlay.ovn contributors (@overlay-ovn)
   options:
@@ -20,7 +20,7 @@ DOCUMENTATION:
 EXAMPLES: |
   - name: Convert a string or list to a list of names
     ansible.builtin.debug:
-      msg: "{{ 'host1, host2' | overlay.ovn.names }}"
+      msg: "{{ 'host1, host2' | overlay.ovn._names }}"
 
 RETURN:
   _value:

@@ -1,0 +1,19 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+removed_features:
+  - >-
+    restore playbook - run ``return_to_service`` instead. With AWX, run the ``awx`` playbook again. The job template keeps its name
+    ``OVN restore``, and its schedules and permissions.
+  - networks, topology - the options ``restore`` and ``restore_since`` were removed. Write ``rollback`` and ``rollback_since`` instead.
+  - >-
+    roles - use the entry points ``validate`` and ``return_to_service`` of ``network`` instead of ``judge`` and ``restore``,
+    ``warm_neighbours`` of ``uplink`` instead of ``learn``, and the role ``preflight`` instead of the entry point ``preflight`` of
+    ``common``.
+  - >-
+    roles - the internal task files ``certificates``, ``chosen``, ``drift``, ``explain``, ``graph``, ``look``, ``pings``, ``report_status``,
+    ``status`` and ``support`` of ``common``, and ``certificates`` of ``diagnostics``, were removed. If you copied a playbook of the
+    collection, import it instead.
+  - >-
+    filters - all filters except ``instance_addresses`` and ``port_name`` were internal, and were removed or made private. If you copied a
+    playbook of the collection, import it instead.

@@ -1,8 +1,0 @@
-# SPDX-FileCopyrightText: overlay.ovn contributors
-# SPDX-License-Identifier: GPL-3.0-or-later
----
-# Kept for playbooks that use this entry point.
-- name: Collect a support bundle
-  ansible.builtin.import_role:
-    name: overlay.ovn.diagnostics
-    tasks_from: support
