@@ -9,6 +9,10 @@ DOCUMENTATION = r"""
 module: container_info
 short_description: Report the state of the Docker and Podman NICs of a host
 version_added: 0.2.0
+notes:
+  - Restart a container whose NIC is V(outdated), V(overriding), V(misrouted) or V(disconnected). In the last case, it may need to be
+    recreated with C(--network). The first two states cause warnings, and the other two errors.
+  - The check for V(misrouted) skips privileged containers and those with C(NET_ADMIN).
 author:
   - overlay.ovn contributors (@overlay-ovn)
 description:
