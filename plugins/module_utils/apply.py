@@ -61,6 +61,8 @@ class TaskOptions:
     unblock_chassis: Callable[[], bool] | None = None
     # Receives the desired rows before a transaction that adds members to HA chassis groups.
     before_join: Callable[[list[Row]], None] | None = None
+    # Whether the task has state: absent. A teardown must work without ovn-northd.
+    is_removal: bool = False
 
     @classmethod
     def of(cls, params: dict, check_mode: bool) -> TaskOptions:
@@ -72,6 +74,7 @@ class TaskOptions:
             bool(params.get("strict")),
             check_mode,
             params.get("report_rows"),
+            is_removal=params.get("state") == "absent",
         )
 
 
@@ -118,7 +121,7 @@ def apply_northbound(
 
     with options.connection.northbound() as session:
         wait = _prepare_wait(session, options) if options.waiting.until != "none" else None
-        workarounds = Workarounds(session, options.waiting.timeout, is_awaited=wait is not None)
+        workarounds = Workarounds(session, options.waiting.timeout, is_awaited=wait is not None, is_removal=options.is_removal)
         outcome = reconcile(
             session,
             TABLES,
@@ -135,7 +138,7 @@ def apply_northbound(
             most_rows=options.most_rows,
             review=lambda plan, compiled: missing_prerequisites(plan, session, options.connection, compiled),
         )
-        warnings = workarounds.warnings + health_check_warnings(outcome.plan, session.schema)
+        warnings = health_check_warnings(outcome.plan, session.schema)
         if options.check_pinning and not outcome.changed:
             warnings += pinning_warnings(session, options.connection, options.waiting.timeout)
         elif options.check_pinning and options.check_mode:
@@ -146,7 +149,7 @@ def apply_northbound(
             with after_writing(outcome.changed):
                 warnings += _resume_tracking(options, conflicting_groups(outcome.plan, session))
         if wait and not options.check_mode:
-            with after_writing(outcome.changed):
+            with after_writing(outcome.changed), workarounds.awaiting():
                 _wait_with_repairs(wait, outcome.count or _count_now(session), options)
         result = outcome.result()
         return {**result, "warnings": [*result.get("warnings", ()), *warnings]} if warnings else result

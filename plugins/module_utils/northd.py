@@ -11,9 +11,11 @@ from __future__ import annotations
 
 import random
 import time
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
 
+from .errors import UNTOUCHED, NotReached, OvnError
 from .ovsdb import operations as op
 from .ovsdb.session import Session
 from .prerequisites.incremental import DATAPATHS, needs_recompute
@@ -32,7 +34,7 @@ DELETION_VALUES = range(15_000_000, 16_000_000)
 # If ovn-northd processes the deletion of such a row together with its recreation, it loses the new members or backends. It identifies a
 # port group by its name, and a load balancer by its UUID, which the collection derives from the name. A recomputation does not help.
 CACHED = {"Load_Balancer", "Port_Group"}
-DELETION_SECONDS, POLL_SECONDS = 10, 0.05
+POLL_SECONDS = 0.05
 
 
 @dataclass
@@ -42,42 +44,57 @@ class Workarounds:
     northbound: Session
     timeout: float
     is_awaited: bool
-    warnings: list[str] = field(default_factory=list)
+    is_removal: bool = False
     _deadline: float | None = None
+    _deletes: bool = False
 
     def prepare(self, plan: Plan) -> list[dict]:
         """Wait until ovn-northd can process a plan correctly, and return the extra operations for its transaction."""
         is_incremental = not is_older(self.northbound.schema, "23.09")
         actions = {change.action for change in plan.changes if is_incremental and change.table in CACHED}
-        if "create" in actions:
-            self._await_deletions()
-        if "delete" in actions and not self.is_awaited:
-            # An ovn-northd that has never run has cached nothing.
-            return [_set_derived(DELETION_VALUES)] if VERSION in _options(self.northbound) else []
+        if "create" in actions and not self._await_deletions() and not self.is_removal:
+            raise NotReached(
+                f"ovn-northd has not processed an earlier deletion within {self.timeout:g} s, and could ignore an ACL, port group, forward or "
+                "load balancer that is created now. Start ovn-northd, or raise wait_timeout (ovn_wait_timeout in playbooks) if it is busy.",
+                UNTOUCHED,
+            )
+        self._deletes = "delete" in actions
+        if self._deletes and not self.is_awaited:
+            return self._pending_deletion()
         changes_datapaths = any(change.action != "update" and change.table in DATAPATHS for change in plan.changes)
         if needs_recompute(plan, self.northbound) or (changes_datapaths and _options(self.northbound).get(VERSION, "").startswith(FAULTY)):
             return force_recompute(self.northbound)
         return []
 
-    def _await_deletions(self) -> None:
-        """Wait for a bounded time, over all attempts of the task, until ovn-northd has processed the earlier deletions.
+    @contextmanager
+    def awaiting(self) -> Iterator[None]:
+        """Return a context for the wait after the commit. If the wait times out, later tasks must know of the task's deletions."""
+        try:
+            yield
+        except NotReached:
+            with suppress(OvnError):
+                if self._deletes and (operations := self._pending_deletion()):
+                    self.northbound.commit(operations)
+            raise
 
-        The user has not asked for this wait, so it only warns, and it polls because ovsdbapp need not be installed. It does not use nb_cfg,
-        whose increment would make later tasks wait for a chassis that is down.
+    def _pending_deletion(self) -> list[dict]:
+        """Return the operations that record a deletion. An ovn-northd that has never run has cached nothing."""
+        return [_set_derived(DELETION_VALUES)] if VERSION in _options(self.northbound) else []
+
+    def _await_deletions(self) -> bool:
+        """Return whether ovn-northd processes the earlier deletions before the timeout, which covers all attempts of the task.
+
+        This polls, because ovsdbapp need not be installed. It does not use nb_cfg, whose increment would make later tasks wait for a chassis
+        that is down.
         """
-        seconds = min(self.timeout, DELETION_SECONDS)
         while _has_pending_deletion(_options(self.northbound)):
             if self._deadline is None:
-                PROGRESS.begin(f"waiting for ovn-northd to process an earlier deletion (timeout {seconds:g} s)")
-                self._deadline = time.monotonic() + seconds
+                PROGRESS.begin(f"waiting for ovn-northd to process an earlier deletion (timeout {self.timeout:g} s)")
+                self._deadline = time.monotonic() + self.timeout
             if time.monotonic() >= self._deadline:
-                self.warnings = [
-                    f"ovn-northd has not processed an earlier deletion: it is stopped, or needs more than {seconds:g} s. If this task has "
-                    "recreated a deleted ACL, port group, forward or load balancer, that resource may not take effect. To prevent this, "
-                    "set wait: sb in the task that deletes it."
-                ]
-                return
+                return False
             time.sleep(POLL_SECONDS)
+        return True
 
 
 def force_recompute(northbound: Session) -> list[dict]:

@@ -63,7 +63,7 @@ class Release:
 @pytest.fixture(autouse=True)
 def _no_wait_for_northd(monkeypatch):
     """An ovn-northd has written to the recorded databases, but none runs here."""
-    monkeypatch.setattr(northd, "DELETION_SECONDS", 0)
+    monkeypatch.setattr(northd.Workarounds, "_await_deletions", lambda _self: True)
 
 
 @pytest.fixture(params=[FIRST, *LATER])

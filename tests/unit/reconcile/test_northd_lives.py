@@ -35,7 +35,7 @@ def northd(database, tmp_path_factory, schema_root):
 def one_round(northd):
     """What happens meanwhile meets in one round of northd. No task waits for it."""
     northd.process.send_signal(signal.SIGSTOP)
-    with patch(f"{Workarounds.__module__}.DELETION_SECONDS", 0):
+    with patch.object(Workarounds, "_await_deletions", return_value=True):
         yield
     northd.process.send_signal(signal.SIGCONT)
 

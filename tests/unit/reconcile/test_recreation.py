@@ -7,13 +7,14 @@ from __future__ import annotations
 
 import signal
 import subprocess
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from threading import Timer
 
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.apply import TaskOptions, Waiting, recompute_southbound
 from ansible_collections.overlay.ovn.plugins.module_utils.connect import Connection
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, NotReached
 from ansible_collections.overlay.ovn.plugins.module_utils.northd import force_recompute
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import replica
 from ansible_collections.overlay.ovn.plugins.module_utils.prerequisites.releases import is_older
@@ -120,22 +121,58 @@ def test_a_recreated_load_balancer_has_its_new_backend(database, northd):
     assert [f"backends={each['ipv4_address']}:80" in flows for each in nics] == [False, True]
 
 
-def test_only_a_creation_after_a_deletion_waits_and_a_stopped_northd_causes_a_warning(database, northd):
-    def run(task, **options):
-        """Return whether the task changes something, and the number of its warnings."""
-        result = database.topology(task, wait_timeout=1, **options)
-        return result["changed"], len(result.get("warnings", ()))
+def is_refused(database, task, **options):
+    """Run a task that would make a change, and return whether it fails without one."""
+    try:
+        assert database.topology(task, wait_timeout=1, **options)["changed"]
+    except NotReached as exc:
+        assert exc.left == UNTOUCHED and database.topology(task, check=True)["changed"]
+        return True
+    return False
 
+
+def has_cache(database):
+    return not is_older(database.server.session().schema, "23.09")
+
+
+def test_only_a_creation_after_a_deletion_fails_while_northd_is_stopped(database, northd):
     database.topology(port("p") | group("g", ports=["p"]), wait="sb")
     settle(database.server)
     with busy(northd, 600):
-        assert [run(port("q", enabled=False)), run(group("h")), run(group("g", state="absent"))] == [(True, 0)] * 3
-        assert [run(group("h", ports=["p"])), run(group("g"), check=True), run(group("h", state="absent"))] == [(True, 0)] * 3
-        assert run(group("g")) == (True, 0 if is_older(database.server.session().schema, "23.09") else 1)
-        assert run(group("g")) == (False, 0)
+        for task in (port("q", enabled=False), group("h"), group("g", state="absent"), group("h", ports=["p"]), group("h", state="absent")):
+            assert not is_refused(database, task)
+        assert not is_refused(database, group("g"), check=True)
+        assert is_refused(database, group("g")) == has_cache(database)
     settle(database.server)
     with busy(northd, 600):
-        assert run(group("h")) == (True, 0)
+        assert not is_refused(database, group("h"))
+
+
+@pytest.mark.parametrize("wait", ["none", "sb"])
+def test_a_refused_acl_has_its_ports_once_northd_is_back(database, northd, wait):
+    site = Site(database.server)
+    present = {"network_acls": [{"name": "mail", "egress": [{"action": "drop"}]}], "network_nics": [nic("a1", 10, "mail")]}
+    site.document(**NETWORK, **present)
+    settle(database.server)
+    before = sorted(southbound(northd, "Port_Group", "name,ports").split())
+    with busy(northd, 600):
+        with pytest.raises(NotReached) if wait == "sb" else nullcontext():
+            site.document(network_acls=[{"name": "mail", "state": "absent"}], network_nics=[nic("a1", 10)], wait=wait, wait_timeout=1)
+        with pytest.raises(NotReached) if has_cache(database) else nullcontext():
+            site.document(**present, wait_timeout=1)
+    assert site.document(**present)["changed"] == has_cache(database)
+    settle(database.server)
+    assert sorted(southbound(northd, "Port_Group", "name,ports").split()) == before
+
+
+def test_a_teardown_needs_no_northd(database, northd):
+    site = Site(database.server)
+    site.document(**NETWORK, network_acls=[{"name": "mail"}], network_nics=[nic("a1", 10, "mail"), nic("a1", 11)])
+    database.topology(group("g"), wait="sb")
+    with busy(northd, 600):
+        database.topology(group("g", state="absent"))
+        for task in ({"network_nics": [nic("a1", 10)]}, {"network_acls": [{"name": "mail"}]}, {**NETWORK, "force": True}):
+            assert site.document(**task, state="absent", wait_timeout=1)["changed"]
 
 
 def test_a_concurrent_deletion_stays_pending(database, northd):
@@ -146,7 +183,7 @@ def test_a_concurrent_deletion_stays_pending(database, northd):
         operations = force_recompute(session)
         database.topology(group("g", state="absent"))
         session.commit(operations)
-        assert database.topology(group("g"), wait_timeout=1).get("warnings") or is_older(session.schema, "23.09")
+        assert is_refused(database, group("g")) == has_cache(database)
 
 
 def test_a_deletion_gives_later_tasks_no_dead_chassis_to_wait_for(database, northd):
@@ -156,7 +193,7 @@ def test_a_deletion_gives_later_tasks_no_dead_chassis_to_wait_for(database, nort
     command = f"chassis-add off geneve 198.18.0.9 -- create Chassis_Private name=off nb_cfg={count}"
     subprocess.run(["ovn-sbctl", f"--db={northd.southbound.endpoint}", *command.split()], check=True)
     database.topology(group("g", state="absent"))
-    assert not database.topology(group("g")).get("warnings")
+    assert database.topology(group("g"))["changed"]
     assert not database.topology(port("p"), wait="hv", wait_timeout=2)["changed"]
 
 
@@ -164,4 +201,4 @@ def test_a_database_without_northd_is_not_waited_for(database):
     database.nbctl("init")
     database.topology(group("g"))
     database.topology(group("g", state="absent"))
-    assert not database.topology(group("g")).get("warnings")
+    assert not is_refused(database, group("g"))
