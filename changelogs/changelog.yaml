@@ -471,13 +471,6 @@ releases:
     - status-real-path.yml
     - traffic.yml
     modules:
-    - description: Manage the containers of a test lab (internal)
-      name: _lab
-      namespace: ''
-    - description: Install ovsdbapp and pyroute2 from PyPI into a private directory
-        (internal)
-      name: _pypi_libraries
-      namespace: ''
     - description: Make running UDP streams follow a changed forward, load balancer
         or NAT address
       name: udp_flush
@@ -858,22 +851,6 @@ releases:
     - underlay-firewall.yml
     - validate-agreement.yml
     - workload-traffic.yml
-    modules:
-    - description: Update the DNS zones that NSD serves (internal)
-      name: _dns_zones
-      namespace: ''
-    - description: Allow the traffic of OVN in ufw and firewalld (internal)
-      name: _host_firewall
-      namespace: ''
-    - description: Hold the OVN and Open vSwitch packages (internal)
-      name: _package_holds
-      namespace: ''
-    - description: Keep masqueraded traffic from the ports of OVN hosts (internal)
-      name: _underlay_firewall
-      namespace: ''
-    - description: Move gateways away from an uplink that has lost its carrier (internal)
-      name: _uplink_failover
-      namespace: ''
     objects:
       role:
       - description: Allow the traffic of OVN in ufw and firewalld
@@ -1267,11 +1244,6 @@ releases:
     - status-losses.yml
     - summary.yml
     - undo-gateways.yml
-    modules:
-    - description: Take the load balancer backends of dead chassis out of service
-        (internal)
-      name: _drop_backends
-      namespace: ''
     release_date: '2027-01-02'
   0.7.0:
     changes:
@@ -1353,8 +1325,11 @@ releases:
       - network_load_balancer - the ``instances`` of a pool can be plain names.
       - network_load_balancer - the option ``host`` publishes a load balancer on a
         host's own address, also beside a forward. Release 0.6.0 rejects changes while
-        a load balancer has a ``host`` or a drained backend. The guide to updating
-        says how to return to it.
+        a load balancer has a ``host`` or a drained backend. Before you return to it,
+        end all drains, delete those load balancers, and turn off ``session_affinity``,
+        which would otherwise stay in effect. On hosts that publish UDP ports, disable
+        and delete ``early-overlay-ovn-bridge-published.service``, which 0.6.0 does
+        not maintain.
       - network_load_balancer - the option ``session_affinity`` sends all connections
         of a client to one backend.
       - nic, nics - if NICs do not come up because the ``openvswitch`` kernel module
@@ -1432,7 +1407,7 @@ releases:
         are faster and do not need ``ansible --tree``, which ansible-core 2.23 removes.
         Jinja expressions in them are no longer evaluated. To update a copy, replace
         ``tests/conftest.py`` and run ``molecule converge``. Copies from 0.7.0 work
-        as before.
+        as before, but need ansible-core before 2.23.
       - The manual's play for rolling updates continues after a minute if keep-alive
         connections remain, tests the application with an HTTP request, and supports
         ``--check``.
@@ -1508,13 +1483,13 @@ releases:
       - undo playbook - finish the rollback, including published ports and BGP, while
         a chassis is down.
       known_issues:
-      - As in 1.0.0, if ``ovn_undo_since`` rolls back both the deletion and the recreation
+      - If ``ovn_undo_since`` rolls back both the deletion and the recreation
         of a network, the network keeps its later gateways too. Undo the changes one
         at a time instead.
-      - As in 1.0.0, restoring a backup that was taken during a fail-safe upgrade
+      - Restoring a backup that was taken during a fail-safe upgrade
         leaves the aging of MAC bindings off, and ``status`` does not report it. The
         guide to upgrades has the command that turns it on.
-      - As in 1.0.0, testinfra's ``host.ansible()`` in the Molecule scenario needs
+      - Testinfra's ``host.ansible()`` in the Molecule scenario needs
         the option ``ansible --tree``, which ansible-core 2.23 is due to remove.
       - Before OVN 26.03, a trunk NIC cannot reach a MAC address that it uses in another
         VLAN. Use VRRP and CARP IDs that are unique on the trunk.
@@ -1527,7 +1502,7 @@ releases:
       - With OVN 24.03.6, 24.03.7, 24.09.3, 25.03.0 to 25.03.2 (Debian 13) and 25.09.0
         to 25.09.2, a standby gateway can attract and drop the inbound traffic of
         a quiet network, sometimes for over 30 seconds. With ``shared_switch``, so
-        can another network's gateway. Release 1.0.0 is also affected. ``site`` now
+        can another network's gateway. ``site`` now
         warns about this, but ``status`` does not report it. The guide to uplinks
         has a workaround.
       - With RBAC and OVN 24.03 to 25.09, the first start of a pool member can, rarely,
@@ -1549,7 +1524,9 @@ releases:
         To turn this off, set ``ovn_gateway_handover`` to ``false``.
       - explain playbook, reachability - show the addresses and ports to which a forward
         or load balancer sends a connection (``forwarded_to``).
-      - network - an uplink can have several provider networks.
+      - network - an uplink can have several provider networks. Before you return
+        to 1.0.0, keep only one per uplink, and remove its promiscuous and migrating
+        NICs.
       - network_nic - the only NIC of a provider network can have ``security_promiscuous``.
         It can then use any MAC address and the uplink's ``vlan_tagged`` except VLAN
         1, for example for a firewall, VRRP or nested guests. Its ACLs apply to all
@@ -1588,15 +1565,4 @@ releases:
     - release-summary.yml
     - standby-arp.yml
     - trunks-and-leftovers.yml
-    modules:
-    - description: (internal) Copy conntrack entries between the hosts of a delegated
-        loop
-      name: _copy_nat_state
-      namespace: ''
-    - description: (internal) Keep the conntrack zones of moving routers on two gateways
-      name: _handover_ports
-      namespace: ''
-    - description: (internal) Export or import the conntrack entries of routers
-      name: _nat_state
-      namespace: ''
     release_date: '2027-01-05'
