@@ -98,3 +98,4 @@ sections:
       - guide_decisions
       - guide_testing
       - guide_extending
+      - guide_releasing

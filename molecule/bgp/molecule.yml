@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The hosts of molecule/inventory. The host "outside" is a BGP router without static routes.
+# The tests cover announcements to FRR, and network edits with --limit.
 ansible:
   executor:
     args:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Docker and Podman containers on two hosts, starting with the example in the manual.
+# The Compose stacks include Traefik if it is in PATH.
 ansible:
   executor:
     args:

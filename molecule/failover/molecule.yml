@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The hosts of molecule/inventory, all three of them gateways.
+# The tests cover gateway maintenance and decommissioning.
 ansible:
   executor:
     args:

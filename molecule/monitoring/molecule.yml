@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Three central hosts with TLS, metrics and scheduled backups. Prometheus runs on the outside host.
+# The tests cover health checks, alerts, the blackbox exporter and the backups.
 ansible:
   executor:
     args:

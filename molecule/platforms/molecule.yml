@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The quick start on imitations of Rocky Linux and Ubuntu. Both are built from Debian's packages.
+# Ubuntu 26.04 has sudo-rs, netplan, ufw and Docker. Rocky Linux 9 has dnf with placeholder RPMs, NetworkManager, firewalld and a second
+# Python. The tests follow the printed remedies, and reboot.
 ansible:
   executor:
     args:

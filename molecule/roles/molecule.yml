@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The playbooks of guide_roles.rst. The scenario creates its own, smaller lab.
+# The short form has two hosts. The long form adds a RAFT cluster.
 ansible:
   executor:
     args:

@@ -3,6 +3,12 @@
 
 """Update a running site that the previous release deployed and an administrator adapted.
 
+The site has RAFT, TLS, ACLs, BGP, metrics, backups and a managed bridge. The administrator adds a drop-in that copies the backups, one that
+also extends the sandbox, an instance whose outside traffic is restricted on purpose, and an evacuated gateway.
+
+A difference in the exit status of status, in the hosts or in the administrator's jobs needs an entry in accepted.yml, also if it repairs
+the older release. A command that fails with both releases counts as a difference. Comments in files do not.
+
 The tests run in order, and each continues after the failure of an earlier one. UPDATE_FROM and UPDATE_TO select other commits.
 """
 

@@ -1,7 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Docker and Podman NICs and a pool on the kernel datapath. Each test continues from the state that the previous one left."""
+"""Docker and Podman NICs and a pool on the kernel datapath. Each test continues from the state that the previous one left.
+
+With KERNEL_BASELINE=COMMIT, an earlier release deploys the site, and the checkout updates it while a ping and containers run.
+"""
 
 from __future__ import annotations
 

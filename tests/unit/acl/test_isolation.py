@@ -1,7 +1,11 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Compare packets sent through two chassis, and reachability verdicts, with the documented ACL rules."""
+"""Compare packets sent through two chassis, and reachability verdicts, with the documented ACL rules.
+
+The cases cover TCP, UDP, ping, replies, stateless rules, port security, and link-local, routed, shared, multicast and forged addresses.
+They use the userspace datapath, and fail if a forced recomputation changes the southbound flows or groups.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,10 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Compare Linux sockets, the manual's rules and reachability on random sites whose configuration changes while traffic flows."""
+"""Compare Linux sockets, the manual's rules and reachability on random sites whose configuration changes while traffic flows.
+
+The tests use the userspace datapath, and fail if a forced recomputation changes the southbound flows or groups.
+"""
 
 from __future__ import annotations
 
