@@ -15,6 +15,8 @@
       ansible.builtin.import_role:
         name: overlay.ovn.common
         tasks_from: selected
+      vars:
+        common_playbook: central_remove
 
 - name: Gather facts from the central hosts
   hosts: "{{ ovn_central_group | default('ovn_central') }}"

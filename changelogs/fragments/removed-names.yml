@@ -17,3 +17,8 @@ removed_features:
   - >-
     filters - all filters except ``instance_addresses`` and ``port_name`` were internal, and were removed or made private. If you copied a
     playbook of the collection, import it instead.
+  - >-
+    variables - rename ``ovn_backup`` to ``ovn_undo_history``, ``ovn_backup_dir`` to ``ovn_undo_dir``, ``ovn_backup_keep`` to
+    ``ovn_undo_keep``, ``ovn_rehearse`` to ``ovn_simulate``, and ``ovn_restore`` to ``ovn_restore_backup``. An old name stops the run.
+    ``evacuate``, ``undo``, ``central_recover``, ``central_remove`` and ``central_restore`` only warn, unless they need the value and the
+    new name is not set. With AWX, run the ``awx`` playbook again, and correct any schedule that stores ``ovn_restore``.

@@ -262,7 +262,7 @@ ovn_awx_job_templates:
   - playbook: central_restore
     description: Restore the OVN databases from a backup
     survey:
-      - variable: ovn_restore
+      - variable: ovn_restore_backup
         question_name: Database backup to restore
         question_description: The name of a backup, or "last". Leave empty to list the backups.
         type: text

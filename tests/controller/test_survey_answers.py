@@ -27,7 +27,7 @@ TYPED = {
     "ovn_graph": "ovn.svg",
     "ovn_support": "ovn.tar.gz",
     "ovn_central_backup_name": "before-the-upgrade",
-    "ovn_restore": "before-the-upgrade",
+    "ovn_restore_backup": "before-the-upgrade",
     "ovn_status_ignore": "tunnel-mtu\ndisk-low",
     "ovn_status_backup_max_age": 26,
     "ovn_central_backup_fetch_dir": "copies",
@@ -58,7 +58,7 @@ HOST_ANSWERS = {
 @pytest.fixture(scope="module")
 def cloud(tmp_path_factory, schema_root):
     made = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)
-    made.variables |= {"ovn_backup": True, "ovn_backup_dir": str(tmp_path_factory.mktemp("b"))}
+    made.variables |= {"ovn_undo_history": True, "ovn_undo_dir": str(tmp_path_factory.mktemp("b"))}
     # Waiting increments nb_cfg, which simulated chassis never confirm.
     assert made.play("site.yml", "-e", "ovn_wait=none").status == 0
     bind_ports(made)

@@ -79,7 +79,7 @@ class Cloud:
         # Hosts of the inventory that have no part in OVN.
         self.strangers: list[str] = []
         self.variables = {
-            "ansible_connection": "local", "ansible_python_interpreter": sys.executable, "ovn_backup_dir": str(folder / "undo"),
+            "ansible_connection": "local", "ansible_python_interpreter": sys.executable, "ovn_undo_dir": str(folder / "undo"),
             # The only default that is overridden: the simulated listeners use TCP, unless scale_tls is set.
             "ovn_tls": False,
             "ovn_northbound_connection": [self.northbound.endpoint], "ovn_southbound_connection": [self.northd.southbound.endpoint],

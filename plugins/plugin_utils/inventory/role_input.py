@@ -26,6 +26,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import
 
 from ..runtime.feature_classes import feature_classes
 from .playbook_variables import PLAYBOOK_BOOLEANS, PLAYBOOK_VARIABLES, PROVIDED_VARIABLES
+from .removed_variables import REMOVED
 
 ROOT = Path(__file__).parents[3]
 PREFIX = "ovn_"
@@ -213,7 +214,7 @@ def variable_warnings(variables: Mapping[str, Any], other_names: Iterable[str] =
 def similar_name(name: str) -> str | None:
     """Return the known variable that an unknown name is probably a misspelling of, or None."""
     # Users often name a variable of their own after an inventory group.
-    if name in PROVIDED_VARIABLES or not known_names().isdisjoint((name, f"{name}_group")):
+    if name in PROVIDED_VARIABLES or name in REMOVED or not known_names().isdisjoint((name, f"{name}_group")):
         return None
     word = name[len(PREFIX) :].lower()
     candidates = sorted(known.removeprefix(PREFIX) for known in known_names())

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Warn about the input that the roles do not apply in a user's play. Nothing here fails: each role rejects what it cannot work with."""
+"""Warn about the input that the roles do not apply in a user's play. Only a removed variable fails here; each role rejects the rest."""
 
 from __future__ import annotations
 
@@ -20,6 +20,7 @@ from ..contract.registry import features
 from ..contract.step import Context, StepResult
 from ..inventory.booleans import is_enabled
 from ..inventory.inventory_sources import inventory_problem
+from ..inventory.removed_variables import reject_removed
 from ..inventory.role_input import variable_warnings
 from ..runtime import missing_roles, run_state
 from ..settings.nics import Nics
@@ -61,6 +62,7 @@ def enter(context: Context) -> Entry:
     if not context.user_play:
         return {}
     role = site.variables["ansible_role_name"].rpartition(".")[2]
+    reject_removed(site.variables)
     for warning in variable_warnings(site.variables.raw):
         journal.warn(warning)
     evacuated_hosts.enter(site)

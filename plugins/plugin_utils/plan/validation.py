@@ -19,6 +19,7 @@ from ..inventory.addresses import connection_address
 from ..inventory.container_pools import host_faults
 from ..inventory.inventory_sources import awx_warnings, inventory_problem
 from ..inventory.invocation import Invocation, invocation_error, is_imported, starts_at_task
+from ..inventory.removed_variables import reject_removed, removed_faults
 from ..inventory.role_input import corrected_settings, invalid_settings, variable_warnings
 from ..runtime import missing_roles, run_state
 from ..runtime.awx_output import in_awx
@@ -44,6 +45,8 @@ CHASSIS_SETTINGS = (
     "ovn_ovs_ssl",
     *OVS_OBJECTS.values(),
 )
+# These playbooks warn about a removed variable, and fail only if they need its value. See require_successor().
+EMERGENCY_PLAYBOOKS = ("central_recover", "central_remove", "central_restore", "evacuate", "undo")
 
 
 class Preparation(StepResult):
@@ -83,6 +86,10 @@ def invocation(context: Context) -> Preparation:
     _require_selectable_groups(context, tags)
     unreachable.start(value("common_playbook"))
     raw = [site.hostvars.of_inventory(host) for host in hosts.selected]
+    if value("common_playbook") in EMERGENCY_PLAYBOOKS:
+        _warn(map(str, removed_faults(site.variables, *raw)))
+    else:
+        reject_removed(site.variables, *raw)
     _warn({warning for variables in raw for warning in variable_warnings(variables)})
     _warn(awx_warnings(site.hostvars))
     if value("common_playbook") == "site":
@@ -138,6 +145,7 @@ def require_started(site: Site) -> None:
 def inventory(context: Context) -> None:
     """Validate the resource lists and their references to each other and to hosts, regardless of --limit."""
     site = context.site
+    reject_removed(site.variables, *map(site.hostvars.of_inventory, site.hosts.selected))
     _warn(variable_warnings(site.hostvars.raw_get(site.host.name), site.variables))
     _require_host_settings(site)
     site.resources.validate()

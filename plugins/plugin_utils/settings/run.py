@@ -7,13 +7,12 @@ from __future__ import annotations
 
 import os
 from functools import cached_property
-from typing import Any
 
 from ansible import constants as C
 
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
+from ..inventory.removed_variables import require_successor
 from ..runtime.strategies import linear_variant
 from .exports import exported
 from .variables import Variables
@@ -90,19 +89,21 @@ class Run:
         """The directory of the CAs. It is outside /etc/ovn, because ovn-ctl gives that directory to the user of the daemons."""
         return str(self._variables.value("ovn_pki_folder", "/etc/overlay-ovn/authorities"))
 
-    @exported
+    # Not exported, so that a removed variable fails only the tasks that read its successor.
+    @property
     def undo_history(self) -> bool:
-        return to_bool(
-            self._aliased("ovn_undo_history", "ovn_backup", not self._variables.is_set("ovn_northbound_host")), "ovn_undo_history"
-        )
+        require_successor(self._variables, "ovn_backup")
+        return self._variables.flag("ovn_undo_history", not self._variables.is_set("ovn_northbound_host"))
 
-    @exported
+    @property
     def undo_dir(self) -> str:
-        return str(self._aliased("ovn_undo_dir", "ovn_backup_dir", "/var/lib/overlay-ovn/backups"))
+        require_successor(self._variables, "ovn_backup_dir")
+        return str(self._variables.value("ovn_undo_dir", "/var/lib/overlay-ovn/backups"))
 
-    @exported
+    @property
     def undo_keep(self) -> int | str:
-        return self._aliased("ovn_undo_keep", "ovn_backup_keep", 50)
+        require_successor(self._variables, "ovn_backup_keep")
+        return self._variables.value("ovn_undo_keep", 50)
 
     @exported
     def author(self) -> str:
@@ -125,11 +126,7 @@ class Run:
     @cached_property
     def simulation(self) -> str:
         """Whether changes are simulated against ovn_expectations: never, warn or required."""
-        return (
-            "never"
-            if self.removing or not self._variables.value("ovn_expectations")
-            else str(self._aliased("ovn_simulate", "ovn_rehearse", "warn"))
-        )
-
-    def _aliased(self, name: str, alias: str, default: Any) -> Any:
-        return self._variables.value(name, self._variables.value(alias, default))
+        require_successor(self._variables, "ovn_rehearse")
+        if self.removing or not self._variables.value("ovn_expectations"):
+            return "never"
+        return str(self._variables.value("ovn_simulate", "warn"))

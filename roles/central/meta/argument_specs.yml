@@ -262,10 +262,6 @@ argument_specs:
           - Name of the database backup to restore. V(last) selects the newest backup, ignoring backups that were given a custom name. If
             this variable is not set, the available backups are listed.
         type: raw
-      ovn_restore:
-        description:
-          - Name of the database backup to restore. This is an alias of O(ovn_restore_backup), which takes precedence if both are set.
-        type: raw
       ovn_restore_host:
         description:
           - Central host whose copy of the backup is restored. Defaults to the first host that has the backup.

@@ -3,8 +3,8 @@
 ---
 - name: Copy the history of network changes to all central hosts
   overlay.ovn._copy_history:
-    path: "{{ __common_run.undo_dir }}"
-    keep: "{{ __common_run.undo_keep }}"
+    path: "{{ lookup('overlay.ovn._settings', 'run.undo_dir') }}"
+    keep: "{{ lookup('overlay.ovn._settings', 'run.undo_keep') }}"
   loop: "{{ query('overlay.ovn._settings', 'settings.history:History.route') | flatten }}"
   delegate_to: "{{ item }}"
   run_once: true

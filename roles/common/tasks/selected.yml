@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The first tasks of every playbook, on all hosts. Ansible itself reports success for tags, limits and groups that select nothing.
-# common_playbook: the name of the playbook, if PLAYBOOK_ARGUMENTS in playbook_variables.py lists it.
+# common_playbook: the name of the playbook, if a planning step treats it specially, as with PLAYBOOK_ARGUMENTS.
 # common_tags: the tags of the playbook. common_limit: whether it supports --limit.
 # common_needs_root: false for playbooks that only connect to the databases. common_offline: true if no host may be contacted.
 # common_needs_tunnels: false if the playbook does not use the tunnel addresses of the chassis.

@@ -3,7 +3,7 @@
 ---
 - name: List the network changes recorded on the host
   overlay.ovn.undo_history:
-    path: "{{ __common_run.undo_dir }}"
+    path: "{{ lookup('overlay.ovn._settings', 'run.undo_dir') }}"
   register: __diagnostics_kept_changes
 
 - name: Read the three most recently recorded network changes

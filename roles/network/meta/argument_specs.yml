@@ -190,27 +190,12 @@ argument_specs:
         type: bool
       ovn_undo_dir:
         description:
-          - Directory that holds the history of network changes, which the C(undo) playbook uses to roll them back. The default is
-            V(/var/lib/overlay-ovn/backups).
+          - Directory that holds the history of network changes, which the C(undo) playbook uses to roll them back.
         type: path
+        default: /var/lib/overlay-ovn/backups
       ovn_undo_keep:
         description:
-          - Number of recent network changes to keep so that the C(undo) playbook can roll them back. The default is V(50).
-        type: int
-      ovn_backup:
-        description:
-          - Whether to save a history of network changes for the C(undo) playbook. This is an alias of C(ovn_undo_history), which takes
-            precedence if both are set. Despite its name, this variable does not control database backups.
-        type: bool
-      ovn_backup_dir:
-        description:
-          - Directory that holds the history of network changes for the C(undo) playbook. This is an alias of C(ovn_undo_dir), which takes
-            precedence if both are set. Despite its name, this variable does not control database backups.
-        type: path
-      ovn_backup_keep:
-        description:
-          - Number of recent network changes to keep for the C(undo) playbook. This is an alias of C(ovn_undo_keep), which takes precedence
-            if both are set. Despite its name, this variable does not control database backups.
+          - Number of recent network changes to keep so that the C(undo) playbook can roll them back.
         type: int
         default: 50
       ovn_expectations:
@@ -277,14 +262,8 @@ argument_specs:
         description:
           - Whether to simulate network changes on copies of the databases first, so that the reachability tests in C(ovn_expectations) run
             before any host is modified.
-          - V(warn), the default, shows a warning if a test fails in the simulation. V(required) fails the run in that case, without
+          - V(warn) shows a warning if a test fails in the simulation. V(required) fails the run in that case, without
             changing anything. V(never) skips the simulation, so the tests run only after the change.
-        type: str
-        choices: [never, warn, required]
-      ovn_rehearse:
-        description:
-          - Whether to simulate network changes on copies of the databases before applying them. This is an alias of C(ovn_simulate), which
-            takes precedence if both are set.
         type: str
         choices: [never, warn, required]
         default: warn

@@ -4,7 +4,7 @@
 # Every central host has a copy of the history, but one that was down lacks the changes made since.
 - name: List the network changes recorded on each central host
   overlay.ovn.undo_history:
-    path: "{{ __common_run.undo_dir }}"
+    path: "{{ lookup('overlay.ovn._settings', 'run.undo_dir') }}"
   register: __network_kept
 
 - name: Select a central host that has the complete history
@@ -22,8 +22,8 @@
     start_bfd: "{{ omit if lookup('overlay.ovn._settings', 'run.hands_over') else false }}"
     host_addresses: "{{ lookup('overlay.ovn._settings', 'settings.host_addresses:OwnAddresses.argument') }}"
     backup: true
-    backup_keep: "{{ __common_run.undo_keep }}"
-    backup_dir: "{{ __common_run.undo_dir }}"
+    backup_keep: "{{ lookup('overlay.ovn._settings', 'run.undo_keep') }}"
+    backup_dir: "{{ lookup('overlay.ovn._settings', 'run.undo_dir') }}"
     backup_comment: "{{ __common_run.author }}, rollback of {{ ovn_undo | default('?') }}"
     nb_connection: "{{ __common_db.northbound }}"
     sb_connection: "{{ __common_db.southbound }}"

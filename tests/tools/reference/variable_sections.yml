@@ -104,7 +104,6 @@ backup and central_restore:
   ovn_central_backup_name:
   ovn_central_compact:
   ovn_restore_backup:
-  ovn_restore:
   ovn_restore_convert:
   ovn_restore_host:
 rotate:

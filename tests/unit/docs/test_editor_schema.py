@@ -56,7 +56,7 @@ def test_the_examples_are_accepted():
         "{ovn_networks: '{{ a + b }}', ovn_tls: '{{ tls }}', ovn_wait: '{% if a %}hv{% endif %}', ovn_chassis_settings: '{{ settings }}'}",
         "ovn_networks: ['{{ first }}', {name: a, bridge_mtu: '{{ mtu }}', state: '{{ state }}'}]",
         "ovn_uplinks: [{name: a, bgp_peers: [{address: 198.18.0.1, asn: '$ANSIBLE_VAULT;1.1;AES256'}]}]",
-        "{ansible_host: a, nginx_sites: [{a: b}], ovn_networks_east: [1], ovn_backup_keep: 5, ovn_instances: null}",
+        "{ansible_host: a, nginx_sites: [{a: b}], ovn_networks_east: [1], ovn_undo_keep: 5, ovn_instances: null}",
         "ovn_ovs_bonds: [{name: a, lacp: off}]",
     ],
 )

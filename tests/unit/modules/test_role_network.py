@@ -43,7 +43,7 @@ class Site:
         self.path = path
         self.variables = {
             **EXAMPLE, "ansible_connection": "local", "ansible_python_interpreter": sys.executable, "ovn_wait": "none",
-            "ovn_backup": False,
+            "ovn_undo_history": False,
             "ovn_northbound_connection": [server.endpoint], "ovn_networks": named(EXAMPLE["ovn_networks"][:1], security_acls=["web"])
             + EXAMPLE["ovn_networks"][1:],
             "ovn_network_load_balancers": [*EXAMPLE["ovn_network_load_balancers"], POOL], "ovn_instances": INSTANCES,

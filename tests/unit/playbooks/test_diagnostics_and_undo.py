@@ -24,7 +24,7 @@ CLOSED = {
 @pytest.fixture(scope="module")
 def cloud(tmp_path_factory, schema_root):
     made = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)
-    made.variables |= {"ovn_backup": True, "ovn_backup_dir": str(tmp_path_factory.mktemp("b"))}
+    made.variables |= {"ovn_undo_history": True, "ovn_undo_dir": str(tmp_path_factory.mktemp("b"))}
     assert made.play("site.yml").status == 0
     yield made
     made.stop()
@@ -37,7 +37,7 @@ def test_a_change_is_simulated_applied_and_rolled_back(cloud):
     said = " ".join(predicted.text.split())
     assert predicted.status == 0 and "not met after this change: c0 reaches c1 (tcp port 80)" in said, said
     assert "Changed reachability results" in said and "~ c1 eth0" in (cloud.folder / "plan.svg").read_text()
-    refused = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_rehearse": "required"}))
+    refused = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_simulate": "required"}))
     assert refused.status != 0 and "The planned change would break this reachability expectation. Nothing was changed." in " ".join(
         refused.text.split()
     )

@@ -70,8 +70,8 @@ def test_only_unusable_literal_settings_are_corrected():
         "ovn_wait": "HV ",
         "ovn_dns_zones": None,
         "ovn_pki_host": 101,
-        "ovn_backup": "yes",
-        "ovn_rehearse": "{{ mode }}",
+        "ovn_undo_history": "yes",
+        "ovn_simulate": "{{ mode }}",
         "ovn_state": None,
     }
     assert corrected_settings(given) == {"ovn_wait": "hv", "ovn_dns_zones": [], "ovn_pki_host": "101"}

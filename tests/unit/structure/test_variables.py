@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.playbook_variables import PLAYBOOK_VARIABLES, PROVIDED_VARIABLES
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.removed_variables import REMOVED
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import declared_variables, known_names, similar_name
 
 pytestmark = pytest.mark.once
@@ -42,8 +43,12 @@ def names_in(*patterns):
 def test_each_variable_in_the_source_is_declared():
     groups = {name.removesuffix("_group") for name in known_names()}
     tags = {f"ovn_{role.name}" for role in ROOT.glob("roles/*")}
-    undeclared = names_in(*SOURCES) - known_names() - PROVIDED_VARIABLES - groups - tags - NOT_VARIABLES
+    undeclared = names_in(*SOURCES) - known_names() - PROVIDED_VARIABLES - groups - tags - NOT_VARIABLES - set(REMOVED)
     assert not undeclared, f"Declare {sorted(undeclared)} in a role's meta/argument_specs.yml or in playbook_variables.py."
+
+
+def test_each_removed_variable_has_a_declared_successor():
+    assert known_names().isdisjoint(REMOVED) and known_names().issuperset(REMOVED.values())
 
 
 def test_each_playbook_variable_is_documented_and_declared_once():

@@ -129,7 +129,7 @@ def test_three_members_shrink_to_one_which_is_restored_from_a_backup() -> None:
         ALONE.converges(*CONTROL)
     assert not host("host2").check_output("ss -Hltn 'sport = :6643 or sport = :6644 or sport = :16642'")
     with unnoticed("restore on one host", ALONE):
-        ALONE.succeeds("central_restore.yml", "-e", "ovn_restore=last", *CONFIRM)
+        ALONE.succeeds("central_restore.yml", "-e", "ovn_restore_backup=last", *CONFIRM)
     assert not rows("ovn-nbctl", "address_set", "name", where="name=last", on="host2")
 
 

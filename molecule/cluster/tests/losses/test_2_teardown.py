@@ -29,7 +29,7 @@ def test_a_backup_comes_back_on_hosts_that_have_nothing() -> None:
     before = rows("ovn-nbctl", "logical_switch", "_uuid", "name")
     THREE.succeeds("backup.yml")
     THREE.succeeds("teardown.yml", "-e", "ovn_teardown_central=true")
-    THREE.succeeds("central_restore.yml", "-e", "ovn_restore=last", "-e", "ovn_central_confirm=true")
+    THREE.succeeds("central_restore.yml", "-e", "ovn_restore_backup=last", "-e", "ovn_central_confirm=true")
     assert comes_true(THREE.is_whole) and rows("ovn-nbctl", "logical_switch", "_uuid", "name") == before
 
 

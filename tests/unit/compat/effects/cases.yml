@@ -43,7 +43,6 @@ dry-run:
       - {from: c0, to: c2}
       - {from: c2, to: c0, protocol: tcp, port: 80, reachable: true, only: false, direct: true}
     ovn_simulate: warn
-    ovn_rehearse: warn
     ovn_plan_graph: "{{ inventory_dir }}/plan.html"
     ovn_plan_publish_id: true
 verify:
@@ -143,7 +142,7 @@ when-central_remove:
   inventory: cluster
 when-central_restore:
   playbook: [{<<: *unless_maintenance, import_playbook: overlay.ovn.central_restore}, *later]
-  variables: {ovn_restore_backup: last, ovn_restore: last, ovn_restore_host: central, ovn_restore_convert: true}
+  variables: {ovn_restore_backup: last, ovn_restore_host: central, ovn_restore_convert: true}
   status: 2  # simulated hosts have no backups
 when-decommission:
   ports_up: true

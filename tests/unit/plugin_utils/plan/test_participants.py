@@ -59,7 +59,7 @@ def test_limits(cloud, options):
 def test_a_failed_task_that_runs_once_ends_the_playbook(cloud):
     cloud.variables |= {
         "scale_converged": ["central", *cloud.hosts],
-        "ovn_backup": True,
+        "ovn_undo_history": True,
         "ovn_undo_dir": str(cloud.folder / "log/not-a-directory"),
     }
     run = cloud.play([{"import_playbook": "overlay.ovn.site"}, {"hosts": "all", "gather_facts": False, "tasks": [{"ping": {}}]}])

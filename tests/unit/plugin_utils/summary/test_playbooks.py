@@ -26,7 +26,7 @@ def test_an_unreachable_central_host_is_tried_once(tmp_path: Path, schema_root: 
             name: {"ovn_central_address": f"198.18.0.{number}"} for number, name in enumerate(("down", "central", "third"), 1)
         }
         cloud.centrals["down"].update(DOWN)
-        cloud.variables.update(ovn_backup=True, ovn_undo_dir=str(tmp_path / "history"))
+        cloud.variables.update(ovn_undo_history=True, ovn_undo_dir=str(tmp_path / "history"))
         run = cloud.play(*arguments)
     finally:
         cloud.stop()

@@ -24,7 +24,7 @@ def test_an_interface_that_is_down_is_explained() -> None:
     link = host("host3").check_output("ovs-vsctl --bare --columns=name find Interface external_ids:iface-id=overlay-quiet-instance-q2-eth0")
     host("host3").check_output(f"ip link set {link} down")
     try:
-        run = playbook("explain.yml", "--inventory", str(FOLDER / "inventory"), "-e", "ovn_from=q1 ovn_to=q2 ovn_backup_dir=/tmp/kept")
+        run = playbook("explain.yml", "--inventory", str(FOLDER / "inventory"), "-e", "ovn_from=q1 ovn_to=q2 ovn_undo_dir=/tmp/kept")
     finally:
         host("host3").check_output(f"ip link set {link} up")
     for words in (

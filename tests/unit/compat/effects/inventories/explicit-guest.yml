@@ -18,8 +18,8 @@
                           external_ids: {rack: a}}
       ovn_interconnect_gateways: {hosts: {h0: {}}}
     vars:
-      ovn_backup: true
-      ovn_backup_keep: 5
+      ovn_undo_history: true
+      ovn_undo_keep: 5
       ovn_interconnect_site: west
       ovn_interconnect_northbound_connection: ["ssl:198.18.20.1:6645"]
       ovn_interconnect_southbound_connection: ["ssl:198.18.20.1:6646"]
