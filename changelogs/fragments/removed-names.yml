@@ -22,3 +22,11 @@ removed_features:
     ``ovn_undo_keep``, ``ovn_rehearse`` to ``ovn_simulate``, and ``ovn_restore`` to ``ovn_restore_backup``. An old name stops the run.
     ``evacuate``, ``undo``, ``central_recover``, ``central_remove`` and ``central_restore`` only warn, unless they need the value and the
     new name is not set. With AWX, run the ``awx`` playbook again, and correct any schedule that stores ``ovn_restore``.
+breaking_changes:
+  - >-
+    validate - ``ovn_validate_strict`` also fails on the warnings about missing Geneve tunnels and about ``vlan_tagged``. Correct the
+    inventory, or add a phrase of the warning to ``ovn_validate_accepted_warnings``.
+  - >-
+    acl, port_group, logical_switch, logical_switch_port, topology - ``strict`` also fails for a new or changed ACL of a port group that
+    selects no ports, and for a ``localnet`` or ``l2gateway`` port that has no addresses or keeps its tag with ``tag_request: 0``. Apply the
+    remedy in the message, or omit ``strict`` in that task.

@@ -77,7 +77,7 @@ options:
       - Whether to treat validation warnings as errors, so that the task fails before it changes anything.
       - The module warns about input that OVN accepts but that is probably a mistake, such as an unknown key in C(options) or incomplete
         DHCP options. It also warns if the change leaves a reference to a missing port, port group, address set or meter.
-      - Warnings about the scope of a port group's ACL, and about the addresses or tag of a C(localnet) or C(l2gateway) port, remain warnings.
+      - Warnings about the effects of a valid network configuration, such as a known bug of the OVN release, remain warnings.
       - Rows that are already in the desired state are not validated again.
     type: bool
     default: false

@@ -33,8 +33,8 @@ options:
     description:
       - The name of the port group that holds the ACL. Either O(switch) or O(port_group) is required.
       - OVN applies the ACL to B(all ports) of every switch that has a member of the group. To limit it to the members, put
-        C(inport == @GROUP) or C(outport == @GROUP) in O(match). A new or changed ACL that selects no ports causes a warning, which
-        O(strict) accepts.
+        C(inport == @GROUP) or C(outport == @GROUP) in O(match). A new or changed ACL that selects no ports causes a warning, or an
+        error with O(strict=true).
     type: str
   direction:
     description:

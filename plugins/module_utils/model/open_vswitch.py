@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from . import notices, values
+from . import input_doubts, values
 from .nb.server import target
 from .rows import Link, Ref, Row, Want, row
 from .settings import keys, numbers
@@ -47,7 +47,7 @@ BRIDGE = Table(
         OTHER_CONFIG,
         EXTERNAL_IDS,
     ),
-    notices=(notices.rstp_disables_stp,),
+    input_doubts=(input_doubts.rstp_disables_stp,),
 )
 
 # Of a port with several interfaces.
@@ -72,7 +72,7 @@ PORT = Table(
         OTHER_CONFIG,
         EXTERNAL_IDS,
     ),
-    notices=(notices.vlan_setting_is_ignored, notices.bond_lacks_lacp),
+    input_doubts=(input_doubts.vlan_setting_is_ignored, input_doubts.bond_lacks_lacp),
 )
 
 INTERFACE = Table(
@@ -93,7 +93,7 @@ INTERFACE = Table(
         OTHER_CONFIG,
         EXTERNAL_IDS,
     ),
-    notices=(notices.mtu_is_misplaced,),
+    input_doubts=(input_doubts.mtu_is_misplaced,),
 )
 
 MANAGER = Table(

@@ -124,8 +124,8 @@ class Table:
     rules: tuple[Callable[[dict], tuple[str, str] | None], ...] = ()
     # Which combinations are read by OVN, and seldom meant: the same, as a warning. What a task leaves as it is, is not doubted.
     doubts: tuple[Callable[[dict], tuple[str, str] | None], ...] = ()
-    # Warnings that the option strict accepts, because working tasks can have them. Each also gets the name of the parent's table.
-    notices: tuple[Callable[[dict, str], tuple[str, str] | None], ...] = ()
+    # Doubts that do not apply to compiled rows and rollbacks. Each also gets the name of the parent's table.
+    input_doubts: tuple[Callable[[dict, str], tuple[str, str] | None], ...] = ()
     # What is wrong when two rows of one parent look like this: the column and the rule, or None.
     conflicts: Callable[[dict, dict], tuple[str, str] | None] | None = None
     # A column and its value with which OVN passes over a row, and over all that hangs there.
@@ -172,7 +172,7 @@ class Table:
     @cached_property
     def has_rules(self) -> bool:
         """Whether there is something to say about a row as a whole."""
-        return bool(self.rules or self.doubts or self.notices or self.keyed or self.alone)
+        return bool(self.rules or self.doubts or self.input_doubts or self.keyed or self.alone)
 
     @cached_property
     def keyed(self) -> dict[str, Option]:

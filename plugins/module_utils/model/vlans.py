@@ -9,12 +9,7 @@ import re
 
 # How to get a trunk, for the messages about other attempts.
 TRUNK_REMEDY = "For a trunk, set vlan_tagged on the uplink, and give a NIC security_promiscuous: true and a provider network of its own."
-# The phrases by which a strict validation recognizes the warnings about trunks.
-BASE_60_VLAN = "YAML reads this VLAN range as one number in base 60"
 NO_TRUNK = "No NIC gets the tagged VLANs"
-NATIVE_VLAN = "without a tag, because it is also the uplink's vlan"
-HOST_ONLY_VLANS = "do not get these VLANs, which only that host lists"
-HOST_LACKS_VLANS = "has promiscuous NICs, but its own vlan_tagged lacks these VLANs"
 
 
 def vlan_range(text: str, lowest: int = 1, highest: int = 4094) -> range:

@@ -10,14 +10,6 @@ from functools import partial
 from itertools import chain
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.host.chassis.encapsulation import ACL_LIMIT
-from ansible_collections.overlay.ovn.plugins.module_utils.model.vlans import (
-    BASE_60_VLAN,
-    HOST_LACKS_VLANS,
-    HOST_ONLY_VLANS,
-    NATIVE_VLAN,
-    NO_TRUNK,
-)
 from ansible_collections.overlay.ovn.plugins.module_utils.run import uncollected
 from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import find_program
 
@@ -38,8 +30,6 @@ from .snapshot import Snapshot
 
 MODE, MODES = "ovn_validate_expectations", ("auto", "required", "never")
 STRICT, ACCEPTED = "ovn_validate_strict", "ovn_validate_accepted_warnings"
-# Earlier releases passed the inventories with these warnings in a strict validation.
-NEVER_FATAL = (ACL_LIMIT, BASE_60_VLAN, HOST_LACKS_VLANS, HOST_ONLY_VLANS, NATIVE_VLAN, NO_TRUNK)
 ALWAYS_UNCHECKED = (
     "the hosts (interfaces, bridges, bonds, MTU, packages and OVN release) and what is already deployed. Use overlay.ovn.site --check."
 )
@@ -68,8 +58,7 @@ def run(context: Context) -> None:
         )
     report.skip(ALWAYS_UNCHECKED)
     warnings = journal.read().notices
-    fatal = [text for text in warnings if not any(phrase in text for phrase in NEVER_FATAL)]
-    unaccepted = [text for text in fatal if not any(phrase in text for phrase in names(site.variables.value(ACCEPTED)))]
+    unaccepted = [text for text in warnings if not any(phrase in text for phrase in names(site.variables.value(ACCEPTED)))]
     if unaccepted and not report.errors and site.variables.flag(STRICT):
         raise PlanError(
             f"Warnings are errors because {STRICT} is set. Correct the inventory, or add a phrase of each warning to {ACCEPTED}.",

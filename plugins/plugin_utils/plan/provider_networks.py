@@ -15,7 +15,7 @@ from ...module_utils.errors import UNTOUCHED, Fault, InvalidInput, first_few
 from ...module_utils.inventory.hosts import told
 from ...module_utils.inventory.nics import ABSENT, ETH0
 from ...module_utils.inventory.places import desired_place, instance_hosts, nic_hosts, place_chassis, stored_place
-from ...module_utils.model.vlans import HOST_LACKS_VLANS, HOST_ONLY_VLANS, vlan_range
+from ...module_utils.model.vlans import vlan_range
 from ..contract.step import Context, PlanError, succeeded
 from ..inventory.lists import names
 from ..inventory.uplinks import host_uplinks
@@ -62,12 +62,12 @@ def trunk_warnings(site: Site) -> Iterator[str]:
             own, shared = _tagged_vlans(on_host, name), _tagged_vlans(site.resources.uplinks, name)
             if extra := own - shared:
                 yield (
-                    f"The promiscuous NICs on {host} {HOST_ONLY_VLANS} for uplink {name}: "
+                    f"The promiscuous NICs on {host} do not get these VLANs, which only that host lists for uplink {name}: "
                     f"{first_few(map(str, sorted(extra)))}. Add them to vlan_tagged in the ovn_uplinks of all hosts."
                 )
             if missing := shared - own:
                 yield (
-                    f"{host} {HOST_LACKS_VLANS} of uplink {name}: "
+                    f"{host} has promiscuous NICs, but its own vlan_tagged lacks these VLANs of uplink {name}: "
                     f"{first_few(map(str, sorted(missing)))}. If the NICs need them, give that host the uplink's list."
                 )
 

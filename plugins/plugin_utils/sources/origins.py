@@ -16,7 +16,6 @@ from ansible.module_utils.common.yaml import SafeLoader
 from jinja2 import Undefined
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model.spelling import fold
-from ansible_collections.overlay.ovn.plugins.module_utils.model.vlans import BASE_60_VLAN
 
 from ..inventory.lists import LISTS
 from ..settings.templates import Templates
@@ -66,7 +65,10 @@ class Origins:
                 line = file.text.count("\n", 0, match.start()) + 1
                 yield f"{file.name}:{line}: YAML reads this {match[1]} as one number in base 60. Write a single port, or a range such as 20-21."
             for line in _base_60_vlans(file.text) if "tagged" in file.text else ():
-                yield f"{file.name}:{line}: {BASE_60_VLAN}, so the uplink carries another VLAN. Write a range such as 10-20."
+                yield (
+                    f"{file.name}:{line}: YAML reads this VLAN range as one number in base 60, so the uplink carries another VLAN. "
+                    "Write a range such as 10-20."
+                )
 
     def _unencrypted(self, variables: Variables) -> list[SourceFile]:
         """Return the files that every run may search. Before ansible-core 2.19, decrypting needs a temporary file."""

@@ -58,7 +58,7 @@ validate and the Molecule scenario:
     With V(auto), the default, C(validate) evaluates C(ovn_expectations) if the controller has OVN. V(required) fails if that is
     impossible, and V(never) skips the evaluation.
   ovn_validate_strict: >-
-    With V(true), C(validate) also fails on warnings, except those about missing Geneve tunnels and most about C(vlan_tagged).
+    With V(true), C(validate) also fails on warnings.
   ovn_wrapper_role: The name of your own role, whose C(defaults) and C(vars) are read in addition to the inventory.
 status:
   ovn_status_backup_max_age:

@@ -63,13 +63,12 @@ def test_a_dry_run_warns_before_open_vswitch_is_installed(variables: dict[str, A
 
 
 @pytest.mark.parametrize(("variables", "expected"), VARIABLES)
-def test_strict_validation_warns_and_passes(variables: dict[str, Any], expected: bool) -> None:
-    validate.run(Context(inventory(variables).site(), None))
+def test_a_strict_validation_fails_unless_the_warning_is_accepted(variables: dict[str, Any], expected: bool) -> None:
+    project = inventory(variables)
+    if expected:
+        with pytest.raises(PlanError) as error:
+            validate.run(Context(project.site(), None))
+        assert [text.partition(":")[0] for text in error.value.result["problems"]] == ["h2"]
+        project.play["ovn_validate_accepted_warnings"] = [ACL_LIMIT]
+    validate.run(Context(project.site(), None))
     assert [text.partition(":")[0] for text in journal.read().notices if ACL_LIMIT in text] == ["h2"] * expected
-
-
-def test_strict_validation_still_fails_on_other_warnings() -> None:
-    with pytest.raises(PlanError) as error:
-        validate.run(Context(inventory({"ovn_encap_type": "vxlan", "ovn_ipsec_enabled": True}).site(), None))
-    (problem,) = error.value.result["problems"]
-    assert "ovn_ipsec_enabled" in problem

@@ -8,8 +8,8 @@ from __future__ import annotations
 import ipaddress
 
 from .. import values
+from ..input_doubts import acl_reaches_non_members
 from ..mentions import by_name
-from ..notices import acl_reaches_non_members
 from ..settings import flags, is_on, keys
 from ..strings import unescape
 from ..table import Option, Parent, Table
@@ -147,7 +147,7 @@ ACL = Table(
         is_readable("match"),
     ),
     doubts=(is_known("match"), outport_is_known),
-    notices=(acl_reaches_non_members,),
+    input_doubts=(acl_reaches_non_members,),
     mentions=(
         by_sets_and_groups("match", "ignores the ACL"),
         by_ports("match", "matches no packets for that port"),

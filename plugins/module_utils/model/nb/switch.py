@@ -8,8 +8,8 @@ from __future__ import annotations
 import ipaddress
 
 from .. import values
+from ..input_doubts import physical_port_keeps_tag, physical_port_lacks_addresses
 from ..mentions import by_key, by_name, by_words
-from ..notices import physical_port_keeps_tag, physical_port_lacks_addresses
 from ..settings import flags, free, keys, numbers, texts, words
 from ..table import Option, Own, Parent, Table
 from .common import DATABASE, EXTERNAL_IDS
@@ -217,7 +217,7 @@ LOGICAL_SWITCH_PORT = Table(
         _addresses_fit,
         _inner_port_has_a_tag,
     ),
-    notices=(physical_port_lacks_addresses, physical_port_keeps_tag),
+    input_doubts=(physical_port_lacks_addresses, physical_port_keeps_tag),
     mentions=(
         by_key("options", "router-port", "Logical_Router_Port", "forwards no packets to the router", only=("type", "router"), loose=True),
         by_name("peer", "Logical_Switch_Port", "forwards no packets to the peer switch", only=("type", "switch"), loose=True),

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from ...errors import first_few
-from ...model.vlans import NATIVE_VLAN, NO_TRUNK, TRUNK_REMEDY, vlan_range
+from ...model.vlans import NO_TRUNK, TRUNK_REMEDY, vlan_range
 from ..acl.rows import acls_in_force
 from ..acl.rule import NAMED_SIDE
 from ..base.reading import Reading
@@ -127,7 +127,7 @@ def _untagged_vlans(uplink: str, document: Document) -> Iterator[str]:
         )
     if lists_native:
         yield (
-            f"The promiscuous NICs on uplink {uplink} get VLAN {native} {NATIVE_VLAN}. "
+            f"The promiscuous NICs on uplink {uplink} get VLAN {native} without a tag, because it is also the uplink's vlan. "
             "Use it untagged in the guest and remove it from vlan_tagged, or give the uplink another vlan."
         )
 

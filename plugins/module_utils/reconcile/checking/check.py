@@ -20,7 +20,7 @@ from .names import Names
 from .relations import check_relations
 from .required_children import check_required_children
 from .rivals import check_rivals
-from .rules import check_rules, doubts, notices
+from .rules import check_rules, doubts
 from .taken import Taken
 from .written import Written
 
@@ -30,7 +30,7 @@ def check_plan(
 ) -> Callable[[], list[Fault]]:
     """Raise InvalidInput with all validation errors, and add transaction preconditions to the plan.
 
-    Return a function that computes the warnings; with C(strict) all but the notices are errors.
+    Return a function that computes the warnings; with C(strict) they are errors.
     C(left) is C(want) without its unchanged rows.
     """
     names, after = Names(plan, have, database), After(plan, have)
@@ -42,4 +42,4 @@ def check_plan(
     (faults if want.closed else plan.doubts).extend(check_rivals(plan, after, have, database))
     find_warnings = partial(doubts, left, plan, after)
     check_rules(after, faults + (find_warnings() if strict else []))
-    return lambda: [*find_warnings(), *notices(want, after)]
+    return find_warnings

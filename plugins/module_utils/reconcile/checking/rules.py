@@ -26,15 +26,15 @@ def check_rules(after: After, faults: list[Fault]) -> None:
 
 def doubts(want: Want, plan: Plan, after: After) -> list[Fault]:
     """Return all warnings: those already in the plan, duplicate values, and those that the tables define."""
-    shared = () if want.closed else doubles(plan, after)
-    return list(dict.fromkeys([*plan.doubts, *shared, *_said(after, attrgetter("doubts"), Keys.doubts)]))
+    # Compiled rows and rollbacks are not the user's input.
+    of_input = () if want.closed else (*doubles(plan, after), *_input_doubts(after))
+    return list(dict.fromkeys([*plan.doubts, *of_input, *_said(after, attrgetter("doubts"), Keys.doubts)]))
 
 
-def notices(want: Want, after: After) -> Iterator[Fault]:
-    """Yield the warnings that strict mode accepts. Compiled rows and rollbacks are not the user's input, and have none."""
-    for change in () if want.closed else after.judged:
+def _input_doubts(after: After) -> Iterator[Fault]:
+    for change in after.judged:
         row = change.wanted
-        for rule in row.ref.table.notices:
+        for rule in row.ref.table.input_doubts:
             if found := rule(after.of(change), row.link.parent.table.name if row.link else ""):
                 yield row.fault(*found)
 

@@ -144,18 +144,18 @@ TRUNK = """ovn_uplinks:
         ("vlan_tagged: [10-20]\n  mtu: 25:00", []),
     ],
 )
-def test_a_vlan_range_in_base_60_warns_but_passes_a_strict_validation(inventory, option, lines):
+def test_a_vlan_range_in_base_60_fails_a_strict_validation(inventory, option, lines):
     source = inventory({"group_vars/all.yml": TRUNK % option})
     result, warnings = run(validate.run, source, ovn_validate_strict=True)
-    assert not result
+    assert result.get("problems", []) == warnings
     assert [text.partition(": ")[0] for text in warnings] == [f"group_vars/all.yml:{line}" for line in lines]
     assert run(validation.invocation, source, common_playbook="site") == ({}, warnings)
 
 
-def test_tagged_vlans_without_a_promiscuous_nic_warn_but_pass_a_strict_validation(inventory):
+def test_tagged_vlans_without_a_promiscuous_nic_fail_a_strict_validation(inventory):
     source = inventory({"group_vars/all.yml": TRUNK % "vlan_tagged: [10]" + "ovn_instances:" + INSTANCE % "fw"})
     result, (warning,) = run(validate.run, source, ovn_validate_strict=True, ovn_networks=[{"name": "n", "provider": "LAN"}])
-    assert not result and "security_promiscuous" in warning
+    assert result["problems"] == [warning] and "security_promiscuous" in warning
 
 
 def test_a_partly_parsed_file_is_reported(inventory):
@@ -205,11 +205,11 @@ def test_the_examples_have_no_unused_input(source):
     ("shared", "own"),
     [("vlan: 10, vlan_tagged: [10, 20]", "[10, 20]"), ("vlan_tagged: [10, 20]", "[10]"), ("vlan_tagged: [10]", "[10, 30]")],
 )
-def test_an_incomplete_trunk_warns_but_passes_a_strict_validation(inventory, shared, own):
+def test_an_incomplete_trunk_fails_a_strict_validation(inventory, shared, own):
     site = (
         f"ovn_uplinks: [{{name: LAN, parent: br0, ipv4_gateway: 198.18.1.1/24, {shared}}}]\n"
         "ovn_instances: [{name: fw, host: h1, nics: [{network: n, type: tap, security_promiscuous: true}]}]\n"
     )
     source = inventory({"group_vars/all.yml": site, "host_vars/h1.yml": f"ovn_uplink_parents: {{LAN: {{vlan_tagged: {own}}}}}"})
     result, warnings = run(validate.run, source, ovn_validate_strict=True, ovn_networks=[{"name": "n", "provider": "LAN"}])
-    assert not result and any("promiscuous" in text for text in warnings)
+    assert result["problems"] == warnings and any("promiscuous" in text for text in warnings)

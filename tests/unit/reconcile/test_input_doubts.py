@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Warnings of the northbound modules that the option strict accepts."""
+"""Warnings of the northbound modules about rows that lose traffic or affect other ports. With the option strict, they are errors."""
 
 from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.model.notices import acl_reaches_non_members
+from ansible_collections.overlay.ovn.plugins.module_utils.model.input_doubts import acl_reaches_non_members
 
 from ...support.northd import Northd
 from ...support.tasks import as_action
@@ -18,8 +18,11 @@ SSH = {"direction": "to-lport", "priority": 1000, "match": "tcp.dst == 22", "act
 @pytest.fixture
 def warned(northbound):
     def run(module, **options):
-        result = as_action(module, {"nb_connection": [northbound.endpoint], "strict": True, **options}, False)
+        options["nb_connection"] = [northbound.endpoint]
+        strict = as_action(module, {**options, "strict": True}, True)
+        result = as_action(module, options, False)
         assert result.get("changed"), result
+        assert bool(strict.get("failed")) == bool(result.get("warnings")), strict
         return [text.partition(":")[0].split()[0] for text in result.get("warnings", ())]
 
     run("logical_switch", name="sw")

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Warnings about valid rows that lose traffic or affect more ports than they seem to. See Table.notices."""
+"""Warnings about valid rows that lose traffic or affect more ports than they seem to. See Table.input_doubts."""
 
 from __future__ import annotations
 
