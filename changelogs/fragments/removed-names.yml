@@ -24,6 +24,9 @@ removed_features:
     new name is not set. With AWX, run the ``awx`` playbook again, and correct any schedule that stores ``ovn_restore``.
 breaking_changes:
   - >-
+    Molecule scenario - a copy from 0.7.0 is no longer tested. Replace its ``tests/conftest.py`` and run ``molecule converge``. The old file
+    needs ansible-core before 2.23, and ``host_vars`` or ``group_vars`` in pytest's working directory can lead its tests to real hosts.
+  - >-
     validate - ``ovn_validate_strict`` also fails on the warnings about missing Geneve tunnels and about ``vlan_tagged``. Correct the
     inventory, or add a phrase of the warning to ``ovn_validate_accepted_warnings``.
   - >-

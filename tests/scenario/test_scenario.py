@@ -7,18 +7,16 @@ from __future__ import annotations
 
 import re
 import shutil
-import subprocess
 from pathlib import Path
 
 import yaml
 from ansible.utils.vars import merge_hash
 
-from ..support.ansible_without_tree import REJECTION, path_without_tree
+from ..support.ansible_without_tree import path_without_tree
 from ..support.guides import examples
-from .conftest import ROOT, Project
+from .conftest import Project
 
 USER_TESTS = Path(__file__).with_name("user_tests")
-RELEASE_0_7_0 = "e14d8ea1"
 
 
 def use_testinfra(project):
@@ -64,12 +62,8 @@ def test_quick_start(project):
     assert project.contacted() == set()
 
 
-def test_copy_from_0_7_0_and_pytest_by_hand(project: Project) -> None:
-    scenario, conftest = project.path / "molecule/default", project.path / "molecule/default/tests/conftest.py"
-    current = conftest.read_text()
-    release = subprocess.check_output([ROOT / "tests/tools/previous-release", "--export", RELEASE_0_7_0], text=True).strip()
-    shutil.rmtree(scenario)
-    shutil.copytree(Path(release, "extensions/molecule/default"), scenario)
+def test_pytest_by_hand(project: Project) -> None:
+    scenario = project.path / "molecule/default"
     inventory = re.search(r"```yaml\n(.*?)```", (project.collection / "README.md").read_text(), re.DOTALL)[1]
     (project.path / "inventory.yml").write_text(inventory)
     use_testinfra(project)
@@ -77,16 +71,12 @@ def test_copy_from_0_7_0_and_pytest_by_hand(project: Project) -> None:
     router = re.search(r"container (ovn-\w+)-host1", project.run("molecule", "converge"))[1] + ".router"
     assert "= 3 passed" in project.run("molecule", "verify")
 
-    # The old copy follows the user's variables to the controller, and needs --tree.
+    # The variables in the working directory must not lead the tests to the controller or a real host.
     by_hand = ("pytest", "molecule/default/tests")
     without_tree = ("env", f"PATH={path_without_tree(project.path / 'bin')}", *by_hand, "-k", "commands")
-    assert REJECTION in project.run(*without_tree, succeeds=False)
     for directory in ("host_vars", "group_vars"):
         (project.path / directory).mkdir()
     (project.path / "host_vars/host1.yml").write_text("ansible_connection: local")
-    assert "= 2 failed, 1 passed" in project.run(*by_hand, succeeds=False)
-
-    conftest.write_text(current)
     assert "= 3 passed" in project.run(*by_hand)
     (project.path / "host_vars/host1.yml").unlink()
     (project.path / "group_vars/all.yml").write_text("{ansible_connection: ssh, ansible_host: 198.18.0.11}")

@@ -11,7 +11,6 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import ERROR, WARNING, Finding
-from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge.firewall.published import EARLY_UNIT
 
 from ..contract.feature import Event, Feature
 from ..contract.record import line_for
@@ -96,7 +95,7 @@ class PublishedPorts(Feature):
             return None
         result = context.module(self.name, {"forwards": self.forwards})
         findings = list(self._gateway_findings())
-        if _has_drift(result):
+        if result["changed"]:
             findings.append(
                 Finding(
                     "published-port-drift",
@@ -128,14 +127,8 @@ class PublishedPorts(Feature):
 
     def drift(self, context: Context) -> Iterator[str]:
         result = context.try_module(self.name, {"forwards": self.forwards})
-        if result.get("failed") or _has_drift(result):
+        if result.get("failed") or result["changed"]:
             yield f"published ports: {result.get('msg') or 'the rules differ from the forwards in the northbound database'}"
-
-
-def _has_drift(result: Result) -> bool:
-    """Return whether anything but the early unit differs. Working hosts of release 0.6.0 lack that unit until the site playbook runs."""
-    pending = [each["after_header"] for each in result.get("diff", ())]
-    return bool(result["changed"]) and pending != [f"unit {EARLY_UNIT}"]
 
 
 def _has_managed_bridge(uplinks: Any) -> bool:

@@ -18,7 +18,6 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge.firewall import published
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.published_ports import run_published_ports
-from ansible_collections.overlay.ovn.plugins.plugin_utils.features.published_ports import _has_drift
 
 from ...support.host_system import sh
 from .conftest import Host, Namespaces
@@ -183,14 +182,11 @@ def test_drop_ins_cause_no_ordering_cycle(host, directory, setting):
 
 
 @pytest.mark.usefixtures("spaces")
-def test_the_early_unit_is_only_for_udp_and_its_absence_is_no_drift(host: Host) -> None:
+def test_the_early_unit_is_only_for_udp_and_its_absence_is_drift(host: Host) -> None:
     publish()
     for file in list(host.folder.rglob(f"{EARLY}.service")):
         file.unlink()
-    pending = publish(check=True)
-    assert pending["changed"] and not _has_drift(pending)
-    sh("nft flush ruleset")
-    assert _has_drift(publish(check=True))
+    assert publish(check=True)["changed"]
     publish()
     publish(protocol="tcp")
     assert not list(host.folder.rglob(f"{EARLY}.service"))
