@@ -33,3 +33,7 @@ breaking_changes:
     acl, port_group, logical_switch, logical_switch_port, topology - ``strict`` also fails for a new or changed ACL of a port group that
     selects no ports, and for a ``localnet`` or ``l2gateway`` port that has no addresses or keeps its tag with ``tag_request: 0``. Apply the
     remedy in the message, or omit ``strict`` in that task.
+  - >-
+    modules - ``container_driver``, ``container_info``, ``health_info``, ``host_integration``, ``interconnect_daemon``,
+    ``interconnect_database_info``, ``ipsec_host``, ``package_facts``, ``survey``, ``undo_history`` and ``upgrade_info`` serve only the
+    roles, and are now internal. They still work, but any release can change them. Use the roles and playbooks instead.

@@ -10,7 +10,7 @@ module: _copy_history
 short_description: (internal) Merge the undo histories of the hosts of a delegated loop
 version_added: 0.2.0
 description:
-  - This action is internal to the collection and may change without notice. Use M(overlay.ovn.undo_history) instead.
+  - This action is internal to the collection and may change without notice.
   - Each host receives the records of the hosts before it in the loop. A host that is listed again is contacted only if it lacks a record.
   - A host that fails causes a warning, because the network change is already applied. The host catches up with the next change.
 options:

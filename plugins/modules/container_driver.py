@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: container_driver
-short_description: Make OVN networks available to Docker and Podman
+short_description: (internal) Make OVN networks available to Docker and Podman
 version_added: 0.2.0
 author:
   - overlay.ovn contributors (@overlay-ovn)

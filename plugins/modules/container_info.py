@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: container_info
-short_description: Report the state of the Docker and Podman NICs of a host
+short_description: (internal) Report the state of the Docker and Podman NICs of a host
 version_added: 0.2.0
 notes:
   - Restart a container whose NIC is V(outdated), V(overriding), V(misrouted) or V(disconnected). In the last case, it may need to be

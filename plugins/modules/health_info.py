@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: health_info
-short_description: Inspect the OVN daemons, tunnels and disks of a host
+short_description: (internal) Inspect the OVN daemons, tunnels and disks of a host
 version_added: 0.1.0
 author:
   - overlay.ovn contributors (@overlay-ovn)

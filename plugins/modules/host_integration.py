@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: host_integration
-short_description: Integrate the OVN services of a host with needrestart and systemd
+short_description: (internal) Integrate the OVN services of a host with needrestart and systemd
 version_added: 0.2.0
 description:
   - Writes a file to C(/etc/needrestart/conf.d), so that package installations and library updates do not restart Open vSwitch and OVN.

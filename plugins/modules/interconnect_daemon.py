@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: interconnect_daemon
-short_description: Run ovn-ic on an OVN central host
+short_description: (internal) Run ovn-ic on an OVN central host
 version_added: 0.1.0
 description:
   - Writes the systemd unit of the interconnection daemon ovn-ic, and starts it. The daemon is restarted if its options, its trusted CAs

@@ -77,9 +77,6 @@ options:
       - The maximum time to wait for each command or daemon, in seconds.
     type: int
     default: 60
-seealso:
-  - module: overlay.ovn.interconnect_database_info
-  - module: overlay.ovn.interconnect_daemon
 """
 
 EXAMPLES = r"""

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: interconnect_database_info
-short_description: Get the state of the OVN interconnection databases on a host
+short_description: (internal) Get the state of the OVN interconnection databases on a host
 version_added: 0.1.0
 description:
   - Returns the RAFT state, trusted sites and problems of the interconnection database servers. The module also works on a host without

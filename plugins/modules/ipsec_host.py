@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: ipsec_host
-short_description: Configure IPsec for the Geneve tunnels of an OVN chassis
+short_description: (internal) Configure IPsec for the Geneve tunnels of an OVN chassis
 version_added: 0.1.0
 description:
   - Configures and starts strongSwan and ovs-monitor-ipsec with the certificate in C(/etc/ovn/pki/ipsec), and blocks unencrypted Geneve

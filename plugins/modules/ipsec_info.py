@@ -54,8 +54,6 @@ options:
         Without this option, a tunnel that has worked once counts as receiving until it gets new keys.
     type: dict
     version_added: 0.2.0
-seealso:
-  - module: overlay.ovn.ipsec_host
 """
 
 EXAMPLES = r"""

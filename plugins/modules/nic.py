@@ -113,7 +113,7 @@ options:
         elements: str
   container:
     description:
-      - Reserves the NIC for a Docker or Podman container, which need not exist. The driver that M(overlay.ovn.container_driver) installs
+      - Reserves the NIC for a Docker or Podman container, which need not exist. The driver that the C(containers) role installs
         gives the container the NIC and its O(guest_config) at each start.
       - Requires O(hwaddr), and cannot be combined with O(netns).
     type: dict

@@ -125,7 +125,7 @@ options:
             elements: str
       container:
         description:
-          - Reserves the NIC for a Docker or Podman container, which need not exist. The driver that M(overlay.ovn.container_driver) installs
+          - Reserves the NIC for a Docker or Podman container, which need not exist. The driver that the C(containers) role installs
             gives the container the NIC and its O(nics[].guest_config) at each start.
           - Requires O(nics[].hwaddr), and cannot be combined with O(nics[].netns).
         type: dict

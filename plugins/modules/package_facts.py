@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: package_facts
-short_description: Check whether specific packages are installed
+short_description: (internal) Check whether specific packages are installed
 version_added: 0.1.0
 description:
   - Queries installed packages with C(dpkg-query), or with C(rpm) if C(dpkg-query) is missing or lists no packages. If neither program

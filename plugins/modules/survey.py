@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: survey
-short_description: Compare a host with its desired state in one module run
+short_description: (internal) Compare a host with its desired state in one module run
 version_added: 0.1.0
 description:
   - Runs a list of read-only checks on a host and reports which of them match the desired state. The module never modifies the host.

@@ -38,8 +38,6 @@ options:
       - The number of seconds to wait for ovn-northd and the chassis to catch up. The task does not fail when this time expires.
     type: int
     default: 10
-seealso:
-  - module: overlay.ovn.health_info
 """
 
 EXAMPLES = r"""

@@ -35,8 +35,6 @@ options:
       - Maximum number of seconds to keep sending. The module returns earlier when all tunnels are set up or, with O(since), receiving.
     type: int
     default: 10
-seealso:
-  - module: overlay.ovn.health_info
 """
 
 EXAMPLES = r"""

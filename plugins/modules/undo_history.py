@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: undo_history
-short_description: List or replicate the undo history of network changes
+short_description: (internal) List or replicate the undo history of network changes
 version_added: 0.1.0
 description:
   - Lists the undo records that M(overlay.ovn.networks) saved on a host, exports them, and imports records from another host.

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: upgrade_info
-short_description: Inspect a host before an OVN upgrade
+short_description: (internal) Inspect a host before an OVN upgrade
 version_added: 0.1.0
 description:
   - Reports the running, installed and available versions of OVN and Open vSwitch, and the health of the host's daemons.

@@ -14,7 +14,6 @@ Networks and their resources:
   - network_backend
   - network_peer
   - network_zone
-  - undo_history
 NICs and uplinks on a host:
   - nic
   - nics
@@ -22,8 +21,6 @@ NICs and uplinks on a host:
   - bridge_mapping
   - external_ports
   - published_ports
-  - container_driver
-  - container_info
   - udp_flush
 Low-level topology:
   - topology
@@ -95,28 +92,20 @@ TLS and certificates:
 BGP, IPsec and other sites:
   - bgp_speaker
   - bgp_info
-  - ipsec_host
   - ipsec_info
   - interconnect
   - interconnect_info
-  - interconnect_daemon
   - interconnect_database
-  - interconnect_database_info
   - transit_switch
 LXD and Incus:
   - lxd_connection
   - lxd_info
 Packages and upgrades:
-  - package_facts
-  - host_integration
-  - upgrade_info
   - upgrade_step
 Diagnostics:
   - reachability
   - acl_log_info
   - drift_info
   - topology_graph
-  - health_info
   - tunnel_info
   - metrics_timer
-  - survey

@@ -52,4 +52,5 @@ def test_the_index_has_every_variable():
 
 def test_each_public_module_has_one_purpose():
     listed = [name for modules in load("modules").values() for name in modules]
-    assert sorted(listed) == sorted(path.stem for path in ROOT.glob("plugins/modules/[!_]*.py"))
+    public = [path.stem for path in ROOT.glob("plugins/modules/[!_]*.py") if "short_description: (internal)" not in path.read_text()]
+    assert sorted(listed) == sorted(public)
