@@ -18,22 +18,22 @@ description:
 notes:
   - B(Isolation.) The verdict for a packet depends only on the ACLs and default actions of its sender and its receiver. An IP address
     identifies a NIC only within the NIC's own network and that network's peers, so tenants with overlapping subnets can share an ACL.
-  - B(Default actions.) A NIC with at least one ACL has a default action for each direction, set by C(security_acls_default_ingress_action)
-    and C(security_acls_default_egress_action) on the NIC, or else on its network, or else V(reject). A NIC without ACLs has no rules and no
-    default actions. A packet to which no rule and no default action applies is allowed.
+  - B(Default actions.) A NIC has a default action for each direction, set by C(security_acls_default_ingress_action) and
+    C(security_acls_default_egress_action) on the NIC, or else on its network. If neither sets it, the action is V(reject) for a NIC with an
+    ACL, and V(allow) for a NIC without one.
   - B(Empty lists.) An empty list of sources, destinations or ports matches everything, like an omitted option, and causes a warning.
     To match nobody, disable the rule, or reference an address set, which may be empty.
   - B(Precedence.) Among the matching rules, V(drop) wins over V(reject), and V(reject) wins over V(allow) and V(allow-stateless). The rules of
     an ACL with O(flavor=incus) are reversed for a NIC whose default action in their direction is V(allow). The full order, highest first, is
-    drop, reversed allow, reject, reversed drop, allow.
-  - B(Within one network,) the sender's egress rules and the receiver's ingress rules are evaluated together, and the matching rule with the
-    highest precedence decides. If none matches, the sender's default egress action decides; if the sender has no ACL, the receiver's default
-    ingress action decides. An egress rule or default egress action that allows a packet therefore needs no ingress rule at the receiver.
-    To block such a packet, give the receiver an explicit V(drop) or V(reject) rule.
-  - B(Between networks,) a packet must pass two checks. First the sender's egress rules apply, followed by its default egress action. Then the
-    receiver's ingress rules apply, followed by its default ingress action. Traffic to or from the uplink has only the check of its NIC.
-  - B(Between peer networks,) the second check also includes the sender's egress rules from each ACL that both NICs have, so such a rule needs
-    no matching ingress rule. In this check the destinations V(@internal) and V(@external) do not match, unless one rule lists both.
+    drop, reversed allow, reject, reversed drop, allow. A reversed egress rule that blocks a broadcast or multicast has no exceptions.
+  - B(The receiver) gets a packet only if its own ingress rules allow it, or if none matches and its default ingress action is V(allow).
+    No rule or default action of the sender changes that.
+  - B(The sender) can block a packet with an egress rule. If none matches, its default egress action applies, unless the packet goes directly
+    to a NIC of the same network whose ingress rule allows it. If both default actions block a direct packet, that of the receiver decides and logs.
+  - B(Routed packets,) as with peer networks, forwards, routed prefixes and C(ipv4_l3only), must pass two checks. First the sender's egress
+    rules and default action apply, and then the receiver's ingress rules and default action. Traffic to or from the uplink has only the check of its NIC.
+  - B(Between peer networks,) the second check also includes the blocking egress rules of each ACL that both NICs have, unless they are
+    reversed. In this check the destinations V(@internal) and V(@external) do not match, unless one rule lists both.
   - B(Infrastructure traffic) is allowed regardless of default actions. This covers ARP, neighbor discovery, router advertisements, DHCP,
     multicast membership reports, DNS to the network's name servers, ping to the router, ICMP errors with a TTL of 255, and TCP resets.
     Explicit rules take precedence over these exceptions, so a V(drop) rule without conditions can block some of them. If a rule blocks the
@@ -47,10 +47,8 @@ notes:
     addresses and routed prefixes. V(@external) matches only routed packets whose other end is outside the network's subnets and routed prefixes.
   - B(Spoofing.) The router of a network that uses ACLs drops packets from the uplink whose source address belongs to the network.
     Set C(port_security) on the network or NIC to prevent an instance from using the address of another NIC.
-  - B(Routed packets within one network,) as with C(ipv4_l3only), forwards and routed prefixes, must pass both checks. The sender's egress
-    rules with V(allow) or V(allow-stateless) also apply in the second check. Those of an ACL that is assigned to the network can match any source
-    address of the network there.
-  - B(Stateless rules.) A packet is not tracked if it, or a reply to it, matches an V(allow-stateless) rule. Each direction is then evaluated separately.
+  - B(Stateless rules.) A NIC's port does not track a packet if the packet, or a reply to it, matches one of the NIC's V(allow-stateless)
+    rules. Allow both directions. The port at the other end still tracks the connection and admits its replies.
   - With O(flavor=lxd), OVN stores the ACL as one port group that holds all NICs that use the ACL. With O(flavor=incus), the ACL also has
     two port groups for ingress rules and two for egress rules.
   - When you take over an ACL from LXD or Incus, take over all networks and NICs that use the ACL in the same task. A NIC that is left out

@@ -11,8 +11,7 @@ ROUTER = r'inport == "[^"]+-lsp-router"'
 FRAMES, PORTS = r"(?:ip|!eth\.src\[40\])", r'inport == \{"[^}]+\}'
 PORT_LIST = re.compile(rf" \|\| (?:{PORTS}|\({FRAMES} && {PORTS}\))")
 ROUTED_MEMBERS = re.compile(rf"\({ROUTER} && ip4\.src == \{{\$(\w+)_ip4\}}\) \|\| \({ROUTER} && ip6\.src == \{{\$\1_ip6\}}\)")
-ROUTED_BACK = rf"(?: \|\| (?:{ROUTED_MEMBERS.pattern}|\({ROUTER} && \(ip4\.src == \S+ \|\| ip6\.src == \S+_routes_ip6\)\)))?"
-SENDER = re.compile(rf"^\(\({FRAMES} && \(inport == @\w+\)\){ROUTED_BACK}\)")
+SENDER = re.compile(rf"^\(\({FRAMES} && \(inport == @\w+\)\)\)")
 OUTSIDE = r"\((?:ip\d|ip\d\.src < \S+ \|\| ip\d\.src > [\w.:]+)\)"
 EXTERNAL = re.compile(rf'\((inport == "([^"]+)-ls-int-lsp-router") && {OUTSIDE}\) \|\| \(\1 && {OUTSIDE}\)')
 INCUS_GROUP = re.compile(r"@\w+_(ingress|egress)")

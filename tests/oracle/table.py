@@ -61,8 +61,11 @@ BESIDE = [
      "same priority, and OVN may apply either one."),
     ("ACL", "`@external` and peer networks match only routed packets to or from other networks. In LXD, `@external` includes neighbors "
      "reached through the router. In Incus, it includes link-local, broadcast and multicast traffic."),
-    ("ACL", "An `allow-stateless` rule has extra rows at priority 1 that disable connection tracking at both ports and in both directions. "
+    ("ACL", "An `allow-stateless` rule has extra rows at priority 1 that disable connection tracking in both directions at the NIC's own port. "
      "In Incus, a stateful rule of another NIC makes OVN drop the replies."),
+    ("ACL", "Egress rules that allow have priority 130, and default ingress actions that block have 150. In LXD and Incus, an egress rule or "
+     "default action that allows also opens the receiver. Between NICs, reversed egress rules use `from-lport`."),
+    ("ACL", "An explicit default action also applies to a NIC without ACLs."),
     ("Logical_Router_Policy", "For a network that uses ACLs, routers drop packets from the uplink that have one of the network's source "
      "addresses or arrive through a peer, and packets to link-local addresses."),
     ("Logical_Router_Policy", "Policies at priorities 1 and 2 drop packets for the uplink's routes that the router would send back to the uplink."),

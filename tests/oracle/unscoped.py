@@ -11,6 +11,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rule_rows 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.spoofing import ACL_POLICY_PRIORITIES
 
 from .acl_selectors import by_addresses
+from .one_stage import in_one_stage
 
 NETWORK_SUFFIX = re.compile(r"__\w+(?=_ip[46])")
 # The recorded rules name other ACLs only as their source.
@@ -23,6 +24,7 @@ INCUS_PRIORITIES = {499: 500, 301: 300}
 
 def unscoped(tables: dict[str, list[dict]]) -> dict[str, list[dict]]:
     """Return our rows with each member group merged into the ACL's own group, and without the anti-spoofing policies and untracking rows."""
+    tables = in_one_stage(tables)
     rules = {row["_uuid"]: row for row in tables["ACL"] if row["priority"] != UNTRACKED_PRIORITY}
     groups = {row["name"]: {**row, "acls": row["acls"].intersection(rules)} for row in tables["Port_Group"]}
     for name in [name for name in groups if "__" in name]:

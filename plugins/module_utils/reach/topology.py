@@ -11,9 +11,11 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cached_property
+from typing import Any
 
 from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, BFD_OWNER, CONFIG_MARK, FORWARD_MARK, KIND_MARK, LISTENER_MARK, NIC_MARK, OWNER_MARK
 from ..network.base.addresses import Address, Interface, Prefix, address_and_port, eui64
+from ..network.base.filters import sets_filters
 from ..network.base.memory import recalled
 from ..network.base.names import WITNESS_PORT
 from .trace import LOCALNET
@@ -74,6 +76,8 @@ class Port:
     accepts_unknown: bool = False
     # The uplink, if the port is in a provider network.
     provider: str = ""
+    # The NIC has an ACL, or a default action that blocks.
+    is_filtered: bool = False
 
     @cached_property
     def link_local(self) -> Address | None:
@@ -99,8 +103,8 @@ class Port:
 
     @property
     def is_unfiltered(self) -> bool:
-        """Whether the port is a NIC without ACLs in a provider network, which accepts every reply without tracking it."""
-        return bool(self.provider and self.instance and not self.acls)
+        """Whether the port is a NIC without filters in a provider network, which accepts every reply without tracking it."""
+        return bool(self.provider and self.instance and not self.is_filtered)
 
     def shares_uplink(self, other: Port | None) -> bool:
         """Return whether another port is in a different provider network of the same uplink, and thus on the same link."""
@@ -512,7 +516,7 @@ def _add_switch(
     topology.names[switch["_uuid"]] = f"network {network}"
     topology.switches[name] = network or name
     for row in ports:
-        port = _port(row, name, network, members.get(row["_uuid"], frozenset()), provider)
+        port = _port(row, name, network, members.get(row["_uuid"], frozenset()), stored)
         topology.ports[port.name] = port
         if port.kind == LOCALNET and not provider:
             topology.names[switch["_uuid"]] = f"uplink {port.network}"
@@ -621,7 +625,8 @@ def _members(groups: Iterable[dict], acls: Mapping[str, str]) -> dict[str, froze
     return {port: frozenset(names) for port, names in found.items()}
 
 
-def _port(row: dict, switch: str, network: str, acls: frozenset[str], provider: str) -> Port:
+def _port(row: dict, switch: str, network: str, acls: frozenset[str], network_options: Mapping[str, Any]) -> Port:
+    provider = str(network_options.get("provider") or "")
     nic = _entry(row, "network_nics", NIC)
     mac, addresses = _addresses([*sorted(row["addresses"]), row["dynamic_addresses"] or ""])
     if nic and provider:  # the port lists only the MAC address
@@ -644,6 +649,7 @@ def _port(row: dict, switch: str, network: str, acls: frozenset[str], provider: 
         tuple(sorted(row["port_security"])),
         "unknown" in row["addresses"],
         provider,
+        bool(nic and sets_filters(nic, network_options)),
     )
 
 

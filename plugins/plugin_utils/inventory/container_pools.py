@@ -15,6 +15,7 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.host.containers.records import DOCKER, PODMAN
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places import instance_hosts
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.filters import sets_filters
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import DEVICE_PREFIX, dynamic_instance
 
 Resource = dict[str, Any]
@@ -91,7 +92,7 @@ class Pool:
                 **member,
                 "name": DEVICE_PREFIX + self.name,
             }
-            filtered = any(each.get("security_acls") for each in (nic, self.options, self.network))
+            filtered = sets_filters(nic, self.options, self.network)
             container = {
                 "network": self.runtime_network,
                 "pool": self.name,

@@ -286,8 +286,8 @@ argument_specs:
                 elements: str
               security_acls_default_ingress_action:
                 description:
-                  - The action for packets to the instance that match no ACL rule. The default is the network's setting. A NIC without any
-                    ACL allows all traffic.
+                  - The action for packets to the instance that match no ACL rule. The default is the network's setting. If neither is set,
+                    a NIC with an ACL uses V(reject), and any other NIC V(allow).
                   - In a provider network, V(reject) acts as V(drop) for a NIC that is promiscuous, migrates or has several hosts.
                 type: str
                 choices: [allow, reject, drop]
@@ -297,8 +297,8 @@ argument_specs:
                 type: bool
               security_acls_default_egress_action:
                 description:
-                  - The action for packets from the instance that match no ACL rule. The default is the network's setting. A NIC without any
-                    ACL allows all traffic.
+                  - The action for packets from the instance that match no ACL rule. The default is the network's setting. If neither is
+                    set, a NIC with an ACL uses V(reject), and any other NIC V(allow).
                 type: str
                 choices: [allow, reject, drop]
               security_acls_default_egress_logged:

@@ -514,8 +514,8 @@ argument_specs:
             elements: str
           security_acls_default_ingress_action:
             description:
-              - The action for packets to an instance that match no ACL rule. The default is V(reject). Applies only to NICs that have at
-                least one ACL.
+              - The action for packets to an instance that match no ACL rule. If unset, NICs with an ACL use V(reject), and other NICs
+                V(allow).
             type: str
             choices: [allow, reject, drop]
           security_acls_default_ingress_logged:
@@ -524,8 +524,8 @@ argument_specs:
             type: bool
           security_acls_default_egress_action:
             description:
-              - The action for packets from an instance that match no ACL rule. The default is V(reject). Applies only to NICs that have at
-                least one ACL.
+              - The action for packets from an instance that match no ACL rule. If unset, NICs with an ACL use V(reject), and other NICs
+                V(allow).
             type: str
             choices: [allow, reject, drop]
           security_acls_default_egress_logged:

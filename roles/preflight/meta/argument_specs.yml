@@ -542,8 +542,8 @@ argument_specs:
             elements: str
           security_acls_default_ingress_action:
             description:
-              - The action for packets to an instance that match no ACL rule. The default is V(reject). Applies only to NICs that have at
-                least one ACL.
+              - The action for packets to an instance that match no ACL rule. If unset, NICs with an ACL use V(reject), and other NICs
+                V(allow).
             type: str
             choices: [allow, reject, drop]
           security_acls_default_ingress_logged:
@@ -552,8 +552,8 @@ argument_specs:
             type: bool
           security_acls_default_egress_action:
             description:
-              - The action for packets from an instance that match no ACL rule. The default is V(reject). Applies only to NICs that have at
-                least one ACL.
+              - The action for packets from an instance that match no ACL rule. If unset, NICs with an ACL use V(reject), and other NICs
+                V(allow).
             type: str
             choices: [allow, reject, drop]
           security_acls_default_egress_logged:
@@ -930,8 +930,8 @@ argument_specs:
                 elements: str
               security_acls_default_ingress_action:
                 description:
-                  - The action for packets to the instance that match no ACL rule. The default is the network's setting. A NIC without any
-                    ACL allows all traffic.
+                  - The action for packets to the instance that match no ACL rule. The default is the network's setting. If neither is set,
+                    a NIC with an ACL uses V(reject), and any other NIC V(allow).
                   - In a provider network, V(reject) acts as V(drop) for a NIC that is promiscuous, migrates or has several hosts.
                 type: str
                 choices: [allow, reject, drop]
@@ -941,8 +941,8 @@ argument_specs:
                 type: bool
               security_acls_default_egress_action:
                 description:
-                  - The action for packets from the instance that match no ACL rule. The default is the network's setting. A NIC without any
-                    ACL allows all traffic.
+                  - The action for packets from the instance that match no ACL rule. The default is the network's setting. If neither is
+                    set, a NIC with an ACL uses V(reject), and any other NIC V(allow).
                 type: str
                 choices: [allow, reject, drop]
               security_acls_default_egress_logged:

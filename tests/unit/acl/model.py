@@ -20,6 +20,7 @@ ROUTABLE_GROUPS = ("239.1.1.1", "ff05::3")
 STATELESS = "allow-stateless"
 # Highest precedence first: the action, and whether the rule is reversed (flavor incus, on a NIC whose default action is allow).
 PRECEDENCE = [("drop", False), ("allow", True), ("reject", False), ("reject", True), ("drop", True), ("allow", False)]
+BLOCKING = ("drop", "reject")
 
 
 @dataclass(frozen=True)
@@ -93,11 +94,20 @@ class Model:
         """Return whether the reply to a delivered packet returns along the same path."""
         if not (probe.sender["network"] or "network" in self.named("networks", probe.receiver["network"])):
             return False  # the receiver has no route to the uplink
-        return all(self._is_tracked(check) or self._decide(check) == "allow" for check in self._checks(probe.reversed()))
+        return all(map(self._passes_as_reply, self._checks(probe.reversed())))
+
+    def is_traceable(self, probe: Probe) -> bool:
+        """Return whether ovn-trace can follow the reply. It cannot if only the server's tracking saves it from a reversed rule."""
+        reply = self._checks(probe.reversed())[0]
+        return not (self._at_sender(reply) and self._is_tracked(reply, reply.entry) and not self._is_tracked(reply, reply.exit))
 
     def may_lose_reset(self, probe: Probe) -> bool:
         """Return whether an explicit rule can block the TCP reset of a rejection, so that the sender sees a drop."""
-        return any(action in ("drop", "reject") for check in self._checks(probe.reversed()) for action, _reversed in self._rules(check))
+        checks = self._checks(probe.reversed())
+        return any(action in BLOCKING for check in checks for action, _reversed in (*self._egress(check), *self._ingress(check)))
+
+    def is_filtered(self, nic: Resource) -> bool:
+        return bool(self._acls(nic)) or any(self._default(nic, direction) in BLOCKING for direction in ("ingress", "egress"))
 
     def are_peers(self, one: str, two: str) -> bool:
         return any({peering["network"], peering["target_network"]} == {one, two} for peering in self.config["network_peers"])
@@ -134,44 +144,70 @@ class Model:
     def _is_routed(self, probe: Probe) -> bool:
         origin, network = probe.sender["network"], probe.receiver["network"]
         if origin:
-            return self._is_inside(probe.source, origin) and not (self._has_acls(network) and probe.destination.startswith("fe80"))
+            return self._is_inside(probe.source, origin) and not (self._has_filters(network) and probe.destination.startswith("fe80"))
         gateway = next(each["name"] for each in self.config["networks"] if "network" in each)
-        protected = [*self._peers(gateway), *filter(self._has_acls, [gateway])]
+        protected = [*self._peers(gateway), *filter(self._has_filters, [gateway])]
         return (network == gateway or not self._has_acls(network)) and not any(self._is_inside(probe.source, each) for each in protected)
 
     def _has_acls(self, network: str) -> bool:
         return bool(self.named("networks", network).get("security_acls")) or any(map(self._acls, self.nics(network)))
 
+    def _has_filters(self, network: str) -> bool:
+        return self._has_acls(network) or any(map(self.is_filtered, self.nics(network)))
+
     def _decide(self, check: Check) -> str:
-        return (
-            self._strongest(self._rules(check)) or self._default(check.entry, "egress") or self._default(check.exit, "ingress") or "allow"
-        )
+        return self._at_sender(check) or self._at_exit(check)
+
+    def _at_sender(self, check: Check) -> str | None:
+        """Return how the sender's reversed rules block a unicast to another NIC, before the receiver's rules count."""
+        verdict = self._strongest(rule for rule in self._egress(check) if rule[1]) if check.probe.way == DIRECT else None
+        return verdict if verdict in BLOCKING else None
+
+    def _at_exit(self, check: Check) -> str:
+        """Nothing that the sender allows wins over the receiver's rules or its blocking default action."""
+        egress = [rule for rule in self._egress(check) if not (rule[1] and check.probe.way == DIRECT)]
+        if not check.exit:
+            return self._strongest(egress) or self._default(check.entry, "egress")
+        blocking = [rule for rule in egress if rule[0] in BLOCKING]
+        if verdict := self._strongest([*blocking, *self._ingress(check)]):
+            return verdict
+        if (verdict := self._default(check.exit, "ingress")) in BLOCKING:
+            return verdict
+        return "allow" if egress else self._default(check.entry, "egress")
+
+    def _passes_as_reply(self, check: Check) -> bool:
+        leaves = self._is_tracked(check, check.entry) or not self._at_sender(check)
+        return leaves and (self._is_tracked(check, check.exit or check.entry) or self._at_exit(check) == "allow")
 
     def _strongest(self, matching: Iterable[tuple[str, bool]]) -> str | None:
         rules = [("allow" if action == STATELESS else action, is_reversed) for action, is_reversed in matching]
         return min(rules, key=PRECEDENCE.index)[0] if rules else None
 
-    def _is_tracked(self, check: Check) -> bool:
-        return all(action != STATELESS for each in (check, check.reversed()) for action, _reversed in self._rules(each))
+    def _is_tracked(self, check: Check, nic: Resource | None) -> bool:
+        """Return whether the port of one end tracks the connection. Only its own stateless rules prevent that."""
+        outbound = check if nic is check.entry else check.reversed()
+        rules = [*self._own_egress(outbound), *self._ingress(outbound.reversed())]
+        return all(action != STATELESS for action, _reversed in rules)
 
-    def _rules(self, check: Check) -> Iterator[tuple[str, bool]]:
-        """Yield the action of each matching rule, and whether its precedence is reversed."""
-        for nic, direction in ((check.entry, "egress"), (check.exit, "ingress")):
-            if nic:
-                yield from self._matching(check, nic, direction, self._acls(nic))
+    def _ingress(self, check: Check) -> list[tuple[str, bool]]:
+        """Return the action of each matching rule of the receiver, and whether its precedence is reversed."""
+        return self._matching(check, check.exit, "ingress", self._acls(check.exit)) if check.exit else []
+
+    def _own_egress(self, check: Check) -> list[tuple[str, bool]]:
+        return self._matching(check, check.entry, "egress", self._acls(check.entry)) if check.entry else []
+
+    def _egress(self, check: Check) -> list[tuple[str, bool]]:
+        """Return the matching rules of the sender. In a peer network, those of a common ACL apply again if they block."""
         if check.entry or not check.exit:
-            return
-        if self._is_inside(check.probe.source, check.network):
-            yield from (
-                each
-                for each in self._matching(check, check.exit, "egress", self._uniform_acls(check.network))
-                if each[0].startswith("allow")
-            )
-        for nic in (each for each in self.config["network_nics"] if _within(check.probe.source, prefixes(each))):
-            if nic["network"] == check.network:
-                yield from (each for each in self._matching(check, nic, "egress", self._acls(nic)) if each[0].startswith("allow"))
-            elif self.are_peers(nic["network"], check.network):
-                yield from self._matching(check, nic, "egress", self._acls(nic) & self._acls(check.exit))
+            return self._own_egress(check)
+        return [
+            (action, is_reversed)
+            for name in self._peers(check.network)
+            for nic in self.nics(name)
+            if _within(check.probe.source, prefixes(nic))
+            for action, is_reversed in self._matching(check, nic, "egress", self._acls(nic) & self._acls(check.exit))
+            if action in BLOCKING and not is_reversed
+        ]
 
     def _matching(self, check: Check, nic: Resource, direction: str, acls: set[str]) -> list[tuple[str, bool]]:
         return [
@@ -214,20 +250,13 @@ class Model:
     def _acls(self, nic: Resource) -> set[str]:
         return {*nic.get("security_acls", ()), *self.named("networks", nic["network"]).get("security_acls", ())}
 
-    def _uniform_acls(self, network: str) -> set[str]:
-        """Return the network's own ACLs whose egress rules have the same precedence for all of its NICs."""
-        is_mixed = len({self._default(nic, "egress") == "allow" for nic in self.nics(network)}) > 1
-        return {
-            name
-            for name in self.named("networks", network).get("security_acls", ())
-            if not (is_mixed and self.named("network_acls", name)["flavor"] == "incus")
-        }
-
     def _option(self, nic: Resource, option: str) -> Any:
         return nic.get(option, self.named("networks", nic["network"]).get(option))
 
-    def _default(self, nic: Resource | None, direction: str) -> str | None:
-        return (self._option(nic, f"security_acls_default_{direction}_action") or "reject") if nic and self._acls(nic) else None
+    def _default(self, nic: Resource | None, direction: str) -> str:
+        if nic is None:
+            return "allow"
+        return self._option(nic, f"security_acls_default_{direction}_action") or ("reject" if self._acls(nic) else "allow")
 
 
 def _covers_service(rule: Resource, probe: Probe) -> bool:

@@ -36,13 +36,16 @@ class ProviderModel(Model):
     def _acls(self, nic):
         return set() if nic is MACHINE else super()._acls(nic)
 
+    def _default(self, nic, direction):
+        return "allow" if nic is MACHINE else super()._default(nic, direction)
+
     def _steps(self, probe):
         if probe.forged_mac or self._option(probe.sender, "port_security") and not owns(probe.sender, probe.source):
             yield "drop"
         for end, direction in ((probe.sender, "egress"), (probe.receiver, "ingress")):
             # The name of an ACL is not the destination of a multicast.
             check = Check(probe, "a1", probe.sender, MACHINE if probe.way == FLOODED else probe.receiver)
-            yield self._strongest(self._matching(check, end, direction, self._acls(end))) or self._default(end, direction) or "allow"
+            yield self._strongest(self._matching(check, end, direction, self._acls(end))) or self._default(end, direction)
 
 
 class ProviderSite(RandomSite):
@@ -103,7 +106,7 @@ class ProviderComparison(Comparison):
         return Case(probe, {"answered" if verdict == "allow" and has_reply else verdict}, has_reply)
 
     def wrong_one_way_segments(self):
-        """Send a SYN-ACK whose SYN took another path between all ends. Only the NICs with ACLs may drop it."""
+        """Send a SYN-ACK whose SYN took another path between all ends. Only filtered NICs may drop it."""
         pairs = list(permutations(self.model.nics("a1"), 2))
         numbers = [
             self.fabric.connect(sender["instance"], syn(sender, receiver, 6 if index % 2 else 4, 81)._replace(flags=SYN | ACK))
@@ -114,7 +117,8 @@ class ProviderComparison(Comparison):
             return [
                 f"one-way segment from {sender['instance']} to {receiver['instance']}"
                 for number, (sender, receiver) in zip(numbers, pairs)
-                if (receiver["instance"] in dict(self.fabric.seen(number, SYN | ACK))) == any(map(self.model._acls, (sender, receiver)))
+                if (receiver["instance"] in dict(self.fabric.seen(number, SYN | ACK)))
+                == any(map(self.model.is_filtered, (sender, receiver)))
             ]
 
         self.fabric.wait(lambda: not wrong())

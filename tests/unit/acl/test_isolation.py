@@ -82,8 +82,11 @@ def test_acls_of_other_nics_do_not_change_a_verdict(site, fabric, flavor):
         "network_nics": [client, lenient, bare, database, neighbor, closed, shared, unprotected, peer_database, peer_only, twin_of_bare],
     }
     expected = [
-        (client, neighbor, "allow"),
-        (client, shared, "allow"),
+        (client, neighbor, "reject"),
+        (client, shared, "reject"),
+        (client, database, "allow"),
+        (client, bare, "allow"),
+        (lenient, neighbor, "reject"),
         (client, closed, "reject"),
         (lenient, unprotected, "allow"),
         (client, peer_database, "allow"),

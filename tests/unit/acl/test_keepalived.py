@@ -78,7 +78,7 @@ def test_keepalived_fails_over_between_two_chassis(site: Site, fabric: Fabric, p
         networks=[network("a1", **uplinked(nat=True), ipv6_dhcp_stateful=False, port_security=True)],
         network_nics=nics,
         network_acls=[
-            {"name": "lb", "ingress": [{**ALLOW, "source": ["lb", "@external"]}]},
+            {"name": "lb", "ingress": [{**ALLOW, "source": ["lb", "client", "@external"]}]},
             {"name": "client", "egress": [{**ALLOW, "destination": ["lb"]}]},
         ],
         network_forwards=[{"network": "a1", "listen_address": listen, "target_address": target} for target, listen in FORWARDS.items()],

@@ -32,7 +32,7 @@ def config(rules, routed=False):
 
 
 def rule_matches(site):
-    return {row["match"] for row in site.rows("ACL") if row["priority"] == 300}
+    return {row["match"] for row in site.rows("ACL") if row["priority"] in (130, 300)}
 
 
 @pytest.mark.parametrize("rules, routed", [(FROM_WEB, False), (TO_WEB, False), ({"egress": [ALLOW]}, False), (FROM_WEB, True)])
@@ -54,7 +54,7 @@ def test_buckets_are_limited_and_do_not_repeat_address_sets():
 
 
 def test_a_named_acl_whose_instances_are_stopped_does_not_disable_the_rule(site, fabric):
-    given = config({"egress": [ALLOW, {"action": "drop", "destination": ["stopped", "10.0.1.11"]}]})
+    given = config({"ingress": [ALLOW], "egress": [ALLOW, {"action": "drop", "destination": ["stopped", "10.0.1.11"]}]})
     sender, blocked, _local, allowed = given["network_nics"][:4]
     given["network_acls"].append({"name": "stopped"})
     given["network_nics"].append(nic("a1", 99, "stopped", enabled=False))
@@ -67,6 +67,8 @@ def test_a_named_acl_whose_instances_are_stopped_does_not_disable_the_rule(site,
 def test_splitting_existing_rows_is_a_format_update_that_keeps_connections(site, fabric, database, monkeypatch, rules):
     given = config({direction: [{**rule, "protocol": "tcp", "destination_port": "80"}] for direction, (rule,) in rules.items()})
     client, server = given["network_nics"][:2]
+    if "egress" in rules:
+        server["security_acls_default_ingress_action"] = "allow"
     with monkeypatch.context() as earlier_release:
         earlier_release.setattr(splitting, "LONGEST_LIST", 1000)
         site.document(**given)
@@ -83,7 +85,7 @@ def test_splitting_existing_rows_is_a_format_update_that_keeps_connections(site,
     expected = [{"from": [client["instance"]], "to": [server["instance"]], "port": 80}]
     assert snapshot(fabric).evaluate(expected)[0].is_met
 
-    bucket = next(row for row in site.rows("ACL") if row["priority"] == 300 and client["instance"] in row["match"])
+    bucket = next(row for row in site.rows("ACL") if row["priority"] in (130, 300) and client["instance"] in row["match"])
     database.nbctl("--wait=sb", "remove", "Port_Group", "overlay_acl_web__overlay_a1", "acls", bucket["_uuid"])
     info = Site(site.server).info()
     assert len(info["drift"]) == 1 and not info["format_updates"]

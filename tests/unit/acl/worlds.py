@@ -34,7 +34,7 @@ def make_world(*, acls=(), sets=(), networks=(), peers=(), nics=()) -> Document:
 
 def make_settings(name: str, acls=(), **defaults):
     """C(defaults) are (action, logged) by direction."""
-    chosen = {**dict.fromkeys(("ingress", "egress"), ("reject", False)), **defaults}
+    chosen = {**dict.fromkeys(("ingress", "egress"), (None, False)), **defaults}
     found = {direction: SimpleNamespace(action=action, logged=logged) for direction, (action, logged) in chosen.items()}
     sides = {4: Side(4, ip_interface("10.10.1.1/24"), dhcp=True, nat=False), 6: Side(6, None, dhcp=False, nat=False)}
     return Settings(name, Names(f"overlay-{name}"), sides, uplink=None, mac="02:00:00:00:00:01", mtu=1442, domain="lxd", search=(), stateful=False,
@@ -46,7 +46,7 @@ def make_nic(instance: str, acls=(), network: str = "net1", **options):
     identity = (network, instance, "eth0")
     return SimpleNamespace(network=network, instance=instance, device="eth0", acls=tuple(acls), port=port,
                            options=options, identity=identity, nested=None, uplink=None, instance_id=instance, is_known=True,
-                           shared=(), enabled=True, all_routes=[])
+                           shared=(), promiscuous=False, enabled=True, all_routes=[])
 
 
 def _read(read, entry: dict):

@@ -115,7 +115,7 @@ def _is_listed(nics: list[Nic], network: Network, document: Document) -> bool:
 def _listed(nic: Nic, network: Network) -> tuple[object, ...]:
     """Return everything about a NIC that the match of a rule can depend on."""
     defaults = [nic.options.get(f"security_acls_default_{direction}_action") for direction in DIRECTIONS]
-    return nic.port, nic.mac, nic.acls, defaults, extra_prefixes(nic, network.settings)
+    return nic.port, nic.mac, nic.promiscuous, nic.acls, defaults, extra_prefixes(nic, network.settings)
 
 
 def peering_dependents(identity: tuple[str, ...], document: Document) -> list[Address]:

@@ -14,19 +14,15 @@ from ...model.marks import ACL_LAYOUT, ACL_MARK, ACL_NETWORK_MARK
 from ...model.rows import Link, Ref, Row, Scope, row
 from ..base.memory import remembered
 from ..base.reading import Reading
-from ..base.refs import nic_marks, refs_of
 from ..state.acl import Acl, member_group
 from ..state.document import Document, Network
 from ..state.nic import Nic
 from .acl import concerns_networks, read_acl
-from .log_meter import meter_columns, meter_rows, meter_scopes
+from .default_actions import has_filters
+from .log_meter import meter_rows, meter_scopes
 from .members import joined_groups, member_group_rows, network_marks_of, networks_using, peer_networks
-from .rule_rows import acl_row, default_log_name, failsafe_row, rule_rows, stage_of
+from .rule_rows import exempt_rows, failsafe_row, rule_rows, tracking_rows
 from .spoofing import spoofing_rows
-
-# What is done with packets of a NIC that no rule of its ACLs says anything about: direction, priority, the side it is on.
-# OVN puts what rejects 10 higher, and packets that leave one NIC for another must meet the sender's default first.
-DEFAULTS = (("egress", 111, "inport"), ("ingress", 100, "outport"))
 
 
 def acl_rows(acl: Acl, document: Document) -> list[Row]:
@@ -88,7 +84,8 @@ def acl_network_rows(acl: Acl, network: Network, document: Document) -> list[Row
         router = Ref(nb.LOGICAL_SWITCH_PORT, (names.internal_switch_port,))
         group = row(nb.PORT_GROUP, (acl.network_group(names),), {"ports": frozenset([router]), "external_ids": marks})
         members = [*member_group_rows(acl, network, document), *_missing_groups(acl, network, document)]
-        document.cache[key] = [*([] if network.settings.provider else [group]), *members, *_rule_rows(acl, document, marks, network)]
+        rules = [*_rule_rows(acl, document, marks, network), *exempt_rows(acl, network, marks), *tracking_rows(acl, network, marks)]
+        document.cache[key] = [*([] if network.settings.provider else [group]), *members, *rules]
     return document.cache[key]
 
 
@@ -129,7 +126,7 @@ def known_acls(network: Network, document: Document) -> list[str]:
 def network_acl_rows(network: Network, document: Document) -> list[Row]:
     """The rules of all ACLs that are in force on a network, as they are there."""
     rows = [each for name in acls_in_force(network, document) for each in acl_network_rows(document.acls[name], network, document)]
-    return [*rows, *spoofing_rows(network)] if rows else []
+    return [*rows, *spoofing_rows(network)] if has_filters(network, document) else []
 
 
 def acl_network_scopes(network: Network, document: Document) -> list[Scope]:
@@ -167,28 +164,3 @@ def _former_acls(nic: Nic, document: Document) -> list[Acl]:
     former = document.former_nic(nic.identity)
     names = [*(network.acls if network else ()), *(former.acls if former else ())]
     return list(filter(None, map(document.acls.get, names))) if former else []
-
-
-def nic_default_rows(nic: Nic, network: Network, document: Document) -> list[Row]:
-    """What is done with packets of a NIC that has ACLs, and that these say nothing about."""
-    group, marks = refs_of(network.names).port_group, nic_marks(network.names, nic.port)
-    rows = []
-    for direction, priority, side in DEFAULTS:
-        logged = nic_default(nic, network, direction, "logged")
-        log_name = default_log_name(nic, direction) if logged else None
-        meter = meter_columns(network.settings, document.former_network((network.name,)), logged)
-        action = nic_default(nic, network, direction, "action")
-        if network.settings.provider and nic.exclusive_feature and (direction, action) == ("ingress", "reject"):
-            action = "drop"  # the port also gets packets for other machines, or for its own guest on another host
-        stage = stage_of(direction, network)
-        rows.append(acl_row(group, priority, f'{side} == "{nic.port}"', action, marks, log_name, stage, **meter))
-        if network.settings.provider and (direction, action) == ("ingress", "reject"):
-            # Otherwise ovn-controller would build an error for every broadcast of the physical network.
-            rows.append(acl_row(group, priority + 1, f'{side} == "{nic.port}" && eth.mcast', "drop", marks, log_name, stage, **meter))
-    return rows
-
-
-def nic_default(nic: Nic, network: Network, direction: str, what: str):
-    """A default of the NIC, its C(action) or whether it is C(logged); else its network's."""
-    own = nic.options.get(f"security_acls_default_{direction}_{what}")
-    return getattr(network.settings.defaults[direction], what) if own is None else own

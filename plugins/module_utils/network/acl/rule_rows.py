@@ -1,32 +1,42 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Rules of ACLs as rows: precedence, match, name in the log."""
+"""Rules of ACLs as rows: precedence, match, name in the log.
+
+One to-lport stage evaluates both ends of a packet. In it, the sender's blocking rule beats the receiver's allow rule, which beats the
+receiver's default action, which beats the sender's allow rule. A reversed allow rule must also beat the sender's blocking rule, which
+closes a cycle. Between NICs, reversed egress rules are therefore evaluated earlier, in a from-lport stage.
+"""
 
 from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator
+from dataclasses import replace
 
 from ...errors import sure
 from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.rows import Ref, Row, row
+from ...model.strings import quote
 from ..base.flavors import Variant
 from ..state.acl import Acl, Rule, Subject, member_group
 from ..state.document import Document, Network
 from ..state.nic import Nic
 from .log_meter import meter_columns
-from .members import networks_using, peer_networks
+from .members import member_nics, networks_using, peer_networks
 from .rule import ICMP
-from .selectors import FROM_PORT, TO_PORT, Selectors, nobody, within
-from .splitting import Condition, any_of, fixed, split_matches
+from .selectors import DIRECT, FROM_PORT, ROUTED, TO_PORT, Selectors, nobody, within
+from .splitting import Condition, any_of, fixed, split_matches, value_set
 
 # Rules look at packets that leave the switch, for only there it is known through which port.
 STAGE = TO_PORT
 FAILSAFE_PRIORITY = 0
 # A stateless row disables connection tracking at any priority. Below the default actions, it never decides a verdict.
 UNTRACKED_PRIORITY = 1
+# The stage of the reversed egress rules between NICs, and the priority of the row that exempts other packets from it.
+AFTER_LB = {"apply-after-lb": "true"}
+EXEMPT_PRIORITY = 501
 # The ICMP types that connection tracking treats as the two directions of a ping.
 ECHO_TYPES = {"icmp4": {8: 0, 0: 8}, "icmp6": {128: 129, 129: 128}}
 # A connection that was allowed is allowed both ways.
@@ -41,7 +51,7 @@ def stage_of(direction: str, network: Network | None) -> str:
 
 
 def acl_row(
-    group: Ref, priority: int, match: str, action: str, marks: Merge, log_name: str | None = None, stage: str = STAGE, **columns: str | None
+    group: Ref, priority: int, match: str, action: str, marks: Merge, log_name: str | None = None, stage: str = STAGE, **columns: object
 ) -> Row:
     """A rule of a group of ports; with a name it is logged."""
     return row(nb.ACL, (stage, priority, match, None), {
@@ -61,16 +71,42 @@ def failsafe_row(group: str, marks: Merge) -> Row:
 
 def rule_rows(acl: Acl, rule: Rule, document: Document, marks: Merge, network: Network | None) -> Iterator[Row]:
     """Yield the rows of a rule: those in one network, or without a network those that all networks share."""
-    meter = meter_columns(acl, document.former_acl(acl.identity), rule.state == "logged")
     selectors = Selectors(rule, document, network, stage_of(rule.direction, network))
+    meter = meter_columns(acl, document.former_acl(acl.identity), rule.state == "logged")
+    # In an egress rule, allow-stateless would disable connection tracking at the receiver's port.
+    action = "allow" if rule.is_stateless and rule.direction == "egress" else rule.action
     for variant in acl.flavor.variants(acl.group, rule.direction):
         log_name = rule_log_name(variant, rule) if rule.state == "logged" else None
-        for group, match in _matches(acl, rule, variant, selectors):
-            yield acl_row(group, variant.priorities[rule.action], match, rule.action, marks, log_name, selectors.stage, **meter)
-        # Each port tracks connections separately, and drops replies as invalid if it has seen only one direction.
-        for stage, reverse in ((FROM_PORT, False), (FROM_PORT, True), (TO_PORT, True)) if rule.is_stateless else ():
-            for group, match in _matches(acl, rule, variant, Selectors(rule, document, network, stage, reverse)):
-                yield row(nb.ACL, (stage, UNTRACKED_PRIORITY, match, None), {"action": rule.action, "external_ids": marks}, parent=group)
+        priority = variant.priorities[rule.action]
+        for each, group, conditions in _verdicts(acl, variant, selectors):
+            columns = {**meter, "options": AFTER_LB} if each.path == DIRECT else meter
+            for match in split_matches(conditions, rule_log_name(variant, rule), acl.network_rule_count):
+                yield acl_row(Ref(nb.PORT_GROUP, (group,)), priority, match, action, marks, log_name, each.stage, **columns)
+        if rule.is_stateless:
+            yield from _untracked_rows(acl, variant, selectors, marks)
+
+
+def tracking_rows(acl: Acl, network: Network, marks: Merge) -> list[Row]:
+    """Return the row that makes other ports track connections beside stateless rules, whatever other ACLs the network has."""
+    if not any(rule.is_stateless for rule in acl.enabled_rules):
+        return []
+    return [acl_row(Ref(nb.PORT_GROUP, (member_group(acl.everybody, network.names),)), UNTRACKED_PRIORITY, "0", "allow", marks)]
+
+
+def exempt_rows(acl: Acl, network: Network, marks: Merge) -> list[Row]:
+    """Return the row that limits the from-lport rows of reversed egress rules to unicasts between NICs.
+
+    That stage precedes OVN's DHCP, DNS and neighbor discovery, and does not know the receivers of a multicast.
+    """
+    if network.settings.provider or not any(rule.direction == "egress" for rule in acl.enabled_rules):
+        return []
+    exempt = f"eth.dst == {network.settings.mac} || eth.mcast || nd"
+    variants = [variant for variant in acl.flavor.variants(acl.group, "egress") if variant.is_reversed]
+    rows = []
+    for variant in variants:
+        group, match = Ref(nb.PORT_GROUP, (member_group(variant.group, network.names),)), f"inport == @{variant.group} && ({exempt})"
+        rows.append(acl_row(group, EXEMPT_PRIORITY, match, "allow", marks, stage=FROM_PORT, options=AFTER_LB))
+    return rows
 
 
 def rule_log_name(variant: Variant, rule: Rule) -> str:
@@ -92,16 +128,53 @@ def fitted(name: str) -> str:
     return f"{head[:LOG_NAME_MAX - len(digest) - len(tail) - 1]}-{digest}{tail}"
 
 
-def _matches(acl: Acl, rule: Rule, variant: Variant, selectors: Selectors) -> Iterator[tuple[Ref, str]]:
-    """Yield the port group and the match of each row. OVN applies a row on every switch where its group has a port."""
-    network = selectors.network
+def _verdicts(acl: Acl, variant: Variant, selectors: Selectors) -> Iterator[tuple[Selectors, str, list[Condition]]]:
+    """Yield the selectors, the port group and the conditions of each row. OVN applies a row on every switch where its group has a port."""
+    rule, network = selectors.rule, selectors.network
+    home = _home(acl, rule, variant, network)
+    if network is None or network.settings.provider or rule.direction == "ingress":
+        yield selectors, home, _match(acl, variant, selectors)
+    elif variant.is_reversed:
+        yield from ((each, home, [*_match(acl, variant, each), *limits]) for each, limits in _reversed_paths(selectors))
+    else:
+        yield selectors, home, _match(acl, variant, selectors)
+        if not rule.allows and (from_peers := _from_peers(acl, rule, variant, selectors)):
+            yield selectors, member_group(acl.everybody, network.names), from_peers
+
+
+def _reversed_paths(selectors: Selectors) -> Iterator[tuple[Selectors, list[Condition]]]:
+    """Yield the selectors and the additional conditions of a reversed egress rule for each path of a packet."""
+    rule, document = selectors.rule, selectors.document
+    if rule.only_leaves_network:
+        yield selectors, []
+        return
+    yield replace(selectors, path=ROUTED), [fixed(f"ip && {selectors.router('dst')}", to_router=True)]
+    yield replace(selectors, stage=FROM_PORT, path=DIRECT), []
+    if rule.allows:
+        return
+    # A MAC address does not identify the receivers of a multicast, or a promiscuous NIC.
+    named = [document.acls[name] for name in rule.named_acls]
+    nics = [nic for acl in named for nic in member_nics(acl, acl.everybody, sure(selectors.network), document)]
+    promiscuous = sorted({quote(nic.port) for nic in nics if nic.promiscuous})
+    yield selectors, [fixed(f"eth.mcast || outport == {value_set(promiscuous)}" if promiscuous else "eth.mcast")]
+
+
+def _untracked_rows(acl: Acl, variant: Variant, selectors: Selectors, marks: Merge) -> Iterator[Row]:
+    """Yield the rows that disable connection tracking at the NIC's own port. A port that tracks only one direction drops it as invalid."""
+    rule = selectors.rule
+    group = Ref(nb.PORT_GROUP, (_home(acl, rule, variant, selectors.network),))
+    stages = [(FROM_PORT, True)] if rule.direction == "ingress" else [(FROM_PORT, False), (TO_PORT, True)]
+    for stage, reverse in stages:
+        conditions = _match(acl, variant, replace(selectors, stage=stage, reverse=reverse))
+        for match in split_matches(conditions, rule_log_name(variant, rule), acl.network_rule_count):
+            yield row(nb.ACL, (stage, UNTRACKED_PRIORITY, match, None), {"action": rule.action, "external_ids": marks}, parent=group)
+
+
+def _match(acl: Acl, variant: Variant, selectors: Selectors) -> list[Condition]:
+    """Return the conditions of a rule, beginning with the NICs that have it."""
+    rule = selectors.rule
     own = selectors.group("dst", acl, variant.group) if rule.direction == "ingress" else selectors.sender(acl, variant.group)
-    rows = [(_home(acl, rule, variant, network), [own, *_conditions(rule, selectors)])]
-    if network and rule.direction == "egress" and (from_peers := _from_peers(acl, rule, variant, selectors)):
-        rows.append((member_group(acl.everybody, network.names), from_peers))
-    for group, parts in rows:
-        for match in split_matches(parts, rule_log_name(variant, rule), acl.network_rule_count):
-            yield Ref(nb.PORT_GROUP, (group,)), match
+    return [own, *_conditions(rule, selectors)]
 
 
 def _home(acl: Acl, rule: Rule, variant: Variant, network: Network | None) -> str:
@@ -114,8 +187,9 @@ def _home(acl: Acl, rule: Rule, variant: Variant, network: Network | None) -> st
 
 
 def _from_peers(acl: Acl, rule: Rule, variant: Variant, selectors: Selectors) -> list[Condition]:
-    """Return the conditions under which an egress rule applies to packets from a peer network: sender and receiver both have the ACL.
+    """Return the conditions under which a blocking egress rule applies again in a peer network, where it sees the target of a forward.
 
+    Sender and receiver must both have the ACL.
     @internal and @external describe the sender's network, so neither matches here, unless the rule lists both and thus means everywhere.
     """
     peers = networks_using(acl, peer_networks(sure(selectors.network), selectors.document), selectors.document)

@@ -28,6 +28,8 @@ from .members import member_nics, networks_using, own_prefixes, peer_networks
 from .splitting import Condition, Term, any_of, fixed, value_set
 
 TO_PORT, FROM_PORT = "to-lport", "from-lport"
+# The paths of a packet from a NIC: to the router, or as a unicast to another port.
+ROUTED, DIRECT = "routed", "direct"
 PORT = {"src": "inport", "dst": "outport"}
 OPPOSITE = {"src": "dst", "dst": "src"}
 VERSIONS = (4, 6)
@@ -49,7 +51,8 @@ def within(field: str, first: str, last: str | None = None) -> str:
 class Selectors:
     """Match conditions of a rule in one network, or without a network those that are the same everywhere.
 
-    `end` is src or dst, as the rule sees it. With `reverse`, the conditions match the replies instead.
+    `end` is src or dst, as the rule sees it. With `reverse`, the conditions match the replies instead. With a `path`, the caller
+    restricts the row to those packets, so the conditions need not be right for others.
     """
 
     rule: Rule
@@ -57,6 +60,7 @@ class Selectors:
     network: Network | None
     stage: str = TO_PORT
     reverse: bool = False
+    path: str | None = None
 
     def field(self, end: str) -> str:
         """Return the suffix of the header fields that hold one end of the rule."""
@@ -87,17 +91,11 @@ class Selectors:
         )
 
     def sender(self, acl: Acl, group: str) -> Condition:
-        """Match the senders of an egress rule. An allow rule also matches their packets that the router sends back into the network."""
-        network = sure(self.network)
-        if self.rule.only_leaves_network:  # the router's port is on the sender's chassis
-            return self.group("src", acl, group) if self.reverse else fixed(f"inport == @{group}")
-        direct, settings = self.group("src", acl, group), network.settings
-        if settings.provider or not self.rule.allows:
-            return direct
-        nics = member_nics(acl, group, network, self.document)
-        if acl.name in settings.acls and not settings.host_ports() and len(nics) == len(self.document.nics_of(network.name)):
-            return any_of([direct, self._routed("src", self._in_network("src", network))])  # saves two flows per address
-        return any_of([direct, self.routed_members("src", acl, group, [network])])
+        """Match the senders of an egress rule."""
+        is_routed = self.rule.only_leaves_network or self.path == ROUTED
+        if is_routed and not self.reverse:  # the router's port is on the sender's chassis
+            return fixed(f"inport == @{group}")
+        return self.group("src", acl, group)
 
     def routed_members(self, end: str, acl: Acl, group: str, networks: Sequence[Network]) -> Condition:
         """Match routed packets by the addresses of a group's NICs in these networks."""
@@ -173,6 +171,8 @@ class Selectors:
         return any_of([self.routed_members(end, acl, acl.everybody, nearby), *direct])
 
     def _internal(self, end: str) -> Condition:
+        if self.path == DIRECT:
+            return fixed("ip")
         network = sure(self.network)
         direct = self._ports(end, network.names.port_group, self.document.nics_of(network.name), network.settings.host_ports())
         return any_of([fixed(self._in_network(end, network)), *direct])
@@ -192,6 +192,8 @@ class Selectors:
 
         `group` holds the enabled ones of the NICs. A split rule uses it for the end whose chassis evaluates the rule.
         """
+        if self.path == ROUTED:
+            return []
         field, values = self._list(end, nics, other_ports)
         field = f"{ANY_FRAME if self.rule.allows else 'ip'} && {field}"
         condition = _listing(field, values)

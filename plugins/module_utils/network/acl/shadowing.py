@@ -13,7 +13,7 @@ from ipaddress import ip_network
 from ..state.acl import Acl, Rule, Subject
 from ..state.document import Document, Network
 from ..state.nic import Nic
-from .rows import nic_default
+from .default_actions import default_action
 from .rule import DIRECTIONS, ICMP, PORT_MAX
 
 LAST_ADDRESS = {4: 2**32 - 1, 6: 2**128 - 1}
@@ -52,7 +52,7 @@ def warn_in_assignment(network: Network, nic: Nic | None, document: Document) ->
     settings = network.settings
     names = (*settings.acls, *(nic.acls if nic else ()))
     for direction in DIRECTIONS if names else ():
-        allows = (nic_default(nic, network, direction, "action") if nic else settings.defaults[direction].action) == "allow"
+        allows = (default_action(nic, settings, direction) if nic else settings.defaults[direction].action) == "allow"
         versions = tuple(version for version, side in settings.sides.items() if side.subnet) or (4, 6)
         key = "shadowed rules", names, direction, allows, versions
         if key not in document.cache:

@@ -8,6 +8,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 PRIORITIES = {"allow": 300, "allow-stateless": 300, "reject": 400, "drop": 500}
+# An egress rule that allows ranks below the receiver's default action (acl/default_actions.py), so it opens no port of a neighbor.
+ORDINARY = {"ingress": PRIORITIES, "egress": {**PRIORITIES, "allow": 130, "allow-stateless": 130}}
 # Where all is allowed by default, what is allowed explicitly goes before what is refused.
 # Incus uses 500 and 300, which tie with the opposite action in PRIORITIES; OVN's choice is then undefined. Here the drop rule wins.
 REVERSED = {"allow": 499, "allow-stateless": 499, "reject": 400, "drop": 301}
@@ -19,6 +21,7 @@ class Variant:
 
     group: str
     priorities: dict[str, int]
+    is_reversed: bool = False
 
 
 class Lxd:
@@ -39,7 +42,7 @@ class Lxd:
         return {base}
 
     def variants(self, base: str, direction: str) -> list[Variant]:
-        return [Variant(base, PRIORITIES)]
+        return [Variant(base, ORDINARY[direction])]
 
 
 class Incus(Lxd):
@@ -59,7 +62,7 @@ class Incus(Lxd):
         return {self.everybody(base), *chosen}
 
     def variants(self, base: str, direction: str) -> list[Variant]:
-        return [Variant(f"{base}_{direction}", PRIORITIES), Variant(f"{base}_{direction}_reversed", REVERSED)]
+        return [Variant(f"{base}_{direction}", ORDINARY[direction]), Variant(f"{base}_{direction}_reversed", REVERSED, is_reversed=True)]
 
 
 FLAVORS = {"lxd": Lxd(), "incus": Incus()}

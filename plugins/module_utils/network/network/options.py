@@ -221,7 +221,7 @@ class _NetworkReader:
 
     def _default(self, direction: str) -> Default:
         option = f"security_acls_default_{direction}"
-        return Default(self.get(f"{option}_action", "reject"), self.get(f"{option}_logged", False))
+        return Default(self.get(f"{option}_action"), self.get(f"{option}_logged", False))
 
     def _zones(self) -> None:
         """Zones that the names of instances are published in: kept for those who write them."""

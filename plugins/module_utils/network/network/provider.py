@@ -12,7 +12,7 @@ from ...model import northbound as nb
 from ...model.edits import Default, Merge
 from ...model.marks import TRUNK_MARK
 from ...model.rows import Row, row
-from ..acl.rows import acls_in_force
+from ..acl.default_actions import has_filters
 from ..acl.selectors import FROM_PORT, TO_PORT, within
 from ..base.reading import Reading
 from ..base.refs import derived_marks, network_marks, refs_of
@@ -104,7 +104,7 @@ def check_provider(settings: Settings, document: Document, reading: Reading) -> 
 def provider_rows(network: Network, document: Document) -> list[Row]:
     """Return the localnet port, the baseline rules and what a promiscuous NIC needs. A network without ACLs tracks no connections."""
     names, switch, uplink = network.names, refs_of(network.names).internal_switch, sure(network.settings.provider)
-    rules = list(BASELINE) if acls_in_force(network, document) else []
+    rules = list(BASELINE) if has_filters(network, document) else []
     stored, is_promiscuous = document.observed.internal_switches.get(names.internal_switch), has_promiscuous_nic(network, document)
     trunk = "true" if is_promiscuous and uplink.tagged_vlans else None
     # This key outlasts the option, because OVN keeps the learned addresses of a port until they expire or the port is deleted.

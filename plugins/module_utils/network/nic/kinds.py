@@ -9,6 +9,7 @@ from collections.abc import Callable, Hashable, Mapping
 from typing import Any
 
 from ...model import northbound as nb
+from ..acl.default_actions import has_filters, is_filtered
 from ..acl.dependents import member_dependents, migration_dependents, usage_dependents
 from ..base.reading import Reading
 from ..base.uses import Address
@@ -72,6 +73,7 @@ def _affects_network(nics: list[Nic | None], network: str, document: Document, f
         reasons.append(_affects_nat(nics, settings, document))
         reasons.append(_affects_resolvers(nics, settings, document))
         reasons.append(_affects_trunk(nics, settings))
+        reasons.append(_affects_filters(nics, settings, document, former))
     reasons.append(_affects_publishing(nics, network, document))
     return any(reasons)
 
@@ -84,6 +86,13 @@ def _may_be_unreadable(nics: list[Nic | None], document: Document) -> bool:
 def _affects_port_security(nics: list[Nic | None], network: str, document: Document, former: Document) -> bool:
     shared_addresses = {nic.shared if nic else () for nic in nics}
     return len(shared_addresses) > 1 or uses_port_security(network, document) != uses_port_security(network, former)
+
+
+def _affects_filters(nics: list[Nic | None], settings: Settings, document: Document, former: Document) -> bool:
+    """Return whether the network gets its first filtered NIC, or loses its last one."""
+    if settings.acls or settings.name not in former.networks or len({bool(nic and is_filtered(nic, settings)) for nic in nics}) == 1:
+        return False
+    return len({has_filters(side.networks[settings.name], side) for side in (document, former)}) > 1
 
 
 def _affects_nat(nics: list[Nic | None], settings: Settings, document: Document) -> bool:

@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from ..acl.rows import nic_default
+from ..acl.default_actions import default_action
+from ..base.filters import BLOCKING
 from ..base.reading import Reading
 from ..state.document import Document
 from ..state.nic import Nic
@@ -68,4 +69,4 @@ def _is_filtered(nic: Nic, direction: str, document: Document) -> bool:
     if any(rule["action"] in ("drop", "reject") for rule in rules):
         return True
     allows_all = any(not any(map(rule.get, ("source", "destination", "protocol"))) for rule in rules)
-    return bool(acls) and not allows_all and nic_default(nic, document.networks[nic.network], direction, "action") in ("drop", "reject")
+    return not allows_all and default_action(nic, document.networks[nic.network].settings, direction) in BLOCKING

@@ -9,7 +9,7 @@ from typing import cast
 
 from ...model import northbound as nb
 from ...model.rows import Row, row
-from ..acl.rows import acls_in_force
+from ..acl.default_actions import has_filters
 from ..base.addresses import Address
 from ..base.refs import derived_marks, refs_of
 from ..listener.forward import Forward, forward_targets
@@ -30,7 +30,7 @@ def resolver_rows(settings: Settings, document: Document) -> list[Row]:
     """Return the rules of a network that uses ACLs."""
     routers = {side.router for side in settings.sides.values()}
     servers = [each for each in settings.resolvers() if each not in routers]
-    if settings.provider or not (servers and acls_in_force(document.networks[settings.name], document)):
+    if settings.provider or not (servers and has_filters(document.networks[settings.name], document)):
         return []
     names = settings.names
     # Replies need connection tracking. One allow-related row enables it for the whole switch, even if it matches nothing.

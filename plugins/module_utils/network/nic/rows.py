@@ -13,8 +13,9 @@ from ...model.marks import ADDRESSES_MARK, CONFIG_MARK, DRAINED_MARK, KIND_MARK,
 from ...model.rows import Ref, Row, Scope, row
 from ...model.table import Table
 from ...model.values import spelt
+from ..acl.default_actions import is_filtered, nic_default_rows
 from ..acl.dependents import relisted_rows, relisted_scopes
-from ..acl.rows import nic_default_rows, nic_group_rows
+from ..acl.rows import nic_group_rows
 from ..base.addresses import Prefix
 from ..base.refs import NIC_TABLES, Refs, nic_marks, refs_of
 from ..state.document import Document, Network
@@ -80,11 +81,11 @@ def _port(nic: Nic, here: Addressing, refs: Refs, dhcpv4: Ref, document: Documen
 
 
 def group_rows(nic: Nic, port: Ref, network: Network, refs: Refs, document: Document) -> list[Row]:
-    """Its place in the groups of its network and of its ACLs; without any ACL all is allowed."""
+    """Its place in the groups of its network and of its ACLs, and its default actions."""
     if not nic.is_known:
         return [Row(refs.port_group, {"ports": Members(remove=frozenset([port]))}), *nic_group_rows(nic, port, [], document)]
     acls = document.acls_of(nic)
-    defaults = nic_default_rows(nic, network, document) if acls else []
+    defaults = nic_default_rows(nic, network, document) if is_filtered(nic, network.settings) else []
     return [Row(refs.port_group, {"ports": Members(add=frozenset([port]))}), *nic_group_rows(nic, port, acls, document), *defaults]
 
 
@@ -126,7 +127,7 @@ def _tables(here: Addressing) -> list[Table]:
         *([nb.NAT] if may_be_translated(here) else []),
         *([nb.DHCP_OPTIONS] if nic.overrides_dhcp else []),
         *([nb.QOS] if nic.bandwidth != UNLIMITED or settings.provider and nic.can_migrate else []),
-        *([nb.ACL] if nic.acls or settings.acls else []),
+        *([nb.ACL] if is_filtered(nic, settings) else []),
     ]
 
 

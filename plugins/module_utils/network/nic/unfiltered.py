@@ -13,7 +13,7 @@ from collections.abc import Iterable
 from ...model import northbound as nb
 from ...model.marks import UNFILTERED_PREFIX
 from ...model.rows import Ref, Row, row
-from ..acl.rows import acls_in_force
+from ..acl.default_actions import has_filters, is_filtered
 from ..acl.rule_rows import UNTRACKED_PRIORITY
 from ..acl.selectors import FROM_PORT, TO_PORT
 from ..base.refs import derived_marks
@@ -47,8 +47,8 @@ def _must_stay_tracked(network: Network, nics: Iterable[Nic], observed: Observed
 def _group_rows(network: Network, document: Document) -> list[Row]:
     name, marks = f"{UNFILTERED_PREFIX}{network.names.port_group}", {"external_ids": derived_marks(network.names)}
     group = Ref(nb.PORT_GROUP, (name,))
-    nics = document.nics_of(network.name) if acls_in_force(network, document) and not network.settings.acls else []
-    ports = frozenset(Ref(nb.LOGICAL_SWITCH_PORT, (nic.port,)) for nic in nics if not nic.acls)
+    nics = document.nics_of(network.name) if has_filters(network, document) and not network.settings.acls else []
+    ports = frozenset(Ref(nb.LOGICAL_SWITCH_PORT, (nic.port,)) for nic in nics if not is_filtered(nic, network.settings))
     if not ports or _must_stay_tracked(network, nics, document.observed):
         return [Row(group, state="absent")]
     rules = [

@@ -140,8 +140,8 @@ class Acl:
 
     @cached_property
     def matched_acls(self) -> set[str]:
-        """Return the ACLs whose members the rules list: the named ones, and this one if it has egress or stateless rules."""
-        own = {self.name for rule in self.enabled_rules if rule.direction == "egress" or rule.is_stateless}
+        """Return the ACLs whose members the rules list: the named ones, and this one if it has egress rules."""
+        own = {self.name for rule in self.enabled_rules if rule.direction == "egress"}
         return own.union(*(rule.named_acls for rule in self.enabled_rules))
 
     @cached_property

@@ -63,9 +63,9 @@ class Lease:
 
 @dataclass(frozen=True)
 class Default:
-    """What becomes of a packet that no ACL names."""
+    """What becomes of a packet that no ACL names. The action is None unless the network sets it."""
 
-    action: str = "reject"
+    action: str | None = None
     logged: bool = False
 
 

@@ -9,6 +9,7 @@ import shlex
 from collections.abc import Iterator
 
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import Finding
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.filters import sets_filters
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.reasons import OFFSET
 
 from .site import Result, Site
@@ -32,8 +33,8 @@ def filtered_networks(site: Site) -> set[str]:
     base_names = {name for each in denying for name in each["networks"]}
     return {
         *(name for name, each in site.networks.items() if each["base_name"] in base_names),
-        *(name for name, each in site.stored["networks"].items() if each.get("security_acls")),
-        *(nic["network"] for nic in site.info.get("nics", ()) if site.nic_options(nic).get("security_acls")),
+        *(name for name, each in site.stored["networks"].items() if sets_filters(each)),
+        *(nic["network"] for nic in site.info.get("nics", ()) if sets_filters(site.nic_options(nic))),
     }
 
 

@@ -32,8 +32,8 @@ def open_ports(sender: str, receiver: str, version: int) -> list[int]:
 
 
 @FAMILIES
-def test_egress_rule_opens_a_peer_nic_with_the_same_acl(version: int) -> None:
-    assert open_ports("g3", "v3", version) == list(PORTS)
+def test_egress_rule_does_not_open_a_peer_nic_with_the_same_acl(version: int) -> None:
+    assert open_ports("g3", "v3", version) == []
 
 
 @FAMILIES

@@ -1,0 +1,71 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The default actions of a NIC, which decide the packets that match no ACL rule."""
+
+from __future__ import annotations
+
+from ...model.rows import Row
+from ..base.filters import BLOCKING
+from ..base.refs import nic_marks, refs_of
+from ..state.document import Document, Network
+from ..state.nic import Nic
+from ..state.settings import Settings
+from .log_meter import meter_columns
+from .rule import DIRECTIONS
+from .rule_rows import acl_row, default_log_name, stage_of
+
+# Between two NICs, a receiver that blocks wins over the sender's default action and its allow rules (base/flavors.py).
+# A receiver that allows leaves the decision to the sender.
+BLOCKING_INGRESS_PRIORITY, EGRESS_PRIORITY, ALLOWING_INGRESS_PRIORITY = 150, 111, 100
+
+
+def default_action(nic: Nic, settings: Settings, direction: str) -> str:
+    """Return the NIC's own default action, or else that of its network. If neither is set, only a NIC with an ACL rejects."""
+    explicit = nic.options.get(f"security_acls_default_{direction}_action") or settings.defaults[direction].action
+    return explicit or ("reject" if nic.acls or settings.acls else "allow")
+
+
+def is_filtered(nic: Nic, settings: Settings) -> bool:
+    """Return whether a NIC has an ACL or a default action that blocks. Other NICs have no ACL rows."""
+    return bool(nic.acls or settings.acls) or any(default_action(nic, settings, direction) in BLOCKING for direction in DIRECTIONS)
+
+
+def has_filters(network: Network, document: Document) -> bool:
+    """Return whether a network has an ACL or a filtered NIC."""
+    key = "has filters", network.name
+    if key not in document.cache:
+        nics = document.nics_of(network.name)
+        document.cache[key] = bool(network.settings.acls) or any(is_filtered(nic, network.settings) for nic in nics)
+    return document.cache[key]
+
+
+def nic_default_rows(nic: Nic, network: Network, document: Document) -> list[Row]:
+    """Return the default actions of a filtered NIC. One that allows also enables the connection tracking that its replies need."""
+    settings = network.settings
+    group, marks = refs_of(network.names).port_group, nic_marks(network.names, nic.port)
+    rows = []
+    for direction, side in (("egress", "inport"), ("ingress", "outport")):
+        logged = _is_logged(nic, settings, direction)
+        log_name = default_log_name(nic, direction) if logged else None
+        meter = meter_columns(settings, document.former_network((network.name,)), logged)
+        action = default_action(nic, settings, direction)
+        if settings.provider and nic.exclusive_feature and (direction, action) == ("ingress", "reject"):
+            action = "drop"  # the port also gets packets for other machines, or for its own guest on another host
+        priority, stage = _priority(direction, action), stage_of(direction, network)
+        rows.append(acl_row(group, priority, f'{side} == "{nic.port}"', action, marks, log_name, stage, **meter))
+        if settings.provider and (direction, action) == ("ingress", "reject"):
+            # Otherwise ovn-controller would build an error for every broadcast of the physical network.
+            rows.append(acl_row(group, priority + 1, f'{side} == "{nic.port}" && eth.mcast', "drop", marks, log_name, stage, **meter))
+    return rows
+
+
+def _priority(direction: str, action: str) -> int:
+    if direction == "egress":
+        return EGRESS_PRIORITY
+    return BLOCKING_INGRESS_PRIORITY if action in BLOCKING else ALLOWING_INGRESS_PRIORITY
+
+
+def _is_logged(nic: Nic, settings: Settings, direction: str) -> bool:
+    own = nic.options.get(f"security_acls_default_{direction}_logged")
+    return settings.defaults[direction].logged if own is None else own
