@@ -22,7 +22,7 @@ from ..docsite_navigation import is_internal
 
 LABEL = "ansible_collections.overlay.ovn.docsite."
 SAFETY_SECTIONS = ("Confirmations", "Overrides of safety checks")
-MAX_REPEATED_WORDS = 25
+MAX_REPEATED_WORDS = 12
 HEADER = """\
 ..
   SPDX-FileCopyrightText: overlay.ovn contributors
