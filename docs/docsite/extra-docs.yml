@@ -98,4 +98,3 @@ sections:
       - guide_decisions
       - guide_testing
       - guide_extending
-      - guide_releasing

@@ -2,7 +2,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 
-"""A play or batch starts only if a host finished the previous one. The design decisions in the manual give the reason."""
+"""A play or batch starts only if a host finished the previous one.
+
+Ansible ends a playbook only if the new failures equal the size of the batch. An earlier unreachable host makes that count too small, and
+any_errors_fatal or run_once counts a new one twice. The next play or batch then starts, and could reboot a second RAFT member. Each play of
+a playbook that changes something therefore records its start and end on the controller, and fails if the previous batch of the site has no
+end. It fails instead of using end_play, so that the user's later plays skip those hosts too.
+
+A play whose hosts were all lost earlier records nothing, so the play before an essential one checks for its hosts with next_group.
+
+any_errors_fatal and run_once also override ignore_unreachable, and fail all hosts without a message. A task that ignores unreachable hosts
+therefore turns both off, or sets ignore_errors.
+"""
 
 from __future__ import annotations
 
