@@ -68,11 +68,16 @@ def membership(cloud, state):
     return {**PLAY, "hosts": "central", "tasks": [{"overlay.ovn.chassis_membership": {"name": "h0", "state": state, **options}}]}
 
 
+def test_a_role_rejects_a_plan_id_before_any_change(cloud):
+    run = cloud.play([{**PLAY, "roles": ["overlay.ovn.network"]}], "-e", "ovn_plan_id=plan-000000000000")
+    assert run.status == 2 and run.text.count('"path": "ovn_plan_id"') == 2, run.text
+    assert run.tasks[-1]["task"].endswith("no effect in this play"), run.text
+
+
 def test_the_roles_report_what_they_do_not_apply(cloud):
     cloud.variables.update(
         ovn_ipsec=True,
         ovn_forwards=[],
-        ovn_plan_id="0123456789ab",
         ovn_instances=[instance(0, 2, 1), instance(1, 2, 1), {**instance(2, 2, 1), "host": "h02"}],
         ovn_expectations=[{"from": "c0", "to": "c1", "protocol": "tcp", "port": 22}],
     )
@@ -80,7 +85,7 @@ def test_the_roles_report_what_they_do_not_apply(cloud):
     run = cloud.play([membership(cloud, "evacuated"), {**PLAY, "roles": roles, "tasks": [SHOW]}])
     assert (attached(run), run.on("chassis"), run.on("uplink")) == ([("h1", "c1")], ["h1"], ["h1"])
     text = " ".join(run.text.split())
-    expected = ("ovn_network_forwards?", "ovn_plan_id", "c2 on h02", "Expectation not met", "evacuated host h0")
+    expected = ("ovn_network_forwards?", "c2 on h02", "Expectation not met", "evacuated host h0")
     assert [each for each in expected if each not in text] == [] and text.count("NOT ENCRYPTED") == 2, run.text
 
 

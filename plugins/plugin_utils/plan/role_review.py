@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Warn about the input that the roles do not apply in a user's play. Only a removed variable fails here; each role rejects the rest."""
+"""Review the input that the roles do not apply in a user's play. Only a removed variable or an unchecked plan is an error."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from typing import Any
 
 from jinja2 import UndefinedError
 
-from ...module_utils.errors import UNTOUCHED, OvnError, first_few
+from ...module_utils.errors import UNTOUCHED, Fault, InvalidInput, OvnError, first_few
 from ...module_utils.inventory import faults
 from ...module_utils.inventory.nics import PRESENT
 from ...module_utils.inventory.places import listed_hosts
@@ -27,7 +27,7 @@ from ..settings.nics import Nics
 from ..settings.site import RoleSettings, Site
 from ..summary import journal
 from ..summary.failures import module_error
-from . import evacuated_hosts, unused_input
+from . import approval, evacuated_hosts, unused_input
 from .deployment import Verification
 
 ENTERED = "__common_entered"
@@ -36,8 +36,6 @@ FILES_REVIEWED: run_state.Key[bool] = run_state.Key("roles/files-reviewed")
 STAGES = {"central": "central", "chassis": "chassis", "uplink": "uplinks", "network": "networks", "instance_nic": "nics"}
 # The variables that only the playbooks read, each with the roles that it would affect and what those do instead.
 PLAYBOOK_ONLY = {
-    "ovn_plan_id": (STAGES, "The roles apply their changes WITHOUT comparing them with the approved plan."),
-    "ovn_plan_verify": (STAGES, "The roles do not fail if they find changes."),
     "ovn_plan_publish_id": (STAGES, "The roles compute no plan ID."),
     "ovn_extra": (("uplink", "network", "instance_nic"), "Add its resources to the lists of the roles."),
     "ovn_serial": (("chassis", "uplink"), "Set the keyword serial in your play."),
@@ -61,6 +59,7 @@ def enter(context: Context) -> Entry:
     site = context.site
     if not context.user_play:
         return {}
+    _reject_unchecked_plan(site)
     role = site.variables["ansible_role_name"].rpartition(".")[2]
     reject_removed(site.variables)
     for warning in variable_warnings(site.variables.raw):
@@ -130,6 +129,15 @@ def warn_expectations(context: Context, arguments: Mapping[str, Any]) -> None:
     result = context.try_module("networks", {**arguments, "report_rows": 0})
     if result.get("failed"):
         journal.warn(f"ovn_expectations could not be verified: {str(module_error(result)).replace(UNTOUCHED, '').strip()}")
+
+
+def _reject_unchecked_plan(site: Site) -> None:
+    """Raise InvalidInput if the run has a plan to compare or verify, and the site playbook has not done so. An empty ID approves nothing."""
+    given = {approval.VARIABLE: approval.VARIABLE in site.variables, "ovn_plan_verify": site.variables.flag("ovn_plan_verify")}
+    unchecked = [name for name, is_given in given.items() if is_given]
+    if unchecked and not missing_roles.site_ran(site.hosts.site_id):
+        problem = "roles cannot check a plan. Import the playbook overlay.ovn.site before this play, or remove the variable."
+        raise InvalidInput([Fault(name, problem) for name in unchecked])
 
 
 def _record_call(context: Context, role: str) -> bool:

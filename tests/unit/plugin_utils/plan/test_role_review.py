@@ -10,6 +10,7 @@ from ansible.errors import AnsibleConnectionFailure
 
 pytest.importorskip("ansible.cli")
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.feature import ROLES, Event, role_defaults
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import central, evacuated_hosts, role_review
@@ -56,13 +57,26 @@ class Play(Inventory):
 
 
 def test_a_complete_playbook_reads_once_and_gets_no_warning():
-    play = Play(ovn_prune="no", ovn_metrics=False)
+    play = Play(ovn_prune="no", ovn_metrics=False, ovn_plan_verify=False)
     assert play.run(*CORE) == ([], []) and play.reads == 1
 
 
 def test_the_playbooks_of_the_collection_are_not_reviewed():
     play = Play(ovn_ipsec=True, ovn_plan_id="abc")
     assert play.run(*CORE, user_play="") == ([], []) and not play.reads
+
+
+@pytest.mark.parametrize("role", [*CORE, "host_firewall"])
+@pytest.mark.parametrize(("name", "value"), [("ovn_plan_id", "plan-0123456789ab"), ("ovn_plan_id", ""), ("ovn_plan_verify", "yes")])
+def test_each_host_rejects_a_plan_unless_the_site_playbook_has_checked_it(role, name, value):
+    play = Play(**{name: value})
+    play.play["ansible_role_name"] = f"overlay.ovn.{role}"
+    for host in play.hosts:
+        with pytest.raises(InvalidInput) as error:
+            role_review.enter(Context(play.site(host), None, user_play="play"))
+        assert [fault.path for fault in error.value.faults] == [name]
+    run_state.append(missing_roles.SITE_RUNS, play.site().hosts.site_id)
+    assert play.run(role) == ([], [])
 
 
 def test_an_application_play_needs_no_other_input_or_role():
@@ -74,7 +88,6 @@ def test_an_application_play_needs_no_other_input_or_role():
     ("name", "value"),
     [
         ("ovn_forwards", []),
-        ("ovn_plan_id", "0123456789ab"),
         ("ovn_prune", True),
         ("ovn_serial", 1),
         ("ovn_extra", {"ovn_networks": []}),
