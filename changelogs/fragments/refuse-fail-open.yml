@@ -10,3 +10,8 @@ breaking_changes:
     roles - in your own playbook, a role now fails before any change if ``ovn_plan_id`` is defined or ``ovn_plan_verify`` is true, unless
     ``site`` ran earlier in that playbook. The roles used to apply changes that nobody had approved. Import ``overlay.ovn.site`` before the
     play, or stop passing the variable. In an AWX workflow, every job after a check job with ``ovn_plan_publish_id`` receives the ID.
+  - >-
+    site, validate, central - if ``ovn_tls`` is not set, databases that the collection manages are no longer deployed or kept without TLS,
+    because anyone who reaches them controls the networks. This affects sites that still use plain TCP, and new sites with a ``tcp:``
+    endpoint in ``ovn_northbound_connection`` or ``ovn_southbound_connection``. Set ``ovn_tls: true`` and run ``site`` for all hosts, or set
+    ``ovn_tls: false`` to keep TCP. The other playbooks work without the variable.

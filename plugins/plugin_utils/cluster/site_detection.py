@@ -11,11 +11,6 @@ from ...module_utils.cluster.configuration import CUSTOM, TCP, TLS
 from ...module_utils.errors import first_few
 from ..summary.failures import module_error
 
-PLAIN_TCP = (
-    "The OVN databases use plain TCP, so anyone who can reach ports 6641 and 6642 controls the networks. To switch to TLS, set "
-    "ovn_tls: true and run the overlay.ovn.site playbook for all hosts. To keep TCP and silence this warning, set ovn_tls: false."
-)
-
 
 def detect_site(results: list[dict[str, Any]], new_site_tls: bool) -> dict[str, Any]:
     """Summarize a loop of cluster_info over the central hosts. C(new_site_tls) applies if none of them is configured.
@@ -28,12 +23,13 @@ def detect_site(results: list[dict[str, Any]], new_site_tls: bool) -> dict[str, 
         ((kind, name) for kind in (TLS, TCP, CUSTOM) for name in inspected if inspected[name]["transport"] == kind), ("", "")
     )
     tls = transport == TLS if transport else new_site_tls
-    warning = PLAIN_TCP if transport == TCP or not (transport or tls) and inspected else ""
+    warning = ""
     if failed and tls and not transport:
         reason = next(module_error(each) for each in results if each["item"] == failed[0]).rstrip(".") or "no answer"
         warning = f"Cannot read the OVN configuration of {first_few(failed)}: {reason}. TLS is assumed, because ovn_tls is not set."
     return {
         "tls": tls,
+        "has_custom_listeners": transport == CUSTOM,
         "host": host,
         "reachable": bool(inspected),
         "warning": warning,

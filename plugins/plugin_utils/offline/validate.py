@@ -18,6 +18,7 @@ from ..inventory.inventory_sources import inventory_problem
 from ..inventory.lists import names
 from ..inventory.role_input import similar_name, variable_warnings
 from ..plan import availability, batches, scale, validation
+from ..plan.detection import transport_faults
 from ..plan.provider_networks import trunk_warnings
 from ..settings.host_addresses import OwnAddresses
 from ..settings.scale import Scale
@@ -90,6 +91,7 @@ class Validator:
             return ""
         references = located(validation.inventory_errors(self._new.site), self._remaining.paths())
         self._report.add(self._snapshot.independent(references))
+        self._report.add(self._snapshot.independent(transport_faults(self._new.site)))
         compiles = self._remaining.settle(self._compile)
         self._remaining.report_dependents()
         bridge_warnings = self._addresses.bridge_warnings(self._new.site.resources.uplinks)

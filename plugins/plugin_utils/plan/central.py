@@ -16,13 +16,14 @@ from ..cluster.election_timer import timer_changes
 from ..cluster.plans import cluster_plan
 from ..contract.step import Context, PlanError, Result, StepResult
 from ..inventory.template_values import template_value_errors
-from ..runtime import run_state
+from ..runtime import missing_roles, run_state
 from ..settings.central import CLUSTER, NORTHD_FILE, UNITS, Central
 from ..settings.databases import UNUSABLE
 from ..settings.pki import Pki
 from ..settings.site import Site
 from ..summary import journal
 from ..summary.recorder import with_unreachable
+from .detection import transport_faults
 
 WRITTEN_VARIABLES = ("ovn_central_admitted", "ovn_service_user", "ovn_central_options_file", "ovn_central_options_variable")
 # By host: the optional phases that the host needs.
@@ -67,6 +68,9 @@ def validate(context: Context) -> None:
             f"The address of {site.host.name} is not known: ansible_host is not an IP address and the host has no default IPv4 "
             "address. Set ovn_central_address for it. Nothing was changed on this host."
         )
+    # The entry points that restore or recover the databases use this step too, but record no call.
+    if site.host.name in missing_roles.hosts_of("central") and (errors := transport_faults(site)):
+        raise InvalidInput(errors)
     if errors := list(template_value_errors({name: site.variables.value(name) for name in WRITTEN_VARIABLES})):
         raise PlanError(InvalidInput(errors).reason)
     if faults := central_faults(map(str, central.extra_options), central.address, site.db.tls):

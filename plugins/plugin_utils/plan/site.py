@@ -13,7 +13,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, InvalidInput, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import PRESENT
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import ROUTING_TABLES
 
@@ -46,6 +46,7 @@ from . import (
 )
 from .batches import batch_sizes
 from .control_plane import ControlPlane, has_no_databases
+from .detection import transport_faults
 from .hosts import PORTS
 from .networks import Validation, save_deletions
 from .nics import require_registered
@@ -368,6 +369,8 @@ def create(context: Context) -> StepResult:
     if site.variables.flag("ovn_plan_verify") and not site.run.check_mode:
         raise PlanError(f"ovn_plan_verify: only a dry run can verify the site. Add --check, or remove the variable. {UNTOUCHED}")
     deployment.verify(context)
+    if faults := transport_faults(site):
+        raise InvalidInput(faults)
     packages.verify(site)
     planner = Planner(site)
     if planner.removals and (problem := inventory_problem(site.hostvars)):

@@ -598,8 +598,8 @@ argument_specs:
         description:
           - Whether connections to the OVN databases use TLS, with certificates from the P(overlay.ovn.pki#role) role.
           - Without TLS, anyone who can reach the database ports controls the networks.
-          - If this variable is not set, a new deployment uses TLS and an existing deployment keeps its current protocol. A warning is shown
-            if the deployment stays on plain TCP.
+          - If this variable is not set, a new deployment uses TLS. The C(site) playbook and the C(central) role then reject a deployment
+            that uses plain TCP.
         type: bool
         default: true
       ovn_wait_timeout:
