@@ -15,3 +15,8 @@ breaking_changes:
     because anyone who reaches them controls the networks. This affects sites that still use plain TCP, and new sites with a ``tcp:``
     endpoint in ``ovn_northbound_connection`` or ``ovn_southbound_connection``. Set ``ovn_tls: true`` and run ``site`` for all hosts, or set
     ``ovn_tls: false`` to keep TCP. The other playbooks work without the variable.
+  - >-
+    network_acl, networks, network role - an enabled rule is rejected if its ``source``, ``destination``, ``source_port`` or
+    ``destination_port`` is an empty list, has no value, or is a template that evaluates to nothing. Such a rule used to match everything.
+    Run ``validate``. To match everything, omit the option (``default(omit)`` in a template). For addresses that may be empty, use an
+    address set. The literal ``""`` still means "any". Stored ACLs stay in force, and ``undo`` can restore them.

@@ -14,6 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.run import OWN_WARNINGS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
 
+from ..inventory import acl_conditions
 from ..runtime import predicted_acls
 from ..runtime.awx_output import display_long_result
 from ..settings.inventory_paths import with_inventory_paths
@@ -32,16 +33,23 @@ class LauncherAction(normal.ActionModule):
     _is_recorded = False
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
+        module = self._task.action.rpartition(".")[2]
+        if module in acl_conditions.MODULES:
+            self._mark_empty_conditions(task_vars or {})
         recorder = Recorder(self._task, task_vars)
         self._is_recorded = recorder.active
         result = recorder.run(lambda: self._annotated(self._perform(tmp, task_vars), task_vars or {}))
         recorder.module_finished(result, result.pop(OWN_WARNINGS, []))
-        module = self._task.action.rpartition(".")[2]
         if self._task.check_mode and result.get("changed") and module in predicted_acls.KINDS:
             predicted_acls.record(module, plain(self._task.args))
         # A user's playbook may read the diff of a registered result.
         display_long_result(self._task, recorder.host, result, keep_diff=not recorder.active and bool(self._task.register))
         return result
+
+    def _mark_empty_conditions(self, task_vars: dict[str, Any]) -> None:
+        """Pass the ACL conditions that evaluate to nothing in a form that the module rejects."""
+        rules = [self._task.args.get(name) for name in acl_conditions.OPTIONS]
+        Variables(task_vars, self._templar).mark_empty_conditions(self._task.get_ds(), rules)
 
     def _annotated(self, result: Result, task_vars: dict[str, Any]) -> Result:
         """Point the error of a role's task at the inventory, unless the role evaluates that error itself."""

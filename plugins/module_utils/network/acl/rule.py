@@ -6,13 +6,16 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from itertools import product
 
+from ...errors import Fault
 from ...model import values
 from ..base.reading import Reading
-from ..state.acl import Acl, Rule, Subject
+from ..state.acl import Rule, Subject
 from .subjects import read_subject, without_host_bits
 
 DIRECTIONS = ("ingress", "egress")
+CONDITIONS = ("source", "destination", "source_port", "destination_port")
 # The side of a rule that may speak of names: the one that is not the instance itself.
 NAMED_SIDE = {"ingress": "source", "egress": "destination"}
 ICMP = {"icmp4": 4, "icmp6": 6}
@@ -44,15 +47,18 @@ def read_rule(reading: Reading, direction: str, index: int) -> Rule | None:
     return rule if len(reading.faults) == known else None
 
 
-def empty_list_warnings(acl: Acl) -> Iterator[str]:
-    """Yield a warning for each list that is set but empty, as a template can leave it. LXD's empty string counts as omitted."""
-    for rule in acl.enabled_rules:
-        for option in ("source", "destination", "source_port", "destination_port"):
-            value = acl.options[rule.direction][rule.index].get(option)
-            if value is not None and not _text(value).replace(",", "").strip():
-                nobody = "" if option.endswith("_port") else f", or use an address set ({option}: $NAME), which may be empty"
-                yield (f"ACL {acl.name}: {rule.where}.{option} is an empty list, so this {rule.action} rule matches every {option.replace('_', ' ')}. "
-                       f"To match nobody, set state: disabled on the rule{nobody}. To match all, omit the option.")
+def empty_conditions(acl: Reading) -> Iterator[Fault]:
+    """Yield an error for each condition of an enabled rule that is set but empty, and so would match everything."""
+    rules = [rule for direction in DIRECTIONS for rule in acl.each(direction) if rule.get("state") != "disabled"]
+    for rule, option in product(rules, CONDITIONS):
+        value = rule.get(option)
+        if value is None or _text(value).replace(",", "").strip():
+            continue
+        nobody = "" if option.endswith("_port") else f", or use an address set ({option}: $NAME), which may be empty"
+        yield Fault(rule.where(option), (
+            f"the value is empty, so this {rule.get('action')} rule would match every {option.replace('_', ' ')}. "
+            f"To match nothing, set state: disabled on the rule{nobody}. To match everything, omit the option."
+        ))
 
 
 def _each(reading: Reading, option: str, read: Callable) -> tuple:

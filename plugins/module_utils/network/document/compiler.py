@@ -21,6 +21,7 @@ from ...model.purge import PurgeLimits
 from ...model.rows import Guard, Row, Scope, Want
 from ..acl.members import outdated_acls
 from ..acl.rows import check_anchors, known_acls
+from ..acl.rule import empty_conditions
 from ..acl.takeover import superseded
 from ..base.addresses import Address as IpAddress
 from ..base.host_addresses import NO_HOSTS, HostAddresses
@@ -395,6 +396,8 @@ class _Compiler:
             self.readings[address] = Reading(self._with_place(address, self._with_base(address, options)), path)
             if address in self.homes:
                 self.readings[address].stored = self.homes[address][0].options
+            if name == "network_acls" and not self.change.in_place:
+                self.faults += empty_conditions(self.readings[address])
 
     def _with_base(self, address: Address, options: dict) -> dict:
         """A renamed network or ACL keeps the names of its rows, which need not be said where they follow from its name again."""

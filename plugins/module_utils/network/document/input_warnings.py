@@ -1,17 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Warn about valid input that takes a host's address or widens an ACL rule.
-
-Neither is an error: an empty list has always matched everything, and a host may have the same address on an unrelated link.
-"""
+"""Warn about input that takes a host's address. That is no error, because a host may have the same address on an unrelated link."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
-from ..acl.rule import empty_list_warnings
 from ..base.addresses import Address, Prefix
 from ..listener.addresses import listen_address
 from ..state.document import Document
@@ -25,9 +21,7 @@ from ..state.uplink import Uplink
 def input_warnings(resources: Iterable[tuple[str, tuple]], document: Document) -> Iterator[str]:
     """Yield the warnings for the resources of a task, whose addresses have been allocated."""
     for kind, identity in resources:
-        if kind == "network_acls":
-            yield from empty_list_warnings(document.entries[kind][identity])
-        elif document.hosts.names and kind in HOST_CHECKS:
+        if document.hosts.names and kind in HOST_CHECKS:
             yield from HOST_CHECKS[kind](document.entries[kind][identity], document)
 
 

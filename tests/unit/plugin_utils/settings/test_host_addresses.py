@@ -27,7 +27,6 @@ BRIDGE = {
     "ipv4_address": "198.18.0.1/24",
     "ipv4_ovn_ranges": ["198.18.0.50-198.18.0.60"],
 }
-OPEN = {"name": "open", "ingress": [{"action": "allow", "source": []}]}
 IN_RANGE = UPLINK["ipv4_ovn_ranges"][0].partition("-")[0]
 
 
@@ -81,19 +80,17 @@ def test_validate_warns(lookups):
     given = example_variables()
     assert errors(given) == [] and not warned("own address") and not lookups
     given["ovn_uplinks"].append(BRIDGE)
-    given["ovn_network_acls"].append(OPEN)
     given["ovn_networks"].append({"name": "stand-ins", "network": "none", "ipv4_address": "198.19.252.1/24"})
     report = lines(given, host2={"ansible_host": "named.test"}, host3={"ansible_host": "alias"})
     assert report[-1].startswith("No errors") and any("host3" in line and "host's address" in line for line in report), report
-    assert warned("ipv4_ovn_ranges", "198.18.1.100 of host2") and warned("nat", "198.18.0.11 of host1") and warned("ingress[0].source")
+    assert warned("ipv4_ovn_ranges", "198.18.1.100 of host2") and warned("nat", "198.18.0.11 of host1")
     assert not warned("stand-ins")
 
 
 def test_site_warns_before_it_has_a_database():
     site = SurveyedSite()
     site.change = {"failed": True, "msg": "No database."}
-    site.variables["ovn_network_acls"].append(OPEN)
     site.variables["ovn_uplinks"].append(BRIDGE)
     site.manager.set_host_facts("h3", {"all_ipv4_addresses": [IN_RANGE, "198.18.0.9"]})
     site.plan()
-    assert warned("ipv4_ovn_ranges", f"{IN_RANGE} of h3") and warned("nat", "198.18.0.9 of h3") and warned("ingress[0].source")
+    assert warned("ipv4_ovn_ranges", f"{IN_RANGE} of h3") and warned("nat", "198.18.0.9 of h3")

@@ -1,0 +1,104 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""An address or port condition that evaluates to nothing is an error, except in stored ACLs and as LXD's literal empty string."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rule import CONDITIONS
+from ansible_collections.overlay.ovn.plugins.module_utils.network.document import compiler
+from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import with_extra
+from ansible_collections.overlay.ovn.plugins.plugin_utils.offline import validate
+
+from ...support.planning import Inventory, trusted
+from ...support.servers import Server
+from ..document.conftest import Site, network, nic
+from ..modules import test_role_network
+
+pytestmark = pytest.mark.once
+JOINED = "{{ admins | join(',') }}"
+
+
+def acl(**rule: Any) -> dict[str, Any]:
+    return {"name": "ssh", "ingress": [{"action": "allow", "protocol": "tcp", **rule}]}
+
+
+def rejected(**variables: Any) -> list[str]:
+    """Return the paths of the errors that the validate playbook reports."""
+    inventory = Inventory({"h1": {"ansible_host": "198.18.0.1"}}, **variables)
+    inventory.play |= {"ansible_skip_tags": [], "common_offline": True}
+    try:
+        validate.run(Context(inventory.site(), None))
+    except PlanError as exc:
+        return re.findall(r"^Error: ([^ :]+)", "\n".join(exc.result["report"]), re.MULTILINE)
+    return []
+
+
+@pytest.mark.parametrize("option", CONDITIONS)
+def test_an_empty_list_is_rejected_unless_the_rule_is_disabled(northbound: Server, option: str) -> None:
+    site = Site(northbound)
+    for value in ([], [""], ",", [" ", ""]):
+        with pytest.raises(InvalidInput) as error:
+            site.apply({"network_acls": [acl(**{option: value})]})
+        assert [fault.path for fault in error.value.faults] == [f"network_acls[0].ingress[0].{option}"]
+    assert not any(site.rows().values())
+    assert site.apply({"network_acls": [acl(**{option: []}, state="disabled")]})["changed"]
+
+
+def test_a_stored_empty_list_blocks_neither_other_tasks_nor_a_rollback(
+    northbound: Server, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    site = Site(northbound)
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(compiler, "empty_conditions", lambda _acl: ())
+        site.apply({"networks": [network(network="none", security_acls=["ssh"])], "network_acls": [acl(source=[])]})
+    assert site.apply({"network_nics": [nic("c1", 11)]})["changed"]
+    before = site.info()["document"]
+    saved = site.apply({"network_acls": [acl(source="10.0.0.1")]}, backup=True, backup_dir=str(tmp_path))
+    site.apply({}, rollback=saved["backup_file"], backup_dir=str(tmp_path))
+    assert site.info()["document"] == before and before["network_acls"][0]["ingress"][0]["source"] == []
+
+
+@pytest.mark.parametrize(
+    ("source", "is_valid"),
+    [("", True), (trusted("{{ ['10.0.0.1'] | join(',') }}"), True), (trusted(JOINED), False), (None, False), (" ", False), ([], False)],
+)
+@pytest.mark.parametrize("is_indirect", [False, True])
+def test_the_inventory_may_have_only_a_literal_empty_string(source: Any, is_valid: bool, is_indirect: bool) -> None:
+    acls = [acl(source=source, destination=""), {**acl(source="", protocol="udp"), "name": "dns"}]
+    listed = trusted("{{ team_acls + [] }}") if is_indirect else acls
+    assert rejected(admins=[], team_acls=acls, ovn_network_acls=listed) == ([] if is_valid else ["ovn_network_acls[0].ingress[0].source"])
+
+
+def test_a_template_in_ovn_extra_is_found_after_the_lists_are_merged() -> None:
+    merged = with_extra({"h1": {}}, "h1", {"ovn_network_acls": [acl(source="")]})
+    inventory = Inventory({"h1": {}}, **merged, admins=[], ovn_extra={"ovn_network_acls": [acl(source=trusted(JOINED))]})
+    assert inventory.site().resources.given("ovn_network_acls") == [acl(source=[])]
+
+
+def test_a_task_may_have_only_a_literal_empty_string(northbound: Server, tmp_path: Path) -> None:
+    connection = {"nb_connection": northbound.endpoint}
+    built = "{{ [{'action': 'allow', 'source': admins | join(',')}] }}"
+    invalid: list[dict[str, Any]] = [
+        {"overlay.ovn.network_acl": {**acl(source=JOINED), **connection}},
+        {"overlay.ovn.network_acl": {**acl(source=None), **connection}},
+        {"overlay.ovn.network_acl": {"name": "ssh", "ingress": built, **connection}},
+        {"overlay.ovn.networks": {"network_acls": ["{{ item }}"], **connection}, "loop": "{{ team_acls }}"},
+    ]
+    accepted = [
+        {"overlay.ovn.network_acl": {**acl(source="", destination="{{ missing | default(omit) }}"), "name": "any", **connection}},
+        {"overlay.ovn.networks": {"network_acls": "{{ lxd_acls }}", **connection}},
+    ]
+    tasks = [*({**task, "ignore_errors": True} for task in invalid), *accepted]
+    variables = {"admins": [], "team_acls": [acl(source=JOINED)], "lxd_acls": [{**acl(source=""), "name": "lxd"}]}
+    output = test_role_network.Site(northbound, tmp_path).play(tasks, **variables)
+    assert output.count('ingress[0].source"') == len(invalid), output
+    assert [each["name"] for each in Site(northbound).info()["document"]["network_acls"]] == ["any", "lxd"]
