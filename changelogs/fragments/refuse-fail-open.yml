@@ -20,3 +20,8 @@ breaking_changes:
     ``destination_port`` is an empty list, has no value, or is a template that evaluates to nothing. Such a rule used to match everything.
     Run ``validate``. To match everything, omit the option (``default(omit)`` in a template). For addresses that may be empty, use an
     address set. The literal ``""`` still means "any". Stored ACLs stay in force, and ``undo`` can restore them.
+  - >-
+    site, instances, teardown, networks - a run with one origin (``ovn_origin`` or ``origin``) fails before any change if it would change or
+    delete a resource of another named origin, and an identical resource keeps its origin. A second inventory used to overwrite resources of
+    the same name. Rename your resource. To take it over, also after changing ``ovn_origin`` or with ``origin: task``, pass
+    ``-e ovn_networks_force=true`` or ``force: true`` once. Tasks without an origin and ``undo`` are not affected.

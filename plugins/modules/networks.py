@@ -91,6 +91,8 @@ options:
     description:
       - A label for the networks, NICs and other resources in this task, such as the name of the inventory that defines them.
       - O(prune) deletes only resources with this label, so one inventory cannot delete the resources of another.
+      - Without O(force), the task fails if it would change or delete a resource that has another label, except V(task) and V(ovn_extra). A
+        resource that the task lists without a change keeps its label.
       - If omitted, existing resources keep their label and new resources get the label V(task).
     type: str
   prune:
@@ -166,6 +168,7 @@ options:
       - V(true) also lets you change C(ipv4_dhcp_ranges) or a router's address even if NICs lose their automatically assigned addresses as a
         result. This risks duplicate addresses until the old DHCP leases expire.
       - With O(sb_connection), removing a gateway requires V(true) if the network works and none of its remaining gateways does.
+      - V(true) also takes over the listed resources of another O(origin).
     type: bool
     default: false
   start_bfd:

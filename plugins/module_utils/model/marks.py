@@ -79,6 +79,8 @@ BASE_FORMAT = "6"
 FORMAT_KINDS = ("networks", "network_forwards", "network_load_balancers")
 # Which source defines the resource, such as an inventory. Missing on resources that an earlier release created.
 ORIGIN_MARK = "overlay_origin"
+# The origin of resources that the variable ovn_extra defines.
+EXTRA_ORIGIN = "ovn_extra"
 # On a network whose tunnels have logical ports. Earlier releases only stored the tunnel options.
 TUNNELS_MARK = "overlay_tunnel_ports"
 # On a provider network for whose promiscuous NIC the collection has enabled vlan-passthru. Otherwise, that key belongs to the user.

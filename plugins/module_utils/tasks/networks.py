@@ -205,7 +205,7 @@ def _change(params: dict) -> DocumentChange:
     present, absent = _entries(params)
     origins = {path: options.pop("origin", None) or params["origin"] for _kind, options, path in present + absent}
     if params["state"] == "absent":
-        return DocumentChange(absent=present + absent, force=params["force"])
+        return DocumentChange(absent=present + absent, force=params["force"], origins=origins, origin=params["origin"])
     if params["purge"] and not present and not params["allow_empty"]:
         raise InvalidInput([Fault("purge", f"the task lists no resources, so it would delete all resources of owner {params['owner']}. "
                                            "Set allow_empty: true if this is intended.")])
@@ -215,6 +215,7 @@ def _change(params: dict) -> DocumentChange:
         purge=params["owner"] if params["purge"] else None,
         force=params["force"],
         origins=origins,
+        origin=params["origin"],
         prune=_prune_scope(params),
         limits=read_purge_limits(params),
         in_place=bool(params["rollback"]),

@@ -9,7 +9,8 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
-from .prune import EXTRA_ORIGIN, is_ignored_chassis
+from ...module_utils.model.marks import EXTRA_ORIGIN
+from .prune import is_ignored_chassis
 
 DEFAULT_ORIGIN = "inventory"
 # The origins of resources that no inventory file defines, or that predate origins.

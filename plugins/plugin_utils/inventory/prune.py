@@ -13,13 +13,13 @@ from typing import Any
 import yaml
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import EXTRA_ORIGIN
 from ansible_collections.overlay.ovn.plugins.module_utils.model.spelling import fold
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import DEVICE_PREFIX
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.container_pools import VARIABLE as POOLS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.inventory_sources import inventory_problem
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import resource_list
 
-EXTRA_ORIGIN = "ovn_extra"
 POOL_NICS = f"NIC * {DEVICE_PREFIX}*"
 # The keys that identify a resource, by the resource type of the networks module.
 IDENTITY = {

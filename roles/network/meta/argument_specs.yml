@@ -140,6 +140,7 @@ argument_specs:
           - Whether to allow network changes that affect resources still in use. With V(true), deleting a network also deletes its NICs,
             forwards and peerings, even those that are not in the inventory. You can then also shrink a network's DHCP ranges
             (C(ipv4_dhcp_ranges)) even if NICs use the removed addresses, and replace a working gateway with a faulty one.
+          - V(true) also takes over the listed resources of another C(ovn_origin).
           - Pass this variable with C(-e) for a single run.
         type: bool
         default: false
@@ -149,6 +150,7 @@ argument_specs:
             interfaces are deleted too. With V(false), the resources are only reported.
           - Only resources that the playbook created from the inventory are deleted, which excludes those passed in the variable
             C(ovn_extra). Resources that are still in use are kept. NICs on unreachable or evacuated hosts are also kept.
+          - Inventories with the same C(ovn_origin), including the default, prune each other's resources.
           - This variable takes effect only when the C(site) playbook runs on all chassis hosts.
         type: bool
         default: false
@@ -178,7 +180,7 @@ argument_specs:
       ovn_origin:
         description:
           - Name that identifies this inventory as the owner of the networks and other resources that it creates. The name is stored with
-            each resource, and C(ovn_prune) deletes only resources that have this owner.
+            each resource, and other inventories cannot change, delete or prune it.
           - If several inventories or variable files manage one OVN deployment, give each a different name.
         type: str
         default: inventory

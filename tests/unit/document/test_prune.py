@@ -155,7 +155,7 @@ def test_a_resource_that_is_taken_over_concurrently_survives(site, monkeypatch):
     def take_over(*args, **options):
         monkeypatch.undo()
         outdated = change.compiled(*args, **options)
-        site.apply({"network_forwards": WHOLE["network_forwards"]}, origin="other")
+        site.apply({"network_forwards": WHOLE["network_forwards"]}, origin="other", force=True)
         return outdated
 
     monkeypatch.setattr(change, "compiled", take_over)

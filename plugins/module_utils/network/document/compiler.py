@@ -65,6 +65,7 @@ from .orphans import (
     out_of_scope,
     stored_origin,
 )
+from .other_origins import change_fault, deletion_fault, kept_origin_warnings, other_origin
 from .parse_cache import ParseCache
 from .renaming import OPTION as RENAMED_FROM
 from .renaming import default_base, names_to_change, renamed
@@ -108,6 +109,8 @@ class DocumentChange:
     limits: PurgeLimits = PurgeLimits()
     # The origin to record for each resource, by its path in the task's input.
     origins: dict[str, str | None] = field(default_factory=dict)
+    # The origin for which the task acts.
+    origin: str | None = field(default=None, compare=False)
     prune: PruneScope | None = None
     # The owner whose resources are compiled again from their stored configuration.
     refresh: str | None = None
@@ -243,6 +246,7 @@ class _Compiler:
         self.looks.require()
         want = Want(self._adopted(rows), scopes, guards=list(dict.fromkeys(guards + self.address_guards)), closed=True)
         effective = {address: self._effective(address, document, former) for address in self.given}
+        self._check_origins(effective, document)
         want.entries = entry_changes(effective, self.removed, self.homes)
         if warnings := [each for address in self.given for each in self.readings[address].warnings]:
             want.warnings = self._named(warnings)
@@ -497,8 +501,37 @@ class _Compiler:
 
     def _origin(self, address: Address) -> str:
         """Return the origin that a resource has after this change."""
-        requested = self.change.origins.get(self.given[address]) if address in self.given else None
+        # A report of all resources sets force only to see every deletion.
+        takes_over = self.change.force and not (self.change.prune and self.change.prune.report_all)
+        may_request = address in self.given and (takes_over or not self._other_origin(address, self.given[address]))
+        requested = self.change.origins.get(self.given[address]) if may_request else None
         return requested or (stored_origin(self.homes[address]) if address in self.homes else DEFAULT_ORIGIN)
+
+    def _other_origin(self, address: Address, path: str) -> str | None:
+        """Return the origin of a stored resource if the task acts for another one. A rollback acts for all."""
+        if self.change.in_place or address not in self.homes:
+            return None
+        return other_origin(self.homes[address], (self.change.origin, self.change.origins.get(path)))
+
+    def _check_origins(self, effective: dict[Address, Reading], document: Document) -> None:
+        """Raise InvalidInput if the task would change or delete a resource of another origin.
+
+        Every inventory must list the uplinks that it uses, and the last one deletes them, which fails while a network needs them.
+        """
+        if self.change.force:
+            return
+        kept: dict[str, str] = {}
+        for address, path in self.given.items():
+            origin = self._other_origin(address, path)
+            if origin and effective[address].text != self.homes[address][0].text:
+                self.faults.append(change_fault(path, _words(address), origin))
+            elif origin and address[0] != "uplinks":
+                kept[_words(address)] = origin
+        for address, reading in self.removed.items():
+            if address[0] != "uplinks" and (origin := self._other_origin(address, reading.path)):
+                self.faults.append(deletion_fault(reading.path, _words(address), origin))
+        self._raise(())
+        document.notices += kept_origin_warnings(kept)
 
     def _uplinks_but_for(self, leaving: list[Address]) -> set[Address]:
         """The uplinks of the networks that stay: a network may name one that its task does not."""
