@@ -363,14 +363,19 @@ class Planner:
         }
 
 
+def _reject_open_configuration(site: Site) -> None:
+    """Raise InvalidInput for settings that would leave the databases or the networks unprotected."""
+    if faults := transport_faults(site):
+        raise InvalidInput(faults)
+
+
 def create(context: Context) -> StepResult:
     """Save the plan of the site playbook, or fail if it is unsafe or was not approved."""
     site = context.site
     if site.variables.flag("ovn_plan_verify") and not site.run.check_mode:
         raise PlanError(f"ovn_plan_verify: only a dry run can verify the site. Add --check, or remove the variable. {UNTOUCHED}")
     deployment.verify(context)
-    if faults := transport_faults(site):
-        raise InvalidInput(faults)
+    _reject_open_configuration(site)
     packages.verify(site)
     planner = Planner(site)
     if planner.removals and (problem := inventory_problem(site.hostvars)):
