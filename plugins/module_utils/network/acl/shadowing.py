@@ -61,6 +61,11 @@ def warn_in_assignment(network: Network, nic: Nic | None, document: Document) ->
             _warn(_shadowed(acls, direction, allows, versions), document)
 
 
+def is_covered(rule: Rule, others: Sequence[Rule]) -> bool:
+    """Return whether, in each IP version, one of the other rules matches all packets of a rule."""
+    return all(any(_covers(other, rule, version) for other in others) for version in (4, 6) if _fields(rule, version))
+
+
 def _warn(messages: Iterable[str], document: Document) -> None:
     document.notices += [message for message in messages if message not in document.notices]
 

@@ -14,6 +14,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks.network_zone imp
 
 from ...inventory.role_input import declared_variables, item_options
 from ..bgp.settings import bridge_prefixes
+from .default_actions import limit_default_actions
 from .deployment import Deployment, interface, key_of, unique_names
 from .options import Mapper, split, without
 from .validation import validation_errors, zone_errors
@@ -42,7 +43,7 @@ class Converter(Mapper):
         self._report_omissions()
         self._report_settings()
         config = source.info["server"]["config"]
-        variables = {
+        variables: Json = {
             "ovn_integration_bridge": config.get("network.ovn.integration_bridge"),
             "ovn_bgp_asn": int(config.get("core.bgp_asn") or 0),
             "ovn_uplinks": [self._uplink(each) for each in source.uplinks],
@@ -55,6 +56,7 @@ class Converter(Mapper):
             "ovn_dns_zones": [self._zone(each) for each in source.info["zones"]],
             "ovn_instances": [self._instance(each) for each in source.instances],
         }
+        limit_default_actions(variables["ovn_networks"], variables["ovn_instances"])
         variables = {name: value for name, value in variables.items() if value}
         self._validate(variables)
         return variables

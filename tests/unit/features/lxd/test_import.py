@@ -19,6 +19,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd import info as lxd_info
 from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.client import Client, Json, sql_string
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instance_nics
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.filters import sets_filters
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.keys import without_bgp
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.lxd.deployment import Deployment, unique_names
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.lxd.files import lxd_import
@@ -148,6 +149,20 @@ def test_a_rejected_value_is_listed_and_blocks_the_takeover(info: Json, network:
     info["networks"][network]["config"] |= config
     result = convert(info)
     assert result["blockers"] and key in result["keys"] and "secret" not in str(result["report"])
+
+
+def test_default_actions_that_the_daemon_ignores_block_no_nic(info: Json) -> None:
+    config = info["networks"][NETWORK]["config"]
+    config.pop("security.acls", None)
+    config["security.acls.default.ingress.action"] = "drop"
+    info["instances"][0]["nics"]["eth0"]["security.acls.default.egress.action"] = "reject"
+    variables = convert(info)["vars"]
+    nics = [nic for instance in variables["ovn_instances"] for nic in instance["nics"]]
+    assert not any(map(sets_filters, variables["ovn_networks"]))
+    assert {bool(nic.get("security_acls")) for nic in nics} == {True, False}
+    for nic in nics:
+        has_acls = bool(nic.get("security_acls"))
+        assert (sets_filters(nic), nic.get("security_acls_default_ingress_action")) == (has_acls, "drop" if has_acls else None)
 
 
 def test_an_invalid_zone_is_listed(info: Json) -> None:
