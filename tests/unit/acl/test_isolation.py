@@ -22,6 +22,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 from ...support.fabric import Fabric
 from ...support.frames import SYN
 from ...support.long import rounds, seeds
+from ...support.probes import misdelivered, probe
 from ...support.recompute import recompute_differences
 from ...support.tenants import OUTSIDE_HOST, WAN, network, nic, syn, uplinked
 from .comparison import PORTS, Comparison, plain, snapshot
@@ -106,6 +107,47 @@ def test_acls_of_other_nics_do_not_change_a_verdict(site, fabric, flavor):
     ]
     assert [str(probe) for probe, verdict in probes if model.verdict(probe) != verdict] == []
     assert Comparison(fabric, model).disagreements([probe for probe, _verdict in probes]) == []
+
+
+@FLAVORS
+def test_a_forward_does_not_let_the_sender_open_its_target(site: Site, fabric: Fabric, flavor: str) -> None:
+    senders = [nic("a1", 10, "out"), nic("a1", 11, "out", security_acls_default_egress_action="allow"), nic("a2", 11, "out")]
+    server = nic("a1", 12, "out", "web")
+    site.document(
+        uplinks=[WAN],
+        networks=[network("a1", **uplinked(nat=True)), network("a2")],
+        network_peers=[{"network": "a1", "target_network": "a2"}],
+        network_acls=[
+            {"name": "out", "flavor": flavor, "egress": [ALLOW]},
+            {"name": "web", "flavor": flavor, "ingress": [{**ALLOW, "protocol": "udp", "destination_port": ["80"]}]},
+        ],
+        network_nics=[*senders, server],
+        network_forwards=[{"network": "a1", "listen_address": "10.0.1.200", "target_address": server["ipv4_address"]}],
+    )
+    fabric.attach([*senders, server])
+    probes = [
+        probe(each, server, port == 80, port=port, destination="10.0.1.200", destination_mac=network(each["network"])["bridge_hwaddr"])
+        for each, port in product(senders, PORTS)
+    ]
+    assert misdelivered(fabric, probes) == []
+
+
+def test_explicit_default_actions_need_no_acl(site: Site, fabric: Fabric) -> None:
+    closed, mute = nic("a1", 10), nic("a1", 11, security_acls_default_ingress_action="allow", security_acls_default_egress_action="drop")
+    other = nic("a1", 12, security_acls_default_ingress_action="allow")
+    config = {
+        "uplinks": [WAN],
+        "networks": [network("a1", **uplinked(nat=False), security_acls_default_ingress_action="reject")],
+        "network_peers": [],
+        "network_acls": [],
+        "network_nics": [closed, mute, other],
+    }
+    site.document(**config)
+    model = Model(config)
+    probes = [plain(model, *ends, version) for ends in permutations([closed, mute, other, OUTSIDE_HOST], 2) for version in (4, 6)]
+    for each in probes:
+        assert (model.verdict(each) == "allow") == (each.sender is not mute and each.receiver is not closed)
+    assert Comparison(fabric, model).disagreements(probes) == []
 
 
 def test_the_routers_copy_of_a_broadcast_does_not_decide_for_a_nic(site, fabric):

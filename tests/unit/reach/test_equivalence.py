@@ -155,7 +155,7 @@ def test_an_exception_in_a_network_beyond_the_uplink_is_found(site, both_ways, s
 
 def test_acls_that_tie_are_traced_for_each_nic(site, database, both_ways):
     build(site)
-    database.nbctl("--wait=sb", *allow("tcp", priority="100"))
+    database.nbctl("--wait=sb", *allow("tcp", priority="150"))
     assert len(both_ways(lambda: site.expect({**ISOLATED, "direct": True})).outcomes.by_groups) == 50
 
 
