@@ -78,6 +78,7 @@
   strategy: *linear
   vars:
     ovn_state: absent
+    ovn_accept_format: later
   pre_tasks: [*start_play]
   tasks:
     - name: Validate the types of the network variables
@@ -119,6 +120,7 @@
   strategy: *linear
   vars:
     ovn_state: absent
+    ovn_accept_format: later
   pre_tasks: [*start_play]
   tasks:
     - name: Detach instance NICs

@@ -72,6 +72,13 @@ ovn_awx_job_templates:
         type: multiplechoice
         choices: *choices
         required: false
+      - &format
+        variable: ovn_accept_format
+        question_name: Accept the changes of traffic that an update of the collection causes?
+        question_description: Choose 8 after you have read the list in a check job. By default, the job lists the changes and fails.
+        type: multiplechoice
+        choices: ["8", later]
+        required: false
       - &extra
         variable: ovn_extra
         question_name: Additional resources for this job
@@ -310,6 +317,7 @@ ovn_awx_job_templates:
         type: multiplechoice
         choices: *choices
         required: false
+      - *format
   - playbook: dns
     description: Publish the DNS zones of the networks
     survey:

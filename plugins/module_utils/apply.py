@@ -63,6 +63,8 @@ class TaskOptions:
     before_join: Callable[[list[Row]], None] | None = None
     # Whether the task has state: absent. A teardown must work without ovn-northd.
     is_removal: bool = False
+    # Whether the connection leads to disposable copies of the databases.
+    is_simulation: bool = False
 
     @classmethod
     def of(cls, params: dict, check_mode: bool) -> TaskOptions:

@@ -481,9 +481,8 @@ options:
     description:
       - Whether OVN answers an AAAA query for an instance without IPv6 with its IPv4-mapped address, such as C(::ffff:10.10.1.2).
       - Programs that use musl, as on Alpine Linux, cannot resolve the name otherwise. Connections use IPv4 in both cases, but C(ping) can need C(-4).
-      - By default, OVN does so only before release 24.03, and only if the router is the DNS server. The roles also enable it when they create
-        a network without IPv6 that has a container pool or a NIC of type C(docker) or C(podman). For an existing network, they keep the
-        stored value.
+      - By default, OVN does so only before release 24.03, and only if the router is the DNS server. The roles also enable it for
+        a network without IPv6 that has a container pool or a NIC of type C(docker) or C(podman).
     type: bool
     version_added: 0.4.0
   dns_zone_forward:
@@ -556,8 +555,7 @@ options:
   ipv4_nat_routes:
     description:
       - Whether O(ipv4_nat) also applies to the C(ipv4_routes) of the network's NICs, such as the clients of a VPN server.
-      - By default, it applies only on a managed bridge, and only to prefixes outside the uplink's C(ipv4_routes). A network that
-        was deployed without this default keeps its prefixes untranslated.
+      - By default, it applies only on a managed bridge, and only to prefixes outside the uplink's C(ipv4_routes).
     type: bool
     version_added: 0.4.0
   ipv6_address:
@@ -603,8 +601,7 @@ options:
   ipv6_nat_routes:
     description:
       - Whether O(ipv6_nat) also applies to the C(ipv6_routes) of the network's NICs, such as the clients of a VPN server.
-      - By default, it applies only on a managed bridge, and only to prefixes outside the uplink's C(ipv6_routes). A network that
-        was deployed without this default keeps its prefixes untranslated.
+      - By default, it applies only on a managed bridge, and only to prefixes outside the uplink's C(ipv6_routes).
     type: bool
     version_added: 0.4.0
   ipv6_ra:

@@ -19,7 +19,6 @@ notes:
   - Before OVN 26.09, a returned instance gets connections until its first health check fails. Start its service before you return it.
   - The task does not wait for open connections to end. A running UDP stream also stays with the instance.
   - With C(session_affinity), returning an instance can move running UDP streams to another backend.
-  - While a load balancer has a drained backend, releases of the collection before 0.7.0 reject changes to it and to its network.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:

@@ -25,6 +25,8 @@ notes:
     without an O(origin) label are reported but never deleted.
   - The O(origin) label is stored in C(external_ids:overlay_origin). To label one resource differently, set the key C(origin) on its list
     item.
+  - Before a task rewrites a network of an earlier release, or takes one over from LXD or Incus, it fails with a list of the traffic that
+    would change. To confirm, set the environment variable E(OVN_ACCEPT_FORMAT) to V(8). This applies to the modules for single resources too.
   - With O(sb_connection) and O(state=present), the module rejects a change that chassis would ignore during an unfinished OVN upgrade.
 author:
   - overlay.ovn contributors (@overlay-ovn)
@@ -226,7 +228,8 @@ options:
       - Whether to adapt the existing resources of O(owner) to the running release of OVN, as the C(upgrade) playbook does. The release
         determines how load balancers check their backends, how DNS queries are answered, and which options are available.
       - The task uses the stored configuration, so it cannot list, delete or roll back resources, and it saves no rollback data.
-      - If the rows also differ from that configuration in other ways, the task changes nothing and warns.
+      - Resources that an earlier release of the collection wrote first get the format update.
+      - If the rows of other resources also differ from their configuration in other ways, the task does not adapt them, and warns.
     type: bool
     default: false
     version_added: 0.4.0
@@ -464,6 +467,12 @@ gateway_moves:
   elements: dict
   version_added: 0.2.0
   sample: [{"network": "net1", "from": "host1", "to": "host2"}]
+format_changes:
+  description: What the format update or a takeover changes, and what to add to keep the previous behavior.
+  returned: if the task rewrites networks of an earlier release, LXD or Incus, and that changes traffic
+  type: list
+  elements: str
+  version_added: 2.0.0
 orphans:
   description:
     - The networks, NICs and other resources that exist in OVN but are not listed in the task. Resources that have a different

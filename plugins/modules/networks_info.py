@@ -120,10 +120,17 @@ format_updates:
   description:
     - The updates that database rows need because an earlier release of this collection wrote them in an older format. Each item is a diff,
       as in RV(drift).
-    - The updates do not count as drift. They are made the next time you apply the network configuration.
+    - The updates do not count as drift. They are made the next time you apply the network configuration. Until then, manual changes to
+      these resources are listed here too.
   returned: unless O(document_only=true)
   type: list
   elements: dict
+older_networks:
+  description: The names of the networks that still have the rules of an earlier release of this collection.
+  returned: unless O(document_only=true)
+  type: list
+  elements: str
+  version_added: 2.0.0
 strangers:
   description: The database rows, such as ports or ACLs, that were added to the networks by hand or by other tools.
   returned: with O(strangers=true)

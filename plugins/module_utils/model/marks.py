@@ -72,21 +72,19 @@ KIND_MARK = "overlay_kind"
 CONFIG_MARK = "overlay_config"
 # Key prefix, followed by each resource that this one references.
 USES_MARK = "overlay_uses_"
-# The latest format (tasks/format_updates.py). Only load balancers with a host or a drained backend need it, so a site without them can
-# return to 0.6.0. All other resources of these types have the base format.
-FORMAT = ("overlay_format", "7")
-BASE_FORMAT = "6"
-FORMAT_KINDS = ("networks", "network_forwards", "network_load_balancers")
+# The format of the rows that this release writes (network/document/older_formats.py), and the resource types that record it.
+FORMAT = ("overlay_format", "8")
+FORMAT_KINDS = ("networks", "network_acls", "network_forwards", "network_load_balancers")
 # Which source defines the resource, such as an inventory. Missing on resources that an earlier release created.
 ORIGIN_MARK = "overlay_origin"
 # The origin of resources that the variable ovn_extra defines.
 EXTRA_ORIGIN = "ovn_extra"
-# On a network whose tunnels have logical ports. Earlier releases only stored the tunnel options.
-TUNNELS_MARK = "overlay_tunnel_ports"
 # On a provider network for whose promiscuous NIC the collection has enabled vlan-passthru. Otherwise, that key belongs to the user.
 TRUNK_MARK = "overlay_trunk"
-# On a network whose NAT does not cover the routes of NICs by default (network/nic/route_nat.py).
+# On a network of an older format whose NAT does not cover the routes of NICs by default (network/update/translated_routes.py).
 UNTRANSLATED_MARK = "overlay_untranslated_routes"
+# The keys that the format update deletes.
+OBSOLETE_MARKS = (UNTRANSLATED_MARK, "overlay_tunnel_ports")
 # On rows that are computed from several resources. Like those with ACL_NETWORK_MARK, any owner's task replaces them when they are obsolete.
 DERIVED_MARK = "overlay_derived"
 # Name prefix of the derived port group that exempts the NICs without ACLs in a provider network from connection tracking.

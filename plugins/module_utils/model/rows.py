@@ -217,6 +217,8 @@ class Want:
     entries: tuple[EntryChange, ...] | None = None
     # Validation warnings about the input. With strict they are errors.
     warnings: list[Fault] = field(default_factory=list)
+    # The owners whose obsolete rows in the scopes are deleted like the task's own, because a format update rewrites their resources.
+    co_owners: frozenset[str] = frozenset()
 
     @property
     def may_remove(self) -> bool:

@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 from ..arguments import CONNECTION, endpoints, merge
 from ..connect import Connection, read_only
-from ..errors import Fault, InvalidInput, Unreachable
+from ..errors import Fault, InvalidInput, Unreachable, first_few
 from ..model.bindings import active_additional_chassis, attached_chassis
 from ..model.northbound import TABLES
 from ..model.rows import Want
@@ -24,7 +24,7 @@ from ..network.document.kinds import KINDS
 from ..network.gateway.demotion import demoted
 from ..network.listener.listing import list_listen_addresses
 from ..network.listener.published import published_ports
-from ..network.state.document import Document, Network
+from ..network.state.document import Document, Network, Observed
 from ..network.state.nic import Nic
 from ..network.state.nic_addressing import addressing
 from ..network.state.settings import served
@@ -92,22 +92,25 @@ def _all(params: dict, connection: Connection) -> dict:
     seen: dict = {}
 
     def program(database: Database) -> Want:
-        read = read_whole(database)
-        read.load_other_ports(DocumentChange(), False)
-        memory, observed = read.remembered(), read.observed()
+        memory, observed = _read(database)
         seen["stored"] = memory
         seen["chosen"] = [each for each in memory if _is_chosen(each, params)]
         seen["compiled"] = survey(dict.fromkeys(map(_address, seen["chosen"])), memory, observed)
         return seen["compiled"].want
 
     outcome, faults, others = _drift(params, connection, program)
+    older = set(seen["compiled"].older).intersection(map(_address, seen["chosen"]))
+    older_networks = sorted(identity[0] for kind, identity in older if kind == "networks")
+    current = [address for address in dict.fromkeys(map(_address, seen["chosen"])) if address not in older]
+    of_current = _differences_of(current, params, connection) if older and outcome else outcome
     document = seen["compiled"].document
     south = _southbound(connection)
     nics = sorted(document.nics, key=lambda nic: nic.port)
     return {
         "changed": False,
         "document": _document(seen["chosen"]),
-        **_differences(outcome, seen["stored"]),
+        **_differences(outcome, of_current, seen["stored"], older_networks),
+        "older_networks": older_networks,
         **({"strangers": others, "wrong_mac_bindings": wrong_mac_bindings(connection, document)} if params["strangers"] else {}),
         "findings": [*map(str, [*seen["compiled"].findings, *faults]), *map(damage, document.observed.unread)],
         "networks": [_network(network, document, south) for name, network in sorted(document.networks.items()) if _named(name, params)],
@@ -133,16 +136,29 @@ def _drift(params: dict, connection: Connection, program: Callable[[Session], Wa
     return outcome, [], others
 
 
-def _differences(outcome: Outcome | None, stored: list[Remembered]) -> dict:
-    """Return the drift and the format updates, with a warning if there are format updates."""
+def _read(database: Database) -> tuple[list[Remembered], Observed]:
+    read = read_whole(database)
+    read.load_other_ports(DocumentChange(), False)
+    return read.remembered(), read.observed()
+
+
+def _differences_of(resources: list[Address], params: dict, connection: Connection) -> Outcome | None:
+    """Compare only some resources with their rows."""
+    return _drift({**params, "strangers": False}, connection, lambda database: survey(resources, *_read(database)).want)[0]
+
+
+def _differences(outcome: Outcome | None, of_current: Outcome | None, stored: list[Remembered], older_networks: list[str]) -> dict:
+    """Return the drift and the format updates, with a warning if there are format updates. `of_current` omits the older resources."""
     if outcome is None:
         return {"drift": [], "format_updates": []}
     makers = origins(outcome)
+    current = {change.uuid for change in (of_current or outcome).plan.changes}
     drift, updates = ([{**each, "whose": makers.get(each["after_header"], "")} for each in diff(plan, outcome.have)]
-                      for plan in split_plan(outcome.plan, outcome.have, stored))
+                      for plan in split_plan(outcome.plan, current))
+    subject = f"The networks {first_few(older_networks)} have" if older_networks else "Some resources have"
     warning = (
-        f"An earlier release of overlay.ovn created the networks, and {len(updates)} row(s) need a format update, which may include "
-        "security fixes. This is not drift. Run the site playbook, or the tasks that manage the networks, to apply the update."
+        f"{subject} the rows of an earlier release, and {len(updates)} row(s) need a format update, which may include security fixes. "
+        "This is not drift. Run the site playbook, or the tasks that manage the networks, to apply the update."
     )
     if newer := newer_format(each.marks for each in stored):
         warning = f"{newer} The reported differences may be wrong. Update the collection."

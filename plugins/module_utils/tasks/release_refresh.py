@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Adapt the rows of the stored resources to the running release of OVN, without reverting anything else."""
+"""Adapt the rows of the stored resources to this release of the collection and to the running release of OVN."""
 
 from __future__ import annotations
 
@@ -9,20 +9,19 @@ from typing import Any
 
 from ..apply import TaskOptions, apply_northbound
 from ..errors import Fault, InvalidInput, first_few
-from ..model.marks import FORMAT
 from ..model.northbound import TABLES
 from ..model.rows import Want
 from ..network.document.compiler import DocumentChange
 from ..network.listener.shared_rows import PROBE_MATCH
 from ..network.nic.dns import MAPPED_PREFIX
 from ..network.nic.provider import TUNNEL_ERROR
-from ..network.nic.resolvers import RESOLVER_PRIORITY
 from ..ovsdb.database import Database
 from ..reconcile.engine import reconcile
 from ..reconcile.state.change import ColumnChange, Plan, RowChange
 from ..reconcile.summary import NOTHING
+from .document.change import run_change
+from .document.confirmation import is_postponed
 from .document.recollection import OPTIONAL_KEYS, compiled
-from .provider_updates import admits_other_protocols, unfiltered_groups
 
 # The switch excludes the source address of health checks from allocation.
 KEYS = {"options": set(OPTIONAL_KEYS), "other_config": {"exclude_ips", "fdb_age_threshold"}}
@@ -30,7 +29,18 @@ COLUMNS = {("Load_Balancer", "ip_port_mappings"), ("Load_Balancer", "health_chec
 
 
 def refresh_rows(options: TaskOptions) -> dict[str, Any]:
-    """Return the result of the networks module. If the rows also differ in other ways, only warn."""
+    """Convert the resources of an older format, adapt the others to OVN, and return the result of the networks module."""
+    if is_postponed():
+        return _adapt_to_ovn(options)
+    converted = run_change(options, DocumentChange(update=options.owner), whole=True)[0]
+    adapted = _adapt_to_ovn(options)
+    if not converted["changed"]:
+        return adapted
+    return {**converted, "warnings": [*converted.get("warnings", ()), *adapted.get("warnings", ())]}
+
+
+def _adapt_to_ovn(options: TaskOptions) -> dict[str, Any]:
+    """Rewrite the rows that depend on the release of OVN. If the rows also differ in other ways, only warn."""
 
     def program(database: Database) -> Want:
         return compiled(database, DocumentChange(refresh=options.owner), whole=True).want
@@ -55,32 +65,19 @@ def refresh_rows(options: TaskOptions) -> dict[str, Any]:
 
 def _require_only_release_changes(plan: Plan) -> list[dict[str, Any]]:
     """Raise InvalidInput if a plan would revert a manual change. The transaction needs no additional operations."""
-    updates = unfiltered_groups(plan)
-    if others := [change.label for change in plan.changes if change.uuid not in updates and False in _causes(change)]:
+    if others := [change.label for change in plan.changes if False in _causes(change)]:
         raise InvalidInput([Fault(first_few(others), "the rows differ from the stored configuration for another reason.")])
     return []
 
 
 def _causes(change: RowChange) -> set[bool]:
-    """Return for each part of a change whether the release of OVN explains it. The updates from 0.4.0 and 0.5.0 may accompany it."""
+    """Return for each part of a change whether the release of OVN explains it."""
     if change.action == "update":
-        columns = {name: column for name, column in change.columns.items() if not _is_format_update(name, column)}
-        return {_depends_on_release(change.table, name, column) for name, column in columns.items()}
-    if (
-        (change.table, change.action) == ("ACL", "create")
-        and (priority := change.columns.get("priority"))
-        and priority.new == RESOLVER_PRIORITY
-    ):
-        return set()
+        return {_depends_on_release(change.table, name, column) for name, column in change.columns.items()}
     match = change.columns.get("match")
     prefix = {"ACL": PROBE_MATCH, "QoS": TUNNEL_ERROR}.get(change.table)
     is_optional_rule = prefix is not None and match is not None and str(match.new or match.old).startswith(prefix)
     return {is_optional_rule or change.table == "Load_Balancer_Health_Check"}
-
-
-def _is_format_update(name: str, column: ColumnChange) -> bool:
-    leaves_format_5 = name == "external_ids" and column.old == {**column.new, FORMAT[0]: "5"}
-    return leaves_format_5 or admits_other_protocols(name, column)
 
 
 def _depends_on_release(table: str, name: str, column: ColumnChange) -> bool:

@@ -85,7 +85,9 @@ def _make(make: Callable[[TaskOptions], dict], options: TaskOptions, copies: Con
     """Apply the change to the disposable database copies and return its result. Waits only for ovn-northd, as there are no chassis."""
     try:
         with PROGRESS.elsewhere("on copies of the databases"):
-            return make(replace(options, connection=copies, waiting=Waiting("sb", options.waiting.timeout), check_mode=False))
+            return make(
+                replace(options, connection=copies, waiting=Waiting("sb", options.waiting.timeout), check_mode=False, is_simulation=True)
+            )
     except NotReached:
         raise Refused(
             f"expectations: ovn-northd did not process the simulated change within {options.waiting.timeout} seconds. "

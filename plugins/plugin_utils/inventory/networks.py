@@ -28,27 +28,18 @@ def network_entries(
     return entries
 
 
-def with_dns_defaults(networks: Iterable[dict], instances: Iterable[dict], stored: Mapping[str, list[dict]]) -> list[dict]:
-    """Return the networks, with the DNS records that musl needs where Docker or Podman containers have no IPv6.
-
-    Those records break some other programs, so a network in the `stored` configuration keeps the value that it has.
-    """
+def with_dns_defaults(networks: Iterable[dict], instances: Iterable[dict]) -> list[dict]:
+    """Return the networks, with the DNS records that musl needs where Docker or Podman containers have no IPv6."""
     used = {
         nic["network"]
         for each in instances
         for nic in each["nics"]
         if nic.get("type") in RUNTIMES and nic.get("state", each.get("state")) != "absent"
     }
-    deployed = {each["name"]: each for each in stored.get("networks", ())}
     completed = []
     for network in networks:
-        if network.get("provider"):
-            mapped = None
-        elif before := deployed.get(str(network["name"])) or deployed.get(str(network.get("renamed_from", ""))):
-            mapped = before.get("dns_ipv4_mapped")
-        else:
-            mapped = True if network["name"] in used and network.get("ipv6_address") == "none" else None
-        completed.append(network if mapped is None else {"dns_ipv4_mapped": mapped, **network})
+        is_mapped = network["name"] in used and network.get("ipv6_address") == "none" and not network.get("provider")
+        completed.append({"dns_ipv4_mapped": True, **network} if is_mapped else network)
     return completed
 
 

@@ -66,6 +66,7 @@ class Validation:
     repairs_southbound: bool = False
     drops_backends: bool = False
     moves_gateways: bool = False
+    format_changes: list[str] = field(default_factory=list)
 
     @classmethod
     def load(cls) -> Validation:
@@ -131,10 +132,8 @@ def validate(context: Context) -> None:
     hooks.record_prediction(site, result)
     repairs = any(key in result for key in ("deleted_mac_bindings", "repaired_ports", "repaired_health_checks"))
     moves = "gateway_moves" in result
-    run_state.save(
-        VALIDATION,
-        asdict(Validation(result.get("plan", {}), result.get("orphans", []), "expectations" in result, digest, repairs, drops, moves)),
-    )
+    plan, found, changes = result.get("plan", {}), result.get("orphans", []), result.get("format_changes", [])
+    run_state.save(VALIDATION, asdict(Validation(plan, found, "expectations" in result, digest, repairs, drops, moves, changes)))
     networks.nics.distribute(result.get("network_nics", ()))
 
 

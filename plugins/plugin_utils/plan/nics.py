@@ -21,7 +21,7 @@ from ..settings.networks import Networks
 from ..settings.nics import SETTLED, SHARE, HostNics, Nics
 from ..settings.work import Play, SitePlan, Work
 from ..summary import journal, progress
-from . import host_instances, instance_moves, role_review, stored, unused_input, validation
+from . import format_update, host_instances, instance_moves, role_review, stored, unused_input, validation
 from .networks import has_applied_ports, must_simulate, predicted_dependencies
 from .provider_networks import validate_added_hosts
 
@@ -105,7 +105,8 @@ def prepare(context: Context) -> NicWork:
     detaches = not (has_ports and networks.work.plan) and any(share["absent"] for share in shares.values())
     # Detaching a NIC cannot be rolled back, so the database must accept the change first.
     if writes and (must_simulate(site) or detaches and not site.run.check_mode):
-        context.module("networks", {**arguments, **(networks.simulation_arguments if must_simulate(site) else {})})
+        predicted = context.module("networks", {**arguments, **(networks.simulation_arguments if must_simulate(site) else {})})
+        format_update.require_confirmation(site, predicted.get("format_changes", ()), is_listed=False)
     if ports and context.user_play and site.run.simulation == "warn":
         role_review.warn_expectations(context, {**arguments, **networks.simulation_arguments, "verify_unchanged": False})
     if ports:

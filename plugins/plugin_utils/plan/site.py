@@ -34,6 +34,7 @@ from . import (
     approval,
     deployment,
     features,
+    format_update,
     gateways,
     handover,
     limit,
@@ -67,6 +68,11 @@ class Planner:
         self.tags = set(self.scope.tags)
         self.states = {host: HostState.load(host) for host in site.hosts.active}
         self.hosts = {stage: [host for host in hosts if host in self.states] for stage, hosts in self.scope.hosts.items()}
+
+    @property
+    def format_changes(self) -> list[str]:
+        """What the format update changes, if this run includes it."""
+        return self.validation.format_changes if self.tags & {"uplinks", "networks", "nics"} else []
 
     @cached_property
     def moves(self) -> dict[str, Any]:
@@ -378,6 +384,7 @@ def create(context: Context) -> StepResult:
     _reject_open_configuration(site)
     packages.verify(site)
     planner = Planner(site)
+    format_update.require_confirmation(site, planner.format_changes, is_listed=True)
     if planner.removals and (problem := inventory_problem(site.hostvars)):
         raise PlanError(f"This run would remove gateways or uplinks, but {problem}. Correct or remove that source. {UNTOUCHED}")
     schema_mismatch.review(site, planner.waits_for_northd)

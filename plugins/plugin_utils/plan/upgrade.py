@@ -9,6 +9,7 @@ import time
 from pathlib import Path
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, Fault, InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import update_warnings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
 from ..contract.step import Context, PlanError, StepResult
@@ -16,6 +17,7 @@ from ..runtime import run_state
 from ..settings.upgrade import PLAN, Upgrade
 from ..summary import journal, progress
 from ..upgrade.planner import upgrade_plan
+from .format_update import require_confirmation
 
 
 def validate(context: Context) -> None:
@@ -56,6 +58,7 @@ def plan(context: Context) -> UpgradePlan:
     )
     if planned["errors"]:
         raise PlanError([*planned["errors"], "No upgrade step was started."])
+    planned["converts"] = bool(planned["hosts"]) and not Upgrade(site).rollback and _review_format_update(context)
     if site.run.check_mode:
         _simulate_evacuations(context, planned["handovers"])
     context.lines += planned["summary"]
@@ -67,6 +70,16 @@ def plan(context: Context) -> UpgradePlan:
         phases = [phase["step"] for phase in planned["phases"] if host in phase["hosts"]]
         journal.predict(host, f"run the upgrade phases {', '.join(phases)}" if phases else "record the progress of the upgrade")
     return {"changed": bool(predicted), "handovers": planned["handovers"], "idle_central": [] if planned["hosts"] else planned["serving"]}
+
+
+def _review_format_update(context: Context) -> bool:
+    """Return whether networks need the format update before they can be adapted to another OVN. Fail if it lacks its confirmation."""
+    predicted = context.module("networks", {"refresh": True, "report_rows": 0, **context.site.db.connections})
+    changes = predicted.get("format_changes", [])
+    require_confirmation(context.site, changes, is_listed=False)
+    for warning in update_warnings(changes) if context.site.run.check_mode else ():
+        journal.warn(warning)
+    return bool(predicted.get("changed"))
 
 
 def require_successors(context: Context) -> None:

@@ -132,6 +132,7 @@ def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[st
         *table(*networks),
         *table(*nics),
         *_drained(info),
+        *_older_networks(info),
         *table(
             "Allocated addresses", ("address", "type", "used by", "network or uplink", "NAT"), _allocations(info.get("allocations", ()))
         ),
@@ -146,12 +147,18 @@ def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[st
     return {"lines": lines, "findings": findings, "faults": [each.message for each in findings]}
 
 
+def _older_networks(info: dict) -> Iterator[str]:
+    if names := info.get("older_networks"):
+        yield f"Networks that still have the rules of an earlier release: {', '.join(names)}. The site playbook updates them."
+
+
 def overview(info: dict, chassis: Iterable[str]) -> Iterator[str]:
     """Yield the tables of chassis, networks and NICs, or only the number of rows of a long one."""
     for title, head, rows in _inventory_tables(info):
         yield from table(title, head, rows) if len(rows) <= MOST_ROWS else [f"{title}: {len(rows)}"]
     yield from unknown_chassis(info, list(chassis))
     yield from _drained(info)
+    yield from _older_networks(info)
 
 
 def _drained(info: dict) -> list[str]:

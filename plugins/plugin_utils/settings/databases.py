@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import ALLOW_DOWNGRADE
+from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import ACCEPT_FORMAT, ALLOW_DOWNGRADE
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.central import central_databases, northbound_hosts
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import manages
 
@@ -155,6 +155,10 @@ class Databases:
     def allows_downgrade(self) -> bool:
         return self._variables.flag("ovn_allow_downgrade")
 
+    @property
+    def accepted_format(self) -> str:
+        return str(self._variables.value("ovn_accept_format") or "")
+
     @exported
     def credentials(self) -> dict[str, str]:
         """The environment of northbound tasks."""
@@ -164,6 +168,7 @@ class Databases:
         }
         values["OVN_VERIFY_HOST"] = str(self._variables.value("ovn_verify_host", "")).lower()
         values[ALLOW_DOWNGRADE] = "true" if self.allows_downgrade else ""
+        values[ACCEPT_FORMAT] = self.accepted_format
         return {name: value for name, value in values.items() if value}
 
     @property

@@ -120,7 +120,7 @@ class Networks(RoleSettings):
         return {
             "uplinks": self.free_uplinks if site.run.removing else self.used_uplinks,
             "networks": network_entries(
-                with_dns_defaults(site.resources.networks, site.resources.instances, site.stored.document),
+                with_dns_defaults(site.resources.networks, site.resources.instances),
                 gateways,
                 self.underlay,
                 run_state.load(REJECTED_GATEWAYS, []),

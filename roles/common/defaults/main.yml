@@ -34,6 +34,7 @@ ovn_lxd_group: ovn_lxd  # noqa: var-naming[no-role-prefix]
 # ovn_central_backup_dir: /var/backups/ovn
 # ovn_central_force: false
 # ovn_deployment_force: false
+# ovn_accept_format:
 # ovn_allow_downgrade: false
 # ovn_pki_folder: /etc/overlay-ovn/authorities
 # ovn_wait: sb

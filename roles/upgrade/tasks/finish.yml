@@ -13,7 +13,7 @@
     sb_connection: "{{ __common_db.southbound }}"
   run_once: true
   delegate_to: "{{ __common_db.host }}"
-  environment: "{{ __common_db.credentials }}"
+  environment: "{{ __common_db.credentials | combine({'OVN_ACCEPT_FORMAT': 'later'}) }}"
 
 - name: Record that the upgrade is complete
   overlay.ovn.upgrade_step:

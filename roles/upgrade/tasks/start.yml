@@ -21,6 +21,16 @@
   vars:
     ovn_central_backup_name: "{{ __upgrade_plan.backup }}"  # noqa: var-naming[no-role-prefix]
 
+- name: Update the networks that an earlier release of the collection wrote
+  overlay.ovn.networks:
+    refresh: true
+    nb_connection: "{{ __common_db.northbound }}"
+    sb_connection: "{{ __common_db.southbound }}"
+  when: __upgrade_plan.converts
+  run_once: true
+  delegate_to: "{{ __common_db.host }}"
+  environment: "{{ __common_db.credentials }}"
+
 # The site playbook of an earlier release did not prepare the host for the OVN release that is about to be installed.
 - name: Integrate the chassis services with needrestart and systemd
   overlay.ovn.host_integration:

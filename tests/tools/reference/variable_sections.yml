@@ -3,6 +3,7 @@
 ---
 # The sections of guide_playbook_variables.rst. A variable without a text gets its description from the roles' argument specifications.
 Confirmations:
+  ovn_accept_format:
   ovn_central_confirm:
   ovn_decommission_confirm:
   ovn_teardown_confirm: >-

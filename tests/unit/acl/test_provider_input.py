@@ -218,20 +218,6 @@ def test_a_low_level_task_restores_the_tracking_that_it_needs(site, capsys, task
     assert not site.document(uplinks=[], networks=[PROVIDER], network_nics=[NIC, *OPEN])["changed"]
 
 
-def test_the_rows_of_0_5_0_are_pending_updates_and_manual_changes_are_drift(site, nbctl):
-    site.document(**OTHERS)
-    site.document(uplinks=[], networks=[PROVIDER], network_nics=[NIC, *OPEN])
-    ports = {row["name"]: max(row["port_security"]) for row in site.rows("Logical_Switch_Port") if row["port_security"]}
-    nbctl("pg-del", GROUP)
-    for port, entry in ports.items():
-        nbctl("lsp-set-port-security", port, entry)
-    assert pending(site) == ([], ["ACL", "ACL", *["Logical_Switch_Port"] * 3, "Port_Group"])
-    site.document(network_nics=OPEN[:1])
-    assert pending(site) == ([], ["Logical_Switch_Port"] * 2)
-    nbctl("clear", "Port_Group", GROUP, "ports", "--", "lsp-set-port-security", "overlay-lan-instance-tv-eth0")
-    assert pending(site) == (["Logical_Switch_Port", "Port_Group"], ["Logical_Switch_Port"])
-
-
 def test_nics_follow_the_uplink_and_the_export_is_valid_input(site):
     result = network_task.run_network(site._params(network_task.ARGUMENTS, {**PROVIDER, "uplinks": [LAN], "encap_mtu": 1400}), False)
     assert (result["network"]["provider"], result["network"]["mtu"]) == ("UPLINK", 1500)

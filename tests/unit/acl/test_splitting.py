@@ -64,7 +64,7 @@ def test_a_named_acl_whose_instances_are_stopped_does_not_disable_the_rule(site,
 
 
 @pytest.mark.parametrize("rules", [FROM_WEB, TO_WEB])
-def test_splitting_existing_rows_is_a_format_update_that_keeps_connections(site, fabric, database, monkeypatch, rules):
+def test_splitting_existing_rows_keeps_connections(site, fabric, database, monkeypatch, rules):
     given = config({direction: [{**rule, "protocol": "tcp", "destination_port": "80"}] for direction, (rule,) in rules.items()})
     client, server = given["network_nics"][:2]
     if "egress" in rules:
@@ -75,8 +75,6 @@ def test_splitting_existing_rows_is_a_format_update_that_keeps_connections(site,
     fabric.attach([client, server])
     number = fabric.connect(client["instance"], syn(client, server, 4, 80))
     assert fabric.wait(lambda: fabric.seen(number, SYN))
-    info = Site(site.server).info()
-    assert info["format_updates"] and not info["drift"]
 
     assert site.document(**given)["changed"] and not site.document(**given)["changed"]
     fabric.attach([client, server])

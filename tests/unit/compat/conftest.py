@@ -14,6 +14,8 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils import northd
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import FORMAT
+from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import ACCEPT_FORMAT
 
 from ...support.servers import SCHEMAS, Server
 from ...support.tasks import as_module
@@ -64,6 +66,12 @@ class Release:
 def _no_wait_for_northd(monkeypatch):
     """An ovn-northd has written to the recorded databases, but none runs here."""
     monkeypatch.setattr(northd.Workarounds, "_await_deletions", lambda _self: True)
+
+
+@pytest.fixture(autouse=True)
+def _accept_format(monkeypatch):
+    """The tests of the confirmation itself are in tests/unit/document/test_format_update.py."""
+    monkeypatch.setenv(ACCEPT_FORMAT, FORMAT[1])
 
 
 @pytest.fixture(params=[FIRST, *LATER])

@@ -11,7 +11,6 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.files import records
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.network.acl import splitting
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.kinds import KINDS
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.databases import _dropped_columns
 
@@ -57,7 +56,19 @@ def test_applying_the_same_input_performs_only_the_format_updates(release, site,
     assert not site.apply(release.facts["document"])["changed"]
     assert not run("topology", topology=release.facts["topology"], owner="topology")["changed"]
     info = site.info()
-    assert info["drift"] == info["format_updates"] == []
+    assert info["drift"] == info["format_updates"] == info["older_networks"] == []
+    assert_as_recorded(release, run)
+
+
+def test_one_task_converts_all_networks_from_their_stored_configuration(release, site, run, monkeypatch):
+    before = site.rows()
+    assert site.info()["older_networks"] == sorted(each["name"] for each in release.facts["networks_info"]["networks"])
+    with monkeypatch.context() as postponed:
+        postponed.setenv("OVN_ACCEPT_FORMAT", "later")
+        assert not site.apply(release.facts["document"])["changed"] and site.rows() == before
+    assert site.apply({}, refresh=True)["changed"]
+    info = site.info(owner="ansible")
+    assert info["drift"] == info["format_updates"] == info["older_networks"] == []
     assert_as_recorded(release, run)
 
 
@@ -74,40 +85,6 @@ def test_only_a_users_own_use_of_a_newer_ovn_prevents_a_rollback(release, site, 
     assert dropped() == []
     database.nbctl("create", "DNS", "options:ovn-owned=true")
     assert dropped() == ["DNS.options"]
-
-
-def test_splitting_long_lists_is_a_format_update(release, site, database, monkeypatch):
-    monkeypatch.setattr(splitting, "LONGEST_LIST", 0)
-    assert site.info()["drift"] == []
-    site.apply(release.facts["document"])
-    matches = [row["match"] for row in database.rows("ACL") if "overlay_acl_" in row["match"]]
-    assert any(map(splitting.is_split, matches)) and not any(map(splitting.needs_splitting, matches))
-    assert not site.apply(release.facts["document"])["changed"]
-
-
-def test_manual_changes_are_drift_before_the_update(site, database):
-    rule = next(row for row in database.rows("ACL") if "partners" in row["match"])
-    database.nbctl(
-        "remove",
-        "Port_Group",
-        "overlay_acl_web",
-        "acls",
-        rule["_uuid"],
-        "--",
-        "ls-lb-del",
-        "overlay-red-ls-int",
-        "--",
-        "set",
-        "Logical_Switch",
-        "overlay-green-ls-int",
-        "other_config:exclude_ips=10.3.0.99",
-    )
-    drift = {each["after_header"]: set(each["before"]) for each in site.info()["drift"]}
-    assert drift == {
-        f"ACL to-lport {rule['priority']} {rule['match']}": set(),
-        "Logical_Switch overlay-red-ls-int": {"load_balancer"},
-        "Logical_Switch overlay-green-ls-int": {"other_config"},
-    }
 
 
 def test_deleting_rows_of_the_new_format_is_drift_after_the_update(release, site, database):

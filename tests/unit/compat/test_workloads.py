@@ -12,7 +12,6 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.containers import docker_driver, podman_plugin
 from ansible_collections.overlay.ovn.plugins.module_utils.host.containers.records import find_nic
-from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.splitting import is_split
 
 from ...support.chassis import Vswitchd
 from ...support.host_system import forwarding, sh, start
@@ -75,9 +74,10 @@ def test_a_recorded_shared_switch_takes_a_network_and_can_be_split_up(release, n
 @pytest.mark.parametrize("release", WITH_POOLS, indirect=True)
 def test_a_new_nic_keeps_most_rows_of_a_recorded_split_rule(release, northbound, database, run):
     def rows():
-        return {row["_uuid"] for row in database.rows("ACL") if is_split(row["match"])}
+        return {row["_uuid"] for row in database.rows("ACL") if row["match"].endswith(" */")}
 
     release.load(northbound, "northbound.db")
+    run("networks", refresh=True)
     recorded = rows()
     run("network_nic", **release.facts["format_5"]["pool_nic"], instance="apps-10-10-0-115", ipv4_address="10.10.0.115")
     assert 0 < len(recorded - rows()) < len(recorded) / 2

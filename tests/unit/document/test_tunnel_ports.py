@@ -53,7 +53,7 @@ def test_a_missing_port_is_drift_unless_an_earlier_release_wrote_the_network(sit
     site.apply({"networks": [{"name": "net1", "tunnels": [{"name": "a", "protocol": "vxlan"}]}]})
     database.nbctl("lsp-del", "overlay-net1-tunnel-a")
     assert site.info()["drift"]
-    database.nbctl("remove", "Logical_Switch", "overlay-net1-ls-int", "external_ids", "overlay_tunnel_ports")
+    database.nbctl("set", "Logical_Switch", "overlay-net1-ls-int", "external_ids:overlay_format=4")
     info = site.info()
     assert info["format_updates"] and not info["drift"]
 

@@ -5,10 +5,7 @@
 
 from __future__ import annotations
 
-import json
-import os
 import subprocess
-import sys
 from concurrent.futures import ThreadPoolExecutor
 from types import SimpleNamespace
 
@@ -16,13 +13,10 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, NotReached
 from ansible_collections.overlay.ovn.plugins.module_utils.health.listen_addresses import read_checked_vips
-from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import BASE_FORMAT, FORMAT
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks_info
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import status
 
-from ...support import published_ports
-from ...support.cloud import PLACE
 from ...support.northd import Northd
 from ...support.pki import filled
 from .conftest import NICS, SITE, Tasks
@@ -83,10 +77,6 @@ def site(northbound, short_path, schema_root):
         northd.stop()
 
 
-def formats(tasks):
-    return {row["external_ids"].get(FORMAT[0]) for row in tasks.rows("Load_Balancer")}
-
-
 @pytest.mark.each_release
 def test_a_drain_survives_other_tasks_and_leaves_no_trace(site):
     others = [by_address("198.18.2.2", healthcheck=True), by_address("198.18.2.3")]
@@ -103,7 +93,7 @@ def test_a_drain_survives_other_tasks_and_leaves_no_trace(site):
     site.tasks.balancer(**POOL, state="absent")
     site.tasks.balancer(**POOL, wait="sb", wait_timeout=60)
     site.set_status("online", TWO)
-    assert site.selected("198.18.2.1") == {TWO} and formats(site.tasks) == {BASE_FORMAT, FORMAT[1]}
+    assert site.selected("198.18.2.1") == {TWO}
     info = site.info()
     assert not (info["drift"] or info["format_updates"] or info["findings"] or info.get("warnings"))
     assert [nic["instance"] for nic in info["nics"] if nic.get("drained")] == ["www1"]
@@ -199,7 +189,6 @@ def test_deleting_the_nic_ends_the_drain(site):
     site.tasks.networks({"network_nics": [{**NICS[0], "instance_id": "other"}]})
     assert site.selected("198.18.2.1") == {TWO} and not site.info()["drift"]
     site.tasks.networks({"network_nics": [{**NICS[0], "state": "absent"}]})
-    assert formats(site.tasks) == {BASE_FORMAT}
     site.tasks.networks({"network_nics": NICS[:1]})
     assert not any(nic.get("drained") for nic in site.info()["nics"])
     assert site.tasks.rows("Load_Balancer")[0]["ip_port_mappings"].keys() == {ONE, TWO}
@@ -209,39 +198,3 @@ def test_a_backend_without_a_status_is_only_a_warning(site):
     site.set_status(["set", []], ONE, TWO)
     report = status({**site.info(), "checked_vips": read_checked_vips(site.tasks.server.session())}, [], [])
     assert [each.severity for each in report["findings"] if each.id == "backend-offline"] == ["warning"] * 2
-
-
-def as_release_0_6(tasks, module, **options):
-    """Run a module of release 0.6.0 from the Git history, and return its result."""
-    export = [PLACE / "tests/tools/previous-release", "--export", "2da092e8"]
-    tree = subprocess.run(export, stdout=subprocess.PIPE, text=True, check=True).stdout.strip()
-    done = subprocess.run(
-        [sys.executable, "-m", f"ansible_collections.overlay.ovn.plugins.modules.{module}"],
-        input=json.dumps({"ANSIBLE_MODULE_ARGS": {"nb_connection": [tasks.server.endpoint], **options}}),
-        env={**os.environ, "PYTHONPATH": tree.removesuffix("/ansible_collections/overlay/ovn")},
-        cwd=tree,
-        stdout=subprocess.PIPE,
-        text=True,
-        check=False,
-    )
-    return json.loads(done.stdout)
-
-
-@LONG
-def test_release_0_6_rejects_changes_only_during_a_drain(site):
-    changes = [("network_load_balancer", POOL), ("network_nic", NICS[1]), ("networks", SITE)]
-    site.backend("www1", "drained")
-    assert all(FORMAT[0] in as_release_0_6(site.tasks, module, **options)["msg"] for module, options in changes)
-    site.backend("www1", "active")
-    assert [as_release_0_6(site.tasks, module, **options)["changed"] for module, options in changes] == [False] * 3
-
-
-@LONG
-def test_release_0_6_rejects_changes_beside_a_load_balancer_on_a_host(northbound):
-    tasks, forward = Tasks(northbound), published_ports.forward("22")
-    tasks.networks({**published_ports.SITE, "network_load_balancers": [published_ports.balancer()]})
-    changes = [("network_forward", forward), ("network_forward", {**forward, "network": "net2"}), ("networks", published_ports.SITE)]
-    results = [as_release_0_6(tasks, module, **options) for module, options in changes]
-    assert [FORMAT[0] in each.get("msg", "") for each in results] == [True] * 3
-    tasks.balancer(**published_ports.balancer(state="absent"))
-    assert as_release_0_6(tasks, "network_forward", **forward)["changed"]

@@ -10,7 +10,6 @@ for all combinations of terms match the same packets as the rule.
 from __future__ import annotations
 
 import hashlib
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import product
 from typing import NamedTuple
@@ -21,8 +20,6 @@ LONGEST_LIST, BUCKET_SIZE = 48, 16
 BUCKETS_PER_ACL = 512
 # The most terms and values that each bucket may repeat.
 MAX_REPEATED = 64
-VALUE_SET = re.compile(r"\{[^}]*\}")
-LITERAL = re.compile(r"(?:\{|, )[^$]")
 
 
 class Term(NamedTuple):
@@ -77,16 +74,6 @@ def split_matches(conditions: Sequence[Condition], label: str, rules: int) -> It
         parts = [[term for term in terms if not (is_remote and term.to_router)] for terms in combination]
         for row in _bucketed(parts, BUCKETS_PER_ACL // rules) if all(parts) else ():
             yield " && ".join(f"({' || '.join(map(_text, terms))})" for terms in row) + f" /* {label} */"
-
-
-def is_split(match: str) -> bool:
-    """Return whether a match is one of several rows of a rule."""
-    return match.endswith(" */")
-
-
-def needs_splitting(match: str) -> bool:
-    """Return whether a match has a long list in a single row, as earlier releases wrote it."""
-    return not is_split(match) and any(len(LITERAL.findall(values)) > LONGEST_LIST for values in VALUE_SET.findall(match))
 
 
 def _row_terms(condition: Condition) -> list[list[Term]]:

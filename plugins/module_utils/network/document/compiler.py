@@ -15,8 +15,8 @@ from itertools import chain, product
 from typing import Any
 
 from ...errors import Fault, InvalidInput, first_few, sure
-from ...model.edits import Merge
-from ...model.marks import BASE_FORMAT, CONFIG_MARK, FORMAT, FORMAT_KINDS, KIND_MARK, MARKED, ORIGIN_MARK, OWNER_MARK, USES_MARK
+from ...model.edits import Default, Merge
+from ...model.marks import CONFIG_MARK, FORMAT, FORMAT_KINDS, KIND_MARK, MARKED, OBSOLETE_MARKS, ORIGIN_MARK, OWNER_MARK, USES_MARK
 from ...model.purge import PurgeLimits
 from ...model.rows import Guard, Row, Scope, Want
 from ..acl.members import outdated_acls
@@ -37,13 +37,13 @@ from ..network.check import check_router_ranges
 from ..network.options import ISOLATED, PASSING, read_network, uplink_of
 from ..nic.allocate import allocate_nics, released_addresses, report_abandoned
 from ..nic.mac_collisions import resolve_mac_collisions
-from ..nic.route_nat import rollback_options, stored_defaults
 from ..state.document import Document, Network, Observed
 from ..state.known import Known, Missing
 from ..state.looks import WHOLE, Entries, Looks
 from ..state.nic_addresses import is_dynamic
 from ..state.reserves import Reserves
 from ..state.settings import Settings
+from ..update.changes import list_changes
 from .changes import entry_changes, way_back
 from .clashes import check_bases, check_leaving, check_names, look_at_names
 from .combine import combine
@@ -52,6 +52,7 @@ from .destinations import NewRoute, RouterCheck
 from .guards import Guards
 from .input_warnings import input_warnings
 from .kinds import INSIDE, KINDS, marked_for, references_of
+from .older_formats import OlderFormats, UpdateNeeded
 from .orphans import (
     DEFAULT_ORIGIN,
     DELETED,
@@ -112,8 +113,12 @@ class DocumentChange:
     # The origin for which the task acts.
     origin: str | None = field(default=None, compare=False)
     prune: PruneScope | None = None
-    # The owner whose resources are compiled again from their stored configuration.
+    # The owner whose resources of the current format are compiled again from their stored configuration.
     refresh: str | None = None
+    # The owner whose resources of an older format are converted.
+    update: str | None = None
+    # Whether to raise UpdateNeeded instead of converting resources.
+    postpones_update: bool = field(default=False, compare=False)
     drain: Drain | None = None
     hosts: HostAddresses = NO_HOSTS
     reserved_ranges: dict[str, list[IPv4Network]] = field(default_factory=dict)
@@ -137,6 +142,15 @@ class Compiled:
     new_routes: tuple[NewRoute, ...] = ()
     # After the change is written, the tracked UDP connections that it outdates.
     stale_udp: tuple[dict, ...] = ()
+    # The resources of an older format: those that a change converts, or all that a survey finds.
+    older: tuple[Address, ...] = ()
+    # What the conversion or a takeover closes or changes (update/changes.py).
+    format_changes: tuple[str, ...] = ()
+
+    @property
+    def lists_networks(self) -> bool:
+        """Whether the task's input has a network."""
+        return any(kind == "networks" for kind, _identity in self.given)
 
 
 def compile_change(change: DocumentChange, memory: list[Remembered], observed: Observed, known: Known = WHOLE, made: ParseCache | None = None) -> Compiled:
@@ -212,6 +226,8 @@ class _Compiler:
         self.address_guards: list[Guard] = []
         # The configuration that each resource stores after this change, as JSON.
         self.written: dict[Address, str] = {}
+        # The resources of an older format that this change rewrites.
+        self.converted: dict[Address, None] = {}
 
     def _recalled(self) -> dict[Address, Reading]:
         found = {address: Reading(homes[0].options, f"{_words(address)} (in the database)", is_remembered=True)
@@ -235,7 +251,9 @@ class _Compiler:
         with self.looks.noted():
             for kind in KINDS if self.renames else ():
                 self.looks.at_all(kind)
-            touched = self._judged(document, former)
+            formats = OlderFormats(self.homes, document, former)
+            touched = self._judged(document, former, formats)
+            format_changes = list_changes(formats.update(self.converted, self.given))
             document.notices += input_warnings(self.given, document)
             document.notices += traffic_warnings(self.given, self.readings, document)
             rows, scopes = self._rows(document, former, touched)
@@ -245,6 +263,7 @@ class _Compiler:
         guards = Guards(document, former, self.homes, touched, self.looks).all() + self._pools() + origin_guards(self.orphans, self.homes)
         self.looks.require()
         want = Want(self._adopted(rows), scopes, guards=list(dict.fromkeys(guards + self.address_guards)), closed=True)
+        want.co_owners = frozenset(owner for address in self.converted if (owner := self.homes[address][0].owner))
         effective = {address: self._effective(address, document, former) for address in self.given}
         self._check_origins(effective, document)
         want.entries = entry_changes(effective, self.removed, self.homes)
@@ -253,7 +272,7 @@ class _Compiler:
         back = partial(self._way_back, effective, document, former, touched)
         return Compiled(want, document, tuple(touched), frozenset(self.given), is_marked=self._is_marked(former, touched), back=back,
                         orphans=tuple(each for each in self.orphans if each.status == DELETED or each.address not in self.removed),
-                        new_routes=tuple(self.new_routes))
+                        new_routes=tuple(self.new_routes), older=tuple(self.converted), format_changes=format_changes)
 
     def _effective(self, address: Address, document: Document, former: Document) -> Reading:
         """Return the options of a listed resource in a form that differs from the stored ones only if the resource changes.
@@ -277,9 +296,6 @@ class _Compiler:
                 lost = [str(each.ip) for each in present_addresses(settings, self.observed).values() if each not in has]
                 if lost:
                     back.setdefault(UPLINK_ADDRESSES, {})[identity[0]] = lost
-        for options in back.get("networks", ()):
-            if ("networks", (options["name"],)) in self.removed:
-                options.update(rollback_options(former.networks[options["name"]].settings, document))
         if released := released_addresses(document, (*touched, *self.removed)):
             back[NIC_ADDRESSES] = released
         return back
@@ -316,14 +332,14 @@ class _Compiler:
                 self.looks.at_all(kind)
         self.looks.require()
 
-    def _judged(self, document: Document, former: Document) -> list[Address]:
+    def _judged(self, document: Document, former: Document, formats: OlderFormats) -> list[Address]:
         """The entries whose rows may change, settled, with nothing wrong with them."""
         self._check_users(document, former)
         self._raise(self.given)
         check_bases(self.given, self.removed, self.readings, document)
         self._raise(self.given)
         resolve_mac_collisions(document, self.given, self.readings)
-        touched = self._touched(document, former)
+        touched = self._touched(document, former, formats)
         check_router_ranges(touched, self.readings, document)
         self._raise(touched)
         self._allocate(document, touched)
@@ -371,7 +387,8 @@ class _Compiler:
         sound = self._sound(sound, document)
         rows, scopes = self._rows(document, former, sound)
         findings = tuple(dict.fromkeys(fault for reading in self.readings.values() for fault in reading.faults))
-        return Compiled(Want(self._adopted(rows), scopes, closed=True), document, tuple(sound), findings=findings)
+        return Compiled(Want(self._adopted(rows), scopes, closed=True), document, tuple(sound), findings=findings,
+                        older=tuple(OlderFormats(self.homes, document, former).all()))
 
     def _sound(self, chosen: Iterable[Address], document: Document) -> list[Address]:
         """The entries that nothing is wrong with, nor with what they rest on."""
@@ -559,8 +576,7 @@ class _Compiler:
         networks = Entries("networks", self.looks, by_name=True)
         document = Document(entries, observed=self.observed, networks=networks, looks=self.looks, references_of=references_of,
                             inside=INSIDE, force=self.change.force, outdated_acls=outdated_acls(self.homes), hosts=self.change.hosts,
-                            reserved_ranges=self.change.reserved_ranges, route_nat_defaults=stored_defaults(self._all_homes()),
-                            is_rollback=self.change.in_place)
+                            reserved_ranges=self.change.reserved_ranges)
         for (name,), settings in dict.items(entries["networks"]):
             document.networks[name] = Network(settings, present_addresses(settings, self.observed), self._members(settings))
         return document
@@ -583,17 +599,38 @@ class _Compiler:
         names = {path: _words(address) for address, path in self.given.items() if path}
         return [replace(fault, about=names.get(fault.path.partition(".")[0], "")) for fault in faults]
 
-    def _touched(self, document: Document, former: Document) -> list[Address]:
+    def _touched(self, document: Document, former: Document, formats: OlderFormats) -> list[Address]:
         """The entries whose rows may change: those that are given, and those that follow from what is given or removed."""
-        refreshed = [address for address, homes in self.homes.items() if homes[0].owner == self.change.refresh] if self.change.refresh else []
-        touched = dict.fromkeys([*self.given, *self._rewritten(), *refreshed])
-        touched.update({(each.kind, each.identity): None for each in self.change.drain.balancers(document)} if self.change.drain else {})
+        touched = dict.fromkeys([*self.given, *self._rewritten(), *self._refreshed(formats)])
         for address in [*filter(self._is_news, self.given), *self.removed]:
             for other in KINDS[address[0]].followers(address[1], document, former):
                 touched.setdefault(other)
+        self.converted = dict.fromkeys(self._to_convert([*touched, *self._told(document, former)], formats))
+        touched.update(self.converted)
+        # A drain changes only the backends, so it needs no format update.
+        touched.update({(each.kind, each.identity): None for each in self.change.drain.balancers(document)} if self.change.drain else {})
         for address in [*touched, *self.removed]:
             self.looks.at(address)
         return [address for address in touched if address in self.readings]
+
+    def _refreshed(self, formats: OlderFormats) -> list[Address]:
+        if not self.change.refresh:
+            return []
+        older = set(formats.all())
+        return [address for address, homes in self.homes.items() if homes[0].owner == self.change.refresh and address not in older]
+
+    def _to_convert(self, rewritten: list[Address], formats: OlderFormats) -> list[Address]:
+        """Return the resources of an older format that the change affects. Deleting a resource affects the network that contains it."""
+        containers = [("networks", (name,)) for kind, identity in self.removed.keys() & self.homes.keys() for name in KINDS[kind].networks(identity)]
+        requested = [address for address in formats.marked if self.homes[address][0].owner == self.change.update] if self.change.update else []
+        converted = formats.around([*rewritten, *containers, *requested])
+        if converted:
+            for kind in KINDS:
+                self.looks.at_all(kind)
+            self.looks.require()
+        if converted and self.change.postpones_update:
+            raise UpdateNeeded(converted)
+        return converted
 
     def _rewritten(self) -> list[Address]:
         """The entries that reference a network or an ACL by its new name."""
@@ -649,15 +686,18 @@ class _Compiler:
             scopes += [*kind.scopes(entry, beside), *self._orphans(name, identity, former)]
         for name, identity in touched:
             kind = KINDS[name]
-            rows += self._with_uses((name, identity), kind.rows(document.entries[name][identity], document), document)
+            own = self._with_uses((name, identity), kind.rows(document.entries[name][identity], document), document)
+            rows += _owned_by(own, self.homes[name, identity][0].owner) if (name, identity) in self.converted else own
             scopes += kind.scopes(document.entries[name][identity], document)
         return rows, list(dict.fromkeys(scopes))
+
+    def _told(self, document: Document, former: Document) -> list[Address]:
+        return [other for address in filter(self._is_news, self.given) for other in KINDS[address[0]].told(address[1], document, former)]
 
     def _told_rows(self, document: Document, former: Document, touched: list[Address]) -> list[Row]:
         """The rows of entries of which no others can change."""
         known = set(touched)
-        told = [other for address in filter(self._is_news, self.given) for other in KINDS[address[0]].told(address[1], document, former)
-                if other not in known]
+        told = [other for other in self._told(document, former) if other not in known]
         for address in told:
             self.looks.at(address)
         self._raise(told)
@@ -682,15 +722,16 @@ class _Compiler:
     def _with_uses(self, entry: Address, rows: list[Row], document: Document) -> list[Row]:
         """An entry's home rows say of which other entries it speaks."""
         kind, identity = entry
-        marks: dict[str, str | None] = {key: None for home in self.homes.get(entry, ()) for key in home.marks if key.startswith(USES_MARK)}
+        marks: dict[str, str | None] = {key: None for home in self.homes.get(entry, ()) for key in home.marks
+                                        if key.startswith(USES_MARK) or key in OBSOLETE_MARKS}
         marks |= {use_mark(address): "" for address in marked_for(kind, document.entries[kind][identity], document)}
-        base = {FORMAT[0]: BASE_FORMAT} if kind in FORMAT_KINDS else {}
+        marks |= dict([FORMAT] if kind in FORMAT_KINDS else [])
         origin = self._origin(entry)
         marks[ORIGIN_MARK] = None if origin == UNKNOWN_ORIGIN else origin
         for row in rows:
             edit = row.columns.get("external_ids")
             if isinstance(edit, Merge) and edit.items.get(KIND_MARK) == kind:
-                row.columns["external_ids"] = Merge({**base, **edit.items, **marks})
+                row.columns["external_ids"] = Merge({**edit.items, **marks})
                 self.written[entry] = edit.items[CONFIG_MARK]
         return rows
 
@@ -709,6 +750,19 @@ class _Compiler:
         if dict.keys(former.networks) >= set(kind.networks(identity)):
             return []
         return [Scope(kind.home, ((KIND_MARK, name), (CONFIG_MARK, home.text))) for home in self.homes.get((name, identity), ())]
+
+
+def _owned_by(rows: list[Row], owner: str | None) -> list[Row]:
+    """Return a resource's rows so that new ones get its owner, which may not be the task's."""
+    if owner is None:
+        return rows
+    marked = []
+    for row in rows:
+        edit = row.columns.get("external_ids")
+        if isinstance(edit, Merge):
+            row = replace(row, columns={**row.columns, "external_ids": Merge({**edit.items, OWNER_MARK: Default(owner)})})
+        marked.append(row)
+    return marked
 
 
 def _bare(name: str) -> Network:

@@ -195,7 +195,7 @@ def _network(network: Network, reading: Reading) -> Iterator[str]:
 def _nic(nic: Nic, document: Document) -> Iterator[str]:
     settings = document.networks[nic.network].settings
     for version, routes in nic.routes.items():
-        if undecided := [str(prefix) for prefix in routes if is_translated(prefix, settings, document) is None]:
+        if undecided := [str(prefix) for prefix in routes if is_translated(prefix, settings) is None]:
             yield (
                 f"NAT of network {nic.network} does not cover ipv{version}_routes of NIC {nic.instance} {nic.device} ({', '.join(undecided)}), "
                 f"so those addresses get no replies from outside unless the upstream router has a route to them. Set ipv{version}_nat_routes "

@@ -10,7 +10,6 @@ from dataclasses import dataclass, field, replace
 
 from ...errors import Lack, never
 from ...model import northbound as nb
-from ...model.marks import FORMAT
 from ...model.rows import Row, Scope
 from ..base import forms
 from ..base.addresses import Address
@@ -269,7 +268,7 @@ def load_balancer_rows(balancer: LoadBalancer, document: Document) -> list[Row]:
     network = document.networks[balancer.network]
     address = listen_address(balancer, document) or never()
     mappings = _mappings(network, address.version, document) if balancer.is_probed else {}
-    stored = {**memory(balancer, address, network), **dict([FORMAT] if balancer.host else [])}
+    stored = memory(balancer, address, network)
     rows = Balancers(
         network.names, address, load_balancer_vips(balancer, document), marks(balancer, network), stored, document.observed,
         responder=None if balancer.host else responder(address, network),

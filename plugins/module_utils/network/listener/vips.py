@@ -11,7 +11,7 @@ from itertools import cycle
 from ...errors import sure
 from ...model import northbound as nb
 from ...model.edits import Members, Merge
-from ...model.marks import DRAINED_MARK, FORMAT
+from ...model.marks import DRAINED_MARK
 from ...model.rows import Ref, Row, row
 from ..base.addresses import Address
 from ..base.names import Names
@@ -85,7 +85,7 @@ class Balancers:
             "options": Merge({"neighbor_responder": self.responder, **(flushing(self.observed) if protocol == "udp" else {})}),
             "vips": {endpoint(self.vip_address or self.address, vip.port): self._backends(vip) for vip in vips},
             "ip_port_mappings": {address: self.mappings[address] for address in sorted((probed - drained) & self.mappings.keys())},
-            "external_ids": Merge({**self.marks, **self.memory, DRAINED_MARK: " ".join(sorted(drained)) or None, **dict([FORMAT] if drained else [])}),
+            "external_ids": Merge({**self.marks, **self.memory, DRAINED_MARK: " ".join(sorted(drained)) or None}),
         })
 
     def _backends(self, vip: Vip) -> str:

@@ -27,7 +27,7 @@ from ..listener.shared_rows import shared_rows
 from ..nic.dhcp import dhcp_rows
 from ..nic.port_security import port_security_rows, port_security_scopes
 from ..nic.resolvers import resolver_rows
-from ..nic.route_nat import default_mark, route_nat_rows
+from ..nic.route_nat import route_nat_rows
 from ..nic.shared_addresses import shared_addresses
 from ..nic.unfiltered import unfiltered_rows
 from ..state.document import Document, Network, Observed
@@ -58,7 +58,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         row(nb.PORT_GROUP, refs.port_group.key, {"external_ids": network_marks(settings.names)}),
         *network_acl_rows(network, document),
         *resolver_rows(settings, document),
-        Row(refs.internal_switch, {"external_ids": Merge({**layout_mark([network], document), **default_mark(settings, document)})}),
+        Row(refs.internal_switch, {"external_ids": Merge(layout_mark([network], document))}),
         *port_security_rows(settings, document),
         *unfiltered_rows(network, document),
         *meter_rows(settings, network_marks(settings.names)),

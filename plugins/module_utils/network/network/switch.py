@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable
 from ...errors import never, sure
 from ...model import northbound as nb
 from ...model.edits import Merge, defaults
-from ...model.marks import NETWORK_MARK, TUNNELS_MARK
+from ...model.marks import NETWORK_MARK
 from ...model.rows import Ref, Row, row
 from ..base.addresses import Address, excluded, last_usable
 from ..base.memory import remembered
@@ -41,8 +41,7 @@ def _internal(settings: Settings, refs: Refs, reserved: Iterable[Address], forme
     multicast = {"mcast_snoop": flag(_snoops(settings)), **defaults(_querier(settings), _querier(former))}
     return row(nb.LOGICAL_SWITCH, refs.internal_switch.key, {
         "other_config": Merge({**_address_management(settings, reserved), **multicast}),
-        "external_ids": Merge({NETWORK_MARK: settings.names.base, **remembered("networks", settings.options),
-                               TUNNELS_MARK: "true" if settings.tunnel_ports else None}),
+        "external_ids": Merge({NETWORK_MARK: settings.names.base, **remembered("networks", settings.options)}),
     })
 
 

@@ -33,7 +33,7 @@ def dns_rows(here: Addressing, refs: Refs, observed: Observed, *, is_new: bool) 
     options = {}
     if OWNED_KEY not in observed.unsupported:
         options["options"] = OWNED if len(versions) == 1 else NOT_OWNED
-    if versions == {4} and _answers_with_mapped_address(settings, observed):
+    if versions == {4} and answers_with_mapped_address(settings, observed):
         found[name] += f" {MAPPED_PREFIX}{addresses[0]}"
     records = row(nb.DNS, (nic.port,), {"records": Replace(found), **options, "external_ids": nic_marks(nic.names, nic.port)})
     # What was taken over has other UUIDs, and outlives a switch that is removed by hand.
@@ -41,7 +41,7 @@ def dns_rows(here: Addressing, refs: Refs, observed: Observed, *, is_new: bool) 
     return [records, Row(refs.internal_switch, {"dns_records": Members(add=frozenset([records.ref]))})]
 
 
-def _answers_with_mapped_address(settings: Settings, observed: Observed) -> bool:
+def answers_with_mapped_address(settings: Settings, observed: Observed) -> bool:
     """This is the only way to answer an AAAA query. Some programs cannot use the address, so the default is only where all lookups would fail."""
     return OWNED_KEY in observed.unsupported and _has_no_server(settings) if settings.dns_mapped is None else settings.dns_mapped
 

@@ -70,7 +70,7 @@ def _affects_network(nics: list[Nic | None], network: str, document: Document, f
     reasons = [_may_be_unreadable(nics, document), _affects_port_security(nics, network, document, former)]
     if network in document.networks:
         settings = document.networks[network].settings
-        reasons.append(_affects_nat(nics, settings, document))
+        reasons.append(_affects_nat(nics, settings))
         reasons.append(_affects_resolvers(nics, settings, document))
         reasons.append(_affects_trunk(nics, settings))
         reasons.append(_affects_filters(nics, settings, document, former))
@@ -95,8 +95,8 @@ def _affects_filters(nics: list[Nic | None], settings: Settings, document: Docum
     return len({has_filters(side.networks[settings.name], side) for side in (document, former)}) > 1
 
 
-def _affects_nat(nics: list[Nic | None], settings: Settings, document: Document) -> bool:
-    routes = {translated_routes(nic, settings, document) for nic in nics}
+def _affects_nat(nics: list[Nic | None], settings: Settings) -> bool:
+    routes = {translated_routes(nic, settings) for nic in nics}
     return len(routes) > 1
 
 

@@ -182,9 +182,6 @@ class Document:
     force: bool = False
     # The stored ACLs that have no member groups yet (acl/members.py).
     outdated_acls: frozenset[str] = frozenset()
-    # Whether each stored network translates the routes of its NICs by default, by base name (nic/route_nat.py).
-    route_nat_defaults: dict[str, bool] = field(default_factory=dict)
-    is_rollback: bool = False
     # The IPv4 addresses that this task allocates, by port name; None if the range is exhausted (nic/allocate.py).
     allocated: dict[str, IpAddress | None] = field(default_factory=dict)
     # Warnings about the effects of valid input. The option strict does not turn them into errors.

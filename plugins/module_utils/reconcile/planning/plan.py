@@ -29,7 +29,7 @@ MOST_NAME_GUARDS = 100
 
 def make_plan(want: Want, have: Have, *, owner: str, adopt: bool = False, foresee: bool = False) -> Plan:
     """Raises InvalidInput with every fault of the input at once. With C(foresee), rows that are named and not there are no fault."""
-    with closing(_Planner(want, have, Owner(owner, adopt), foresee=foresee)) as planner:
+    with closing(_Planner(want, have, Owner(owner, adopt, want.co_owners), foresee=foresee)) as planner:
         return planner.plan()
 
 

@@ -28,6 +28,7 @@ class Owner:
 
     name: str
     adopt: bool
+    co_owners: frozenset[str] = frozenset()
 
     def refusal(self, row: Row, existing: Existing | None, holder: Existing | None, verb: str) -> Fault | None:
         """Why a row that the task names stays as it is, or does not come where it would hang: C(holder) is what holds it."""
@@ -47,6 +48,8 @@ class Owner:
     def is_others(self, existing: Existing, holder: Existing | None = None) -> bool:
         owner = _marks(existing).get(OWNER_MARK)
         if owner and not _marks(existing).keys().isdisjoint((ACL_NETWORK_MARK, DERIVED_MARK)):
+            return False
+        if owner in self.co_owners:
             return False
         # ovn-ic does not tag the ports that it creates for other sites.
         if not owner and existing.columns.get("type") == "remote":

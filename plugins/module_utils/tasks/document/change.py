@@ -14,6 +14,7 @@ from ...apply import TaskOptions, apply_northbound
 from ...errors import InvalidInput, Unreachable, having_done
 from ...model import northbound as nb
 from ...model.marks import MARKED
+from ...model.stored_format import update_warnings
 from ...network.document.compiler import Compiled, DocumentChange, Entry
 from ...network.document.damage import damage
 from ...network.gateway.member_changes import kept
@@ -23,9 +24,9 @@ from ...run import uncollected
 from ..gateway.liveness import require_successors
 from .alone import judge_alone
 from .assumed_resources import assumed_result, only_lacks_references
+from .confirmation import compile_or_postpone, require_confirmation
 from .other_routes import check_other_routes, report_site_peerings
 from .prune_protection import protected_networks
-from .recollection import compiled
 from .release_warnings import release_warnings
 from .replaced_switches import check_replaced_switches
 from .staging import STAGED, StagingNeeded, can_stage, stage, staging_rows
@@ -54,6 +55,10 @@ def run_change(
         raise
     if doubts := [*_doubts(last), *release_warnings(options.connection, last)]:
         result["warnings"] = [*result.get("warnings", ()), *doubts]
+    if last.format_changes:
+        result["format_changes"] = list(last.format_changes)
+    if options.check_mode and last.format_changes:
+        result["warnings"] = [*result.get("warnings", ()), *update_warnings(last.format_changes)]
     if options.check_mode:
         return result, last
     if result["changed"]:
@@ -85,9 +90,11 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
     attempts = count(1)
 
     def program(database: Database):
-        seen["last"] = compiled(database, change, adopt, whole=whole or next(attempts) > NARROW_ATTEMPTS)
+        seen["last"] = compile_or_postpone(database, change, adopt, whole=whole or next(attempts) > NARROW_ATTEMPTS)
         if change.prune and (occupied := protected_networks(database, seen["last"])):
-            seen["last"] = compiled(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
+            seen["last"] = compile_or_postpone(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
+        if not (options.check_mode or options.is_simulation):
+            require_confirmation(seen["last"])
         if stops_for_staging and staging_rows(seen["last"].document):
             raise StagingNeeded
         check_other_routes(database, seen["last"])

@@ -12,6 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.client im
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.managed_bridge import MANAGED_ONLY
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.network_zone import RECORD_OPTIONS
 
+from ...inventory.booleans import to_bool
 from ...inventory.role_input import declared_variables, item_options
 from ..bgp.settings import bridge_prefixes
 from .default_actions import limit_default_actions
@@ -175,6 +176,7 @@ class Converter(Mapper):
             "ipv4.address": "none",
             "ipv6.address": "none",
             **config,
+            **self._untranslated_routes(network),
             "security.acls": self._acl_names(network["project"], config),
             "ipv4.dhcp.routes": [f"{prefix},{gateway}" for prefix, gateway in zip(routes[::2], routes[1::2])],
             "bridge.external_interfaces": [
@@ -194,6 +196,12 @@ class Converter(Mapper):
                 "the keys were imported, but you must unset them in LXD or Incus before a takeover",
             )
         return options
+
+    def _untranslated_routes(self, network: Json) -> dict[str, bool]:
+        """Return the options that keep the routes of NICs outside the network's NAT, as they are in the daemon."""
+        devices = [device for each in self.source.instances for _name, device, its in self.source.nics(each) if its is network]
+        routed = [ip for ip in ("ipv4", "ipv6") if any(device.get(f"{ip}.routes") for device in devices)]
+        return {f"{ip}.nat_routes": False for ip in routed if to_bool(network["config"].get(f"{ip}.nat") or False, f"{ip}.nat")}
 
     def _address_set(self, address_set: Json) -> Json:
         given = {

@@ -33,15 +33,15 @@ def test_only_container_networks_without_ipv6_get_mapped_addresses():
 
 @pytest.mark.parametrize("stored", [{}, {"dns_ipv4_mapped": True}, {"dns_ipv4_mapped": False}])
 @pytest.mark.parametrize("nic_type", ["docker", "tap"])
-def test_a_deployed_network_keeps_its_answers_until_the_option_is_set(stored, nic_type):
-    def mapped(name="net1", **options):
+def test_the_dns_answers_of_a_deployed_network_follow_the_inventory(stored, nic_type):
+    def mapped(**options):
         site = Inventory(
             {"h0": {}},
-            ovn_networks=[{"name": name, "ipv6_address": "none", **options}],
-            ovn_instances=[{"name": "c1", "host": "h0", "nics": [{"network": name, "type": nic_type}]}],
+            ovn_networks=[{"name": "net1", "ipv6_address": "none", **options}],
+            ovn_instances=[{"name": "c1", "host": "h0", "nics": [{"network": "net1", "type": nic_type}]}],
         ).site()
         site.stored.save_networks({"document": {"networks": [{"name": "net1", **stored}]}})
         return Networks(site).resources["networks"][0].get("dns_ipv4_mapped")
 
-    assert mapped() == mapped("renamed", renamed_from="net1") == mapped(dns_ipv4_mapped=None) == stored.get("dns_ipv4_mapped")
+    assert mapped() == mapped(dns_ipv4_mapped=None) == {"docker": True, "tap": None}[nic_type]
     assert (mapped(dns_ipv4_mapped=True), mapped(dns_ipv4_mapped=False)) == (True, False)

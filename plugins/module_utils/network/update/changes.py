@@ -1,0 +1,28 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The list that the user confirms before networks get the rows of this release.
+
+Each changed default has a function that yields complete sentences: what closes or changes, and what to add to keep it. A function may
+report a path that nobody uses, but must not omit one that closes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+
+from .dns_answers import changed_dns_answers
+from .translated_routes import newly_translated_routes
+from .update import Update
+
+CHANGED_DEFAULTS: tuple[Callable[[Update], Iterator[str]], ...] = (
+    changed_dns_answers,
+    newly_translated_routes,
+)
+
+
+def list_changes(update: Update) -> tuple[str, ...]:
+    """Return the lines of the list."""
+    if not update.networks:
+        return ()
+    return tuple(line for describe in CHANGED_DEFAULTS for line in describe(update))
