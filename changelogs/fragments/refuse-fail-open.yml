@@ -25,3 +25,7 @@ breaking_changes:
     delete a resource of another named origin, and an identical resource keeps its origin. A second inventory used to overwrite resources of
     the same name. Rename your resource. To take it over, also after changing ``ovn_origin`` or with ``origin: task``, pass
     ``-e ovn_networks_force=true`` or ``force: true`` once. Tasks without an origin and ``undo`` are not affected.
+  - >-
+    site, validate, chassis role, network modules - ACLs do not hold over VXLAN, so they are rejected if one of several chassis has
+    ``vxlan`` without ``geneve``. Add ``geneve`` to ``ovn_encap_type``, and run ``site``. The modules reject the first ACL of a network or
+    NIC if they can read the southbound database. Deployments without ACLs are not affected.

@@ -27,7 +27,7 @@ breaking_changes:
     Molecule scenario - a copy from 0.7.0 is no longer tested. Replace its ``tests/conftest.py`` and run ``molecule converge``. The old file
     needs ansible-core before 2.23, and ``host_vars`` or ``group_vars`` in pytest's working directory can lead its tests to real hosts.
   - >-
-    validate - ``ovn_validate_strict`` also fails on the warnings about missing Geneve tunnels and about ``vlan_tagged``. Correct the
+    validate - ``ovn_validate_strict`` also fails on the warnings about ``vlan_tagged``. Correct the
     inventory, or add a phrase of the warning to ``ovn_validate_accepted_warnings``.
   - >-
     acl, port_group, logical_switch, logical_switch_port, topology - ``strict`` also fails for a new or changed ACL of a port group that

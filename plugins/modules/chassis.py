@@ -116,8 +116,8 @@ options:
   encap_type:
     description:
       - The encapsulation types for tunnels to other chassis. The default for a new chassis is V(geneve).
-      - B(ACLs do not hold between hosts over VXLAN), so the module warns if the chassis has no V(geneve). OVN prefers Geneve if both
-        ends have it.
+      - B(ACLs do not hold between hosts over VXLAN), so the module warns if the chassis has V(vxlan) without V(geneve). OVN prefers
+        Geneve if both ends have it.
       - V(stt) requires OVN 25.03 or earlier.
     type: list
     elements: str

@@ -10,7 +10,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import nics_to_attach
 from ansible_collections.overlay.ovn.plugins.module_utils.runtime.nested import perform_nested
 from ansible_collections.overlay.ovn.plugins.module_utils.survey.registry import LOADERS
@@ -69,15 +69,6 @@ def role_faults(context: Context) -> HostFaults:
                     for each in _module_faults("managed_bridges", {"uplinks": managed})
                 ],
             )
-
-
-def encapsulation_warnings(site: Site) -> list[str]:
-    """Return the warnings about chassis without Geneve, each with the hosts that it applies to."""
-    found: dict[str, list[str]] = {}
-    for host in site.hosts.chassis:
-        for warning in Chassis(Site(site.hostvars[host])).encapsulation_warnings():
-            found.setdefault(warning, []).append(host)
-    return [f"{first_few(hosts)}: {warning}" for warning, hosts in found.items()]
 
 
 def feature_faults(site: Site, among: list[str]) -> HostFaults:

@@ -20,6 +20,7 @@ from ..inventory.role_input import similar_name, variable_warnings
 from ..plan import availability, batches, scale, validation
 from ..plan.detection import transport_faults
 from ..plan.provider_networks import trunk_warnings
+from ..plan.tunnel_types import tunnel_faults
 from ..settings.host_addresses import OwnAddresses
 from ..settings.scale import Scale
 from ..summary import journal
@@ -91,7 +92,7 @@ class Validator:
             return ""
         references = located(validation.inventory_errors(self._new.site), self._remaining.paths())
         self._report.add(self._snapshot.independent(references))
-        self._report.add(self._snapshot.independent(transport_faults(self._new.site)))
+        self._report.add(self._snapshot.independent([*transport_faults(self._new.site), *tunnel_faults(self._new.site)]))
         compiles = self._remaining.settle(self._compile)
         self._remaining.report_dependents()
         bridge_warnings = self._addresses.bridge_warnings(self._new.site.resources.uplinks)
@@ -149,8 +150,6 @@ class Validator:
             site.hostvars[host].value("ovn_central_backup_schedule") for host in site.hosts.central
         ):
             self._report.skip("ovn_central_backup_schedule, because the controller lacks systemd-analyze")
-        for warning in hosts.encapsulation_warnings(site):
-            journal.warn(warning)
         for host, faults in chain(hosts.role_faults(replace(self._context, site=site)), hosts.feature_faults(site, self._snapshot.hosts)):
             self._report.add(
                 self._snapshot.independent(faults if self._remaining.complete else located(faults, self._remaining.paths())), host

@@ -8,8 +8,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible.utils.display import Display
-
 from ..contract.step import Context, StepResult, succeeded
 from ..runtime import run_state
 from ..runtime.survey import checks
@@ -34,9 +32,6 @@ def predict_installation(context: Context) -> StepResult:
         for each in variables.value(variable) or ():
             if each.get("state") != "absent":
                 _predict(context, module, each)
-    for warning in Chassis(context.site).encapsulation_warnings():
-        Display().warning(warning)
-        journal.warning(host.name, warning)
     return {"changed": True}
 
 

@@ -53,6 +53,7 @@ from .networks import Validation, save_deletions
 from .nics import require_registered
 from .provider_networks import require_uplinks_kept
 from .survey import HostState, Scope
+from .tunnel_types import tunnel_faults
 
 MAX_REASONS = 20
 # After changes to these tables, every chassis may have to flush UDP connections or test its tunnel to a new gateway.
@@ -371,7 +372,7 @@ class Planner:
 
 def _reject_open_configuration(site: Site) -> None:
     """Raise InvalidInput for settings that would leave the databases or the networks unprotected."""
-    if faults := transport_faults(site):
+    if faults := [*transport_faults(site), *tunnel_faults(site)]:
         raise InvalidInput(faults)
 
 

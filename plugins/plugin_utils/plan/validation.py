@@ -33,6 +33,7 @@ from ..summary import aborted, journal, unreachable
 from . import play_order, unused_input
 from .facts import DECIDED, Facts
 from .provider_networks import placement_faults
+from .tunnel_types import tunnel_faults
 
 CHASSIS_SETTINGS = (
     "ovn_system_id",
@@ -188,9 +189,11 @@ def inventory_errors(site: Site) -> list[Fault]:
 
 
 def chassis(context: Context) -> None:
-    """Require a unique system ID and tunnel address for each chassis."""
+    """Require a unique system ID and tunnel address for each chassis. In a user's play, also require Geneve for ACLs."""
     _require_host_settings(context.site)
     _reject(faults.chassis_faults(context.site.hosts.identities, bool(context.site.db.southbound)))
+    if context.user_play:
+        _reject(tunnel_faults(context.site))
 
 
 def _require_host_settings(site: Site) -> None:

@@ -92,12 +92,13 @@ class Chassis(RoleSettings):
             ),
         }
 
-    def encapsulation_warnings(self) -> list[str]:
-        """Return the chassis module's warning about missing Geneve without reading the host. Templates that fail are ignored."""
+    def uses_vxlan(self) -> bool:
+        """Return whether the inventory gives the chassis VXLAN without Geneve. Templates that fail are ignored."""
         settings = self.variables.optional("ovn_chassis_settings")
         given = settings.get("external_ids") if isinstance(settings, dict) else None
         external_ids = {**(given if isinstance(given, dict) else {}), encapsulation.KEY: self.variables.optional("ovn_encap_type")}
-        return encapsulation.encapsulation_warnings(external_ids, str(self.variables.optional("ovn_system_id", self.site.host.name)))
+        system_id = str(self.variables.optional("ovn_system_id", self.site.host.name))
+        return encapsulation.uses_vxlan(encapsulation.configured_types(external_ids, system_id))
 
     def checks(self) -> list[Check]:
         """Return the checks that the survey runs. The site playbook skips the role on a host that passes them."""

@@ -64,8 +64,8 @@ argument_specs:
       ovn_encap_type:
         description:
           - Encapsulation protocols for the tunnels between chassis.
-          - B(ACLs do not hold between hosts over VXLAN), so the role warns if a chassis has no V(geneve). OVN prefers Geneve if both
-            ends have it.
+          - B(ACLs do not hold between hosts over VXLAN), so a deployment with ACLs requires V(geneve) on every chassis. OVN prefers
+            Geneve if both ends have it.
         type: list
         elements: str
         default:

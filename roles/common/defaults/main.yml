@@ -7,7 +7,7 @@ ovn_lxd_group: ovn_lxd  # noqa: var-naming[no-role-prefix]
 
 # The variables below stay undefined, because the roles or modules distinguish "not set" from a value. Effective defaults:
 # ovn_state: present
-# ovn_tls: true  # for a new site; an existing site keeps its transport
+# ovn_tls: true  # site rejects plain TCP unless this is false
 # ovn_verify_host: true
 # ovn_system_id: "{{ inventory_hostname }}"
 # ovn_integration_bridge: br-int

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The documented limit of ACLs over VXLAN, with packets between two chassis."""
+"""Why ACLs are rejected over VXLAN, with packets between two chassis."""
 
 from __future__ import annotations
 

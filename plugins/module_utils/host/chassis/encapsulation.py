@@ -1,26 +1,37 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Warn about a chassis without Geneve. VXLAN does not carry the sender's logical port, which ACLs match on the receiving chassis."""
+"""Find a chassis that uses VXLAN. VXLAN does not carry the sender's logical port, which ACLs match on the receiving chassis."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
+from typing import Any
 
 KEY = "ovn-encap-type"
 ACL_LIMIT = "ACLs do not hold between hosts over VXLAN"
 
 
-def encapsulation_warnings(external_ids: Mapping[str, object], system_id: str) -> list[str]:
-    """Return a warning if these settings give a chassis no Geneve. The types can be a list or a comma-separated string."""
+def uses_vxlan(types: Collection[str]) -> bool:
+    """Return whether a chassis with these tunnel types can use VXLAN although its peers have Geneve, which OVN prefers."""
+    return "vxlan" in types and "geneve" not in types
+
+
+def configured_types(external_ids: Mapping[str, object], system_id: str) -> list[str]:
+    """Return the tunnel types in a chassis' settings, where they can be a list or a comma-separated string."""
     # ovn-controller prefers the key that ends with its chassis name.
-    key = f"{KEY}-{system_id}" if external_ids.get(f"{KEY}-{system_id}") else KEY
-    types = re.findall(r"\w+", str(external_ids.get(key) or ""))
-    if not types or "geneve" in types:
+    return re.findall(r"\w+", str(external_ids.get(f"{KEY}-{system_id}") or external_ids.get(KEY) or ""))
+
+
+def is_filtered(options: Mapping[str, Any]) -> bool:
+    """Return whether the options of a network or a NIC assign an ACL or a blocking default action."""
+    defaults = (options.get(f"security_acls_default_{direction}_action") for direction in ("ingress", "egress"))
+    return bool(options.get("security_acls")) or any(action in ("drop", "reject") for action in defaults)
+
+
+def encapsulation_warnings(external_ids: Mapping[str, object], system_id: str) -> list[str]:
+    """Return the warning of the chassis module, which cannot tell whether the networks have ACLs."""
+    if not uses_vxlan(configured_types(external_ids, system_id)):
         return []
-    remedy = "ovn_encap_type (module option encap_type)" if key == KEY else f"the external_ids key {key}"
-    return [
-        f"The chassis has no Geneve tunnels, only {', '.join(types)}. {ACL_LIMIT}: they can pass traffic that they should block, "
-        f"and block traffic that they allow. If you use ACLs, add geneve to {remedy}."
-    ]
+    return [f"The chassis has no Geneve tunnels, and {ACL_LIMIT}. To use ACLs, add geneve to its encapsulation types."]

@@ -32,6 +32,7 @@ from .replaced_switches import check_replaced_switches
 from .staging import STAGED, StagingNeeded, can_stage, stage, staging_rows
 from .stale_neighbours import forget_stale
 from .stale_udp import stale_streams
+from .tunnel_types import require_geneve
 from .unprobed_backends import drop_unprobed
 
 # Who failed so often looks at everything: marks that somebody took away by hand, say, are no other writers.
@@ -97,6 +98,9 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
             require_confirmation(seen["last"])
         if stops_for_staging and staging_rows(seen["last"].document):
             raise StagingNeeded
+        # The site playbook predicts a change before it gives the chassis their tunnel types.
+        if not (options.check_mode or options.is_simulation):
+            require_geneve(options.connection, change, seen["last"])
         check_other_routes(database, seen["last"])
         check_replaced_switches(database, seen["last"])
         report_site_peerings(database, seen["last"])

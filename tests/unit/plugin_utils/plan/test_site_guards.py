@@ -43,7 +43,7 @@ class Databases:
             "ipv4_nat": True,
             "chassis": list(gateways),
         }
-        Site(self.servers["nb"]).apply({"uplinks": [UPLINK], "networks": [network]}, origin=origin)
+        Site(self.servers["nb"]).apply({"uplinks": [UPLINK], "networks": [network]}, origin=origin, force=True)
 
     def ctl(self, database, command):
         subprocess.run([f"ovn-{database}ctl", f"--db={self.servers[database].endpoint}", *command.split()], check=True)
