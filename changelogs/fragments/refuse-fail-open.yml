@@ -5,7 +5,8 @@ breaking_changes:
   - >-
     northbound modules - a task that creates an ACL, port group, forward or load balancer now fails before any change if ovn-northd has not
     processed an earlier deletion within ``wait_timeout``. It used to continue after ten seconds, which could leave a recreated ACL
-    unenforced. Start ovn-northd, or raise ``wait_timeout`` (``ovn_wait_timeout`` in playbooks), and repeat the task.
+    unenforced. Start ovn-northd, or raise ``wait_timeout`` (``ovn_wait_timeout`` in playbooks), and repeat the task. A teardown or a
+    rollback continues with a warning.
   - >-
     roles - in your own playbook, a role now fails before any change if ``ovn_plan_id`` is defined or ``ovn_plan_verify`` is true, unless
     ``site`` ran earlier in that playbook. The roles used to apply changes that nobody had approved. Import ``overlay.ovn.site`` before the

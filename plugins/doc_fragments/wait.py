@@ -17,7 +17,7 @@ options:
       - Even if the task changes nothing, it waits for any change that an earlier task made with O(wait) and that OVN has not applied yet.
       - With V(none), deleting a forward, load balancer, network ACL or port group makes ovn-northd (23.09 or later) recompute all flows.
         Until it has finished, a task that creates such a resource waits before it writes, because ovn-northd could otherwise ignore a
-        recreated one. After O(wait_timeout), that task fails without a change.
+        recreated one. After O(wait_timeout), that task fails without a change, unless it is a removal or a rollback.
       - V(sb) and V(hv) require the Python libraries C(ovs) and C(ovsdbapp). The module does not wait in check mode.
     type: str
     choices:

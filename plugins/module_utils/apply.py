@@ -61,8 +61,8 @@ class TaskOptions:
     unblock_chassis: Callable[[], bool] | None = None
     # Receives the desired rows before a transaction that adds members to HA chassis groups.
     before_join: Callable[[list[Row]], None] | None = None
-    # Whether the task has state: absent. A teardown must work without ovn-northd.
-    is_removal: bool = False
+    # A teardown and a rollback must work without ovn-northd.
+    must_proceed: bool = False
     # Whether the connection leads to disposable copies of the databases.
     is_simulation: bool = False
 
@@ -76,7 +76,7 @@ class TaskOptions:
             bool(params.get("strict")),
             check_mode,
             params.get("report_rows"),
-            is_removal=params.get("state") == "absent",
+            must_proceed=params.get("state") == "absent" or bool(params.get("rollback")),
         )
 
 
@@ -123,7 +123,7 @@ def apply_northbound(
 
     with options.connection.northbound() as session:
         wait = _prepare_wait(session, options) if options.waiting.until != "none" else None
-        workarounds = Workarounds(session, options.waiting.timeout, is_awaited=wait is not None, is_removal=options.is_removal)
+        workarounds = Workarounds(session, options.waiting.timeout, is_awaited=wait is not None, must_proceed=options.must_proceed)
         outcome = reconcile(
             session,
             TABLES,
@@ -140,7 +140,7 @@ def apply_northbound(
             most_rows=options.most_rows,
             review=lambda plan, compiled: missing_prerequisites(plan, session, options.connection, compiled),
         )
-        warnings = health_check_warnings(outcome.plan, session.schema)
+        warnings = [*workarounds.warnings, *health_check_warnings(outcome.plan, session.schema)]
         if options.check_pinning and not outcome.changed:
             warnings += pinning_warnings(session, options.connection, options.waiting.timeout)
         elif options.check_pinning and options.check_mode:

@@ -44,7 +44,8 @@ class Workarounds:
     northbound: Session
     timeout: float
     is_awaited: bool
-    is_removal: bool = False
+    must_proceed: bool = False
+    warnings: tuple[str, ...] = ()
     _deadline: float | None = None
     _deletes: bool = False
 
@@ -52,12 +53,8 @@ class Workarounds:
         """Wait until ovn-northd can process a plan correctly, and return the extra operations for its transaction."""
         is_incremental = not is_older(self.northbound.schema, "23.09")
         actions = {change.action for change in plan.changes if is_incremental and change.table in CACHED}
-        if "create" in actions and not self._await_deletions() and not self.is_removal:
-            raise NotReached(
-                f"ovn-northd has not processed an earlier deletion within {self.timeout:g} s, and could ignore an ACL, port group, forward or "
-                "load balancer that is created now. Start ovn-northd, or raise wait_timeout (ovn_wait_timeout in playbooks) if it is busy.",
-                UNTOUCHED,
-            )
+        if "create" in actions and not self._await_deletions():
+            self._report_pending_deletion()
         self._deletes = "delete" in actions
         if self._deletes and not self.is_awaited:
             return self._pending_deletion()
@@ -65,6 +62,16 @@ class Workarounds:
         if needs_recompute(plan, self.northbound) or (changes_datapaths and _options(self.northbound).get(VERSION, "").startswith(FAULTY)):
             return force_recompute(self.northbound)
         return []
+
+    def _report_pending_deletion(self) -> None:
+        """Raise NotReached, or record a warning if the task must proceed."""
+        problem = (
+            f"ovn-northd has not processed an earlier deletion within {self.timeout:g} s, and could ignore an ACL, port group, forward or "
+            "load balancer that is created now."
+        )
+        if not self.must_proceed:
+            raise NotReached(f"{problem} Start ovn-northd, or raise wait_timeout (ovn_wait_timeout in playbooks) if it is busy.", UNTOUCHED)
+        self.warnings = (f"{problem} Restart ovn-northd, so that it reads all rows again.",)
 
     @contextmanager
     def awaiting(self) -> Iterator[None]:

@@ -175,6 +175,16 @@ def test_a_teardown_needs_no_northd(database, northd):
             assert site.document(**task, state="absent", wait_timeout=1)["changed"]
 
 
+def test_a_rollback_needs_no_northd(database, northd, tmp_path):
+    site, history = Site(database.server), {"backup_dir": str(tmp_path), "wait_timeout": 1}
+    site.document(**NETWORK, network_acls=[{"name": "mail"}], network_nics=[nic("a1", 10, "mail")])
+    settle(database.server)
+    with busy(northd, 600):
+        saved = site.document(network_acls=[{"name": "mail", "state": "absent"}], network_nics=[nic("a1", 10)], backup=True, **history)
+        result = site.document(rollback=saved["backup_file"], **history)
+    assert result["changed"] and any("Restart ovn-northd" in each for each in result.get("warnings", ())) == has_cache(database)
+
+
 def test_a_concurrent_deletion_stays_pending(database, northd):
     """It commits after another task has prepared its own recomputation."""
     database.topology(group("g"), wait="sb")
