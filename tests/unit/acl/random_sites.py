@@ -138,5 +138,7 @@ class RandomSite:
             rule |= choice([{}, {}, {own: ["$some"]}, choice(SERVICES), choice(SERVICES)])
             if separator := {"icmp4": ":", "icmp6": "."}.get(str(rule.get("protocol"))):  # addresses of the other family are invalid
                 rule[remote] = [each for each in subjects if separator not in each]
+            if not rule[remote]:
+                del rule[remote]
             rules[str(rule).replace(STATELESS, "allow")] = rule  # rules with the same match and precedence are duplicates
         return [{**rule, "state": choice(8 * ["enabled"] + ["logged", "disabled"])} for rule in rules.values()]

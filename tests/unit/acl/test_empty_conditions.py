@@ -49,6 +49,8 @@ def test_an_empty_list_is_rejected_unless_the_rule_is_disabled(northbound: Serve
         with pytest.raises(InvalidInput) as error:
             site.apply({"network_acls": [acl(**{option: value})]})
         assert [fault.path for fault in error.value.faults] == [f"network_acls[0].ingress[0].{option}"]
+    with pytest.raises(InvalidInput, match=rf"egress\[0\]\.{option}"):
+        site.apply({"network_acls": [{"name": "ssh", "egress": acl(**{option: []}, action="drop")["ingress"]}]})
     assert not any(site.rows().values())
     assert site.apply({"network_acls": [acl(**{option: []}, state="disabled")]})["changed"]
 

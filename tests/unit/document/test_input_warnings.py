@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Host addresses are not allocated, and input that takes one or widens a rule causes a warning."""
+"""Host addresses are not allocated, and input that takes one causes a warning."""
 
 from __future__ import annotations
 
@@ -102,16 +102,3 @@ def test_a_host_may_be_the_gateway_a_neighbor_or_a_nic(site):
 def test_invalid_host_addresses_are_rejected(site):
     with pytest.raises(InvalidInput, match=r"host_addresses\.host2"):
         apply(site, ONE, ["name"])
-
-
-@pytest.mark.parametrize(("direction", "action"), [("ingress", "allow"), ("egress", "drop")])
-@pytest.mark.parametrize("option", ["source", "destination", "source_port", "destination_port"])
-def test_empty_lists_in_rules(site, direction, action, option):
-    def warns(value, state="enabled"):
-        result = site.apply(
-            {"network_acls": [{"name": "a", direction: [{"action": action, "protocol": "tcp", "state": state, option: value}]}]}
-        )
-        return f"{direction}[0].{option} " in str(result.get("warnings"))
-
-    assert all(map(warns, ([], [], [""], ["", " "], ",")))
-    assert not any([warns(None), warns(""), warns([], "disabled"), warns([0] if "port" in option else "10.0.0.1")])
