@@ -10,6 +10,7 @@ import json
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.apply import TaskOptions
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document.change import run_change
 
 from ..support.recorded import insertions
@@ -59,7 +60,7 @@ def taken_over(replay: Replay, daemon: str, theirs: dict[str, list[dict]]) -> Re
 
 
 @pytest.mark.parametrize(("daemon", "case"), CASES, ids=[f"{daemon}-{case.path.stem}" for daemon, case in CASES])
-def test_taking_over_changes_only_what_is_meant_to_differ(daemon, case, northbound):
+def test_taking_over_changes_only_what_is_meant_to_differ(daemon, case, northbound, monkeypatch):
     phases = case.document["phases"]
     phase = next(name for name in ("b-mutual", "b-started", "setup") if name in phases)
     replay = replay_of(daemon)
@@ -76,6 +77,10 @@ def test_taking_over_changes_only_what_is_meant_to_differ(daemon, case, northbou
     params = {**parameters(northbound), "wait": "none"}
     change = taken_over(replay, daemon, phases[phase]["northbound"]).change()
     planned, _compiled = run_change(TaskOptions.of(params, True), change, adopt=True)
+    if planned.get("format_changes"):
+        with pytest.raises(InvalidInput, match="OVN_ACCEPT_FORMAT"):
+            run_change(TaskOptions.of(params, False), change, adopt=True)
+        monkeypatch.setenv("OVN_ACCEPT_FORMAT", "8")
     done, _compiled = run_change(TaskOptions.of(params, False), change, adopt=True)
     assert planned["diff"] == done["diff"]
     assert "\n".join(_differences(before, _without_default_targets(unscoped(unhushed(in_lxd_layout(rows(northbound))))))) == ""

@@ -26,6 +26,8 @@ from lab import LAB, comes_true, host, restart
 from outages import HARMLESS, OUTAGES, ROUTINE, SERVE, SIDE_EFFECTS, USE_ROUTER, Outage
 from site_model import Model
 
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import FORMAT
+
 BASELINE = os.environ.get("LIFECYCLE_BASELINE", "")
 COMMAND = re.compile(r"[Rr]un '(.+?)' on (host\d)")
 PLAYBOOK = re.compile(r"(?:overlay\.ovn\.|the )(site|instances)\b(?: playbook with (--tags \w+|-e \w+=\w+))?")
@@ -49,7 +51,10 @@ class Lifecycle:
     def update(self) -> None:
         """Take over a site that an earlier release deployed."""
         with traffic.undisturbed(self.model, self.model):
-            planned, done = _plan_and_apply()
+            refused = controller.run("site", may_fail=True)
+            print(*(line for line in refused.text.splitlines() if line.lstrip(' "').startswith("- ")), sep="\n")
+            assert refused.rc == 2 and "ovn_accept_format" in refused.text and "changed: [" not in refused.text, refused.text[-5000:]
+            planned, done = _plan_and_apply("-e", f"ovn_accept_format={FORMAT[1]}")
         print(*done["lines"], sep="\n")
         _require_converged()
         assert _changes(planned) == _changes(done), f"The dry run planned\n{planned}\nbut the run did\n{done}"
@@ -228,10 +233,10 @@ def _require_no_false_errors() -> None:
         list(pool.map(controller.run, ["status"] * 2))
 
 
-def _plan_and_apply() -> tuple[dict[str, Any], dict[str, Any]]:
+def _plan_and_apply(*confirmation: str) -> tuple[dict[str, Any], dict[str, Any]]:
     # With --diff, the summary also names the generated files and interfaces.
     planned = controller.run("site", "--check", "--diff").plan
-    return planned, controller.run("site", "--diff", "-e", f"ovn_plan_id={planned['id']}").plan
+    return planned, controller.run("site", "--diff", "-e", f"ovn_plan_id={planned['id']}", *confirmation).plan
 
 
 def _changes(plan: dict[str, Any]) -> dict[str, Any]:

@@ -32,6 +32,7 @@ class Case:
     status: int = 0
     since: str = "0.3.0"
     quick: bool = False
+    accepts_format: bool = True
 
 
 def load(name: str) -> Any:

@@ -15,6 +15,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import FORMAT
+from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import ACCEPT_FORMAT
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
 from .. import upgrade_states
@@ -60,7 +62,8 @@ class Site(Cloud):
     def inventory(self) -> dict[str, Any]:
         group = self.deployment.inventory["all"]
         plumbing = {name: value for name, value in self.variables.items() if name.endswith(("_connection", "_interpreter", "_dir"))}
-        variables = {**plumbing, "scale_tls": True, **group["vars"], **self.case.variables}
+        accepted = {"ovn_accept_format": FORMAT[1]} if self.case.accepts_format else {}
+        variables = {**plumbing, "scale_tls": True, **accepted, **group["vars"], **self.case.variables}
         return {"all": {**group, "vars": variables}}
 
     def environment(self) -> dict[str, str]:
@@ -74,6 +77,7 @@ class Site(Cloud):
             "ANSIBLE_CONFIG": str(self.folder / ".ansible.cfg"),
             "ANSIBLE_REMOTE_TMP": str(self.folder / "remote"),
             "ANSIBLE_STRATEGY_PLUGINS": str(HERE / "strategies"),
+            ACCEPT_FORMAT: FORMAT[1] if self.case.accepts_format else "",
             "EFFECTS_LOG": str(self.folder / "calls"),
             **self.case.environment,
         }

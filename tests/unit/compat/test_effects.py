@@ -27,7 +27,7 @@ INVENTORIES = {case.inventory for case in inputs.cases()}
 # The variables that no case sets, with the reason.
 NEVER_SET = {
     "ovn_(awx|lab|lxd_import)_.*": "The playbook needs AWX, Podman or LXD.",
-    "ovn_(northbound_connection|southbound_connection)": "The simulation sets it.",
+    "ovn_(northbound_connection|southbound_connection|accept_format)": "The simulation sets it.",
     "ovn_(ca_cert|certificate|private_key)": "The databases listen on Unix sockets.",
     "ovn_wrapper_role": "It needs a role of the user.",
 }

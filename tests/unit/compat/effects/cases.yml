@@ -11,6 +11,7 @@
 #   status        the expected exit status (default: 0)
 #   since         the first release that supports the case (default: 0.3.0)
 #   quick         whether CI runs it
+#   accepts_format  whether the format update is confirmed (default: true)
 
 cluster: {inventory: cluster}
 defaults: {inventory: defaults, quick: true}
