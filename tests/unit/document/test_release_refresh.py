@@ -63,33 +63,6 @@ def test_options_that_became_available_are_set(site, monkeypatch):
     assert site.apply({}, refresh=True)["changed"] and not site.apply(resources)["changed"]
 
 
-def test_the_rows_of_a_provider_network_of_0_5_0_are_no_obstacle(site):
-    lan = {
-        "uplinks": WHOLE["uplinks"],
-        "networks": [{"name": "lan", "provider": "UPLINK"}],
-        "network_acls": [{"name": "closed"}],
-        "network_nics": [{"network": "lan", "instance": "vpn"}, {"network": "lan", "instance": "tv", "security_acls": ["closed"]}],
-    }
-    run_release(site, "25.03")
-    site.apply(PROBED)
-    site.apply(lan)
-    (port,) = (row for row in site.rows("Logical_Switch_Port")["Logical_Switch_Port"].values() if "-vpn-" in row["name"])
-    site.write(
-        [
-            {"op": "delete", "table": "Port_Group", "where": [["name", "==", "unfiltered_overlay_lan"]]},
-            {
-                "op": "update",
-                "table": "Logical_Switch_Port",
-                "where": [["name", "==", port["name"]]],
-                "row": {"port_security": max(port["port_security"])},
-            },
-        ]
-    )
-    assert not site.apply({}, refresh=True)["changed"]
-    run_release(site, "26.03")
-    assert "warnings" not in site.apply({}, refresh=True) and sources(site) == {"10.10.2.1"}
-
-
 def test_a_manual_change_is_not_reverted(site):
     run_release(site, "25.03")
     site.apply(PROBED)

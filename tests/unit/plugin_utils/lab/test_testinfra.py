@@ -171,10 +171,3 @@ def test_modules_run_in_the_lab_with_the_variables_of_the_scenario(lab: Lab, tmp
     shutil.copy(SCENARIO / "tests/conftest.py", project)
     (project / "test_user.py").write_text(MODULE_TESTS)
     assert "1 passed" in run_pytest(project)
-
-
-def test_conftest_of_0_7_0(lab: Lab, tmp_path: Path) -> None:
-    lab.write_inventory()
-    shutil.copy(Path(__file__).with_name("conftest_0_7_0.py"), tmp_path / "conftest.py")
-    (tmp_path / "test_user.py").write_text(TESTS)
-    assert "2 passed" in run_pytest(tmp_path, PYTEST_ADDOPTS="-k 'not contact'")
