@@ -14,6 +14,7 @@ description:
   - One task configures both directions, unlike in LXD, where each network needs its own peer definition.
   - Each router gets the port C(BASE-lr-lrp-peer-OTHER), routes to the peer's subnets and to the prefixes routed to the peer's NICs, and a
     policy that drops packets from the uplink that spoof the peer's addresses.
+  - Machines on one network's uplink cannot route to the other network, unless that network sets C(allow_direct_routing) and uses no ACLs.
   - The peering routes are updated automatically when a subnet changes, or when a NIC with routes is created or deleted.
   - An address family is routed only if both networks use it.
 author:

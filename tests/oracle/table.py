@@ -67,7 +67,8 @@ BESIDE = [
      "default action that allows also opens the receiver. Between NICs, reversed egress rules use `from-lport`."),
     ("ACL", "An explicit default action also applies to a NIC without ACLs."),
     ("Logical_Router_Policy", "For a network that uses ACLs, routers drop packets from the uplink that have one of the network's source "
-     "addresses or arrive through a peer, and packets to link-local addresses."),
+     "addresses, and packets to link-local addresses."),
+    ("ACL, Logical_Router_Policy", "Without `allow_direct_routing`, the uplink cannot route to NAT subnets or through a router to its peers."),
     ("Logical_Router_Policy", "Policies at priorities 1 and 2 drop packets for the uplink's routes that the router would send back to the uplink."),
     ("ACL", "A network that uses ACLs has rules at priority 201 that enable connection tracking and allow queries to DNS servers inside the network."),
     ("NAT", "On a managed bridge, or with `ipv4_nat_routes` and `ipv6_nat_routes`, the internal routes of NICs have SNAT rules."),

@@ -13,6 +13,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from ..model.marks import ACL_MARK, NIC_MARK
+from .direct_routing import closed_peer, closed_subnet
 from .endpoints import Spot
 from .topology import LOCALNET, REMOTE, Topology
 from .trace import Flow, Trace
@@ -105,6 +106,8 @@ class Reasons:
             return self._refused(trace.acl)._replace(is_policy=True, flow=trace.acl)
         if trace.last.stage == "lr_in_policy" and RETURNS_TO_UPLINK.match(trace.last.match):
             return Obstacle(*STAGES["admission", "ip_input"])
+        if trace.last.stage == "lr_in_policy" and (closed := closed_peer(trace.last, target, self.topology)):
+            return Obstacle(*closed, is_policy=True, flow=trace.last)
         said, remedy = next(
             (words for ends, words in STAGES.items() if trace.last.stage.endswith(ends)), ("the packet is dropped", DRIFT_REMEDY)
         )
@@ -131,6 +134,8 @@ class Reasons:
         row = next((row for row in self._acls.get(flow.priority, ()) if row["match"] in flow.match), None)
         if row is None:
             return Obstacle(f"an ACL blocks the packet ({flow.match})", DRIFT_REMEDY)
+        if closed := closed_subnet(row, self.topology):
+            return Obstacle(*closed)
         does, marks = REFUSED.get(row["action"], "blocks"), row["external_ids"]
         if NIC_MARK in marks:
             owner, direction = (

@@ -705,6 +705,18 @@ argument_specs:
               - See R(Instances on the LAN,ansible_collections.overlay.ovn.docsite.guide_lan).
             type: str
             version_added: 0.5.0
+          allow_direct_routing:
+            description:
+              - Whether machines on an uplink can reach the network's private addresses by using an OVN router as their next hop. The
+                default is V(false).
+              - With V(false), the network's router accepts no packets from the uplink for a subnet with NAT, for the prefixes that
+                C(ipv4_nat_routes) and C(ipv6_nat_routes) translate, or for an IP version that the uplink lacks. Replies, forwards and load
+                balancers are not affected, and neither are packets from a managed bridge's own address.
+              - With V(false), or if the network uses ACLs, the routers of its peers do not forward packets from their uplinks to it.
+              - With V(true), only ACLs protect the instances from the uplink. On OVN 23.03, instances behind NAT can answer only pings on
+                this path.
+            type: bool
+            version_added: 2.0.0
       ovn_instances:
         description:
           - List of instances (containers and virtual machines) and their NICs.

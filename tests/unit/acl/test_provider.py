@@ -219,9 +219,12 @@ def test_expectations_cover_the_physical_network_and_a_lost_uplink(site, fabric)
     met += [("a1h10", "outside", works), ("a1h10", "10.0.1.200", works), ("a1h11", "outside", blocked), ("a1h11", "a2h10", blocked)]
     assert are_met(fabric, *met) == [True] * len(met)
     unmet = [("a1h10", "outside", blocked), ("a1h10", "a2h10", blocked), ("10.0.1.2", "a1h11", {**blocked, "protocol": "udp"})]
-    # On the uplink, a NIC can use a router as its next hop to the addresses behind NAT.
-    unmet.append(("a1h10", "fd42:10:2::10", blocked))
     assert are_met(fabric, *unmet) == [False] * len(unmet)
+    # On the uplink, a NIC can use a router as its next hop to the addresses behind NAT, if their network allows that.
+    for is_allowed in (False, True):
+        site.document(uplinks=[], networks=[network("a2", **uplinked(nat=True), allow_direct_routing=is_allowed)])
+        wait_for_chassis(fabric.northbound)
+        assert are_met(fabric, ("a1h10", "fd42:10:2::10", blocked)) == [not is_allowed]
     fabric.chassis_of("a1h11").vsctl("remove Open_vSwitch . external_ids ovn-bridge-mappings")
     wait_for_chassis(fabric.northbound)
     assert are_met(fabric, met[0], ("10.0.1.2", "a1h10", works)) == [False, True]

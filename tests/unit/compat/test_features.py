@@ -50,8 +50,9 @@ def test_a_recorded_peering_is_kept_and_can_be_pruned(release: Release, short_pa
         for site in sites:
             site.add_gateway(1)
             result = site.run("interconnect", site=site.name, peers=[site.entry], origin="inventory")
-            # Only the stored paths of the database sockets differ from the recording.
-            assert [each["after_header"].split()[0] for each in result["diff"]] == ["NB_Global"] and not result.get("warnings")
+            # Only the stored paths of the database sockets differ from the recording, and the policy against packets from the uplink is new.
+            changed = [each["after_header"] for each in result["diff"] if each["before"] or "outport" not in str(each["after"])]
+            assert [each.split()[0] for each in changed] == ["NB_Global"] and not result.get("warnings")
         eventually(lambda: sites[0].learned() == ["10.2.1.0/24", "fd42:2:1::/64"])
         for site in sites:
             site.run("interconnect", site=site.name, origin="inventory", prune=True)

@@ -64,7 +64,7 @@ def test_on_and_undo(site, tmp_path):
     assert rows(site) == before
     result = site.document(uplinks=[SHARED], backup=True, backup_dir=str(tmp_path), return_bgp_routes=True, return_stale_udp=True)
     assert result["plan"]["kinds"] == predicted["plan"]["kinds"] and not result.keys() & {"gateway_moves", "stale_udp", "warnings"}
-    assert external_switches(site) == {SWITCH: (3, 1)} and not drift(site)
+    assert external_switches(site) == {SWITCH: (3, 3)} and not drift(site)
     assert not any("arp_proxy" in row["options"] for row in site.rows("Logical_Switch_Port"))
     assert site.document(return_bgp_routes=True)["bgp_routes"] == routes
     assert run("topology_graph", nb_connection=[site.server.endpoint], format="mermaid") == graph
@@ -89,7 +89,7 @@ def test_networks_move_and_are_pruned(site):
     site.document(uplinks=[SHARED, other], **CONFIG, origin="inventory")
     site.document(uplinks=[{**SHARED, "dns_nameservers": ["198.18.1.53"]}])
     site.document(uplinks=[], networks=[{**CONFIG["networks"][0], "network": "OTHER"}])
-    assert external_switches(site) == {SWITCH: (2, 0), "overlay-uplink-OTHER-ls-shared": (2, 1)} and not drift(site)
+    assert external_switches(site) == {SWITCH: (2, 0), "overlay-uplink-OTHER-ls-shared": (2, 3)} and not drift(site)
     site.document(uplinks=[other], origin="inventory", prune={"delete": True}, allow_empty=True, max_deletes="100")
     assert external_switches(site) == {"overlay-uplink-OTHER-ls-shared": (1, 0)}
 
@@ -98,7 +98,7 @@ def test_the_networks_of_another_owner_follow_the_uplink(site):
     site.document(uplinks=[SEPARATE])
     site.document(uplinks=[], **CONFIG, owner="tenant")
     site.document(uplinks=[SHARED])
-    assert external_switches(site) == {SWITCH: (3, 1)}
+    assert external_switches(site) == {SWITCH: (3, 3)}
     site.document(uplinks=[], **CONFIG, owner="tenant", state="absent")
     assert external_switches(site) == {SWITCH: (1, 0)}
 
@@ -134,11 +134,12 @@ def test_staged_switches_leave_nothing_behind(site, short_path, schema_root, req
     assert external_switches(site) == after and not drift(site)
 
 
-def test_an_adopted_network_loses_its_switch(site):
+def test_an_adopted_network_loses_its_switch(site, monkeypatch):
+    monkeypatch.setenv("OVN_ACCEPT_FORMAT", "8")
     old = "lxd-net5-ls-ext"
     nbctl(site, f"ls-add {old} -- lsp-add {old} {old}-lsp-router -- lsp-add {old} {old}-lsp-provider")
     site.document(uplinks=[SHARED], networks=[network("a1", **uplinked(nat=True), base_name="lxd-net5")], adopt=True)
-    assert external_switches(site) == {SWITCH: (2, 0)}
+    assert external_switches(site) == {SWITCH: (2, 2)}
 
 
 @pytest.mark.parametrize(("old", "new", "switch"), [(SEPARATE, SHARED, "overlay-a1-ls-ext"), (SHARED, SEPARATE, SWITCH)], ids=["on", "off"])

@@ -59,7 +59,7 @@ def test_a_family_that_one_side_lacks_is_not_routed():
 
 
 def test_packets_from_the_uplink_cannot_pretend_to_come_from_the_peer():
-    matches = {match for _priority, match, _chain in rows("Logical_Router_Policy", SITE, peer()) if "//" in match}
+    matches = {match for _priority, match, _chain in rows("Logical_Router_Policy", SITE, peer()) if "//" in match and ".src" in match}
     assert matches == {
         f'(inport == "overlay-{one}-lr-lrp-ext" && ip{v} && ip{v}.src == $overlay_{two}_routes_ip{v}) // overlay-{one}-lr-lrp-peer-{two}'
         for one, two in (("net1", "net2"), ("net2", "net1")) for v in (4, 6)
@@ -67,7 +67,7 @@ def test_packets_from_the_uplink_cannot_pretend_to_come_from_the_peer():
 
 
 def test_a_network_without_an_uplink_is_ready_for_one():
-    matches = {match for _priority, match, _chain in rows("Logical_Router_Policy", SITE, peer("net1", "alone")) if "//" in match}
+    matches = {match for _priority, match, _chain in rows("Logical_Router_Policy", SITE, peer("net1", "alone")) if "//" in match and ".src" in match}
     assert len(matches) == 4 and sum('"overlay-alone-lr-lrp-ext"' in match for match in matches) == 2
 
 

@@ -58,8 +58,9 @@ SETTINGS = "other_config of Logical_Switch int"
 
 
 @pytest.mark.parametrize(("options", "changes"), [
+    ({"allow_direct_routing": True}, {"ACL"}),
     ({"bridge_mtu": 1300}, {INNER, OUTER, DHCP}),
-    ({"bridge_hwaddr": "00:16:3e:00:00:01"}, {INNER, OUTER, DHCP}),
+    ({"bridge_hwaddr": "00:16:3e:00:00:01"}, {INNER, OUTER, DHCP, "ACL"}),
     ({"bridge_multicast_snooping": False}, {SETTINGS}),
     ({"bridge_multicast_relay": True}, {"Logical_Router"}),
     ({"bridge_external_interfaces": [{"chassis": "host1", "name": "eth2"}]}, {"Logical_Switch_Port"}),
@@ -77,7 +78,7 @@ SETTINGS = "other_config of Logical_Switch int"
     ({"ipv4_l3only": True}, {INNER, DHCP, "Logical_Router_Static_Route"}),
     ({"ipv4_dhcp_options": {"next_server": "10.10.1.5"}}, {DHCP}),
     ({"ipv4_nat": False}, {"NAT", "ACL"}),
-    ({"ipv6_nat": False}, {"NAT"}),
+    ({"ipv6_nat": False}, {"NAT", "ACL"}),
     ({"ipv6_dhcp": False}, {INNER, DHCP}),
     ({"ipv6_dhcp_stateful": True}, {INNER}),
     ({"ipv6_ra": False}, {INNER}),

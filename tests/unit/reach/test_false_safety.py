@@ -47,21 +47,23 @@ def test_each_bypass_is_found(site: Site) -> None:
     assert not closed
     for label, paths in zip(gaps.values(), found):
         assert paths and all(label in path for path in paths), label
-    assert open_paths(
-        site, forbid("c1", "c3", 2, protocol="udp", direct=True), forbid("outside", "lonely", 22), forbid("198.18.1.7", "lonely", 22)
-    ) == [set(), set(), {"a route to 10.10.3.10 via router overlay-apart-lr"}]
+    assert open_paths(site, forbid("c1", "c3", 2, protocol="udp", direct=True)) == [set()]
 
 
-def test_only_a_host_on_the_uplink_has_a_route_to_a_peer_without_an_uplink(site: Site) -> None:
+@pytest.mark.parametrize(("network", "instance", "address"), [("apart", "lonely", "10.10.3.10"), ("empty", "e1", "10.10.4.10")])
+def test_only_a_host_on_the_uplink_has_a_direct_route_and_only_if_it_is_allowed(
+    site: Site, network: str, instance: str, address: str
+) -> None:
     site.networks(
         wait="sb",
         network_peers=[{"network": "apart", "target_network": "empty"}],
         network_nics=[{"network": "empty", "instance": "e1", "ipv4_address": "10.10.4.10"}],
     )
-    assert open_paths(site, forbid("outside", "e1"), forbid("198.18.1.7", "e1")) == [
-        set(),
-        {"a route to 10.10.4.10 via router overlay-apart-lr"},
-    ]
+    forbidden = forbid("outside", instance), forbid("198.18.1.7", instance)
+    assert open_paths(site, *forbidden) == [set(), set()]
+    options = next(each for each in SITE["networks"] if each["name"] == network)
+    site.networks(wait="sb", networks=[{**options, "allow_direct_routing": True}])
+    assert open_paths(site, *forbidden) == [set(), {f"a route to {address} via router overlay-apart-lr"}]
 
 
 def test_an_address_rule_misses_link_local_and_spoofed_addresses(site: Site) -> None:

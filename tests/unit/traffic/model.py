@@ -91,6 +91,7 @@ class Model:
         is_inside = bool(target) and ip_address(request.address) in ip_interface(there[f"{ip}_address"]).network
         if sender and (here is there or is_inside and frozenset((here["name"], there["name"])) in self.peers):
             return [sender[f"{ip}_address"]]
+        # The router drops packets from the uplink to a NAT subnet. With allow_direct_routing, the outside host has no route to it.
         if is_inside and there.get(f"{ip}_nat") or not all(each[f"uplink_{ip}_address"] for each in (here, there) if each):
             return []
         if not sender:

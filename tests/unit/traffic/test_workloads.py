@@ -247,7 +247,7 @@ def test_boot_options_and_advertisements(world):
 @LONG
 @pytest.mark.parametrize(("flavor", "shared"), LAYOUTS[:2])
 def test_the_route_of_an_uplink_host_is_traced(world, flavor, shared):
-    world.apply(**site(flavor, shared), network_nics=[nic("a1", 11)])
+    world.apply(**site(flavor, shared, allow_direct_routing=True), network_nics=[nic("a1", 11)])
     for version, host, target in ((4, "198.18.1.1", "10.0.1.11"), (6, "fd42:18:1::1", "fd42:10:1::11")):
         cold = trace(world, host, target).is_met
         world.machines[OUTSIDE].run(f"ip route add {target} via {ROUTER[version]} src {host}; ping -c 1 -w 30 {target}")

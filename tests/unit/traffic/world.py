@@ -150,6 +150,12 @@ class World:
                     for address in self.model.listeners
                     if each[f"{ip}_address"] and ip_interface(address).ip in ip_interface(each[f"{ip}_address"]).network
                 ]
+                # It also has routes to the NAT subnets that the routers must keep closed.
+                targets += [
+                    f"{ip_interface(each[f'{ip}_address']).network} via {each[f'uplink_{ip}_address']}"
+                    for each in routers
+                    if each[f"{ip}_address"] and each.get(f"{ip}_nat") and not each.get("allow_direct_routing")
+                ]
                 routes += [f"{each} src {REMOTE[version]}" for each in targets]
         self.machines[OUTSIDE].configure(addresses, routes)
 

@@ -111,12 +111,17 @@ def _network_router(peering: Peering, network: Network, remote: Sequence[Prefix]
     for prefix in remote:
         yield row(nb.STATIC_ROUTE, (values.prefix(str(prefix)), LINK_ADDRESSES[prefix.version]), {"output_port": port}, parent=router)
     # ACLs identify the other site by address. Accept only its addresses from the peering, and accept none of them from the uplink.
-    policies = [(DROP_PRIORITY, f'inport == "{port}"', "drop")]
+    from_uplink = f'inport == "{network.names.external_router_port}"'
+    policies = [
+        (DROP_PRIORITY, f'inport == "{port}"', "drop"),
+        # With a source address of the network, a packet from the uplink would pass the other site's policies.
+        (DROP_PRIORITY, f'{from_uplink} && outport == "{port}"', "drop"),
+    ]
     for version in sorted({prefix.version for prefix in remote}):
         source = f"ip{version}.src == {{{', '.join(str(prefix) for prefix in remote if prefix.version == version)}}}"
         policies += [
             (ALLOW_PRIORITY, f'inport == "{port}" && {source}', "allow"),
-            (DROP_PRIORITY, f'inport == "{network.names.external_router_port}" && {source}', "drop"),
+            (DROP_PRIORITY, f"{from_uplink} && {source}", "drop"),
         ]
     for priority, match, action in policies:
         yield row(nb.ROUTER_POLICY, (priority, match), {"action": action}, parent=router)

@@ -24,6 +24,8 @@ LISTENERS = ("network_forwards", "network_load_balancers")
 def _of_listener(identity: tuple, document: Document, former: Document) -> list[Address]:
     """Return the network if its reserved or port addresses, the hosts that publish its ports, its DNS servers or its shared rows change."""
     name = identity[0]
+    if name in document.networks and document.networks[name].settings.may_translate_public_routes:
+        return [("networks", (name,))]  # the listen address may need an exemption in network/direct_routing.py
     kept, was = (
         (
             reserved(name, side),

@@ -8,6 +8,7 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from functools import partial
 
 from ..base.addresses import Address, Prefix, is_host, last_usable
 from ..base.memory import Remembered
@@ -171,7 +172,8 @@ def _choose(networks: list[Network], found: list[Use], document: Document) -> di
     automatic = [(each, network.settings.uplink) for network in networks for each in _known_listeners(network.name, document)
                  if each.is_automatic and network.settings.uplink]
     result: dict[tuple, Address] = {}
-    for choose in (_kept, _first_free):
+    nat_subnets = [side.subnet for network in networks for side in network.settings.sides.values() if side.nat and side.subnet]
+    for choose in (_kept, partial(_first_free, nat_subnets=nat_subnets)):
         for listener, uplink in sorted(automatic, key=lambda each: _entry(each[0])):
             address = None if _entry(listener) in result else choose(listener, uplink, found, document)
             if address:
@@ -186,11 +188,11 @@ def _kept(listener: Listener, uplink: Uplink, found: list[Use], document: Docume
     return picked if picked and uplink.sides[picked.version].routed(alone(picked)) else None
 
 
-def _first_free(listener: Listener, uplink: Uplink, found: list[Use], document: Document) -> Address | None:
+def _first_free(listener: Listener, uplink: Uplink, found: list[Use], document: Document, nat_subnets: list[Prefix]) -> Address | None:
     side = uplink.sides[listener.address.version]
     taken = [use.prefix for use in found if use.prefix.version == listener.address.version]
     taken += [alone(each) for route in side.routes for each in document.hosts.within(route)]
-    return next((free for route in side.routes if (free := _free_in(route, [*taken, *_given_out(side)]))), None)
+    return next((free for route in side.routes if (free := _free_in(route, [*taken, *nat_subnets, *_given_out(side)]))), None)
 
 
 def _given_out(side: UplinkSide) -> Iterator[Prefix]:

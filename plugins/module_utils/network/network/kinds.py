@@ -61,7 +61,7 @@ def _only_tells(identity: tuple, document: Document, former: Document) -> bool:
         identity,
         document,
         former,
-        lambda uplink: (uplink.sides, uplink.ingress_mode, uplink.is_unattached, uplink.shared_switch),
+        lambda uplink: (uplink.sides, uplink.ingress_mode, uplink.is_unattached, uplink.shared_switch, uplink.bridge is None),
     )
 
 

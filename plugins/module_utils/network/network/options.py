@@ -94,6 +94,7 @@ class _NetworkReader:
             snooping=self.get("bridge_multicast_snooping"),
             relay=self.get("bridge_multicast_relay"),
             l2proxy=self.get("l2proxy") or (ARP_PROXY if self.get("flavor") == INCUS else DNAT_AND_SNAT),
+            allows_direct_routing=bool(self.get("allow_direct_routing")),
             external_ports=self._external_ports(),
             tunnel_ports=tuple(dict.fromkeys(port for each in self.get("tunnels", ()) for port in names.tunnel_ports(each))),
             port_security=bool(self.reading.get("port_security")),

@@ -80,7 +80,7 @@ def _side(peer: Peer, local: Network, remote: Network, document: Document) -> It
         }, parent=router)
     for match in _spoofed(local, remote, port):
         yield row(nb.ROUTER_POLICY, (DROP_PRIORITY, match), {"action": "drop", "external_ids": Merge(mark)}, parent=router)
-    if acls_in_force(remote, document):
+    if not remote.settings.allows_direct_routing or acls_in_force(remote, document):
         for match in transit_matches(local, own_prefixes(local, document), own_prefixes(remote, document)):
             yield row(nb.ROUTER_POLICY, (SPOOFING_PRIORITY, f"{match} // {port}"), {
                 "action": "drop",

@@ -28,7 +28,7 @@ UNSUPPORTED = {
     ("chassis",): "Traffic leaves through each instance's own host.",
     ("bridge_multicast_",): "All instances receive the multicasts that their ACLs allow.",
     ("bridge_external_interfaces", "tunnels"): "It could form a loop, so connect other machines to the physical network instead.",
-    ("ipv4_nat", "ipv6_nat", "ipv4_l3only", "ipv6_l3only", "l2proxy", "bridge_hwaddr", "volatile_"): (
+    ("ipv4_nat", "ipv6_nat", "ipv4_l3only", "ipv6_l3only", "l2proxy", "allow_direct_routing", "bridge_hwaddr", "volatile_"): (
         "For a router, create a separate network with the option 'network'."
     ),
 }

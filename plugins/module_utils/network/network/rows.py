@@ -34,6 +34,7 @@ from ..state.document import Document, Network, Observed
 from ..state.nic_addressing import addressing
 from ..state.settings import Settings
 from .baseline import baseline_rows, hushed_rows
+from .direct_routing import direct_routing_rows
 from .loops import loop_rows
 from .provider import provider_rows
 from .router import address_set_rows, binding_absent_rows, internal_port, router_rows
@@ -50,7 +51,8 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
             *hushed_rows(settings, refs, document.has_publishers(settings.name))]
     if settings.has_router:
         rows += [*router_rows(settings, refs, network.outer, document.observed, former), *dhcp_rows(settings, refs, former),
-                 *shared_rows(network, document), *route_nat_rows(network, document), *loop_rows(network, document)]
+                 *shared_rows(network, document), *route_nat_rows(network, document), *loop_rows(network, document),
+                 *direct_routing_rows(network, document)]
     return [
         *rows,
         *_reserve_rows(settings, refs, former, document.observed),

@@ -71,6 +71,7 @@ def _affects_network(nics: list[Nic | None], network: str, document: Document, f
     if network in document.networks:
         settings = document.networks[network].settings
         reasons.append(_affects_nat(nics, settings))
+        reasons.append(_affects_exemptions(nics, settings))
         reasons.append(_affects_resolvers(nics, settings, document))
         reasons.append(_affects_trunk(nics, settings))
         reasons.append(_affects_filters(nics, settings, document, former))
@@ -98,6 +99,12 @@ def _affects_filters(nics: list[Nic | None], settings: Settings, document: Docum
 def _affects_nat(nics: list[Nic | None], settings: Settings) -> bool:
     routes = {translated_routes(nic, settings) for nic in nics}
     return len(routes) > 1
+
+
+def _affects_exemptions(nics: list[Nic | None], settings: Settings) -> bool:
+    """Return whether external routes change that may lie in a translated route (network/direct_routing.py)."""
+    external_routes = {nic.published if nic else () for nic in nics}
+    return len(external_routes) > 1 and settings.may_translate_public_routes
 
 
 def _affects_trunk(nics: list[Nic | None], settings: Settings) -> bool:

@@ -117,6 +117,8 @@ class Settings:
     relay: bool | None = None
     # How routers answer on the uplink for addresses behind them.
     l2proxy: str = DNAT_AND_SNAT
+    # Whether machines on an uplink may route to its private addresses, also through a peer.
+    allows_direct_routing: bool = False
     external_ports: tuple[ExternalPort, ...] = ()
     # The names of the logical ports of its tunnels.
     tunnel_ports: tuple[str, ...] = ()
@@ -164,6 +166,11 @@ class Settings:
         # One port with arp_proxy would make the standby gateways answer for all routers on a shared switch.
         method = DNAT_AND_SNAT if self.shared_switch else self.l2proxy
         return method if self.uplink and not self.uplink.is_routed else None
+
+    @property
+    def may_translate_public_routes(self) -> bool:
+        """Whether NAT also covers the routes of NICs that overlap the uplink's routes, and so may enclose public addresses."""
+        return any(side.nat_routes for side in self.sides.values())
 
     @property
     def addressing(self) -> tuple:

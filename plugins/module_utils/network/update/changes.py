@@ -11,11 +11,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
+from .direct_routing import closed_direct_routes
 from .dns_answers import changed_dns_answers
 from .translated_routes import newly_translated_routes
 from .update import Update
 
 CHANGED_DEFAULTS: tuple[Callable[[Update], Iterator[str]], ...] = (
+    closed_direct_routes,
     changed_dns_answers,
     newly_translated_routes,
 )

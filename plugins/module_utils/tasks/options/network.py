@@ -32,6 +32,7 @@ OPTIONS = {
     "flavor": {"type": "str", "choices": ["lxd", "incus"], "default": "lxd"},
     "network": {"type": "str", "default": "none"},
     "provider": TEXT,
+    "allow_direct_routing": FLAG,
     "chassis": TEXTS,
     "chassis_absent": TEXTS,
     "chassis_order": TEXTS,

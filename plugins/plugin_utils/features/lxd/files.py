@@ -57,6 +57,11 @@ def lxd_import(
     origin = f"{source.product} {source.info['server']['version']}"
     counts = ", ".join(f"{name} ({len(value)})" for name, value in shared.items() if isinstance(value, list))
     report = [f"Imported from {origin}: {counts or 'nothing'}.", *(f"Not mapped: {line}" for line in unmapped)]
+    if closed := _closed_networks(shared):
+        report.append(
+            f"After a takeover, machines on an uplink can no longer route to the private addresses of these networks: {', '.join(closed)}. "
+            "Where you rely on such a route, add allow_direct_routing: true to the network."
+        )
     conflicts = sorted(
         {
             name
@@ -75,6 +80,16 @@ def lxd_import(
         **{f"release-{host}.sh": release_script(source, host, converter.blockers) for host in hosts},
     }
     return {"files": files, "unmapped": converter.unmapped, "blockers": converter.blockers, "report": report}
+
+
+def _closed_networks(variables: Json) -> list[str]:
+    """Return the networks with NAT, and the peers of networks with an uplink. LXD and Incus let the uplink route to both."""
+    uplinked = {each["name"]: each for each in variables.get("ovn_networks", ()) if each.get("network", "none") != "none"}
+    names = {name for name, each in uplinked.items() if each.get("ipv4_nat") or each.get("ipv6_nat")}
+    for peering in variables.get("ovn_network_peers", ()):
+        ends = peering["network"], peering["target_network"]
+        names.update(peer for own, peer in (ends, ends[::-1]) if own in uplinked)
+    return sorted(names)
 
 
 def _may_have_networks(inventory: Path) -> bool:

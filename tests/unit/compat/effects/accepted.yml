@@ -5,4 +5,9 @@
 #   corrects      the wrong result or unsafe default of the earlier releases, or what else users gain
 #   differences   regular expressions for the lines that compare-effects, the update part and test_returned_keys.py print
 
-2.0.0: []
+2.0.0:
+  - corrects: Machines on an uplink could route into NAT subnets, and through a router to its peers.
+    differences:
+      - 'added row ACL\[from-lport 1[01] \(?eth\.dst == \S+ .* /\* \S+ \*/\]'
+      - 'added row Logical_Router_Policy\[510 inport == "\S+-lr-lrp-ext" && ip[46]\.dst == .* // \S+-lrp-peer-'
+      - 'added row Logical_Router_Policy\[500 inport == "\S+-lr-lrp-ext" && outport == "\S+-lrp-peer"\]'

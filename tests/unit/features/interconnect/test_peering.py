@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from functools import partial
@@ -18,7 +19,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.features.interconnect 
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.session import Session
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.reasons import OTHER_SITE
 
-from ....support.fabric import DummyChassis, wait_for_chassis
+from ....support.fabric import OUTSIDE, DummyChassis, wait_for_chassis
 from ....support.frames import Segment
 from ....support.steps import four_steps
 from .conftest import Site, column, eventually
@@ -62,46 +63,89 @@ def test_only_the_peered_subnets_are_learned_and_deletion_leaves_nothing(peered:
     assert not column(east.ic_nb, "Transit_Switch") and not east.peer(state="absent")["changed"]
 
 
+def start_hosts(sites: list[Site], folder: Path, schema_root: Path, stack: ExitStack) -> list[DummyChassis]:
+    """Start one chassis in each site, on a common underlay."""
+    return [
+        DummyChassis(site.number, folder, schema_root, site.sb, stack, f"{stream}:{folder}/wire")
+        for site, stream in zip(sites, ("pstream=punix", "stream=unix"))
+    ]
+
+
+def connect_sites(sites: list[Site], hosts: list[DummyChassis], nics: list[dict[str, Any]]) -> None:
+    """Plug in one NIC in each site, peer the sites, and wait until the peering carries packets."""
+    for site, host, nic in zip(sites, hosts, nics):
+        host.vsctl("set Open_vSwitch . external_ids:ovn-is-interconn=true")
+        host.plug({"c1": nic["lsp"]})
+        eventually(lambda site=site: any(each.get("is-interconn") == "true" for each in column(site.sb, "Chassis", "other_config")))
+        site.peer(target_subnets=[f"10.{3 - site.number}.1.0/25", f"fd42:{3 - site.number}:1::/64"])
+    eventually(lambda: all(site.run("interconnect_info")["peers"][0]["state"] == "up" for site in sites))
+    for site, host, other in zip(sites, hosts, reversed(hosts)):
+        host.wait_installed(["c1"])
+        host.vsctl(f"wait-until Interface ovn-{other.name}-0 ofport>0")
+        wait_for_chassis(site.nb)
+        host.appctl("tnl/neigh/set", "br-phys", other.address, other.mac)
+        assert site.run("interconnect_info")["findings"] == []
+
+
+def router_mac(site: Site) -> str:
+    return next(each["hwaddr"] for each in site.run("networks_info")["networks"] if each["name"] == "web")
+
+
+def deliver(sender: DummyChassis, receiver: DummyChassis, *segments: Segment, from_uplink: Sequence[Segment] = ()) -> Segment:
+    """Send the segments until one arrives, and return it. Only the last of those from the instance may arrive."""
+    arrived: list[Segment] = []
+
+    def attempt() -> bool:
+        for segment in from_uplink:
+            sender.appctl("netdev-dummy/receive", OUTSIDE, segment.frame().hex())
+        sender.appctl("netdev-dummy/receive", "c1", *(each.frame().hex() for each in segments))
+        arrived.extend(each for _port, each in receiver.transmitted() if each.destination == segments[-1].destination)
+        return bool(arrived)
+
+    eventually(attempt)
+    assert {(each.source, each.port) for each in arrived} == {(segments[-1].source, segments[-1].port)}
+    return arrived[0]
+
+
 @pytest.mark.each_release
 @pytest.mark.root
 def test_packets_cross_sites_unless_denied_or_spoofed(sites: list[Site], short_path: Path, schema_root: Path) -> None:
     with ExitStack() as stack:
-        hosts = [
-            DummyChassis(site.number, short_path, schema_root, site.sb, stack, f"{stream}:{short_path}/wire")
-            for site, stream in zip(sites, ("pstream=punix", "stream=unix"))
-        ]
+        hosts = start_hosts(sites, short_path, schema_root, stack)
         nics = [add_nic(site) for site in sites]
-        for site, host, nic in zip(sites, hosts, nics):
-            host.vsctl("set Open_vSwitch . external_ids:ovn-is-interconn=true")
-            host.plug({"c1": nic["lsp"]})
-            eventually(lambda site=site: any(each.get("is-interconn") == "true" for each in column(site.sb, "Chassis", "other_config")))
-            site.peer(target_subnets=[f"10.{3 - site.number}.1.0/25", f"fd42:{3 - site.number}:1::/64"])
-        eventually(lambda: all(site.run("interconnect_info")["peers"][0]["state"] == "up" for site in sites))
-        for site, host, other in zip(sites, hosts, reversed(hosts)):
-            host.wait_installed(["c1"])
-            host.vsctl(f"wait-until Interface ovn-{other.name}-0 ofport>0")
-            wait_for_chassis(site.nb)
-            host.appctl("tnl/neigh/set", "br-phys", other.address, other.mac)
-            assert site.run("interconnect_info")["findings"] == []
-        router = next(each["hwaddr"] for each in sites[0].run("networks_info")["networks"] if each["name"] == "web")
-
-        def deliver(sender: DummyChassis, receiver: DummyChassis, *segments: Segment) -> Segment:
-            """Send the segments until one arrives, and return the first that does."""
-            arrived: list[Segment] = []
-
-            def attempt() -> bool:
-                sender.appctl("netdev-dummy/receive", "c1", *(each.frame().hex() for each in segments))
-                arrived.extend(each for _port, each in receiver.transmitted() if each.destination == segments[-1].destination)
-                return bool(arrived)
-
-            eventually(attempt)
-            assert {(each.source, each.port) for each in arrived} == {(segments[-1].source, segments[-1].port)}
-            return arrived[0]
-
+        connect_sites(sites, hosts, nics)
+        router = router_mac(sites[0])
         for source, target in (("10.1.1.10", "10.2.1.10"), ("fd42:1:1::10", "fd42:2:1::10")):
             syn = Segment(nics[0]["hwaddr"], router, source, target, 2000, 80)
             unlisted = syn._replace(source="10.1.1.200", destination="10.2.1.10")
             deliver(hosts[1], hosts[0], deliver(hosts[0], hosts[1], syn._replace(port=22), unlisted, syn).accepted())
+
+
+@pytest.mark.each_release
+@pytest.mark.root
+def test_the_uplink_cannot_route_to_another_site(sites: list[Site], short_path: Path, schema_root: Path) -> None:
+    with ExitStack() as stack:
+        east, hosts = sites[0], start_hosts(sites, short_path, schema_root, stack)
+        hosts[0].vsctl(
+            "add-br br-ext", "set Bridge br-ext datapath_type=dummy", "set Open_vSwitch . external_ids:ovn-bridge-mappings=UPLINK:br-ext"
+        )
+        hosts[0].plug({OUTSIDE: OUTSIDE}, "br-ext")
+        east.run("networks", networks=[{**east.network("web", 1), "chassis": [hosts[0].name], "allow_direct_routing": True}])
+        nics = [site.run("network_nic", network="web", instance="c1", ipv4_address=f"10.{site.number}.1.10", wait="sb") for site in sites]
+        connect_sites(sites, hosts, nics)
+        syn = Segment(nics[0]["hwaddr"], router_mac(east), "10.1.1.10", "10.2.1.10", 2000, 80)
+        routed = [Segment("02:00:00:00:fe:01", router_mac(east), each, "10.2.1.10", 2000, 22) for each in ("198.18.1.2", "10.1.1.11")]
+
+        def reaches_own_site() -> bool:
+            hosts[0].appctl("netdev-dummy/receive", OUTSIDE, routed[0]._replace(destination="10.1.1.10").frame().hex())
+            return any(port == "c1" for port, _segment in hosts[0].transmitted())
+
+        eventually(reaches_own_site)
+        deliver(hosts[0], hosts[1], syn, from_uplink=routed)
+        forbidden = {"from": "198.18.1.2", "to": "10.2.1.10", "port": 22, "reachable": False}
+        assert east.run("reachability", expectations=[forbidden])["expectations"][0]["met"]
+        (required,) = east.run("reachability", expectations=[{**forbidden, "reachable": True}])["expectations"]
+        assert "not routed to another site" in str(required["broken"])
 
 
 def test_target_subnets_must_match_a_published_subnet(peered: list[Site], monkeypatch: pytest.MonkeyPatch) -> None:

@@ -69,6 +69,12 @@ def test_variables_produce_the_names_and_addresses_of_the_daemon(info: Json, nor
     assert "!unsafe '{{ not a template }}'" in result["files"]["inventory.yml"]
 
 
+def test_direct_routing_is_reported_and_stays_closed(info: Json) -> None:
+    result = convert(info)
+    (line,) = (each for each in result["report"] if "allow_direct_routing" in each)
+    assert ": blue-inet, inet. " in line and "allow_direct_routing" not in result["files"]["inventory.yml"]
+
+
 def test_grouped_keys_are_mapped_and_secrets_are_not_reported(info: Json, northbound: Any) -> None:
     info["server"]["config"]["core.bgp_asn"] = "65000"
     info["networks"][UPLINK]["config"] |= {

@@ -419,3 +419,9 @@
     vars:
       ovn_gateway_handover: false
       ovn_upgrade_tasks_always: true
+
+2.0.0:
+  all:
+    vars:
+      ovn_networks:
+        - {name: direct, network: br0, ipv4_address: 10.15.0.1/24, ipv4_nat: true, ipv6_address: none, allow_direct_routing: true}
