@@ -14,6 +14,9 @@ breaking_changes:
     ACLs - if the default actions of both NICs block a direct packet, that of the receiver now decides and logs it. To keep logging such
     packets, set ``security_acls_default_ingress_logged`` on the receiver.
   - >-
+    ACLs - an egress rule that allows has priority 130 instead of 300, and a default ingress action that blocks has 150 instead of 100. Give
+    your low-level rules in such a network a priority above 150 to override a default action. The format update lists the affected rules.
+  - >-
     ACLs - with ``flavor: incus`` and the default egress action ``allow``, an egress rule that allows is no longer an exception to a
     blocking rule for broadcasts and multicasts. Narrow the blocking rule instead. The format update lists these rules.
   - >-

@@ -110,6 +110,8 @@ class Observed:
     rules: list[dict] = field(default_factory=list)
     # The UUIDs of the switches and ports where rows of other tools need connection tracking. Read only with a provider network.
     custom_tracked: frozenset[str] = frozenset()
+    # The low-level ACL rules whose rank the format update changes. Read only with a network of an older format.
+    reordered_rules: tuple[str, ...] = ()
 
     def reserves(self, names: Names) -> Reserves:
         """Return the stored cold standbys and witness candidates of a network."""

@@ -11,6 +11,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
+from .acl_evaluation import enforced_default_actions, reordered_custom_rules, separated_reversed_rules, tracked_stateless_rules
+from .closed_receivers import closed_receivers
 from .direct_routing import closed_direct_routes
 from .dns_answers import changed_dns_answers
 from .translated_routes import newly_translated_routes
@@ -18,6 +20,11 @@ from .update import Update
 
 CHANGED_DEFAULTS: tuple[Callable[[Update], Iterator[str]], ...] = (
     closed_direct_routes,
+    closed_receivers,
+    enforced_default_actions,
+    separated_reversed_rules,
+    tracked_stateless_rules,
+    reordered_custom_rules,
     changed_dns_answers,
     newly_translated_routes,
 )

@@ -37,6 +37,7 @@ from ...model.marks import (
 )
 from ...model.rows import Ref
 from ...model.stored_format import ALLOW_DOWNGRADE, REMEDY, newer_format
+from ...model.stored_format import is_older as has_older_format
 from ...model.table import Table
 from ...network.base.memory import Remembered, recalled
 from ...network.base.names import Names, base_name
@@ -54,6 +55,7 @@ from ...network.state.known import Known, Missing, Needs
 from ...network.state.switch_port import SwitchPort
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
+from ...prerequisites.custom_rules import reordered_rules
 from ...prerequisites.releases import is_older
 from ...prerequisites.tracking import custom_tracked
 from ...reconcile.state.size import is_large
@@ -133,6 +135,7 @@ class Recollection:
         self.questions = Questions(database)
         self.around = Surroundings(self.questions)
         self._custom_tracked: frozenset[str] | None = None
+        self._reordered_rules: tuple[str, ...] | None = None
         entries = (*change.present, *change.absent, *change.unused)
         self._given = {(kind, KINDS[kind].identity(options)): options for kind, options, _path in entries}
         self._homes: dict[str, dict[str, Remembered]] = {kind: {} for kind in KINDS}
@@ -188,6 +191,7 @@ class Recollection:
             unsupported=unsupported_keys(self.database),
             unread=tuple(each for each in self._all() if not each.options),
             custom_tracked=self._custom_tracked or frozenset(),
+            reordered_rules=self._reordered_rules or (),
             **self.around.facts(),
             **self._adopted,
         )
@@ -291,6 +295,8 @@ class Recollection:
             self._take_switches([row])
             if home.options.get("provider") and self._custom_tracked is None:
                 self._custom_tracked = custom_tracked(self.database)
+            if self._reordered_rules is None and has_older_format(home.marks):
+                self._reordered_rules = reordered_rules(self.database)
         address = _address(home)
         if self.known.whole or address is None:
             return

@@ -1,0 +1,161 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""In earlier releases, as in LXD and Incus, an egress rule or default action that allowed a packet also opened its receiver."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from functools import cached_property
+from ipaddress import ip_network, summarize_address_range
+
+from ..acl.default_actions import default_action
+from ..acl.members import member_nics, own_prefixes, peer_networks
+from ..acl.rows import acls_in_force
+from ..acl.shadowing import is_covered
+from ..base.addresses import Prefix
+from ..base.filters import BLOCKING
+from ..state.acl import Acl, Rule, Subject
+from ..state.document import Document, Network
+from ..state.nic import Nic
+from ..state.nic_addressing import addressing
+from .nic_names import nic_names
+from .update import Update
+
+# The destinations outside its subnets at which any NIC can receive packets from a neighbor.
+ON_LINK = [ip_network(each) for each in ("169.254.0.0/16", "224.0.0.0/4", "255.255.255.255", "fe80::/10", "ff00::/8")]
+LITERAL_KINDS = ("address", "range", "set")
+
+
+def closed_receivers(update: Update) -> Iterator[str]:
+    """Yield a line for each egress rule or default action that alone admitted packets to NICs with ACLs."""
+    for network in update.networks:
+        if not network.settings.provider:  # both ends always had to allow a packet there
+            receivers = Receivers(network, update.document)
+            yield from receivers.opened_by_rules()
+            yield from receivers.opened_by_default_actions()
+
+
+@dataclass(frozen=True)
+class Receivers:
+    """The NICs of a network that have an ACL and block ingress by default."""
+
+    network: Network
+    document: Document
+
+    def opened_by_rules(self) -> Iterator[str]:
+        """Yield the lines for egress rules. That of a NIC in a peer network opened only NICs with the same ACL."""
+        network, document = self.network, self.document
+        for acl in (document.acls[name] for name in sorted(acls_in_force(network, document))):
+            local = member_nics(acl, acl.everybody, network, document)
+            remote = [nic for peer in peer_networks(network, document) for nic in member_nics(acl, acl.everybody, peer, document)]
+            for rule in (each for each in acl.enabled_rules if each.direction == "egress" and each.allows):
+                wanted, reached = _ingress_rule(rule, acl), self._destinations(rule)
+                members = [nic for nic in reached if remote and acl.name in self._acls(nic)]
+                from_peers = self._closed(members, wanted)
+                closed = [*self._closed_to_neighbors(reached, local, wanted), *from_peers]
+                if closed:
+                    yield self._line(f"rule {rule.where} of ACL {acl.name}", [*local, *(remote if from_peers else ())], closed, wanted)
+
+    def opened_by_default_actions(self) -> Iterator[str]:
+        """Yield the lines for default egress actions. The senders are grouped by an ACL that an ingress rule can name."""
+        groups: dict[str, list[Nic]] = {}
+        for nic in self.document.nics_of(self.network.name):
+            if self._acls(nic) and default_action(nic, self.network.settings, "egress") == "allow":
+                groups.setdefault(self._acls(nic)[-1], []).append(nic)
+        for name, senders in sorted(groups.items()):
+            wanted = Rule("", "ingress", 0, "allow", "enabled", source=(Subject("acl", (name,)),))
+            if closed := self._closed_to_neighbors(self._nics, senders, wanted):
+                yield self._line("the default egress action allow", senders, closed, wanted)
+
+    def _line(self, cause: str, senders: list[Nic], receivers: list[Nic], wanted: Rule) -> str:
+        return (
+            f"In network {self.network.name}, {cause} no longer lets {nic_names(senders)} connect to {nic_names(receivers)}. "
+            f"To keep that, add the ingress rule {_as_yaml(wanted)} to an ACL of each receiver."
+        )
+
+    def _acls(self, nic: Nic) -> tuple[str, ...]:
+        return (*self.network.settings.acls, *nic.acls)
+
+    @cached_property
+    def _nics(self) -> list[Nic]:
+        nics = self.document.nics_of(self.network.name)
+        return [nic for nic in nics if self._acls(nic) and default_action(nic, self.network.settings, "ingress") in BLOCKING]
+
+    def _closed_to_neighbors(self, receivers: list[Nic], senders: list[Nic], wanted: Rule) -> list[Nic]:
+        others = [nic for nic in receivers if any(sender is not nic for sender in senders[:2])]
+        return self._closed(self._closed(others, wanted), replace(wanted, source=(Subject("internal"),)))
+
+    def _closed(self, receivers: list[Nic], wanted: Rule) -> list[Nic]:
+        """Return the receivers whose own rules do not allow all packets of a rule."""
+        is_open = {}
+        for names in set(map(self._acls, receivers)):
+            rules = [rule for name in names for rule in self.document.acls[name].enabled_rules]
+            is_open[names] = is_covered(wanted, [rule for rule in rules if rule.direction == "ingress" and rule.allows])
+        return [nic for nic in receivers if not is_open[self._acls(nic)]]
+
+    def _destinations(self, rule: Rule) -> list[Nic]:
+        """Return the receivers that the destination of an egress rule can match."""
+        if not rule.destination or any(subject.kind == "internal" for subject in rule.destination):
+            return self._nics
+        prefixes = {prefix for subject in rule.destination for prefix in self._prefixes(subject)}
+        if any(self._is_on_link(prefix) for prefix in prefixes - self._owners.keys()):
+            return self._nics
+        ports = {port for prefix in prefixes for port in self._owners.get(prefix, ())}
+        return [nic for nic in self._nics if nic.port in ports or not set(rule.named_acls).isdisjoint(self._acls(nic))]
+
+    def _prefixes(self, subject: Subject) -> list[Prefix]:
+        if subject.kind == "set":
+            return list(self.document.address_sets[subject.words[0]].networks)
+        if not subject.version:
+            return []
+        first, last = (ip_network(word, strict=False) for word in (subject.words[0], subject.words[-1]))
+        return list(summarize_address_range(first[0], last[-1]))
+
+    @cached_property
+    def _owners(self) -> dict[Prefix, list[str]]:
+        """The ports that have each assigned or shared address. No NIC has those of the router."""
+        owners: dict[Prefix, list[str]] = {ip_network(side.router): [] for side in self.network.settings.sides.values() if side.router}
+        for nic in self.document.nics_of(self.network.name):
+            for address in (*addressing(nic, self.document).known, *nic.shared):
+                owners.setdefault(ip_network(address), []).append(nic.port)
+        return owners
+
+    def _is_on_link(self, prefix: Prefix) -> bool:
+        return any(each.version == prefix.version and each.overlaps(prefix) for each in self._on_link)
+
+    @cached_property
+    def _on_link(self) -> list[Prefix]:
+        """The destinations that a NIC can receive packets for. An instance that is a gateway receives them for any."""
+        lease, nics = self.network.settings.lease, self.document.nics_of(self.network.name)
+        next_hops = {lease.gateway, *(hop for _prefix, hop in lease.routes), *(hop for nic in nics for hop in nic.gateways.values())}
+        if next_hops - {None, *(side.router for side in self.network.settings.sides.values())}:
+            return [ip_network("0.0.0.0/0"), ip_network("::/0")]
+        return [*own_prefixes(self.network, self.document), *ON_LINK]
+
+
+def _ingress_rule(egress: Rule, acl: Acl) -> Rule:
+    """Return the ingress rule that admits the packets of an egress rule."""
+    is_literal = all(subject.kind in LITERAL_KINDS for subject in egress.destination)
+    source = egress.source or (Subject("acl", (acl.name,)),)
+    return replace(egress, direction="ingress", action="allow", source=source, destination=egress.destination if is_literal else ())
+
+
+def _as_yaml(rule: Rule) -> str:
+    options = {
+        "source": ",".join(map(_subject_text, rule.source)),
+        "destination": ",".join(map(_subject_text, rule.destination)),
+        "protocol": rule.protocol,
+        "source_port": ",".join(rule.source_ports),
+        "destination_port": ",".join(rule.destination_ports),
+        "icmp_type": rule.icmp_type,
+        "icmp_code": rule.icmp_code,
+    }
+    given = [f"{name}: {json.dumps(value)}" for name, value in options.items() if value not in (None, "")]
+    return f"{{action: allow, {', '.join(given)}}}"
+
+
+def _subject_text(subject: Subject) -> str:
+    return f"${subject.words[0]}" if subject.kind == "set" else "-".join(subject.words)

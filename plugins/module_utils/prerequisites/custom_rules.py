@@ -1,0 +1,31 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Find the rules that are not generated from the network configuration, and whose rank among those changes with the format update."""
+
+from __future__ import annotations
+
+from ..model.marks import ENTRY_MARKS
+from ..network.acl.default_actions import BLOCKING_INGRESS_PRIORITY
+from ..network.base.filters import BLOCKING
+from ..network.base.flavors import ORDINARY
+from ..ovsdb import operations as op
+from ..ovsdb.database import Database
+
+# The former priorities of a default ingress action and of an egress rule that allows.
+FORMER_DEFAULT, FORMER_EGRESS = 100, 300
+DAEMON_PREFIXES = ("lxd_", "incus_")
+
+
+def reordered_rules(database: Database) -> tuple[str, ...]:
+    """Return the priority, match and action of each such rule."""
+    between = [["priority", ">", FORMER_DEFAULT], ["priority", "<", FORMER_EGRESS]]
+    (rules,) = database.read([op.select("ACL", between, ["priority", "match", "action", "external_ids"])])
+    found = []
+    for rule in rules:
+        priority, action = rule["priority"], rule["action"]
+        is_generated = any(key in ENTRY_MARKS or key.startswith(DAEMON_PREFIXES) for key in rule["external_ids"])
+        changes_rank = priority >= ORDINARY["egress"]["allow"] if action in BLOCKING else priority <= BLOCKING_INGRESS_PRIORITY
+        if changes_rank and not is_generated:
+            found.append(f"{priority} ({rule['match']}) {action}")
+    return tuple(sorted(found))
