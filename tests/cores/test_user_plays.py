@@ -9,6 +9,8 @@ import subprocess
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+
 from ..support.cloud import DOWN, Cloud, instance
 
 pytestmark = [pytest.mark.once, pytest.mark.integration]
@@ -65,6 +67,8 @@ def test_a_conflict_stops_all_hosts(cloud):
 
 def membership(cloud, state):
     options = {"nb_connection": [cloud.northbound.endpoint], "sb_connection": [cloud.northd.southbound.endpoint]}
+    # No ovn-controller runs, so the chassis never respond.
+    options["wait_timeout"] = 1
     return {**PLAY, "hosts": "central", "tasks": [{"overlay.ovn.chassis_membership": {"name": "h0", "state": state, **options}}]}
 
 
@@ -130,14 +134,45 @@ def test_a_maintenance_play_configures_its_host(cloud, evacuates):
     assert (run.status, run.on("chassis"), run.on("uplink")) == (0, ["h0"], ["h0"]), run.text
 
 
+def test_an_unrelated_include_does_not_start_an_evacuated_host(cloud):
+    (cloud.folder / "Debian.yml").write_text("- ping:")
+    unrelated = {**PLAY, "hosts": "central", "vars": {"family": "Debian"}, "tasks": [{"include_tasks": "{{ family }}.yml"}]}
+    assert cloud.play([membership(cloud, "evacuated")]).status == 0
+    run = cloud.play([{**PLAY, "roles": ["overlay.ovn.chassis"]}, unrelated])
+    assert (run.status, run.on("ping"), run.on("chassis")) == (0, ["central"], ["h1"]), run.text
+    assert "h0" not in run.on("_host_config")
+
+
+def gateways(cloud):
+    """Return the gateways of the only network, with the active one first."""
+    rows = cloud.northbound.session().read([op.select("HA_Chassis", [], ["chassis_name", "priority"])])[0]
+    return [row["chassis_name"] for row in sorted(rows, key=lambda row: -row["priority"])]
+
+
 @pytest.mark.long
-@pytest.mark.parametrize("module", [False, True])
-def test_a_play_for_all_hosts_can_end_an_evacuation(cloud, module):
-    join = {"include_role": {"name": "overlay.ovn.network", "tasks_from": "return_to_service"}}
-    play = {**PLAY, "roles": [{"role": "overlay.ovn.chassis", "ovn_encap_type": "geneve"}, "overlay.ovn.uplink"]}
-    end = membership(cloud, "present") if module else {**PLAY, "hosts": "h0", "tasks": [join]}
-    run = cloud.play([membership(cloud, "evacuated"), play, end], "-e", json.dumps({"ovn_networks": []}))
-    assert (run.status, run.on("chassis"), run.on("uplink")) == (0, ["h0", "h1"], ["h0", "h1"]), run.text
+@pytest.mark.parametrize(
+    ("ending", "configured"),
+    [("entry point", ["h1"]), ("module", ["h1"]), ("own play", ["h0", "h1"]), ("playbook", ["h0", "h1"])],
+)
+def test_a_play_for_all_hosts_skips_a_host_that_returns_later(cloud, ending, configured):
+    roles = {**PLAY, "roles": ["overlay.ovn.chassis", "overlay.ovn.uplink"]}
+    join = [{"include_role": {"name": "overlay.ovn.network", "tasks_from": "return_to_service"}}]
+    endings = {
+        "entry point": {**PLAY, "hosts": "h0", "tasks": join},
+        "module": membership(cloud, "present"),
+        "own play": {**roles, "hosts": "h0", "tasks": join},
+        "playbook": {"import_playbook": "overlay.ovn.return_to_service"},
+    }
+    assert cloud.play("site.yml", "--tags=uplinks,networks").status == 0
+    ranking = gateways(cloud)
+    # The return waits until ovn-controller has claimed the gateway port.
+    claim = ["lsp-bind", "cr-overlay-net0-lr-lrp-ext", ranking[0]]
+    subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", *claim], check=True)
+    assert cloud.play([membership(cloud, "evacuated")]).status == 0 and gateways(cloud) == ["h1"]
+    # Simulated hosts have no tunnels.
+    run = cloud.play([roles, endings[ending]], "-e", "ovn_hosts=h0 ovn_gateway_tunnel_test=false ovn_wait_timeout=5")
+    assert (run.status, run.on("chassis"), run.on("uplink")) == (0, configured, configured), run.text
+    assert gateways(cloud) == ranking and "evacuated host h0" in " ".join(run.text.split()), run.text
 
 
 @pytest.mark.parametrize(

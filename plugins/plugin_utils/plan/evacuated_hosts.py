@@ -1,12 +1,11 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Keep the roles in a user's play away from evacuated hosts, unless the playbook performs the maintenance itself."""
+"""Keep the roles in a user's play away from evacuated hosts, unless the play selects only such hosts or this run evacuated them."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any
 
@@ -19,7 +18,6 @@ from ..contract.step import Context, PlanError, Result
 from ..runtime import missing_roles, run_state
 from ..settings.hosts import BLOCKED, INSPECTED, SKIPPED
 from ..settings.site import Site
-from ..sources import playbook_tasks
 from ..summary import journal
 from ..summary.failures import connection_error, module_error
 from . import deployment, nic_waits, stored
@@ -32,7 +30,6 @@ MEMBERSHIP: run_state.Key[dict[str, Any]] = run_state.Key("run/roles.membership"
 MAINTAINED: run_state.Log[str] = run_state.Log("run/roles.maintained")
 CANDIDATES: run_state.Key[list[str]] = run_state.Key("run/roles.candidates")
 UNREGISTERED: run_state.Key[list[str]] = run_state.Key("run/roles.unregistered")
-ONLY_EVACUATED = "This play selects only evacuated hosts"
 
 
 def membership(site: Site) -> dict[str, Any] | None:
@@ -64,11 +61,8 @@ def read(context: Context, role: str) -> None:
                 evacuated.add(host)
     # If all chassis are evacuated, a routine play for their group also selects only such hosts.
     only_evacuated = evacuated.issuperset(hosts.selected) and (not evacuated.issuperset(hosts.chassis) or _names_its_hosts(context))
-    pending = sorted(evacuated - _maintained())
     if role == "chassis" and only_evacuated:
-        _maintain(hosts.selected, ONLY_EVACUATED)
-    elif pending and (reason := maintenance_reason(playbook_tasks.calls())):
-        _maintain(pending, reason)
+        _maintain(hosts.selected)
     skipped = evacuated - _maintained()
     undecided = skipped.intersection(hosts.batch) if only_evacuated and _skips(site, role) else set()
     unregistered = {each["name"] for each in state.get("chassis", ()) if not each["registered"]}
@@ -120,7 +114,7 @@ def admit(context: Context) -> None:
     site = context.site
     usable = _usable_candidates(site)
     if usable:
-        _maintain(usable, ONLY_EVACUATED)
+        _maintain(usable)
     inspected = dict(run_state.items(INSPECTED)).keys() & site.hosts.batch
     for host in sorted(inspected.intersection([*candidates(site), *site.hosts.skipped]).difference(usable)):
         journal.warn(stored.EVACUATED.format(host))
@@ -142,23 +136,6 @@ def _usable_candidates(site: Site) -> list[str]:
     )
 
 
-def maintenance_reason(calls: Iterable[playbook_tasks.Call]) -> str:
-    """Return why the playbook may end an evacuation, if it may. A host that returns to service must not have missed its roles."""
-    try:
-        ends = any(_ends_evacuation(module, arguments) for module, arguments in calls)
-    except playbook_tasks.UnknownTasks as exc:
-        return f"The tasks of '{exc}' are not known in advance and may return hosts to service"
-    return "This playbook can return hosts to service" if ends else ""
-
-
-def _ends_evacuation(module: str, arguments: dict[str, Any]) -> bool:
-    if module in ("include_role", "import_role") and str(arguments.get("name", arguments.get("role"))).startswith(playbook_tasks.OURS):
-        return any(text in str(arguments.get("tasks_from")) for text in ("return_to_service", "{{"))
-    if module == "import_playbook":
-        return str(arguments.get("_raw_params")).startswith("overlay.ovn.return_to_service")
-    return module == "chassis_membership" and arguments.get("state") not in ("evacuated", "absent")
-
-
 def _names_its_hosts(context: Context) -> bool:
     """Return whether `hosts` or --limit lists the hosts of the play by name."""
     patterns = [*context.play_patterns, context.site.variables.value("ansible_limit") or ""]
@@ -169,8 +146,8 @@ def _maintained() -> set[str]:
     return set(run_state.items(MAINTAINED))
 
 
-def _maintain(hosts: list[str], reason: str) -> None:
-    journal.warn(f"{reason}, so the roles configure these evacuated hosts and start their services: {first_few(hosts)}.")
+def _maintain(hosts: list[str]) -> None:
+    journal.warn(f"This play selects only evacuated hosts, so the roles configure them and start their services: {first_few(hosts)}.")
     for host in hosts:
         run_state.append(MAINTAINED, host)
 

@@ -278,38 +278,6 @@ def test_a_play_must_name_the_hosts_if_all_are_evacuated(pattern, limit, skipped
     assert play.site("h1").host.skipped == skipped
 
 
-JOIN = "- overlay.ovn.chassis_membership: {name: h1}"
-
-
-@pytest.mark.parametrize(
-    ("play", "files", "skipped"),
-    [
-        ("roles: [overlay.ovn.chassis]", {"maintenance.yml": JOIN}, True),
-        ("tasks: [{name: Don't, chassis_membership: name=h1 state=evacuated}]", {}, True),
-        ("roles: [app]", {"roles/app/tasks/main.yml": "- include_tasks: '{{ os }}.yml'", "roles/app/handlers/main.yml": "---"}, True),
-        ("tasks: [include_tasks: a.yml]", {"a.yml": "- include_tasks: a.yml"}, True),
-        ("post_tasks: [block: [overlay.ovn.chassis_membership: {state: '{{ state }}'}]]", {}, False),
-        ("tasks: [local_action: overlay.ovn.chassis_membership name=h1]", {}, False),
-        ("tasks: [import_role: {name: overlay.ovn.network, tasks_from: return_to_service.yml}]", {}, False),
-        ("import_playbook: overlay.ovn.return_to_service", {}, False),
-        ("import_playbook: sub/b.yml", {"sub/b.yml": "- tasks: [import_tasks: {file: c.yml}]", "sub/tasks/c.yml": JOIN}, False),
-        ("roles: [role: app]", {"roles/app/meta/main.yml": "dependencies: [base]", "roles/base/handlers/main.yml": JOIN}, False),
-        ("tasks: [include_tasks: '{{ step }}.yml']", {}, False),
-        ("tasks: [include_tasks: a.yml]", {"a.yml": "$ANSIBLE_VAULT;1.1;AES256\n3233"}, False),
-        ("roles: [acme.missing.role]", {}, False),
-    ],
-)
-def test_a_playbook_that_may_end_the_evacuation_configures_the_host(monkeypatch, tmp_path, play, files, skipped):
-    for name, text in {"site.yml": f"- {play}", **files}.items():
-        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-        (tmp_path / name).write_text(text)
-    monkeypatch.setattr("ansible.context.CLIARGS", {"args": [str(tmp_path / "site.yml")]})
-    run = Play({"evacuated": ["h1"]})
-    (warning,) = run.run("chassis")[0]
-    assert run.site("h1").host.skipped == skipped and "h1" in warning
-    assert JOIN not in files.values() or "not known" not in warning
-
-
 @pytest.mark.parametrize(("variables", "count"), [({}, 1), ({"ansible_limit": "h0"}, 0)])
 def test_a_new_instance_outside_the_play_is_named(variables, count):
     play = Play()
