@@ -17,7 +17,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import
 from ..contract.feature import Event, Feature
 from ..contract.record import lines_of, recorded
 from ..contract.step import Context, succeeded
-from ..inventory.inventory_sources import inventory_problem
+from ..inventory.inventory_sources import deletion_obstacle
 from ..inventory.lists import names
 from ..inventory.required_ports import database_sources, reported_source, required_ports, save_sources
 from ..runtime import run_state
@@ -168,7 +168,7 @@ class HostFirewall(Feature):
             and set(site.hosts.certified) <= set(site.hosts.active)
             and {"central", "chassis"} <= set(run_state.load(SCOPE, {}).get("tags", ()))
             and not Central(site).cluster["plan"].get("faults")
-            and not inventory_problem(site.hostvars)
+            and not deletion_obstacle(site.hostvars)
         )
 
     def checks(self) -> list[Check] | None:

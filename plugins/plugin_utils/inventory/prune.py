@@ -17,7 +17,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import EXT
 from ansible_collections.overlay.ovn.plugins.module_utils.model.spelling import fold
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import DEVICE_PREFIX
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.container_pools import VARIABLE as POOLS
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.inventory_sources import inventory_problem
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.inventory_sources import deletion_obstacle
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import resource_list
 
 POOL_NICS = f"NIC * {DEVICE_PREFIX}*"
@@ -65,7 +65,7 @@ def prune_scope(hostvars: Mapping[str, Mapping[str, Any]], run: Mapping[str, Any
         # Early validation on a dedicated central host, which need not have the resource lists.
         return {}
     tags = {"uplinks", "networks", "nics"} if "all" in run["tags"] else set(run["tags"])
-    skipped = (inventory_problem(hostvars) or _obstacle(run, tags, differing)) if run["requested"] else ""
+    skipped = (deletion_obstacle(hostvars) or _obstacle(run, tags, differing)) if run["requested"] else ""
     undefined = {kind: name for kind, name in VARIABLES.items() if name in run["undefined"] and not run["allow_empty"]}
     allowed = {"network_nics": "nics" in tags, "uplinks": "uplinks" in tags and set(run["gateways"]) <= set(run["active"])}
     # The inventory has these, although the roles may leave them out of the module's input.

@@ -19,7 +19,7 @@ from ..contract.feature import ROLES, Event, Feature
 from ..contract.record import line_for, lines_of
 from ..contract.registry import features
 from ..contract.step import Context, Result
-from ..inventory.inventory_sources import inventory_problem
+from ..inventory.inventory_sources import deletion_obstacle
 from ..runtime.survey import Check
 from ..settings.site import Site
 from ..settings.work import Step
@@ -179,7 +179,7 @@ class FeaturePlanner:
         """Return the hosts that may lose a feature. Missing input prevents the removal, or at least adds a warning."""
         if not hosts:
             return []
-        obstacle = inventory_problem(self.site.hostvars)
+        obstacle = deletion_obstacle(self.site.hostvars)
         if not obstacle and feature.resource_list in self.undefined_lists:
             obstacle = f"{feature.resource_list} is not defined. To turn it off, set {feature.resource_list}: []"
         leaving: list[str] = []

@@ -19,7 +19,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks impo
 
 from ..contract import hooks
 from ..contract.step import Context, PlanError, StepResult
-from ..inventory.inventory_sources import inventory_problem
+from ..inventory.inventory_sources import deletion_obstacle
 from ..inventory.required_ports import required_ports
 from ..runtime import run_state
 from ..runtime.awx_output import in_awx
@@ -386,8 +386,8 @@ def create(context: Context) -> StepResult:
     packages.verify(site)
     planner = Planner(site)
     format_update.require_confirmation(site, planner.format_changes, is_listed=True)
-    if planner.removals and (problem := inventory_problem(site.hostvars)):
-        raise PlanError(f"This run would remove gateways or uplinks, but {problem}. Correct or remove that source. {UNTOUCHED}")
+    if planner.removals and (problem := deletion_obstacle(site.hostvars)):
+        raise PlanError(f"This run would remove gateways or uplinks, but {problem}. Correct that and run it again. {UNTOUCHED}")
     schema_mismatch.review(site, planner.waits_for_northd)
     gateways.require_unchanged_names(site, planner.tags)
     require_uplinks_kept(planner.networks, planner.validation.orphans, planner.tags)

@@ -47,7 +47,9 @@ RUN = {
         ({}, {"ovn_instances": [{"name": "c0"}]}, False),
     ],
 )
-def test_a_partial_run_prunes_nothing(run, variables, deletes):
+def test_a_partial_run_prunes_nothing(monkeypatch, run, variables, deletes):
+    # A plain dictionary does not show which inventory files were parsed.
+    monkeypatch.setattr("ansible.constants.INVENTORY_ANY_UNPARSED_IS_FAILED", True)
     assert prune.prune_scope({"h0": {}, "h1": variables}, {**RUN, **run})["prune"]["delete"] is deletes
 
 

@@ -120,4 +120,6 @@ def test_the_endpoints_keep_their_deployed_order():
 
 def test_the_guard_against_unparsed_files_warns_if_it_cannot_work():
     assert not inventory_sources.inventory_problem(inventory().site().hostvars) and not journal.read().notices
-    assert not inventory_sources.inventory_problem({}) and journal.read().notices == [inventory_sources.UNSUPPORTED]
+    assert not inventory_sources.inventory_problem({})
+    (warning,) = journal.read().notices
+    assert inventory_sources.UNVERIFIED in warning

@@ -8,6 +8,8 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.host_firewall import HostFirewall
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.inventory_sources import UNVERIFIED
 from ansible_collections.overlay.ovn.plugins.plugin_utils.offline import validate
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import approval, deployment, pki
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.networks import Networks
@@ -118,6 +120,42 @@ def test_an_unparsed_source_removes_no_gateway(site, tmp_path):
     assert site.plan()
     site.gateways = ["h3"]
     assert "broken.yml" in failure(site.plan)["msg"]
+
+
+@pytest.fixture(params=[False, True], ids=["default", "strict parsing"])
+def strict(request, monkeypatch):
+    """Simulate an ansible-core that does not show which sources it parsed, and return whether it fails on a broken one itself."""
+    monkeypatch.delattr("ansible.inventory.manager.IGNORED")
+    monkeypatch.setattr("ansible.constants.INVENTORY_ANY_UNPARSED_IS_FAILED", request.param)
+    return request.param
+
+
+def test_an_unverified_inventory_removes_no_gateway(site, strict):
+    assert site.plan()
+    site.gateways = ["h3"]
+    if strict:
+        assert "removal" in site.plan().plays
+    else:
+        assert UNVERIFIED in failure(site.plan)["msg"]
+
+
+def test_an_unverified_inventory_prunes_nothing(site, strict):
+    site.variables["ovn_prune"] = True
+    site.plan()
+    assert Networks(site.site()).site_arguments["prune"]["delete"] is strict
+
+
+def test_an_unverified_inventory_deletes_no_firewall_rule(site, strict):
+    site.variables["ovn_host_firewall"] = True
+    site.plan()
+    assert {"databases", "tunnels"}.isdisjoint(HostFirewall(site.site()).planned["keep"]) is strict
+
+
+def test_an_unverified_inventory_removes_no_feature(site, strict, monkeypatch):
+    survey = site._survey
+    monkeypatch.setattr(site, "_survey", lambda host, arguments: {**survey(host, arguments), "optional_roles": ["metrics"]})
+    roles = {step.role for play in site.plan().plays.values() for step in play.steps}
+    assert ("metrics" in roles) is strict
 
 
 @pytest.mark.parametrize("error", ["broken.yml", "h3: ovn_chassis_settings"])
