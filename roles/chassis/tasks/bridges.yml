@@ -1,20 +1,11 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Configure Open vSwitch bridges
+- name: Configure Open vSwitch bridges  # noqa: args[module]
   overlay.ovn.ovs_bridge:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
-    name: "{{ item.name }}"
-    datapath_type: "{{ item.datapath_type | default(omit) }}"
-    fail_mode: "{{ item.fail_mode | default(omit) }}"
-    mcast_snooping_enable: "{{ item.mcast_snooping_enable | default(omit) }}"
-    stp_enable: "{{ item.stp_enable | default(omit) }}"
-    rstp_enable: "{{ item.rstp_enable | default(omit) }}"
-    protocols: "{{ item.protocols | default(omit) }}"
-    unset: "{{ item.unset | default(omit) }}"
-    other_config: "{{ item.other_config | default(omit) }}"
-    external_ids: "{{ item.external_ids | default(omit) }}"
-    state: "{{ item.state | default(omit) }}"
+  module_defaults:
+    overlay.ovn.ovs_bridge: "{{ item | default({}) }}"
   loop: "{{ ovn_ovs_bridges | default([]) }}"
   loop_control:
     label: "{{ item.name }}"
@@ -26,54 +17,31 @@
     bridges: "{{ __chassis_bridges.results }}"
   register: __chassis_ports
 
-- name: Configure Open vSwitch bonds
+- name: Configure Open vSwitch bonds  # noqa: args[module]
   overlay.ovn.ovs_bond:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
-    name: "{{ item.name }}"
-    bridge: "{{ item.bridge | default(omit) }}"
     require_bridge: true
-    interfaces: "{{ item.interfaces | default(omit) }}"
-    interface_type: "{{ item.interface_type | default(omit) }}"
-    interface_options: "{{ item.interface_options | default(omit) }}"
-    unset: "{{ item.unset | default(omit) }}"
-    mtu_request: "{{ item.mtu_request | default(omit) }}"
-    bond_mode: "{{ item.bond_mode | default(omit) }}"
-    lacp: "{{ item.lacp | default(omit) }}"
-    bond_updelay: "{{ item.bond_updelay | default(omit) }}"
-    bond_downdelay: "{{ item.bond_downdelay | default(omit) }}"
-    tag: "{{ item.tag | default(omit) }}"
-    trunks: "{{ item.trunks | default(omit) }}"
-    vlan_mode: "{{ item.vlan_mode | default(omit) }}"
-    other_config: "{{ item.other_config | default(omit) }}"
-    external_ids: "{{ item.external_ids | default(omit) }}"
-    state: "{{ item.state | default(omit) }}"
+  module_defaults:
+    overlay.ovn.ovs_bond: "{{ item | default({}) }}"
   loop: "{{ __chassis_ports.ovs_bond }}"
   loop_control:
     label: "{{ item.name }}"
 
-- name: Configure Open vSwitch patch ports
+- name: Configure Open vSwitch patch ports  # noqa: args[module]
   overlay.ovn.ovs_patch:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
-    name: "{{ item.name }}"
-    bridge: "{{ item.bridge }}"
-    peer: "{{ item.peer }}"
-    peer_bridge: "{{ item.peer_bridge }}"
     require_bridge: true
-    state: "{{ item.state | default(omit) }}"
+  module_defaults:
+    overlay.ovn.ovs_patch: "{{ item | default({}) }}"
   loop: "{{ __chassis_ports.ovs_patch }}"
   loop_control:
     label: "{{ item.name }}"
 
-- name: Configure OVSDB manager connections
+- name: Configure OVSDB manager connections  # noqa: args[module]
   overlay.ovn.ovs_manager:
     ovs_connection: "{{ ovn_ovs_connection | default(omit) }}"
-    target: "{{ item.target }}"
-    connection_mode: "{{ item.connection_mode | default(omit) }}"
-    inactivity_probe: "{{ item.inactivity_probe | default(omit) }}"
-    max_backoff: "{{ item.max_backoff | default(omit) }}"
-    other_config: "{{ item.other_config | default(omit) }}"
-    external_ids: "{{ item.external_ids | default(omit) }}"
-    state: "{{ item.state | default(omit) }}"
+  module_defaults:
+    overlay.ovn.ovs_manager: "{{ item | default({}) }}"
   loop: "{{ ovn_ovs_managers | default([]) }}"
   loop_control:
     label: "{{ item.target }}"

@@ -64,7 +64,7 @@ def test_lists_have_the_options_of_their_modules(variable):
     module, arguments = LISTS[variable]
     mine = variables()[variable]["options"]
     assert plain(mine) == plain(arguments, RUN)
-    assert not [name for name in mine if f"item.{name} " not in str(passed(module).get(name))]
+    assert not mine.keys() & passed(module).keys(), "an option of the task would override the item"
 
 
 def test_the_files_of_tls_have_the_options_of_their_module():
