@@ -57,7 +57,7 @@
       tags: *stages
       gather_facts: false
       strategy: *linear
-    pre_tasks:
+    pre_tasks: &start
       - name: Verify that a host finished the previous play
         overlay.ovn._plan:
           step: plan.play_order.start
@@ -88,10 +88,18 @@
 
 - name: Configure the firewalls of the hosts  # noqa: key-order[play]
   vars: {__common_play: first_features}
-  <<: *planned_play
+  <<: *planned_hosts
+  pre_tasks: *start
   tasks:
     - name: Run the planned roles  # noqa: key-order[task]
       <<: *planned_roles
+  # The earlier plays end at the first failure, but this one can lose the central hosts and continue.
+  post_tasks:
+    - name: Record that a host finished this play
+      overlay.ovn._plan:
+        step: plan.play_order.finish
+        next_group: "{{ 'ovn_central' if lookup('overlay.ovn._settings', 'settings.work:Work.configures_databases') else '' }}"
+      run_once: true  # noqa: run-once[task]
 
 - name: Configure the OVN databases and ovn-northd  # noqa: key-order[play]
   vars: {__common_play: databases}

@@ -67,7 +67,7 @@ class ActionModule(ActionBase):
             recorder = Recorder(self._task, task_vars)
             recorder.correct_outcome(result)
             messages.annotate_failure(result)
-            recorder.failed(result.get("msg", ""))
+            recorder.failed(result.get("msg", ""), not_started=result.get("not_started", False))
         elif context.lines:
             result.update(msg=context.lines, _ansible_verbose_always=True)
         display_long_result(self._task, (task_vars or {}).get("inventory_hostname", ""), result)

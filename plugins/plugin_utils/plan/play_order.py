@@ -21,7 +21,6 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_fe
 
 from ..contract.step import Context, PlanError
 from ..settings.site import Site
-from ..settings.work import Work
 from ..summary import unfinished
 
 
@@ -29,7 +28,7 @@ def start(context: Context) -> None:
     """Fail unless a host finished the previous batch, and record this one. The option `remedy` replaces the advice to repeat the run."""
     site = context.site
     if previous := unfinished_batch(site):
-        raise PlanError(previous.explanation())
+        raise PlanError(previous.explanation(), not_started=True)
     batch = unfinished.Batch(
         play=str(site.variables.get("ansible_play_name", "")).strip(),
         hosts=site.hosts.batch,
@@ -46,7 +45,7 @@ def finish(context: Context) -> None:
     The option `force_variable` names a variable that turns this check off.
     """
     site = context.site
-    group = context.options.get("next_group") or _planned_next_group(site)
+    group = context.options.get("next_group")
     members = [host for host in site.hosts.group(group) if host in site.hosts.selected] if group else []
     if members and set(members).isdisjoint(site.hosts.active):
         force = context.options.get("force_variable")
@@ -54,12 +53,6 @@ def finish(context: Context) -> None:
             remedy = f" If they are permanently lost, add -e {force}=true." if force else ""
             raise PlanError(f"The next play needs one of these failed or unreachable hosts: {first_few(members)}.{remedy}")
     unfinished.discard(site.hosts.site_id)
-
-
-def _planned_next_group(site: Site) -> str:
-    """The site playbook configures the databases after the firewalls. Its earlier plays end at the first failure."""
-    work = Work(site)
-    return "ovn_central" if work.play_name == "first_features" and work.plan and work.plan.work["central"] else ""
 
 
 def unfinished_batch(site: Site) -> unfinished.Batch | None:

@@ -124,6 +124,10 @@ class Work(RoleSettings):
         return self.plan.serial if self.plan and self.plan.serial else ["100%"]
 
     @property
+    def configures_databases(self) -> bool:
+        return bool(self.plan and self.plan.work["central"])
+
+    @property
     def steps(self) -> list[dict[str, Any]]:
         """The task files that the host includes in this play. Ansible also reads them for an import whose `when` is false."""
         host, finish = self.site.host.name, self._include(Step("common", "record_progress"))

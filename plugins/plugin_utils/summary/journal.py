@@ -26,7 +26,7 @@ CHANGES: run_state.Log[dict[str, Any]] = run_state.Log("run/journal.changes")
 NOTICES: run_state.Log[str] = run_state.Log("run/journal.notices")
 WARNINGS: run_state.Log[tuple[str, str]] = run_state.Log("run/journal.warnings")
 RETRACTED: run_state.Log[str] = run_state.Log("run/journal.retracted")
-FAILURES: run_state.Log[tuple[str, str]] = run_state.Log("run/journal.failures")
+FAILURES: run_state.Log[tuple[str, str, bool]] = run_state.Log("run/journal.failures")
 NETWORKS_CHECKED: run_state.Key[bool] = run_state.Key("run/journal.networks")
 PLAN_ID: run_state.Key[str] = run_state.Key("run/journal.id")
 ORPHANS: run_state.Key[dict[str, Any]] = run_state.Key("run/journal.orphans")
@@ -81,7 +81,7 @@ def read() -> Journal:
         changes=[Change(**each) for each in run_state.items(CHANGES)],
         notices=list(dict.fromkeys(filter(applies, run_state.items(NOTICES)))),
         warnings=[each for each in run_state.items(WARNINGS) if applies(each[1])],
-        failures=dict(run_state.items(FAILURES)),
+        failures={host: text for host, text, _not_started in run_state.items(FAILURES)},
         unreachable=sorted(set(run_state.items(run_state.UNREACHABLE))),
         connection_errors=connection_errors(),
         networks_checked=run_state.load(NETWORKS_CHECKED, False),
@@ -142,9 +142,12 @@ def connection_errors() -> dict[str, str]:
     return dict(run_state.items(CONNECTIONS))
 
 
-def failure(host: str, text: str) -> None:
-    """Record why a task failed. The summary shows it only if the host left the run."""
-    run_state.append(FAILURES, (host, text))
+def failure(host: str, text: str, not_started: bool = False) -> None:
+    """Record why a task failed. The summary shows it only if the host left the run.
+
+    `not_started` means that the task only kept the host from starting a play, because no host finished the previous one.
+    """
+    run_state.append(FAILURES, (host, text, not_started))
 
 
 def networks_checked() -> None:

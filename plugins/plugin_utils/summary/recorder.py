@@ -107,7 +107,7 @@ class Recorder:
         if self.active and not self._task.ignore_errors and isinstance(result.get("msg"), str) and run_state.load(journal.APPLIED):
             result["msg"] = result["msg"].replace(UNTOUCHED, PARTLY_APPLIED).replace("Nothing was changed on this host.", PARTLY_APPLIED)
 
-    def failed(self, message: str | list[str]) -> None:
+    def failed(self, message: str | list[str], not_started: bool = False) -> None:
         """Record the error of the task, unless the task ignores errors."""
         if self.active and not self._task.ignore_errors and self._task.failed_when != [False]:
             text = (
@@ -118,7 +118,7 @@ class Recorder:
                 else str(message)
             )
             where = "" if self.host == self._play_host else f" (on {self.host})"
-            journal.failure(self._play_host, shorten(f"{self._task.name}{where}: {text}", MAX_ERROR, placeholder=" ..."))
+            journal.failure(self._play_host, shorten(f"{self._task.name}{where}: {text}", MAX_ERROR, placeholder=" ..."), not_started)
 
     def module_finished(self, result: Result, warnings: list[str]) -> None:
         """Record the changes and warnings of one of the collection's modules."""

@@ -45,8 +45,8 @@ class Batch:
 
 def failed_hosts() -> list[str]:
     """Return the hosts with a recorded error, except those that were only kept from starting a play."""
-    errors = dict(run_state.items(journal.FAILURES))
-    return [host for host, error in errors.items() if STOPPED not in error]
+    last_flags = {host: not_started for host, _text, not_started in run_state.items(journal.FAILURES)}
+    return [host for host, not_started in last_flags.items() if not not_started]
 
 
 def batches() -> dict[str, Batch]:
