@@ -38,8 +38,15 @@ def assert_stopped(run, lost):
     assert run.status in (2, 4) and STOPPED in run.text and f"Cannot reach {lost}." in advice, run.text
 
 
-@pytest.mark.parametrize("in_handler", [False, pytest.param(True, marks=pytest.mark.long)])
-def test_upgrade_does_not_patch_the_next_host(cloud, in_handler):
+@pytest.mark.parametrize(
+    ("in_handler", "playbook"),
+    [
+        pytest.param(False, "upgrade.yml", id="task"),
+        pytest.param(True, "upgrade.yml", id="handler", marks=pytest.mark.long),
+        pytest.param(False, [{"import_playbook": "overlay.ovn.upgrade", "when": "patch | default(true)"}], id="conditional import"),
+    ],
+)
+def test_upgrade_does_not_patch_the_next_host(cloud, in_handler, playbook):
     reboot, role = "- {name: Reboot, ping: }", cloud.folder / "role"
     for directory, text in {"tasks": "- {debug: , changed_when: true, notify: Reboot}", "handlers": reboot}.items():
         (role / directory).mkdir(parents=True)
@@ -61,7 +68,7 @@ def test_upgrade_does_not_patch_the_next_host(cloud, in_handler):
     # With privilege escalation, the database modules are simulated too.
     cloud.variables |= {"scale_answers": answers, "ansible_become": True, "ansible_become_user": "nobody"}
     cloud.variables["scale_lost"] = {"d": "Reboot"}
-    run = cloud.play("upgrade.yml", "-e", json.dumps({"ovn_upgrade_tasks": str(tasks), "ovn_upgrade_tasks_always": True}))
+    run = cloud.play(playbook, "-e", json.dumps({"ovn_upgrade_tasks": str(tasks), "ovn_upgrade_tasks_always": True}))
     assert not run.on("ping"), run.text
     assert "UNREACHABLE" in run.text and run.status in (2, 4) and "which ran on d." in run.text.rpartition(STOPPED)[2], run.text
 

@@ -125,3 +125,27 @@ def test_the_survey_notices_another_password(frr: Frr, monkeypatch: pytest.Monke
     speaker.run_bgp_speaker(settings("first"), False)
     result = speaker.run_check({**PARAMS, "secret_digest": speaker._speaker(settings(password)).password_digest()}, True)
     assert result["changed"] == (password != "first") and "first" not in str(result)
+
+
+def test_the_next_run_completes_an_interrupted_restart(frr: Frr, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    files: dict[Path, str] = {}
+    marker = tmp_path / "marker"
+
+    def write_file(path: Path, text: str) -> None:
+        files[path] = text
+        if path == marker:
+            marker.touch()
+
+    def fail(_daemon: Daemon) -> None:
+        raise OvnError("Interrupted")
+
+    monkeypatch.setattr(speaker, "restart_marker", lambda _unit: marker)
+    monkeypatch.setattr(speaker, "write_file", write_file)
+    monkeypatch.setattr(speaker, "read_text", lambda path: files.get(Path(path), ""))
+    monkeypatch.setattr(Daemon, "restart", fail)
+    with pytest.raises(OvnError):
+        speaker.run_bgp_speaker(PARAMS, False)
+    # The files and the running configuration are now up to date, so only the marker shows that the restart is due.
+    monkeypatch.setattr(Daemon, "restart", lambda _daemon: marker.unlink())
+    assert speaker.run_bgp_speaker(PARAMS, False)["changes"] == ["restart overlay-ovn-bgp.service"]
+    assert not speaker.run_bgp_speaker(PARAMS, False)["changed"]
