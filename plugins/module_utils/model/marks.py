@@ -84,13 +84,11 @@ TRUNK_MARK = "overlay_trunk"
 # On a network of an older format whose NAT does not cover the routes of NICs by default (network/update/translated_routes.py).
 UNTRANSLATED_MARK = "overlay_untranslated_routes"
 # The keys that the format update deletes.
-OBSOLETE_MARKS = (UNTRANSLATED_MARK, "overlay_tunnel_ports")
+OBSOLETE_MARKS = (UNTRANSLATED_MARK, "overlay_tunnel_ports", "overlay_acl_layout")
 # On rows that are computed from several resources. Like those with ACL_NETWORK_MARK, any owner's task replaces them when they are obsolete.
 DERIVED_MARK = "overlay_derived"
 # Name prefix of the derived port group that exempts the NICs without ACLs in a provider network from connection tracking.
 UNFILTERED_PREFIX = "unfiltered_"
-# On an ACL whose rows have the current layout, and on the networks and peerings that have its router policies.
-ACL_LAYOUT = ("overlay_acl_layout", "3")
 # Key prefix, followed by a site name. On a transit switch and a transit router, the value is that site's side of the peering as JSON.
 SITE_MARK = "overlay_site_"
 

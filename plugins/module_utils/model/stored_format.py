@@ -7,9 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from .marks import ACL_LAYOUT, FORMAT
+from .marks import FORMAT
 
-VERSIONS = (FORMAT, ACL_LAYOUT)
 # An environment variable of the modules. In lower case, it is a variable of the playbooks.
 ALLOW_DOWNGRADE = "OVN_ALLOW_DOWNGRADE"
 REMEDY = (
@@ -60,8 +59,8 @@ def update_warnings(changes: Sequence[str]) -> list[str]:
 
 def newer_format(rows: Iterable[Mapping[str, str]]) -> str:
     """Describe the first unsupported version in the external_ids of some rows, or return an empty string."""
-    for marks in rows:
-        for key, supported in VERSIONS:
-            if (stored := marks.get(key, "")).isdecimal() and int(stored) > int(supported):
-                return f"A later release of overlay.ovn wrote the northbound database: {key} is {stored}, and this release supports up to {supported}."
+    key, supported = FORMAT
+    for stored in map(format_of, rows):
+        if stored > int(supported):
+            return f"A later release of overlay.ovn wrote the northbound database: {key} is {stored}, and this release supports up to {supported}."
     return ""

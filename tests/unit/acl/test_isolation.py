@@ -16,6 +16,7 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import FORMAT
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl import splitting
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
@@ -194,15 +195,17 @@ def test_reachability_agrees_with_hairpin_packets(site: Site, fabric: Fabric) ->
     assert fabric.wait(lambda: [bool(fabric.seen(number, SYN)) for number in numbers] == traced), traced
 
 
-def load_recording(site) -> dict:
-    """Write the recorded rows and return their configuration."""
+@pytest.fixture
+def recorded(site, monkeypatch) -> dict:
+    """Write the recorded rows, confirm their format update, and return their configuration."""
+    monkeypatch.setenv("OVN_ACCEPT_FORMAT", FORMAT[1])
     tables = RECORDING["tables"]
     site.write(op.delete("NB_Global", []), *(op.insert(table, uuid, row) for table, rows in tables.items() for uuid, row in rows.items()))
     return RECORDING["config"]
 
 
-def test_next_run_corrects_rows_of_the_previous_release(site, fabric):
-    config = load_recording(site)
+def test_next_run_corrects_rows_of_the_previous_release(site, fabric, recorded):
+    config = recorded
     model, (server, client) = Model(config), config["network_nics"][:2]
     fabric.attach(config["network_nics"])
     number = fabric.connect(client["instance"], syn(client, server, 4, 80))
@@ -217,8 +220,8 @@ def test_next_run_corrects_rows_of_the_previous_release(site, fabric):
 
 
 @pytest.mark.parametrize("kind", ["network_acls", "networks", "network_nics"])
-def test_single_resource_tasks_migrate_without_missing_or_incomplete_groups(site, kind):
-    config, states = load_recording(site), []
+def test_single_resource_tasks_migrate_without_missing_or_incomplete_groups(site, recorded, kind):
+    config, states = recorded, []
     for resource in config[kind]:
         site.document(**{kind: [resource]})
         states.append(({row["name"]: row["ports"] for row in site.rows("Port_Group")}, " ".join(row["match"] for row in site.rows("ACL"))))

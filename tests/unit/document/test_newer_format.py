@@ -10,13 +10,14 @@ import subprocess
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import ACL_LAYOUT, FORMAT
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import FORMAT
 
 from .conftest import WHOLE, nic
 
 
-@pytest.mark.parametrize(("table", "key"), [("Logical_Switch", FORMAT[0]), ("Port_Group", ACL_LAYOUT[0])])
-def test_changes_need_the_override(site, monkeypatch, table, key):
+@pytest.mark.parametrize("table", ["Logical_Switch", "Port_Group"])
+def test_changes_need_the_override(site, monkeypatch, table):
+    key = FORMAT[0]
     site.apply(WHOLE)
     for uuid, row in site.rows(table)[table].items():
         if key in row["external_ids"]:

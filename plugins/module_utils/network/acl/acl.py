@@ -77,7 +77,7 @@ def concerns_networks(acl: Acl, document: Document) -> bool:
     former = document.former_acl(acl.identity)
     if former is None or acl.name not in document.acls or (former.flavor, former.group) != (acl.flavor, acl.group):
         return True
-    if acl.name in document.outdated_acls or any(rule.is_per_network for each in (acl, former) for rule in each.enabled_rules):
+    if any(rule.is_per_network for each in (acl, former) for rule in each.enabled_rules):
         return True
     return any(subject.kind == "peer" for each in (acl, former) for _where, subject in each.subjects())
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 
 from ...model import northbound as nb
 from ...model.rows import Row, Scope
@@ -20,14 +20,6 @@ from .rows import acl_network_rows, acl_network_scopes, acls_in_force
 from .rule import DIRECTIONS
 
 
-def migration_dependents(acls: Iterable[str], network: str, document: Document) -> list[Address]:
-    """Return the outdated ACLs among `acls` and the network that uses them, so that the same transaction updates their rows."""
-    outdated: list[Address] = [
-        ("network_acls", (name,)) for name in sorted(acls) if name in document.acls and name in document.outdated_acls
-    ]
-    return [*outdated, ("networks", (network,))] if outdated else []
-
-
 def usage_dependents(acls: Collection[str], network: str, document: Document) -> list[Address]:
     """Return the peers whose rules depend on the members that these ACLs have in a network."""
     if not acls or network not in document.networks:
@@ -40,30 +32,23 @@ def usage_dependents(acls: Collection[str], network: str, document: Document) ->
 
 
 def network_dependents(network: str, document: Document, former: Document) -> list[Address]:
-    """Return the outdated ACLs that a network uses or used, and the peers whose rules change with its security_acls."""
+    """Return the peers whose rules change with the security_acls of a network."""
     now, before = (set(acls_in_force(side.networks[network], side)) if network in side.networks else set() for side in (document, former))
     same_members = is_same(
         "networks", (network,), document, former, lambda settings: (settings.addressing, settings.acls, settings.defaults)
     )
-    return [
-        *migration_dependents(now | before, network, document),
-        *usage_dependents(now ^ before if same_members else now | before, network, document),
-    ]
+    return usage_dependents(now ^ before if same_members else now | before, network, document)
 
 
 def member_dependents(identity: tuple[str, ...], document: Document) -> list[Address]:
-    """Return the peers whose rules list addresses of a changed NIC, and the outdated ACLs among the rules that relisted_rows() writes."""
+    """Return the peers whose rules list addresses of a changed NIC."""
     nics = _changed_member(identity, document)
     if not nics:
         return []
     network = document.networks[identity[0]]
-    peers = (
-        usage_dependents(_acl_names(nics, network), network.name, document)
-        if any(extra_prefixes(nic, network.settings) for nic in nics)
-        else []
-    )
-    rewritten = _active_acls(network, document) if document.outdated_acls and _is_listed(nics, network, document) else []
-    return [*peers, *migration_dependents({name for acl in rewritten for name in (acl.name, *acl.matched_acls)}, network.name, document)]
+    if not any(extra_prefixes(nic, network.settings) for nic in nics):
+        return []
+    return usage_dependents(_acl_names(nics, network), network.name, document)
 
 
 def relisted_rows(nic: Nic, document: Document) -> list[Row]:

@@ -9,26 +9,17 @@ overlap, so no rule uses them. Rules use the address sets of the member groups o
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 
 from ...model import northbound as nb
-from ...model.edits import Members, Merge
-from ...model.marks import ACL_LAYOUT, ACL_MARK, ACL_NETWORK_MARK
-from ...model.rows import Ref, Row, row
+from ...model.edits import Merge
+from ...model.marks import ACL_MARK, ACL_NETWORK_MARK
+from ...model.rows import Row, row
 from ..base.addresses import Prefix
-from ..base.memory import Remembered
-from ..base.uses import Address
 from ..state.acl import Acl, member_group
 from ..state.document import Document, Network
 from ..state.nic import Nic
 from .rule import DIRECTIONS
-
-
-def outdated_acls(homes: Mapping[Address, list[Remembered]]) -> frozenset[str]:
-    """Return the names of the stored ACLs whose rows have the layout of an earlier release."""
-    return frozenset(
-        identity[0] for (kind, identity), rows in homes.items() if kind == "network_acls" and ACL_LAYOUT not in rows[0].marks.items()
-    )
 
 
 def peer_networks(network: Network, document: Document) -> list[Network]:
@@ -51,21 +42,10 @@ def network_marks_of(acl: Acl, network: Network) -> Merge:
     return Merge({ACL_MARK: acl.group, ACL_NETWORK_MARK: network.names.base})
 
 
-def member_group_rows(acl: Acl, network: Network, document: Document) -> list[Row]:
-    """Return the member groups of an ACL in a network.
-
-    Each NIC normally adds its own port. The groups of an outdated ACL are filled here, because the task may not include its NICs.
-    """
-    nics = document.nics_of(network.name) if acl.name in document.outdated_acls else []
-    members = [
-        (nic.port, joined_groups(acl, nic, network)) for nic in nics if nic.is_known and acl.name in (*network.settings.acls, *nic.acls)
-    ]
-    rows = []
-    for group in acl.address_groups:
-        ports = frozenset(Ref(nb.LOGICAL_SWITCH_PORT, (port,)) for port, joined in members if group in joined)
-        columns = {"external_ids": network_marks_of(acl, network), **({"ports": Members(add=ports)} if ports else {})}
-        rows.append(row(nb.PORT_GROUP, (member_group(group, network.names),), columns))
-    return rows
+def member_group_rows(acl: Acl, network: Network) -> list[Row]:
+    """Return the member groups of an ACL in a network. Each NIC adds its own port."""
+    marks = network_marks_of(acl, network)
+    return [row(nb.PORT_GROUP, (member_group(group, network.names),), {"external_ids": marks}) for group in acl.address_groups]
 
 
 def member_nics(acl: Acl, group: str, network: Network, document: Document) -> list[Nic]:

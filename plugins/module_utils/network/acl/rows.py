@@ -10,7 +10,7 @@ from functools import lru_cache
 
 from ...model import northbound as nb
 from ...model.edits import Members, Merge
-from ...model.marks import ACL_LAYOUT, ACL_MARK, ACL_NETWORK_MARK
+from ...model.marks import ACL_MARK, ACL_NETWORK_MARK
 from ...model.rows import Link, Ref, Row, Scope, row
 from ..base.memory import remembered
 from ..base.reading import Reading
@@ -20,7 +20,7 @@ from ..state.nic import Nic
 from .acl import concerns_networks, read_acl
 from .default_actions import has_filters
 from .log_meter import meter_rows, meter_scopes
-from .members import joined_groups, member_group_rows, network_marks_of, networks_using, peer_networks
+from .members import joined_groups, member_group_rows, network_marks_of
 from .rule_rows import exempt_rows, failsafe_row, rule_rows, tracking_rows
 from .spoofing import spoofing_rows
 
@@ -28,7 +28,7 @@ from .spoofing import spoofing_rows
 def acl_rows(acl: Acl, document: Document) -> list[Row]:
     """Its groups with the rules that are the same everywhere, and those of each network that it is in force on."""
     marks = Merge({ACL_MARK: acl.group})
-    home = Merge({**marks.items, **dict([ACL_LAYOUT]), **remembered("network_acls", acl.options)})
+    home = Merge({**marks.items, **remembered("network_acls", acl.options)})
     groups = [row(nb.PORT_GROUP, (name,), {"external_ids": home if name == acl.everybody else marks}) for name in acl.groups]
     failsafes = [failsafe_row(name, marks) for name in acl.groups]
     rules = _rule_rows(acl, document, marks, None)
@@ -83,17 +83,10 @@ def acl_network_rows(acl: Acl, network: Network, document: Document) -> list[Row
         marks = network_marks_of(acl, network)
         router = Ref(nb.LOGICAL_SWITCH_PORT, (names.internal_switch_port,))
         group = row(nb.PORT_GROUP, (acl.network_group(names),), {"ports": frozenset([router]), "external_ids": marks})
-        members = [*member_group_rows(acl, network, document), *_missing_groups(acl, network, document)]
+        members = member_group_rows(acl, network)
         rules = [*_rule_rows(acl, document, marks, network), *exempt_rows(acl, network, marks), *tracking_rows(acl, network, marks)]
         document.cache[key] = [*([] if network.settings.provider else [group]), *members, *rules]
     return document.cache[key]
-
-
-def _missing_groups(acl: Acl, network: Network, document: Document) -> list[Row]:
-    """Return the member groups of outdated ACLs that the rules use. OVN ignores a rule that uses a missing address set."""
-    outdated = [document.acls[name] for name in sorted(acl.matched_acls & document.outdated_acls)]
-    return [each for other in outdated for nearby in networks_using(other, [network, *peer_networks(network, document)], document)
-            for each in member_group_rows(other, nearby, document)]
 
 
 def check_anchors(touched: Iterable[tuple[str, tuple]], readings: dict, document: Document) -> None:
@@ -109,11 +102,6 @@ def acls_in_force(network: Network, document: Document) -> list[str]:
     """The names of the ACLs of a network and of the NICs in it."""
     document.looks.at_users("network_nics", ("networks", (network.name,)))
     return known_acls(network, document)
-
-
-def layout_mark(networks: Iterable[Network], document: Document) -> dict[str, str | None]:
-    """Return the external_ids key which records that a network or a peering has the current router policies for ACLs."""
-    return {ACL_LAYOUT[0]: ACL_LAYOUT[1] if any(acls_in_force(network, document) for network in networks) else None}
 
 
 def known_acls(network: Network, document: Document) -> list[str]:

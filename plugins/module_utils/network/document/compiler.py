@@ -19,7 +19,6 @@ from ...model.edits import Default, Merge
 from ...model.marks import CONFIG_MARK, FORMAT, FORMAT_KINDS, KIND_MARK, MARKED, OBSOLETE_MARKS, ORIGIN_MARK, OWNER_MARK, USES_MARK
 from ...model.purge import PurgeLimits
 from ...model.rows import Guard, Row, Scope, Want
-from ..acl.members import outdated_acls
 from ..acl.rows import check_anchors, known_acls
 from ..acl.rule import empty_conditions
 from ..acl.takeover import superseded
@@ -575,7 +574,7 @@ class _Compiler:
                     entries[name][identity] = self.made.of(kind, reading, entries)
         networks = Entries("networks", self.looks, by_name=True)
         document = Document(entries, observed=self.observed, networks=networks, looks=self.looks, references_of=references_of,
-                            inside=INSIDE, force=self.change.force, outdated_acls=outdated_acls(self.homes), hosts=self.change.hosts,
+                            inside=INSIDE, force=self.change.force, hosts=self.change.hosts,
                             reserved_ranges=self.change.reserved_ranges)
         for (name,), settings in dict.items(entries["networks"]):
             document.networks[name] = Network(settings, present_addresses(settings, self.observed), self._members(settings))

@@ -15,7 +15,7 @@ from ...model.edits import Merge
 from ...model.marks import DERIVED_MARK, PEER_MARK
 from ...model.rows import Row, Scope, row
 from ..acl.members import own_prefixes
-from ..acl.rows import acls_in_force, layout_mark
+from ..acl.rows import acls_in_force
 from ..acl.spoofing import SPOOFING_PRIORITY, transit_matches
 from ..base.addresses import Prefix
 from ..base.reading import Reading
@@ -71,7 +71,7 @@ def _side(peer: Peer, local: Network, remote: Network, document: Document) -> It
         "mac": local.settings.mac,
         "networks": [str(ipaddress.ip_network(side.router)) for side in local.settings.sides.values() if side.router],
         "peer": remote.names.peer_port(local.names),
-        "external_ids": Merge({**mark, **peer.memory(), **layout_mark([local, remote], document)}),
+        "external_ids": Merge({**mark, **peer.memory()}),
     }, parent=router)
     for prefix in dict.fromkeys(_behind(remote, _families(local, remote), document)):
         yield row(nb.STATIC_ROUTE, (values.prefix(str(prefix)), str(remote.settings.sides[prefix.version].router)), {

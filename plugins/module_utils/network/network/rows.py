@@ -13,7 +13,7 @@ from ...model.edits import Merge
 from ...model.marks import NETWORK_MARK, PRIORITY_MARK
 from ...model.rows import Guard, Ref, Row, Scope, row
 from ..acl.log_meter import meter_rows, meter_scopes
-from ..acl.rows import acl_network_scopes, layout_mark, network_acl_rows
+from ..acl.rows import acl_network_scopes, network_acl_rows
 from ..base.addresses import Prefix
 from ..base.names import Names, base_name
 from ..base.refs import NETWORK_TABLES, Refs, network_marks, refs_of
@@ -60,7 +60,6 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         row(nb.PORT_GROUP, refs.port_group.key, {"external_ids": network_marks(settings.names)}),
         *network_acl_rows(network, document),
         *resolver_rows(settings, document),
-        Row(refs.internal_switch, {"external_ids": Merge(layout_mark([network], document))}),
         *port_security_rows(settings, document),
         *unfiltered_rows(network, document),
         *meter_rows(settings, network_marks(settings.names)),

@@ -10,7 +10,7 @@ from typing import Any
 
 from ...model import northbound as nb
 from ..acl.default_actions import has_filters, is_filtered
-from ..acl.dependents import member_dependents, migration_dependents, usage_dependents
+from ..acl.dependents import member_dependents, usage_dependents
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.addresses import listen_address
@@ -49,8 +49,7 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     network = identity[0]
     own_network: Address = ("networks", (network,))
     acls = {acl for nic in nics if nic for acl in nic.acls}
-    inherited = document.networks[network].settings.acls if network in document.networks else ()
-    found = migration_dependents({*acls, *inherited}, network, document)
+    found: list[Address] = []
     changed_acls = {acl for acl in acls if document.is_in_force(acl, network) != former.is_in_force(acl, network)}
     if changed_acls:
         found += [own_network, *usage_dependents(changed_acls, network, document)]

@@ -24,7 +24,7 @@ from ..state.nic import Nic
 def unfiltered_rows(network: Network, document: Document) -> list[Row]:
     """Return the group of exempt NICs with its two rules, or its deletion if the network needs none.
 
-    The network and each of its NICs write the whole group, so that a task for one NIC also completes a network of an earlier release.
+    The network and each of its NICs write the whole group.
     """
     if not network.settings.provider:
         return []

@@ -182,8 +182,6 @@ class Document:
     inside: tuple[str, ...] = ()
     # It goes on where it takes something from those who have it.
     force: bool = False
-    # The stored ACLs that have no member groups yet (acl/members.py).
-    outdated_acls: frozenset[str] = frozenset()
     # The IPv4 addresses that this task allocates, by port name; None if the range is exhausted (nic/allocate.py).
     allocated: dict[str, IpAddress | None] = field(default_factory=dict)
     # Warnings about the effects of valid input. The option strict does not turn them into errors.
