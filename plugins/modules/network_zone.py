@@ -91,6 +91,7 @@ options:
             description:
               - The record data, such as an IP address, text, or a fully qualified domain name with an optional trailing dot.
               - For V(MX), put the preference before the name. For V(SRV), put the priority, weight and port before the name.
+              - Write V(CAA), V(SSHFP) and V(TLSA) data as in a zone file, such as C(0 issue "ca.example").
             type: str
             required: true
           ttl:

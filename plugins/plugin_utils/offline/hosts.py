@@ -19,7 +19,6 @@ from ansible_collections.overlay.ovn.plugins.module_utils.system.commands import
 from ..contract.registry import features
 from ..contract.step import Context
 from ..features.dns_zone import plan as dns_zone
-from ..features.lxd.validation import zone_errors
 from ..plan import central
 from ..settings.chassis import OVS_OBJECTS, Chassis
 from ..settings.inventory_paths import option_path
@@ -45,8 +44,6 @@ def role_faults(context: Context) -> HostFaults:
     for host in Pki(context.site).ca_hosts:
         if host in hostvars:
             yield host, faults_of(Pki(Site(hostvars[host])).certificate_days)
-    for host in hosts.dns:
-        yield host, list(zone_errors({"ovn_dns_zones": hostvars[host].value("ovn_dns_zones", [])}))
     for host in hosts.chassis:
         site = Site(hostvars[host])
         calls = [

@@ -8,6 +8,7 @@ from unittest.mock import Mock
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import dns_zones
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.hooks import Hooks
@@ -84,3 +85,14 @@ def test_the_stored_zones_follow_the_database(northbound, tmp_path, monkeypatch)
     with pytest.raises(TimeoutError):
         dns_zones.run_dns_zones({"timeout": 30}, False)
     assert [dns_zones.run_dns_zones({"timeout": 30}, False)["changed"] for _run in range(2)] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("entry", "option"),
+    [({"type": "caa", "value": "issue ca.example"}, "value"), ({"type": "SOA", "value": "a"}, "type"), ({"type": "A"}, "value")],
+)
+def test_a_bad_record_is_rejected_before_any_change(entry, option):
+    site = with_server(ovn_dns_zones=[{**ZONE, "records": [{"name": "a", "entries": [entry]}]}]).site("h1")
+    with pytest.raises(InvalidInput) as caught:
+        validate(Context(site, None))
+    assert [fault.path for fault in caught.value.faults] == [f"ovn_dns_zones[0].records[0].entries[0].{option}"]

@@ -170,3 +170,50 @@ def test_what_is_wrong_is_refused_and_the_file_is_left(zone, options, path, word
 def test_a_folder_that_is_not_there_is_said(zone):
     with pytest.raises(Refused, match="/nonexistent/zone cannot be written"):
         zone(path="/nonexistent/zone")
+
+
+def with_record(kind: str, value: str, name: str = "a") -> dict:
+    return {"name": "lab.example", "dns_nameservers": ["ns.example.org"], "records": [{"name": name, "entries": [{"type": kind, "value": value}]}]}
+
+
+def fault_paths(options: dict) -> list[str]:
+    reading = Reading(options)
+    read_zone(reading)
+    return [fault.path for fault in reading.faults]
+
+
+@pytest.mark.parametrize(("kind", "value"), [
+    ("SSHFP", "4 2 " + "a" * 63), ("SSHFP", "4 2 " + "a" * 62), ("SSHFP", "4 " + "a" * 64), ("SSHFP", "256 1 " + "a" * 40),
+    ("SSHFP", "4 2 " + "g" * 64), ("TLSA", "3 1 1"), ("TLSA", "3 1 2 " + "a" * 64), ("TLSA", "3 0 0 ; ab"),
+    ("CAA", 'issue "ca.example"'), ("CAA", '0 ISSUE "ca.example"'), ("CAA", '0 issue "a" "b"'), ("CAA", '0 issue"a"'), ("CAA", "0 issue @"),
+    ("CAA", '256 issue "a"'), ("TXT", '"a" $b'), ("TXT", '"\\999"'), pytest.param("TXT", "a" * 64001, id="long"),
+])
+def test_data_that_a_name_server_cannot_load_is_rejected(kind, value):
+    assert fault_paths(with_record(kind, value)) == ["records[0].entries[0].value"]
+
+
+@pytest.mark.parametrize(("kind", "value"), [
+    ("SSHFP", "4 2 " + "A" * 64), ("SSHFP", f"1 1 ( {'a' * 20} {'b' * 20} ) ; host key"), ("TLSA", "3 1 1 " + "0" * 64), ("TLSA", "3 0 0 abcd"),
+    ("CAA", '128 issue "ca.example; account=1"'), ("CAA", "0 issuewild ca.example"), ("TXT", '"$a" "@" "\\\\999"'),
+])
+def test_valid_data_is_written_as_given(kind, value):
+    reading = Reading(with_record(kind, value))
+    assert [record.value for record in read_zone(reading).extra] == [value] and not reading.faults
+
+
+def test_names_must_fit_into_dns():
+    longest = ".".join(["a" * 63] * 3 + ["b" * 49])
+    assert not fault_paths(with_record("A", "10.0.0.1", longest))
+    assert fault_paths(with_record("A", "10.0.0.1", longest + "b")) == ["records[0].name"]
+    for contact in ("@example.org", "a" * 64 + "@example.org"):
+        assert fault_paths({**with_record("A", "10.0.0.1"), "dns_contact": contact}) == ["dns_contact"]
+
+
+@pytest.mark.parametrize("name", ["lab.example", "1.10.10.in-addr.arpa"])
+def test_an_instance_without_a_valid_name_is_omitted_with_a_warning(zone, name):
+    before = zone(name=name)[1]
+    invalid = ["a..b", "a" * 64]
+    zone.tasks.networks({"network_nics": [{"network": "net1", "instance": each} for each in invalid]})
+    result, lines = zone(name=name)
+    assert lines == before
+    assert [each.split()[3] for each in result["warnings"]] == [f"{each}.lab.example," for each in invalid]

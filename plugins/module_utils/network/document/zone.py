@@ -16,7 +16,7 @@ from ..base.reading import Reading
 from ..state.document import Document, Network
 from ..state.nic_addressing import addressing
 from .reverse_zone import address_range, pointer_name
-from .zone_syntax import escape_name, quote_text, quoted_strings, record_data
+from .zone_syntax import MAX_DATA_BYTES, caa_data, digest_data, escape_name, is_valid_name, quote_text, quoted_strings
 
 TTL = 300
 TTL_RANGE = range(2**31)
@@ -27,6 +27,7 @@ LABEL = re.compile(r"\*|[a-zA-Z0-9_]([a-zA-Z0-9_-]{0,61}[a-zA-Z0-9_])?")
 SERIAL = re.compile(r"^\S+ \d+ IN SOA \S+ \S+ (\d+) ", re.MULTILINE)
 # The times of LXD's zones: refresh, retry, expire, and how long a missing name is remembered.
 TIMES = "120 60 86400 30"
+NAME_RULE = "A DNS name has at most 253 bytes, and 1 to 63 between dots."
 
 
 @dataclass(frozen=True, order=True)
@@ -75,12 +76,17 @@ def _host(text: str) -> str:
 def _contact(text: str) -> str:
     """A mail address as a name: its dots before the @ are escaped."""
     user, at, domain = text.rpartition("@")
-    return ".".join([escape_name(user).replace(".", "\\."), _host(domain)]) if at else _host(text)
+    name = ".".join([escape_name(user).replace(".", "\\."), _host(domain)]) if at else _host(text)
+    if not is_valid_name(name):
+        raise ValueError(f"{text!r} cannot be written as a DNS name. Use at most 253 bytes, with 1 to 63 before the @.")
+    return name
 
 
 def _extra(reading: Reading, zone: str) -> Iterator[Record]:
     name = reading.checked("name", _relative, reading.get("name"))
     whole = zone if name == APEX else f"{name}.{zone}"
+    if not is_valid_name(whole):
+        reading.fault("name", f"{whole!r} is too long. {NAME_RULE} Shorten the name.")
     for each in reading.each("entries"):
         value = each.checked("value", _value, each.get("type"), each.get("value"))
         ttl = each.checked("ttl", forms.within, each.get("ttl", TTL), TTL_RANGE, " seconds")
@@ -99,8 +105,8 @@ def _relative(text: str) -> str:
 def _value(kind: str, text: str) -> str:
     """What a record says, as it stands in a zone file."""
     read = {"A": _address_of(4), "AAAA": _address_of(6), "CNAME": _target, "NS": _target, "PTR": _target, "MX": _numbers(1),
-            "SRV": _numbers(3), "TXT": _quoted}.get(kind, lambda data: record_data(_line(data)))
-    return read(text)
+            "SRV": _numbers(3), "TXT": _quoted, "CAA": lambda data: caa_data(_line(data))}
+    return read[kind](text) if kind in read else digest_data(kind, _line(text))
 
 
 def _address_of(version: int):
@@ -131,6 +137,8 @@ def _quoted(text: str) -> str:
 def _line(text: str) -> str:
     if not text.strip() or any(ord(letter) < 32 for letter in text):
         raise ValueError(f"{text!r} must be one line of text, not empty and without control characters.")
+    if len(text.encode()) > MAX_DATA_BYTES:
+        raise ValueError(f"the value has {len(text.encode())} bytes, but a DNS record holds at most {MAX_DATA_BYTES}. Shorten it.")
     return text.strip()
 
 
@@ -149,8 +157,13 @@ def zone_records(zone: Zone, document: Document) -> list[Record]:
     found = set(zone.extra)
     for network in document.networks.values():
         if _is_in(zone, network):
-            found.update(_of_network(zone, network, document))
+            found.update(record for record in _of_network(zone, network, document) if is_valid_name(_host_name(record)))
     return sorted(found)
+
+
+def _host_name(record: Record) -> str:
+    """Return the name of the instance or router in a generated record."""
+    return record.value[:-1] if record.type == "PTR" else record.name
 
 
 def _is_in(zone: Zone, network: Network) -> bool:
@@ -185,11 +198,14 @@ def _record(zone: Zone, network: Network, name: str, address: Address) -> Record
 
 
 def zone_warnings(zone: Zone, document: Document) -> Iterator[str]:
-    """Yield the reasons why a reverse zone has no PTR records for a network."""
+    """Yield the names that the zone omits, and the reasons why a reverse zone has no PTR records for a network."""
+    networks = [network for network in document.networks.values() if _is_in(zone, network)]
+    names = {_host_name(record) for network in networks for record in _of_network(zone, network, document)}
+    for name in sorted(name for name in names if not is_valid_name(name)):
+        yield f"Zone {zone.name} omits {name}, which is not a valid name. {NAME_RULE} Rename the instance or network."
     if zone.version is None:
         return
     option, covered = f"dns_zone_reverse_ipv{zone.version}", address_range(zone.name)
-    networks = [network for network in document.networks.values() if _is_in(zone, network)]
     if not networks and not zone.extra:
         yield f"Reverse zone {zone.name} has no PTR records, because no network uses it. Set {option} on a network."
     for network in networks:

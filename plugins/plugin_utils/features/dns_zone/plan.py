@@ -10,7 +10,7 @@ from typing import Any
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, InvalidInput
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.zones import anonymous_peers
+from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.zones import anonymous_peers, zone_errors
 
 from ...contract.step import Context, PlanError, StepResult
 from ...inventory.role_input import declared_variables
@@ -24,7 +24,7 @@ KEPT = "ovn_dns_zones is not defined, so the existing DNS zones are kept but not
 
 
 def validate(context: Context) -> None:
-    """Validate the values that are written to the NSD configuration."""
+    """Validate the values that are written to the NSD configuration and the zone files."""
     variables = context.site.variables
     variables.flag("ovn_dns_auto_update")
     given = {"ovn_dns_zones": require_resolved(context.site.resources.given("ovn_dns_zones")) or []}
@@ -37,7 +37,10 @@ def validate(context: Context) -> None:
             f"ovn_dns_zones: {', '.join(anonymous)}: the peer has neither address nor key, so anyone could transfer the zone. "
             f"Set address, key or both. {UNTOUCHED}"
         )
-    if errors := list(template_value_errors({"ovn_dns_zones": zones, "ovn_dns_addresses": variables.value("ovn_dns_addresses")})):
+    errors = list(template_value_errors({"ovn_dns_zones": zones, "ovn_dns_addresses": variables.value("ovn_dns_addresses")}))
+    if not context.site.run.removing:
+        errors += zone_errors(DnsZone(context.site).zone_arguments)
+    if errors:
         raise InvalidInput(errors)
 
 

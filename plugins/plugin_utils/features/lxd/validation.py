@@ -10,11 +10,8 @@ from collections.abc import Iterator
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.client import Json
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instance_nics
-from ansible_collections.overlay.ovn.plugins.module_utils.network.base.reading import Reading
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document.compiler import DocumentChange, compile_change
-from ansible_collections.overlay.ovn.plugins.module_utils.network.document.zone import read_zone
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document import Observed
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks.network_zone import ARGUMENTS as ZONE_OPTIONS
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.checked import Checker
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.options.entries import ENTRIES
 
@@ -29,15 +26,6 @@ def validation_errors(variables: Json, hosts: list[str]) -> Iterator[Fault]:
             validate(variables, hosts)
         except InvalidInput as exc:
             yield from exc.faults
-
-
-def zone_errors(variables: Json) -> Iterator[Fault]:
-    """Yield the errors in the DNS zones, which a takeover does not need."""
-    for index, zone in enumerate(variables.get("ovn_dns_zones", ())):
-        options = {name: spec for name, spec in ZONE_OPTIONS.items() if name in zone}
-        reading = Reading(Checker(options).check({name: zone[name] for name in options})[0], f"ovn_dns_zones[{index}]")
-        read_zone(reading)
-        yield from (Fault(fault.path, fault.message, zone["name"]) for fault in reading.faults)
 
 
 def _networks(variables: Json, hosts: list[str]) -> None:

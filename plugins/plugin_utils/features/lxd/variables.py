@@ -14,11 +14,12 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks.network_zone imp
 
 from ...inventory.booleans import to_bool
 from ...inventory.role_input import declared_variables, item_options
+from ...inventory.zones import zone_errors
 from ..bgp.settings import bridge_prefixes
 from .default_actions import limit_default_actions
 from .deployment import Deployment, interface, key_of, unique_names
 from .options import Mapper, split, without
-from .validation import validation_errors, zone_errors
+from .validation import validation_errors
 
 # Uplink keys that can differ between cluster members, besides the parent.
 NEXT_HOPS = ("bgp.ipv4.nexthop", "bgp.ipv6.nexthop")
@@ -72,7 +73,7 @@ class Converter(Mapper):
         faults = dict.fromkeys(validation_errors(variables, list(self.source.hosts)))
         for fault in faults:
             self.skip(fault.about or "inventory", fault.path, fault.message)
-        for fault in zone_errors(variables):
+        for fault in zone_errors(variables.get("ovn_dns_zones", ())):
             self.skip(f"zone {fault.about}", fault.path, fault.message)
         self.blockers = list(dict.fromkeys(self.blockers or (fault.about or fault.path for fault in faults)))
 
