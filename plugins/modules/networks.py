@@ -305,12 +305,15 @@ options:
     description:
       - The action to take if the change would make one of the connectivity checks in O(expectations) fail. V(fail) fails the task without
         changing anything. V(warn) applies the change with a warning.
+      - V(fail_if_new) fails the task only for a check that is met without the change, and otherwise warns.
+      - If the checks cannot run, V(fail) fails the task. The other values cause a warning, unless O(graph) is set.
       - A check that M(overlay.ovn.reachability) marks as C(advisory) fails the task only if it is met without the change.
       - The checks run before anything is written, on temporary copies of the northbound and southbound databases. They take a few seconds
         and need C(ovn-northd) and the other programs that are installed on an OVN central host.
     type: str
     choices:
       - fail
+      - fail_if_new
       - warn
     default: fail
   verify_unchanged:

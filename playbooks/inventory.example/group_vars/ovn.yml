@@ -116,8 +116,8 @@ ovn_instances:
   # Delete the NICs of an instance:
   # - {name: old, host: host3, state: absent, nics: [{network: net1, netns: old}]}
 
-# Reachability tests between instances, networks, ACLs, addresses and "outside". The site playbook warns before a change that would
-# violate an expectation, and fails at the end if one is not met. With ovn_simulate: required, the change is rejected instead.
+# Reachability tests between instances, networks, ACLs, addresses and "outside". The site playbook rejects a change that would
+# break an expectation, and fails at the end if one is not met.
 # ovn_expectations:
 #   - {from: c1, to: c2}
 #   - {from: outside, to: 198.18.2.10, port: 80}

@@ -42,7 +42,7 @@ from .options.checked import Checker
 from .options.entries import DOCUMENT, ENTRIES
 from .reachability import EXPECTATIONS
 from .release_refresh import refresh_rows
-from .simulation import FAIL, WARN, simulate
+from .simulation import FAIL, FAIL_IF_NEW, WARN, simulate
 
 ARGUMENTS = merge(
     {kind: {"type": "list", "elements": "dict"} for kind in ENTRIES},
@@ -65,7 +65,7 @@ ARGUMENTS = merge(
             "report_all": {"type": "bool", "default": False},
         }},
         "expectations": EXPECTATIONS,
-        "unmet": {"type": "str", "choices": [FAIL, WARN], "default": FAIL},
+        "unmet": {"type": "str", "choices": [FAIL, FAIL_IF_NEW, WARN], "default": FAIL},
         "verify_unchanged": {"type": "bool", "default": True},
         "delete_wrong_mac_bindings": {"type": "bool", "default": False},
         "start_bfd": {"type": "bool", "default": True},

@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from ..apply import TaskOptions, Waiting
 from ..connect import Connection, current_endpoints
-from ..errors import Fault, HalfDone, InvalidInput, NotReached, Refused
+from ..errors import Fault, HalfDone, InvalidInput, NotReached, OvnError, Refused
 from ..ovsdb import operations as op
 from ..picture.changes import compared
 from ..picture.formats import drawn
@@ -21,7 +21,8 @@ from ..reach.survey import Survey
 from ..system.progress import PROGRESS
 from .reachability import advisory_warning, sentences, told
 
-FAIL, WARN = "fail", "warn"
+FAIL, FAIL_IF_NEW, WARN = "fail", "fail_if_new", "warn"
+REMEDY = "Correct the change, or edit the expectation. To apply it anyway, pass -e ovn_simulate=warn, or set unmet: warn in a task."
 # The southbound database socket on a central host.
 SOUTHBOUND = "unix:/var/run/ovn/ovnsb_db.sock"
 
@@ -31,6 +32,18 @@ def simulate(options: TaskOptions, make: Callable[[TaskOptions], dict], planned:
 
     C(make) applies the change with the given options, and C(planned) is its result in check mode. Raises InvalidInput.
     """
+    try:
+        return _simulate(options, make, planned, params)
+    except InvalidInput:
+        raise
+    except (OvnError, OSError) as exc:
+        if params["unmet"] == FAIL or params["graph"]:
+            raise
+        reason = exc.reason if isinstance(exc, OvnError) else exc
+        return {"warnings": [f"The expectations could not be verified before the change: {reason}"]}
+
+
+def _simulate(options: TaskOptions, make: Callable[[TaskOptions], dict], planned: dict, params: dict) -> dict:
     expectations, unmet, graph = params["expectations"] or [], params["unmet"], params["graph"]
     here = replace(options.connection, sb=options.connection.sb or (SOUTHBOUND,))
     if not (planned["changed"] or graph or params["verify_unchanged"]):
@@ -51,23 +64,36 @@ def simulate(options: TaskOptions, make: Callable[[TaskOptions], dict], planned:
     before = before or after
     results = [{**told(each, then), "changes": sentences(each.changed, each.changed_count, with_service=True)} for each in after]
     tolerated = [index for index, each in enumerate(after) if each.is_advisory and not _ends_isolation(before[index], each)]
-    faults = [
-        Fault(f"expectations[{index}]", f"{each['expectation']}: {'; '.join(each['broken'])}. {_without(before[index])}")
+    faults = {
+        index: Fault(f"expectations[{index}]", f"{each['expectation']}: {'; '.join(each['broken'])}. {_without(before[index])}")
         for index, each in enumerate(results)
         if not each["met"] and index not in tolerated
-    ]
+    }
     if faults and unmet == FAIL:
-        raise InvalidInput(faults)
+        raise InvalidInput(list(faults.values()))
+    if unmet == FAIL_IF_NEW:
+        _reject_regressions([fault for index, fault in faults.items() if _was_met(before[index])], planned)
     picture = graph and drawn(
         graph, planned["plan"].get("entries", planned["plan"])["text"], [compared(logical(now), logical(then))], results
     )
     warnings = [
         *(each.warning for each in after if each.warning),
         *(advisory_warning(after[index]) for index in tolerated),
-        *(f"Expectation not met after this change: {each.message}" for each in faults),
+        *(f"Expectation not met after this change: {each.message}" for each in faults.values()),
     ]
     found = {"expectations": results, "graph": picture, "warnings": warnings}
     return {name: value for name, value in found.items() if value}
+
+
+def _was_met(before: Finding) -> bool:
+    return bool(before.expectation.wanted) and before.is_met
+
+
+def _reject_regressions(faults: list[Fault], planned: dict) -> None:
+    """Raise InvalidInput if there are faults. A format update can be their cause, and its list says how to keep each connection."""
+    if faults:
+        update = [Fault("", f"The change includes a format update. {each}") for each in planned.get("format_changes", ())]
+        raise InvalidInput([*(replace(each, message=f"{each.message} {REMEDY}") for each in faults), *update])
 
 
 def _ends_isolation(before: Finding, after: Finding) -> bool:

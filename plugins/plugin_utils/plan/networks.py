@@ -38,6 +38,7 @@ from . import approval, availability, deployment, handover, limit, orphans, role
 from .control_plane import has_no_databases
 from .gateway_moves import Move
 from .provider_networks import trunk_warnings, validate_added_hosts
+from .site_tags import selected_tags
 from .status import attempt
 
 PREDICTED_INPUT: run_state.Key[str] = run_state.Key("run/predicted-input")
@@ -95,6 +96,9 @@ def validate(context: Context) -> None:
     simulates = site.run.simulation != "never" and available and not site.run.check_mode
     # The end of the run verifies the expectations, so unchanged networks are traced here only if that can prevent changes to hosts.
     simulation = {**networks.simulation_arguments, "verify_unchanged": site.run.simulation == "required"} if simulates else {}
+    # A run that leaves the networks alone cannot break an expectation, and may be the repair of a host.
+    if simulates and site.run.simulation == "auto" and not selected_tags(context) & {"networks", "nics"}:
+        simulation["unmet"] = "warn"
     arguments = _arguments(networks)
     result = context.try_module(
         "networks",
@@ -248,7 +252,7 @@ def prepare(context: Context) -> NetworkWork:
         run_state.save(PREDICTED_RESOURCES.of(site.hosts.site_id), {kind: arguments[kind] for kind in NIC_DEPENDENCIES})
     if site.run.check_mode and site.run.simulation != "never" or must_simulate(site):
         arguments.update(networks.simulation_arguments)
-    elif context.user_play and site.run.simulation == "warn":
+    elif context.user_play and site.run.simulation in ("auto", "warn"):
         role_review.warn_expectations(context, {**arguments, **networks.simulation_arguments, "wait": "none"})
     if site.run.check_mode and (file := site.variables.value("ovn_plan_graph")):
         arguments["graph"] = format_of(str(file))

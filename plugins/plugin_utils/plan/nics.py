@@ -107,7 +107,7 @@ def prepare(context: Context) -> NicWork:
     if writes and (must_simulate(site) or detaches and not site.run.check_mode):
         predicted = context.module("networks", {**arguments, **(networks.simulation_arguments if must_simulate(site) else {})})
         format_update.require_confirmation(site, predicted.get("format_changes", ()), is_listed=False)
-    if ports and context.user_play and site.run.simulation == "warn":
+    if ports and context.user_play and site.run.simulation in ("auto", "warn"):
         role_review.warn_expectations(context, {**arguments, **networks.simulation_arguments, "verify_unchanged": False})
     if ports:
         networks.work.expect(APPLIED)

@@ -10,7 +10,6 @@ from typing import Any
 
 from ..contract.step import Context
 from ..runtime import run_state
-from ..runtime.feature_classes import SITE_TAGS
 from ..runtime.survey import host_state
 from ..settings.central import Central
 from ..settings.chassis import Chassis
@@ -22,6 +21,7 @@ from . import approval, control_plane, deployment, features, packages, play_orde
 from .detection import require_root
 from .hosts import UNPRIVILEGED
 from .networks import Validation
+from .site_tags import selected_tags
 
 # The settings of each stage, and the tags of the site playbook that select it, in the order in which the stages run.
 STAGES: dict[str, tuple[Any, set[str]]] = {
@@ -95,9 +95,7 @@ def select(context: Context) -> None:
 
 def _save_scope(context: Context) -> None:
     site = context.site
-    known = set(SITE_TAGS)
-    # A tag that an importing playbook puts on the import selects everything.
-    tags = known if set(site.run.tags) & ({"all", *context.tags} - known) or "always" in context.tags else known & set(site.run.tags)
+    tags = selected_tags(context)
     control = control_plane.compare(site)
     managed = any(site.hostvars[host].flag("ovn_manage_services", True) for host in site.hosts.central)
     members = {"pki": set(site.hosts.active if control.tls else ()), "central": set(site.hosts.central if managed else ())}

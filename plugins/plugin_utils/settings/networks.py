@@ -230,4 +230,6 @@ class Networks(RoleSettings):
 
     @property
     def simulation_arguments(self) -> dict[str, Any]:
-        return {"expectations": self.variables["ovn_expectations"], "unmet": "fail" if self.site.run.simulation == "required" else "warn"}
+        """By default, a role in a user's play only warns, because a later task may complete the change."""
+        actions = {"required": "fail", "auto": "fail_if_new" if self.work.play_name else "warn"}
+        return {"expectations": self.variables["ovn_expectations"], "unmet": actions.get(self.site.run.simulation, "warn")}

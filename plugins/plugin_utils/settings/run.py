@@ -125,8 +125,8 @@ class Run:
 
     @cached_property
     def simulation(self) -> str:
-        """Whether changes are simulated against ovn_expectations: never, warn or required."""
+        """Whether changes are simulated against ovn_expectations: never, warn, auto or required."""
         require_successor(self._variables, "ovn_rehearse")
         if self.removing or not self._variables.value("ovn_expectations"):
             return "never"
-        return str(self._variables.value("ovn_simulate", "warn"))
+        return str(self._variables.value("ovn_simulate", "auto"))

@@ -17,7 +17,7 @@ ovn_lxd_group: ovn_lxd  # noqa: var-naming[no-role-prefix]
 # ovn_networks: []
 # ovn_instances: []
 # ovn_expectations: []
-# ovn_simulate: warn
+# ovn_simulate: auto
 # ovn_undo_history: true  # false if ovn_northbound_host is set
 # ovn_undo_dir: /var/lib/overlay-ovn/backups
 # ovn_undo_keep: 50

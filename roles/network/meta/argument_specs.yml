@@ -264,11 +264,13 @@ argument_specs:
         description:
           - Whether to simulate network changes on copies of the databases first, so that the reachability tests in C(ovn_expectations) run
             before any host is modified.
+          - With V(auto), the C(site) playbook rejects a change that would make a passing test fail. A test that already fails, or a
+            simulation that cannot run, causes a warning. In your own plays, V(auto) is the same as V(warn).
           - V(warn) shows a warning if a test fails in the simulation. V(required) fails the run in that case, without
             changing anything. V(never) skips the simulation, so the tests run only after the change.
         type: str
-        choices: [never, warn, required]
-        default: warn
+        choices: [auto, never, warn, required]
+        default: auto
       ovn_networks:
         description:
           - List of the OVN networks to manage. Each item defines one network with the options of P(overlay.ovn.network#module). If you are

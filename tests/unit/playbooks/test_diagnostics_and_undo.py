@@ -30,10 +30,34 @@ def cloud(tmp_path_factory, schema_root):
     made.stop()
 
 
-def test_a_change_is_simulated_applied_and_rolled_back(cloud):
-    predicted = cloud.play(
-        "site.yml", "--check", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_plan_graph": str(cloud.folder / "plan.svg")})
+@pytest.mark.parametrize("options", [["--tags", "networks"], ["--tags", "nics"], ["--check", "--tags", "networks"]])
+def test_a_change_that_breaks_an_expectation_is_rejected_by_default(cloud, options):
+    run = cloud.play("site.yml", *options, "-e", json.dumps(CLOSED))
+    assert run.status == 2 and "ovn_expectations[0]" in run.text and "ovn_simulate=warn" in run.text, run.text
+    assert "--check" in options or "PLAY [Configure" not in run.text, run.text
+
+
+def test_a_run_that_leaves_the_networks_alone_is_not_rejected(cloud):
+    run = cloud.play("site.yml", "--tags", "uplinks", "-e", json.dumps(CLOSED))
+    assert run.status == 0, run.text
+
+
+def test_an_expectation_that_already_fails_does_not_block_a_change(cloud):
+    variables = {
+        "ovn_network_address_sets": [{"name": "added", "addresses": ["10.1.0.1"]}],
+        "ovn_expectations": [{"from": "c0", "to": "c1", "port": 80, "reachable": False}],
+    }
+    run = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps(variables))
+    assert "add address set added" in run.text and "1 of 1 expectations are not met" in run.text, run.text
+    removed = cloud.play(
+        "site.yml", "--tags", "networks", "-e", json.dumps({"ovn_network_address_sets": [{"name": "added", "state": "absent"}]})
     )
+    assert removed.status == 0 and "1 to destroy" in removed.text, removed.text
+
+
+def test_a_change_is_simulated_applied_and_rolled_back(cloud):
+    accepted = {**CLOSED, "ovn_simulate": "warn", "ovn_plan_graph": str(cloud.folder / "plan.svg")}
+    predicted = cloud.play("site.yml", "--check", "--tags", "networks", "-e", json.dumps(accepted))
     said = " ".join(predicted.text.split())
     assert predicted.status == 0 and "not met after this change: c0 reaches c1 (tcp port 80)" in said, said
     assert "Changed reachability results" in said and "~ c1 eth0" in (cloud.folder / "plan.svg").read_text()

@@ -15,7 +15,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
 from ansible_collections.overlay.ovn.plugins.module_utils.reach import tracer
 from ansible_collections.overlay.ovn.plugins.module_utils.system.progress import PROGRESS
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import simulation
@@ -43,6 +43,33 @@ def test_unmet_warn_applies_the_change_anyway(site):
     for result in (predicted, done):
         assert not result["expectations"][0]["met"]
         assert "c1 reaches www" in result["warnings"][-1]
+
+
+@pytest.mark.parametrize("broken", [SERVED, {**SERVED, "port": 80, "reachable": False}])
+def test_fail_if_new_rejects_only_the_expectations_that_the_change_breaks(site, broken):
+    before = site.dump()
+    with pytest.raises(InvalidInput) as caught:
+        site.networks(**CLOSED, expectations=[{**SERVED, "port": 22}, broken], unmet="fail_if_new")
+    assert [fault.path for fault in caught.value.faults] == ["expectations[1]"]
+    assert site.dump() == before
+
+
+def test_fail_if_new_accepts_expectations_that_were_not_met(site):
+    nic = {"network": "front", "instance": "c9", "ipv4_address": "10.10.1.90"}
+    expected = [{**SERVED, "port": 22}, {**SERVED, "from": ["c9"], "port": 22}, SERVED]
+    result = site.networks(network_nics=[nic], expectations=expected, unmet="fail_if_new")
+    assert result["changed"] and [each["met"] for each in result["expectations"]] == [False, False, True]
+
+
+@pytest.mark.parametrize("unmet", ["fail_if_new", "warn"])
+def test_a_simulation_that_cannot_run_blocks_only_with_unmet_fail(site, monkeypatch, unmet):
+    monkeypatch.setattr("shutil.which", lambda *_args, **_options: None)
+    with pytest.raises(Refused):
+        site.networks(**CLOSED, expectations=[SERVED])
+    for check in (True, False):
+        result = site.networks(check=check, **CLOSED, expectations=[SERVED], unmet=unmet)
+        assert result["changed"] and "expectations" not in result and "ovsdb-client" in result["warnings"][-1]
+    assert not site.networks(**CLOSED)["changed"]
 
 
 def test_a_nic_that_the_change_adds_is_evaluated_with_it(site):
