@@ -47,7 +47,9 @@ notes:
     the other end by port if a packet goes directly from NIC to NIC. Behind the router, a NIC is identified by its assigned addresses, shared
     addresses and routed prefixes. V(@external) matches only routed packets whose other end is outside the network's subnets and routed prefixes.
   - B(Spoofing.) The router of a network that uses ACLs drops packets from the uplink whose source address belongs to the network.
-    Set C(port_security) on the network or NIC to prevent an instance from using the address of another NIC.
+    If an ingress allow rule names an address, an address set or an ACL, no NIC of the network or its peers can send to the network with
+    another NIC's address, or with an outside address that the rule lists, unless that NIC sets C(port_security) to V(false).
+    These C(from-lport) rows have the priorities 2 to 7, so give your own C(from-lport) rules higher ones.
   - B(Stateless rules.) A NIC's port does not track a packet if the packet, or a reply to it, matches one of the NIC's V(allow-stateless)
     rules. Allow both directions. The port at the other end still tracks the connection and admits its replies.
   - With O(flavor=lxd), OVN stores the ACL as one port group that holds all NICs that use the ACL. With O(flavor=incus), the ACL also has

@@ -212,6 +212,7 @@ options:
         and router advertisements. The default is the network's setting.
       - The instance must derive its IPv6 link-local and SLAAC addresses from its MAC address (EUI-64). A NIC without an IPv6 address cannot use IPv6.
       - The NIC must have an address and must not be promiscuous.
+      - An explicit V(false) also lets the NIC send with addresses that ACL rules trust, such as those of other NICs.
     type: bool
     version_added: 0.2.0
   security_acls:

@@ -90,7 +90,8 @@ expectations:
       type: bool
     advisory:
       description:
-        - Whether the expectation fails only because UDP from source port 53 passes (CVE-2025-0650), or because a forbidden connection
+        - Whether the expectation fails only because UDP from source port 53 passes a low-level or stateless rule (CVE-2025-0650),
+          or because a forbidden connection
           depends on something that OVN does not know, such as a router behind an external interface.
       returned: if true
       type: bool

@@ -70,6 +70,9 @@ BESIDE = [
      "addresses, and packets to link-local addresses."),
     ("ACL, Logical_Router_Policy", "Without `allow_direct_routing`, the uplink cannot route to NAT subnets or through a router to its peers."),
     ("Logical_Router_Policy", "Policies at priorities 1 and 2 drop packets for the uplink's routes that the router would send back to the uplink."),
+    ("ACL, Address_Set, Port_Group, QoS", "In a network with ACLs, extra rows drop forged source addresses that an allow rule trusts, the "
+     "MAC address of health checks, and new connections from UDP port 53 on releases with CVE-2025-0650."),
+    ("ACL", "The baseline rule for DHCP allows only servers on the link. In LXD and Incus, it allows any destination."),
     ("ACL", "A network that uses ACLs has rules at priority 201 that enable connection tracking and allow queries to DNS servers inside the network."),
     ("NAT", "On a managed bridge, or with `ipv4_nat_routes` and `ipv6_nat_routes`, the internal routes of NICs have SNAT rules."),
     ("Logical_Router_Port", "A router without an IPv6 uplink advertises a low preference if its network has external interfaces or tunnels."),

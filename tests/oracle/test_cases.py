@@ -19,6 +19,7 @@ from .acls import ACLS
 from .amended import amended
 from .cases import UPLINK, cases
 from .deviations import level
+from .guards import unguarded
 from .hushed import unhushed
 from .lazy import lazy
 from .listener_rows import in_lxd_layout
@@ -68,7 +69,9 @@ def test_each_phase_ends_in_the_rows_that_the_daemon_writes(daemon, case, northb
         _result, compiled = run_change(TaskOptions.of(parameters(northbound), False), replay.change())
         theirs = case.northbound(phase)
         groups = {acl.name: acl.group for acl in compiled.document.all("network_acls")}
-        found = lazy(unscoped(unhushed(in_lxd_layout(rows(northbound)))), replay.acls_in_force(), replay.acls_spoken_of(), groups)
+        found = lazy(
+            unscoped(unhushed(unguarded(in_lxd_layout(rows(northbound))))), replay.acls_in_force(), replay.acls_spoken_of(), groups
+        )
         ours = normalise(found, our_names(daemon, compiled.document, theirs, replay))
         assert lines(level(ours, daemon)) == lines(level(recorded(amended(theirs, daemon)), daemon)), phase
         assert not run_change(TaskOptions.of(parameters(northbound), True), replay.change())[0]["changed"], phase

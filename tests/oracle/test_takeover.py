@@ -16,6 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document.change 
 from ..support.recorded import insertions
 from .cases import cases
 from .deviations import by_ports
+from .guards import unguarded
 from .hushed import unhushed
 from .listener_rows import in_lxd_layout
 from .names import acl_groups, address_sets
@@ -30,7 +31,7 @@ CASES = [(daemon, case) for daemon in ("lxd", "incus") for case in cases(daemon)
 # Columns in which the deviations are, beside the marks.
 DEVIATING = {
     "Logical_Router": {"options"},
-    "Logical_Switch": {"other_config"},
+    "Logical_Switch": {"other_config", "acls"},
     "Logical_Switch_Port": {"options"},
     "DNS": {"records", "options"},
     "HA_Chassis": {"priority"},
@@ -83,7 +84,7 @@ def test_taking_over_changes_only_what_is_meant_to_differ(daemon, case, northbou
         monkeypatch.setenv("OVN_ACCEPT_FORMAT", "8")
     done, _compiled = run_change(TaskOptions.of(params, False), change, adopt=True)
     assert planned["diff"] == done["diff"]
-    assert "\n".join(_differences(before, _without_default_targets(unscoped(unhushed(in_lxd_layout(rows(northbound))))))) == ""
+    assert "\n".join(_differences(before, _without_default_targets(unscoped(unhushed(unguarded(in_lxd_layout(rows(northbound)))))))) == ""
     assert not run_change(TaskOptions.of(params, True), change, adopt=True)[0]["changed"]
 
 

@@ -81,6 +81,8 @@ ORIGIN_MARK = "overlay_origin"
 EXTRA_ORIGIN = "ovn_extra"
 # On a provider network for whose promiscuous NIC the collection has enabled vlan-passthru. Otherwise, that key belongs to the user.
 TRUNK_MARK = "overlay_trunk"
+# On a network whose NICs cannot send with each other's addresses (network/nic/source_guard.py).
+SOURCE_GUARD_MARK = "overlay_source_guard"
 # On a network of an older format whose NAT does not cover the routes of NICs by default (network/update/translated_routes.py).
 UNTRANSLATED_MARK = "overlay_untranslated_routes"
 # The keys that the format update deletes.

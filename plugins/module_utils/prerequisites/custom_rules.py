@@ -9,6 +9,7 @@ from ..model.marks import ENTRY_MARKS
 from ..network.acl.default_actions import BLOCKING_INGRESS_PRIORITY
 from ..network.base.filters import BLOCKING
 from ..network.base.flavors import ORDINARY
+from ..network.nic import source_guard
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 
@@ -24,8 +25,19 @@ def reordered_rules(database: Database) -> tuple[str, ...]:
     found = []
     for rule in rules:
         priority, action = rule["priority"], rule["action"]
-        is_generated = any(key in ENTRY_MARKS or key.startswith(DAEMON_PREFIXES) for key in rule["external_ids"])
         changes_rank = priority >= ORDINARY["egress"]["allow"] if action in BLOCKING else priority <= BLOCKING_INGRESS_PRIORITY
-        if changes_rank and not is_generated:
+        if changes_rank and not _is_generated(rule):
             found.append(f"{priority} ({rule['match']}) {action}")
     return tuple(sorted(found))
+
+
+def rules_below_source_guard(database: Database) -> tuple[str, ...]:
+    """Return the priority, match and action of each blocking rule that the allow rows of a source guard would override."""
+    below = [["direction", "==", "from-lport"], ["priority", "<=", source_guard.OWN]]
+    (rules,) = database.read([op.select("ACL", below, ["priority", "match", "action", "external_ids"])])
+    blocking = [rule for rule in rules if rule["action"] in BLOCKING and not _is_generated(rule)]
+    return tuple(sorted(f"{rule['priority']} ({rule['match']}) {rule['action']}" for rule in blocking))
+
+
+def _is_generated(rule: dict) -> bool:
+    return any(key in ENTRY_MARKS or key.startswith(DAEMON_PREFIXES) for key in rule["external_ids"])

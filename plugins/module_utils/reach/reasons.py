@@ -12,7 +12,9 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import NamedTuple
 
-from ..model.marks import ACL_MARK, NIC_MARK
+from ..model.marks import ACL_MARK, DERIVED_MARK, NIC_MARK
+from ..network.nic import source_guard
+from ..network.nic.dns_bypass import is_dns_bypass_row
 from .direct_routing import closed_peer, closed_subnet
 from .endpoints import Spot
 from .topology import LOCALNET, REMOTE, Topology
@@ -26,6 +28,14 @@ RULE_LABEL = re.compile(r"\) /\* \S+ \*/")
 RETURNS_TO_UPLINK = re.compile(r'inport == ("[^"]+") && outport == \1')
 REFUSED = {"drop": "drops", "reject": "rejects"}
 NOBODY = ("no port in the network has the destination address", "Check that the destination address is assigned to a NIC.")
+FROM_PORT_53 = (
+    "on this OVN release, a NIC with ACLs cannot open or accept a UDP connection from source port 53",
+    "Use another source port, or upgrade OVN.",
+)
+FORGED = (
+    "the source address does not belong to the sending NIC, and an allow rule trusts it",
+    "Add the address to shared_addresses or the routes of that NIC, or set port_security: false on it.",
+)
 # The drop reason and remedy for each pipeline stage, by stage name suffix (ovn-northd(8), Logical Flow Table Structure).
 STAGES = {
     ("port_sec",): (
@@ -100,6 +110,8 @@ class Reasons:
                 "Check that ovn-northd is running, for example with the status playbook.",
                 caveat=UNDECIDED,
             )
+        if trace.is_metered:
+            return Obstacle(*FROM_PORT_53, is_policy=True, flow=trace.last)
         if trace.solicitation:  # the last flows belong to the router's flooded ARP or ND request, not to the traced packet
             return Obstacle(*NOBODY)
         if "_acl" in trace.last.stage and trace.acl:
@@ -137,6 +149,10 @@ class Reasons:
         if closed := closed_subnet(row, self.topology):
             return Obstacle(*closed)
         does, marks = REFUSED.get(row["action"], "blocks"), row["external_ids"]
+        if DERIVED_MARK in marks and is_dns_bypass_row(row["match"]):
+            return Obstacle(*FROM_PORT_53)
+        if DERIVED_MARK in marks and row["priority"] in source_guard.PRIORITIES:
+            return Obstacle(*FORGED)
         if NIC_MARK in marks:
             owner, direction = (
                 self.topology.ports.get(marks[NIC_MARK]) or marks[NIC_MARK],

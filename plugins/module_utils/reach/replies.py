@@ -78,7 +78,7 @@ class ReplyCheck:
         # A chassis clears the conntrack state before the egress pipeline of a NIC. ovn-trace does not, and may then commit without a lookup.
         committed = {each.port for each in self.request.pipelines if each.is_tracked and each.is_committed}
         unknown = self.tracers.follow(reply, FIRST)[0]
-        is_blocked = bool(not unknown.outputs and unknown.last and "_acl" in unknown.last.stage)
+        is_blocked = unknown.is_metered or bool(not unknown.outputs and unknown.last and "_acl" in unknown.last.stage)
         blocked_at = len(unknown.pipelines) - 1 if is_blocked else None
         pipelines = (self.tracers.follow(reply, ANSWER)[0] if blocked_at == 0 else unknown).pipelines[:2]
         is_established = False

@@ -31,7 +31,7 @@ from .tracer import STATES
 from .tracers import TraceLog, Tracers
 from .verdicts import Pair, Verdict, VerdictEvaluator
 
-# The derived rows only exempt NICs without ACLs, and so cannot block a reply.
+# The derived rows only exempt NICs without ACLs, or frames that are dropped, and so cannot block a reply.
 STATELESS_RULES = [["action", "==", "allow-stateless"], ["external_ids", "excludes", ["map", [[DERIVED_MARK, "true"]]]]]
 ACLS = {"ACL": ["priority", "match", "action", "name", "external_ids"]}
 # Each ovn-trace process loads all flows. The number of connections that justifies another process, and the process limit.

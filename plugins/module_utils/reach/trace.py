@@ -11,6 +11,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from itertools import groupby
 
+from ..network.nic.port_security import NEVER_REFILLED
+
 LOCALNET = "localnet"
 DETAILS, SUMMARY = "# Detailed trace.\n", "# Summary trace.\n"
 # Port types that lead to the next logical switch or router.
@@ -26,6 +28,8 @@ FLOW = re.compile(r"^ *\d+\. (?P<stage>\w+)(?: \(\S+\))?: (?P<match>.*?)(?:, pri
 RULES = re.compile(r"ls_(in|out)_acl(_after_lb)?(_eval)?")
 # The pipeline stages that apply user configuration.
 DECIDING = re.compile(rf"{RULES.pattern}|ls_in_lb|lr_(in|out)_(ip_routing|policy|[sd]nat)")
+# A meter that is never refilled drops packets (network/nic/port_security.py), although ovn-trace continues.
+EMPTY_METER = f"set_meter({NEVER_REFILLED['rate']}, {NEVER_REFILLED['burst']});"
 SKIP_UNSNAT = ("lr_in_unsnat", 120)
 ON_THE_WAY = re.compile(r'^ingress\(dp="([^"]*)"', re.MULTILINE)
 PIPELINE = re.compile(r'\n *(?:in|e)gress\(dp=.*port="(.*)"\)')
@@ -105,6 +109,8 @@ class Trace:
     skips_unsnat: bool = False
     # SNAT and DNAT share a conntrack zone, as they do by default before OVN 23.06.
     has_common_zone: bool = False
+    # A meter drops the packet, which no port receives.
+    is_metered: bool = False
 
     def then(self, rest: Trace) -> Trace:
         """Return this trace continued by C(rest)."""
@@ -135,6 +141,8 @@ def read_trace(text: str) -> Trace:
     # In OVN 23.03 the trace ends where ovn-controller buffers the packet to resolve the next hop's MAC address.
     delivered = tuple(_outputs(summary))
     outputs = delivered or tuple((port, kind) for port, kind in _outputs(summary, SOLICITATIONS) if kind == LOCALNET)
+    if not outputs and EMPTY_METER in details:
+        return replace(_way(details.partition(EMPTY_METER)[0]), is_metered=True)
     asking = None if outputs else ASKING.search(details)
     solicitation = Solicitation(asking["port"], _way(details[: asking.start()])) if asking else None
     learned = [Solicitation(each["port"], _way(details[: each.start()])) for each in LEARNED.finditer(details)]
@@ -180,6 +188,8 @@ def _outputs(summary: str, followed: frozenset[str] = frozenset()) -> Iterator[t
         if skipped_depth is not None and depth > skipped_depth:
             continue
         skipped_depth = depth if line.endswith("{") and line.split()[0] in GENERATED - followed else None
+        if line.strip() == EMPTY_METER:
+            skipped_depth = depth - 1
         found = OUTPUT.search(line)
         if found and found["kind"] not in BETWEEN:
             yield found["port"], found["kind"]

@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..network.nic.dns import MAPPED_PREFIX, OWNED_KEY
+from ..network.nic.dns_bypass import is_dns_bypass_row
 from ..reconcile.state.change import ColumnChange, Plan, RowChange
 
 
@@ -28,8 +29,16 @@ def split_plan(plan: Plan, current: Collection[str]) -> tuple[Plan, Plan]:
     return replace(plan, changes=drift, labels=labels), Plan(updates, labels=labels)
 
 
+def concerns_dns_bypass(change: RowChange) -> bool:
+    """Return whether a change creates or deletes one of the rows against CVE-2025-0650."""
+    column = change.columns.get("name" if change.table == "Port_Group" else "match")
+    return change.action != "update" and column is not None and is_dns_bypass_row(str(column.new or column.old))
+
+
 def _manual_part(change: RowChange) -> RowChange | None:
     """Return a change without what an upgrade of OVN explains, or None if nothing remains."""
+    if change.action == "delete" and concerns_dns_bypass(change):
+        return None
     if (change.table, change.action) != ("DNS", "update"):
         return change
     columns = {name: replace(each, old=_updated_dns(name, each)) for name, each in change.columns.items()}

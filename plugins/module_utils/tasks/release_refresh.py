@@ -22,6 +22,7 @@ from ..reconcile.summary import NOTHING
 from .document.change import run_change
 from .document.confirmation import is_postponed
 from .document.recollection import OPTIONAL_KEYS, compiled
+from .format_updates import concerns_dns_bypass
 
 # The switch excludes the source address of health checks from allocation.
 KEYS = {"options": set(OPTIONAL_KEYS), "other_config": {"exclude_ips", "fdb_age_threshold"}}
@@ -77,7 +78,7 @@ def _causes(change: RowChange) -> set[bool]:
     match = change.columns.get("match")
     prefix = {"ACL": PROBE_MATCH, "QoS": TUNNEL_ERROR}.get(change.table)
     is_optional_rule = prefix is not None and match is not None and str(match.new or match.old).startswith(prefix)
-    return {is_optional_rule or change.table == "Load_Balancer_Health_Check"}
+    return {is_optional_rule or concerns_dns_bypass(change) or change.table == "Load_Balancer_Health_Check"}
 
 
 def _depends_on_release(table: str, name: str, column: ColumnChange) -> bool:

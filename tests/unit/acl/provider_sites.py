@@ -91,7 +91,7 @@ class ProviderSite(RandomSite):
 
     def _rules(self, remote, own, selectors):
         rules = [{**rule, "action": rule["action"].replace(STATELESS, "allow")} for rule in super()._rules(remote, own, list(ACLS))]
-        return [rule for rule in rules if rule["action"] == "allow" or set(ACLS).isdisjoint(rule[remote])]
+        return [rule for rule in rules if rule["action"] == "allow" or set(ACLS).isdisjoint(rule.get(remote, ()))]
 
 
 class ProviderComparison(Comparison):

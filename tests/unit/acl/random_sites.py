@@ -90,7 +90,8 @@ class RandomSite:
             [each for each in (forged if self.random.random() < 0.4 else own_addresses(sender, version)) if each != destination]
         )
         forged_mac = choice((near["hwaddr"], "02:00:00:00:00:99")) if sender["network"] and self.random.random() < 0.1 else ""
-        return Probe(sender, receiver, source, destination, way, protocol, port, "" if forged_mac == sender["hwaddr"] else forged_mac)
+        probe = Probe(sender, receiver, source, destination, way, protocol, port, "" if forged_mac == sender["hwaddr"] else forged_mac)
+        return self.probe() if model.depends_on_tracking(probe) else probe
 
     def _ends(self, model: Model) -> tuple[Resource, Resource]:
         while True:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Linux guests with port security get their addresses by DHCP and SLAAC, and fail over a shared address with Debian's keepalived."""
+"""Linux guests get their addresses by DHCP and SLAAC, and fail over a shared address with Debian's keepalived."""
 
 from __future__ import annotations
 
@@ -68,18 +68,19 @@ def wait_for_output(guest: Guest, command: str, expected: str) -> None:
         time.sleep(0.2)
 
 
-def test_keepalived_fails_over_between_two_chassis(site: Site, fabric: Fabric, programs: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("is_secured", [True, False], ids=["port security", "undeclared addresses"])
+def test_keepalived_fails_over_between_two_chassis(site: Site, fabric: Fabric, programs: str, tmp_path: Path, is_secured: bool) -> None:
     nics = [
-        *(nic("a1", host, "lb", ipv6_address=None, shared_addresses=list(FORWARDS)) for host in (10, 11)),
+        *(nic("a1", host, "lb", ipv6_address=None, shared_addresses=list(FORWARDS) if is_secured else []) for host in (10, 11)),
         nic("a1", 12, "client", ipv6_address=None),
     ]
     site.document(
         uplinks=[WAN],
-        networks=[network("a1", **uplinked(nat=True), ipv6_dhcp_stateful=False, port_security=True)],
+        networks=[network("a1", **uplinked(nat=True), ipv6_dhcp_stateful=False, port_security=is_secured)],
         network_nics=nics,
         network_acls=[
             {"name": "lb", "ingress": [{**ALLOW, "source": ["lb", "client", "@external"]}]},
-            {"name": "client", "egress": [{**ALLOW, "destination": ["lb"]}]},
+            {"name": "client", "egress": [{**ALLOW, "destination": ["lb" if is_secured else "@internal"]}]},
         ],
         network_forwards=[{"network": "a1", "listen_address": listen, "target_address": target} for target, listen in FORWARDS.items()],
     )

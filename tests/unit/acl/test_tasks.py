@@ -81,6 +81,11 @@ def in_use(site, **options) -> None:
     site.document(networks=[network(security_acls=["web"]), network("net2", 2)], network_acls=ACLS, **options)
 
 
+def default_actions(site, name: str) -> set[str]:
+    """Return the matches in a network's port group, without the rows against forgery."""
+    return {match for match in site.group(f"overlay_{name}")["rules"] if ".src" not in match}
+
+
 def test_a_networks_acl_is_in_force_on_its_nics(site):
     in_use(site, network_nics=[nic("c1", 11), nic("c2", 12, security_acls=["db"]), nic("c3", 11, "net2")])
     one, two = "overlay-net1-instance-c1-eth0", "overlay-net1-instance-c2-eth0"
@@ -89,7 +94,7 @@ def test_a_networks_acl_is_in_force_on_its_nics(site):
     assert site.group("overlay_acl_db_ingress_reversed")["ports"] == set()
     assert site.group("overlay_acl_web_net1") == {
         "ports": {"overlay-net1-ls-int-lsp-router"}, "rules": {f"(outport == @overlay_acl_web) && ({internal('c1', 'c2')})"}}
-    assert site.group("overlay_net1")["rules"] == {f'{side} == "{port}"' for side in ("inport", "outport") for port in (one, two)}
+    assert default_actions(site, "net1") == {f'{side} == "{port}"' for side in ("inport", "outport") for port in (one, two)}
     assert site.group("overlay_net2")["rules"] == set()
     assert "overlay_acl_web_net2" not in site.groups()
 
@@ -101,7 +106,7 @@ def test_a_network_that_drops_an_acl_lets_its_nics_go(site):
     assert dropped["changed"]
     assert site.group("overlay_acl_web")["ports"] == set()
     assert "overlay_acl_web_net1" not in site.groups()
-    assert len(site.group("overlay_net1")["rules"]) == 2
+    assert len(default_actions(site, "net1")) == 2
     assert not site.document(networks=[network()])["changed"]
     site.document(networks=[network(security_acls=["web"])])
     assert site.dump() == before
@@ -113,7 +118,7 @@ def test_a_nic_takes_and_leaves_acls_alone(site):
     assert site.document(network_nics=[nic("c3", 11, "net2", security_acls=["web", "db"])])["changed"]
     assert {"overlay_acl_web_net2", "overlay_acl_db_net2"} <= site.groups()
     assert site.group("overlay_acl_web")["ports"] == {"overlay-net2-instance-c3-eth0"}
-    assert len(site.group("overlay_net2")["rules"]) == 2
+    assert len(default_actions(site, "net2")) == 2
     assert site.document(network_nics=[nic("c3", 11, "net2")])["changed"]
     assert site.dump() == before
 

@@ -83,7 +83,7 @@ def test_an_address_rule_misses_link_local_and_spoofed_addresses(site: Site) -> 
 def test_the_sender_chooses_its_source_port_and_may_be_named_by_any_address(site: Site) -> None:
     site.networks(
         wait="sb",
-        network_acls=[{"name": "db", "ingress": [{"action": "allow", "protocol": "udp", "source_port": "53"}]}],
+        network_acls=[{"name": "db", "ingress": [{"action": "allow", "protocol": "udp", "source_port": "123"}]}],
         network_nics=[
             {
                 "network": "front",
@@ -94,7 +94,7 @@ def test_the_sender_chooses_its_source_port_and_may_be_named_by_any_address(site
             }
         ],
     )
-    assert open_paths(site, forbid("c3", "db1", 514, protocol="udp"), forbid("c3", "db1", 514)) == [{"source port 53"}, set()]
+    assert open_paths(site, forbid("c3", "db1", 514, protocol="udp"), forbid("c3", "db1", 514)) == [{"source port 123"}, set()]
     routed, link_local, unassigned = failures(site, forbid("10.77.0.5", "c3"), forbid("c3", "fe80::ff:fe00:10"), forbid("10.10.1.99", "c3"))
     assert "c1 eth0 (10.77.0.5)" in routed and "c1 eth0 (fe80::" in link_local and UNDECIDED in unassigned
 

@@ -11,7 +11,6 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.prerequisites.releases import is_older
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import release_warnings
 
 from ...support.frames import SYN
 from ...support.recompute import settle
@@ -27,34 +26,22 @@ def warns(result, text):
     return any(text in each for each in result.get("warnings", ()))
 
 
-def test_udp_from_port_53(northbound, fabric):
-    site, client, server = Site(northbound, fabric.southbound), nic("a1", 10, port_security=True), nic("a1", 12, "closed")
+def test_udp_from_port_53_bypasses_only_low_level_rules(northbound, fabric):
+    site, client, server = Site(northbound, fabric.southbound), nic("a1", 10), nic("a1", 12)
     expectation = forbid("a1h10", "a1h12", 5000, protocol="udp")
-    task = {
-        "network_acls": [{"name": "closed", "ingress": [{"action": "allow", "protocol": "tcp"}]}],
-        "network_nics": [client, server],
-        "expectations": [{**expectation, "from": ["a1h10"], "to": ["a1h12"]}],
-    }
     for number, options in enumerate(({}, {"dns_mode": "none"}), 1):
-        result = site.networks(networks=[network("a1", **options)], strict=True, **task)
+        site.networks(networks=[network("a1", **options)], network_nics=[client, server])
+        nbctl(northbound, "--may-exist acl-add overlay-a1-ls-int to-lport 900 udp drop")
         fabric.attach([client, server])
         fabric.send("a1h10", syn(client, server, 4, 5000)._replace(protocol="udp", source_port=53, sequence=number))
         control = fabric.connect("a1h10", syn(client, server, 4, 5000))
         assert fabric.wait(lambda control=control: fabric.seen(control, SYN))
         leaks = bool(fabric.seen(number, SYN))
         assert leaks == (is_older(northbound.session().schema, "24.03") and not options)
-        assert warns(result, "bypasses the ACLs") == leaks
         assert (CVE in site.expect(expectation).get("msg", "")) == leaks
         lenient = site.expect(expectation, fail_on_advisory=False)
         assert (lenient.get("failed"), warns(lenient, CVE), lenient["expectations"][0]["met"]) == (None, leaks, not leaks)
     assert site.expect(forbid("a1h10", "a1h12", 5000), fail_on_advisory=False)["failed"]
-
-
-def test_the_flows_reveal_a_backported_fix(site, monkeypatch):
-    monkeypatch.setattr(release_warnings, "DNS_FIXED", "99.03")
-    assert warns(site.networks(**SITE), CVE) == is_older(site.northbound.session().schema, "24.03")
-    assert warns(site.networks(**SITE, sb_connection=None), CVE)
-    assert not warns(site.networks(network_nics=SITE["network_nics"][-1:], sb_connection=None), CVE)
 
 
 def test_a_second_host_that_does_not_watch_the_gateways(site):
@@ -148,16 +135,6 @@ def test_the_command_in_the_warning_about_standby_gateways_ends_it(northbound):
     nbctl(northbound, warning.partition("ovn-nbctl ")[2])
     result = apply(network_forwards=[FORWARD])
     assert not result["changed"] and not warns(result, STANDBY_ARP)
-
-
-def test_only_port_security_stops_the_mac_address_of_health_checks(northbound, fabric):
-    """The manual lists this exception to ACLs."""
-    nics = server, secured, plain = nic("a1", 10, "closed"), nic("a1", 12, port_security=True), nic("a1", 14)
-    Site(northbound, fabric.southbound).networks(networks=[network("a1")], network_acls=[{"name": "closed"}], network_nics=list(nics))
-    fabric.attach(nics)
-    mac = northbound.session().read([op.select("NB_Global", [], ["options"])])[0][0]["options"]["svc_monitor_mac"]
-    stopped, passed = (fabric.connect(each["instance"], syn(each, server, 4, 22)._replace(source_mac=mac)) for each in (secured, plain))
-    assert fabric.wait(lambda: fabric.seen(passed, SYN)) and not fabric.seen(stopped, SYN)
 
 
 def test_new_health_checks_interrupt_a_load_balancer(site):

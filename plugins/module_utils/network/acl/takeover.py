@@ -5,11 +5,15 @@
 
 from __future__ import annotations
 
+import re
+
 from ...model import northbound as nb
 from ...model.marks import ACL_MARK, MARK_PREFIX
 from ...model.rows import Ref, Row
 
 MARKS = ("lxd_port_group", "incus_port_group")
+# Their baseline rule for DHCP, which allows any destination. The name of the router's port begins with that of the switch.
+WIDE_DHCP = re.compile(r'outport == "(.+)-lsp-router" && \(\(ip4 && udp.dst == 67\) \|\| \(ip6 && udp.dst == 547\)\)')
 
 
 def superseded(rows: list[Row], rules: list[dict]) -> list[Row]:
@@ -20,13 +24,25 @@ def superseded(rows: list[Row], rules: list[dict]) -> list[Row]:
     wanted = {(row.ref.scope.key[0], *row.ref.key[:3]) for row in rows if row.ref.table is nb.ACL and row.ref.scope}
     # A default action of a NIC can have the same match as ours at another priority.
     matches = {(group, direction, match) for group, direction, _priority, match in wanted}
-    return [
+    return _wide_dhcp_rules(rows, rules) + [
         Row(Ref(nb.ACL, (rule["direction"], rule["priority"] or None, rule["match"], None), Ref(nb.PORT_GROUP, (group,)), rule["_uuid"]),
             state="absent")
         for rule in rules
         if (group := _their_group(rule)) in groups or (group, rule["direction"], rule["match"]) in matches
         if (group, rule["direction"], rule["priority"] or None, rule["match"]) not in wanted
     ]
+
+
+def _wide_dhcp_rules(rows: list[Row], rules: list[dict]) -> list[Row]:
+    """Return the deletion of that rule for each switch whose baseline rules the task writes."""
+    written = {(row.ref.scope, row.ref.key[1]) for row in rows if row.ref.table is nb.ACL}
+    absent = []
+    for rule in rules:
+        found = WIDE_DHCP.fullmatch(rule["match"])
+        switch = Ref(nb.LOGICAL_SWITCH, (found[1],)) if found else None
+        if switch and (switch, rule["priority"]) in written:
+            absent.append(Row(Ref(nb.ACL, (rule["direction"], rule["priority"], rule["match"], None), switch, rule["_uuid"]), state="absent"))
+    return absent
 
 
 def _is_group(row: Row) -> bool:

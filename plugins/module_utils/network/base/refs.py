@@ -17,6 +17,7 @@ from .names import Names
 # The tables in which a network has rows of its own; a row of it that is no longer wanted goes.
 NETWORK_TABLES = (
     nb.ACL,
+    nb.QOS,
     nb.NAT,
     nb.ROUTER_POLICY,
     nb.STATIC_ROUTE,

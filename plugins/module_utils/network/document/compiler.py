@@ -16,7 +16,18 @@ from typing import Any
 
 from ...errors import Fault, InvalidInput, first_few, sure
 from ...model.edits import Default, Merge
-from ...model.marks import CONFIG_MARK, FORMAT, FORMAT_KINDS, KIND_MARK, MARKED, OBSOLETE_MARKS, ORIGIN_MARK, OWNER_MARK, USES_MARK
+from ...model.marks import (
+    CONFIG_MARK,
+    FORMAT,
+    FORMAT_KINDS,
+    KIND_MARK,
+    MARKED,
+    OBSOLETE_MARKS,
+    ORIGIN_MARK,
+    OWNER_MARK,
+    SOURCE_GUARD_MARK,
+    USES_MARK,
+)
 from ...model.purge import PurgeLimits
 from ...model.rows import Guard, Row, Scope, Want
 from ..acl.rows import check_anchors, known_acls
@@ -677,6 +688,7 @@ class _Compiler:
     def _rows(self, document: Document, former: Document, touched: list[Address]) -> tuple[list[Row], list[Scope]]:
         rows: list[Row] = []
         scopes: list[Scope] = []
+        document.guarded = self._guarded(touched)
         beside = replace(document, networks=self._all_networks(former, document))
         for (name, identity), reading in self.removed.items():
             kind = KINDS[name]
@@ -689,6 +701,11 @@ class _Compiler:
             rows += _owned_by(own, self.homes[name, identity][0].owner) if (name, identity) in self.converted else own
             scopes += kind.scopes(document.entries[name][identity], document)
         return rows, list(dict.fromkeys(scopes))
+
+    def _guarded(self, touched: list[Address]) -> frozenset[str]:
+        """Return the names of the networks that keep their stored source guard."""
+        marked = {address for address, homes in self.homes.items() if SOURCE_GUARD_MARK in homes[0].marks}
+        return frozenset(identity[0] for _kind, identity in marked.difference(touched, self.removed))
 
     def _told(self, document: Document, former: Document) -> list[Address]:
         return [other for address in filter(self._is_news, self.given) for other in KINDS[address[0]].told(address[1], document, former)]

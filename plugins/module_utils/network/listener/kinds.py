@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from ...model import northbound as nb
+from ..acl.trust import trust_dependents
 from ..base.uses import Address
 from ..state.document import Document
 from ..state.kind import Kind, its_network, network_of
@@ -22,7 +23,10 @@ LISTENERS = ("network_forwards", "network_load_balancers")
 
 
 def _of_listener(identity: tuple, document: Document, former: Document) -> list[Address]:
-    """Return the network if its reserved or port addresses, the hosts that publish its ports, its DNS servers or its shared rows change."""
+    """Return the network if its reserved or port addresses, the hosts that publish its ports, its DNS servers or its shared rows change.
+
+    A new or deleted listen address also changes the source guards of the network and its peers.
+    """
     name = identity[0]
     if name in document.networks and document.networks[name].settings.may_translate_public_routes:
         return [("networks", (name,))]  # the listen address may need an exemption in network/direct_routing.py
@@ -38,7 +42,15 @@ def _of_listener(identity: tuple, document: Document, former: Document) -> list[
         else ()
         for side in (document, former)
     )
-    return [("networks", identity[:1])] if kept != was else []
+    own: list[Address] = [("networks", identity[:1])] if kept != was else []
+    is_same_address = _listen_addresses(identity, document) == _listen_addresses(identity, former)
+    return own if is_same_address else [*own, *trust_dependents([name], document, former)]
+
+
+def _listen_addresses(identity: tuple, document: Document) -> list[tuple]:
+    """Return what the source guard knows about a forward or load balancer, if it exists."""
+    found = [document.entries[kind].get(identity) for kind in LISTENERS]
+    return [(each.address, each.picked, each.host) for each in found if each]
 
 
 FORWARDS = Kind(

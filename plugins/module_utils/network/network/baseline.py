@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from ...model import northbound as nb
 from ...model.rows import Row, row
-from ..base.addresses import Address
+from ..acl.splitting import value_set
+from ..base.addresses import Address, Prefix
 from ..base.refs import Refs, derived_marks, network_marks
 from ..state.settings import DNAT_AND_SNAT, Settings
 
@@ -48,6 +49,12 @@ def hushed_rows(settings: Settings, refs: Refs, has_external_routes: bool) -> li
     ]
 
 
+def dhcp_requests(servers: Address | Prefix | None) -> str:
+    """Match requests to the DHCP servers on the link. Any other destination would let a closed NIC exchange datagrams with the Internet."""
+    ipv4 = value_set(filter(None, ["255.255.255.255", servers]))
+    return f"(ip4.dst == {ipv4} && udp.dst == 67) || (ip6.dst == {{ff02::1:2, fe80::/10}} && udp.dst == 547)"
+
+
 def _matches(settings: Settings) -> list[str]:
     if settings.provider:
         return []
@@ -59,7 +66,7 @@ def _matches(settings: Settings) -> list[str]:
         f"{to_router} && nd_rs",
         "icmp6 && icmp6.type == 143 && ip.ttl == 1 && ip6.dst == ff02::16",
         "igmp && ip.ttl == 1 && ip4.mcast",
-        f"{to_router} && ((ip4 && udp.dst == 67) || (ip6 && udp.dst == 547))",
+        f"{to_router} && ({dhcp_requests(settings.sides[4].router)})",
         # Without these three OVN would refuse its own refusals, for ever.
         "icmp6 && icmp6.type == {1,2,3,4} && ip.ttl == 255",
         "icmp4 && icmp4.type == {3,11,12} && ip.ttl == 255",

@@ -10,6 +10,7 @@ from collections.abc import Hashable, Mapping
 from ...model import northbound as nb
 from ...model.rows import Guard
 from ..acl.dependents import network_dependents, peering_dependents
+from ..acl.trust import network_sources, trust_dependents
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.kinds import LISTENERS
@@ -75,7 +76,8 @@ def _of_network(identity: tuple, document: Document, former: Document) -> list[A
         if is_same("networks", identity, document, former, _path_to_peers)
         else [each.name for _peering, each in document.peers_of(identity[0])]
     )
-    return [*inside, *network_dependents(identity[0], document, former), *listeners_in(peers, document)]
+    for_acls = [*network_dependents(identity[0], document, former), *trust_dependents(identity, document, former)]
+    return [*inside, *for_acls, *listeners_in(peers, document)]
 
 
 def _path_to_peers(settings: Settings) -> tuple:
@@ -87,7 +89,9 @@ def _of_peering(identity: tuple, document: Document, former: Document) -> list[A
     """Return the networks, forwards and load balancers whose rows change when a peering is created or deleted."""
     if is_same("network_peers", identity, document, former, lambda peering: peering.identity):
         return []
-    return [*peering_dependents(identity, document), *listeners_in(identity, document)]
+    is_guarded = any(network_sources(name, side) for name in identity for side in (document, former))
+    guarded: list[Address] = [("networks", (name,)) for name in identity] if is_guarded else []
+    return [*peering_dependents(identity, document), *guarded, *listeners_in(identity, document)]
 
 
 def _uplink_of(settings: Settings) -> list[tuple]:

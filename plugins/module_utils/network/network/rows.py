@@ -13,6 +13,7 @@ from ...model.edits import Merge
 from ...model.marks import NETWORK_MARK, PRIORITY_MARK
 from ...model.rows import Guard, Ref, Row, Scope, row
 from ..acl.log_meter import meter_rows, meter_scopes
+from ..acl.monitor_mac import monitor_mac_rows
 from ..acl.rows import acl_network_scopes, network_acl_rows
 from ..base.addresses import Prefix
 from ..base.names import Names, base_name
@@ -25,10 +26,12 @@ from ..listener.port_addresses import port_address_rows
 from ..listener.published import publishing_hosts
 from ..listener.shared_rows import shared_rows
 from ..nic.dhcp import dhcp_rows
+from ..nic.dns_bypass import dns_bypass_rows
 from ..nic.port_security import port_security_rows, port_security_scopes
 from ..nic.resolvers import resolver_rows
 from ..nic.route_nat import route_nat_rows
 from ..nic.shared_addresses import shared_addresses
+from ..nic.source_guard import source_guard_rows
 from ..nic.unfiltered import unfiltered_rows
 from ..state.document import Document, Network, Observed
 from ..state.nic_addressing import addressing
@@ -61,6 +64,9 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *network_acl_rows(network, document),
         *resolver_rows(settings, document),
         *port_security_rows(settings, document),
+        *source_guard_rows(network, document),
+        *monitor_mac_rows(network, document),
+        *dns_bypass_rows(settings, document),
         *unfiltered_rows(network, document),
         *meter_rows(settings, network_marks(settings.names)),
         *binding_absent_rows(former, settings),

@@ -11,6 +11,7 @@ from typing import Any
 from ...model import northbound as nb
 from ..acl.default_actions import has_filters, is_filtered
 from ..acl.dependents import member_dependents, usage_dependents
+from ..acl.trust import changed_trust_dependents
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.addresses import listen_address
@@ -23,6 +24,7 @@ from ..state.nic import Nic
 from ..state.settings import Settings
 from .check import check_nic
 from .dhcp import nic_dhcp_rows
+from .dns_bypass import exposed_nics
 from .port_security import uses_port_security
 from .read import network_around, read_nic
 from .resolvers import diverted_servers
@@ -53,6 +55,7 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     changed_acls = {acl for acl in acls if document.is_in_force(acl, network) != former.is_in_force(acl, network)}
     if changed_acls:
         found += [own_network, *usage_dependents(changed_acls, network, document)]
+        found += changed_trust_dependents([network], document, former)
     found += member_dependents(identity, document)
     if _affects_network(nics, network, document, former):
         found.append(own_network)
@@ -74,6 +77,7 @@ def _affects_network(nics: list[Nic | None], network: str, document: Document, f
         reasons.append(_affects_resolvers(nics, settings, document))
         reasons.append(_affects_trunk(nics, settings))
         reasons.append(_affects_filters(nics, settings, document, former))
+    reasons.append(bool(exposed_nics(network, document)) != bool(exposed_nics(network, former)))
     reasons.append(_affects_publishing(nics, network, document))
     return any(reasons)
 

@@ -100,15 +100,14 @@ def port_security_rows(settings: Settings, document: Document) -> list[Row]:
 
 
 def port_security_scopes(settings: Settings, document: Document) -> list[Scope]:
-    """Return the scopes that delete obsolete filters, if the network had any."""
+    """Return the scope that deletes obsolete rules, if the network had any."""
     key = "networks that had secured NICs"
     if key not in document.cache:
         document.cache[key] = {nic.network for nic in dict.values(document.former.get(KIND, {})) if nic.port_security}
     former, names = document.former_network(settings.identity), settings.names
     if not (former and former.port_security or settings.name in document.cache[key]):
         return []
-    places = {nb.QOS: Link(refs_of(names).internal_switch, "qos_rules"), nb.ACL: Link(_group(names), "acls")}
-    return [Scope(table, ((NETWORK_MARK, names.base),), (place,)) for table, place in places.items()]
+    return [Scope(nb.ACL, ((NETWORK_MARK, names.base),), (Link(_group(names), "acls"),))]
 
 
 def _is_secured(here: Addressing | None) -> bool:

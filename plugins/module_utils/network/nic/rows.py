@@ -26,12 +26,14 @@ from ..state.settings import served
 from .bandwidth import limit_rows
 from .dhcp import nic_dhcp_rows
 from .dns import dns_rows
+from .dns_bypass import dns_bypass_member_rows
 from .migration import binding_options
 from .neighbours import neighbours
 from .port_security import port_security_columns, secured_member_rows
 from .provider import exclusive_options, has_migrated, tunnel_error_rows
 from .publish import may_be_translated, publication_rows, withdrawal_rows
 from .routes import route_rows, source_rows
+from .source_guard import guarded_nic_rows
 from .unfiltered import unfiltered_rows
 
 UNLIMITED = Bandwidth()
@@ -50,6 +52,8 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
         *group_rows(nic, port.ref, network, refs, document),
         *relisted_rows(nic, document),
         *secured_member_rows(here, before, port.ref, document),
+        *guarded_nic_rows(nic, document),
+        *dns_bypass_member_rows(nic, document),
         *unfiltered_rows(network, document),
         *tunnel_error_rows(nic, document),
         *route_rows(here, refs),
@@ -138,5 +142,6 @@ def nic_absent(nic: Nic, document: Document) -> list[Row]:
     if before is None or (nic.network,) not in document.entries.get("networks", {}):
         return rows
     rows += source_rows((), _left(before, [], document), refs_of(nic.names))
+    rows += guarded_nic_rows(nic, document, is_deleted=True)
     rows += unfiltered_rows(document.networks[nic.network], document)
     return [*rows, *relisted_rows(nic, document), *withdrawal_rows(before, document.networks[nic.network].settings)]

@@ -102,6 +102,8 @@ class Observed:
     northd: str = ""
     # The option keys that this release of OVN does not support.
     unsupported: frozenset[str] = frozenset()
+    # Whether this release of OVN may have CVE-2025-0650 (nic/dns_bypass.py).
+    has_dns_bypass: bool = False
     # Home rows that say of an entry what cannot be read.
     unread: tuple[Remembered, ...] = ()
     # Rows that LXD or Incus made and that bear no name of ours: our way to name each, and the row.
@@ -112,6 +114,7 @@ class Observed:
     custom_tracked: frozenset[str] = frozenset()
     # The low-level ACL rules whose rank the format update changes. Read only with a network of an older format.
     reordered_rules: tuple[str, ...] = ()
+    rules_below_source_guard: tuple[str, ...] = ()
 
     def reserves(self, names: Names) -> Reserves:
         """Return the stored cold standbys and witness candidates of a network."""
@@ -193,6 +196,8 @@ class Document:
     absent_instances: frozenset[tuple[str, str]] = frozenset()
     # The identities of the NICs that get no new connections from load balancers with health checks (listener/drain.py).
     drained: frozenset[tuple] = frozenset()
+    # The networks with a source guard that the task does not rewrite, so that each NIC changes its own part (nic/source_guard.py).
+    guarded: frozenset[str] = frozenset()
 
     def __post_init__(self) -> None:
         self._users: dict[str, dict[Address, list[tuple]]] = {}

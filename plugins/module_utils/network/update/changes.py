@@ -12,9 +12,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 
 from .acl_evaluation import enforced_default_actions, reordered_custom_rules, separated_reversed_rules, tracked_stateless_rules
+from .acl_exceptions import closed_dhcp_ports, closed_source_port
 from .closed_receivers import closed_receivers
 from .direct_routing import closed_direct_routes
 from .dns_answers import changed_dns_answers
+from .forged_sources import guarded_sources, overridden_custom_rules
 from .translated_routes import newly_translated_routes
 from .update import Update
 
@@ -25,6 +27,10 @@ CHANGED_DEFAULTS: tuple[Callable[[Update], Iterator[str]], ...] = (
     separated_reversed_rules,
     tracked_stateless_rules,
     reordered_custom_rules,
+    guarded_sources,
+    overridden_custom_rules,
+    closed_dhcp_ports,
+    closed_source_port,
     changed_dns_answers,
     newly_translated_routes,
 )

@@ -47,6 +47,7 @@ from ...network.document.compiler import Compiled, DocumentChange, compile_chang
 from ...network.document.kinds import KINDS, place
 from ...network.document.parse_cache import ParseCache
 from ...network.document.takeover import adopted
+from ...network.listener.health import northd_release
 from ...network.listener.kinds import LISTENERS
 from ...network.network.options import uplink_of
 from ...network.state.document import Notes, Observed, Switch
@@ -55,8 +56,8 @@ from ...network.state.known import Known, Missing, Needs
 from ...network.state.switch_port import SwitchPort
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
-from ...prerequisites.custom_rules import reordered_rules
-from ...prerequisites.releases import is_older
+from ...prerequisites.custom_rules import reordered_rules, rules_below_source_guard
+from ...prerequisites.releases import includes, is_older
 from ...prerequisites.tracking import custom_tracked
 from ...reconcile.state.size import is_large
 from ..options.entries import ENTRIES
@@ -76,11 +77,19 @@ OPTIONAL_KEYS = {"mac_binding_age_threshold": "22.09", "ct_flush": "23.03", "nor
                  "fdb_age_threshold": "23.09", "disable_garp_rarp": "24.09", "lsp_learn_fdb": "26.03"}
 # The values of selection_fields and the match fields that older servers reject.
 OPTIONAL_FIELDS = {"ipv6_src": "25.03", "flags.tunnel_rx": "24.03"}
+# The first releases that fix CVE-2025-0650.
+DNS_FIXED = "22.03.8 24.03.5 24.09.2"
 
 
 def unsupported_keys(database: Database) -> frozenset[str]:
     """Return the optional keys that the server's release does not support."""
     return frozenset(key for key, release in {**OPTIONAL_KEYS, **OPTIONAL_FIELDS}.items() if is_older(database.schema, release))
+
+
+def has_dns_bypass(database: Database, northd: str) -> bool:
+    """Return whether the site may have CVE-2025-0650. Until ovn-northd has run, only the schema shows the release."""
+    release = northd_release(northd)
+    return not includes(release, DNS_FIXED) if release else is_older(database.schema, "25.03")
 
 
 def compiled(database: Database, change: DocumentChange, adopt: bool = False, *, whole: bool = False) -> Compiled:
@@ -136,6 +145,7 @@ class Recollection:
         self.around = Surroundings(self.questions)
         self._custom_tracked: frozenset[str] | None = None
         self._reordered_rules: tuple[str, ...] | None = None
+        self._rules_below_source_guard: tuple[str, ...] = ()
         entries = (*change.present, *change.absent, *change.unused)
         self._given = {(kind, KINDS[kind].identity(options)): options for kind, options, _path in entries}
         self._homes: dict[str, dict[str, Remembered]] = {kind: {} for kind in KINDS}
@@ -180,6 +190,7 @@ class Recollection:
 
     def observed(self) -> Observed:
         settings = self._settings
+        northd = settings["options"].get("northd_internal_version", "") if settings else ""
         return Observed(
             notes=Notes(settings["_uuid"], tuple(sorted(settings["external_ids"].items()))) if settings else None,
             evacuated=evacuated(settings["external_ids"]) if settings else {},
@@ -187,11 +198,13 @@ class Recollection:
             switch_ports=self._ports,
             switches=self._switches,
             census=self._census,
-            northd=settings["options"].get("northd_internal_version", "") if settings else "",
+            northd=northd,
+            has_dns_bypass=has_dns_bypass(self.database, northd),
             unsupported=unsupported_keys(self.database),
             unread=tuple(each for each in self._all() if not each.options),
             custom_tracked=self._custom_tracked or frozenset(),
             reordered_rules=self._reordered_rules or (),
+            rules_below_source_guard=self._rules_below_source_guard,
             **self.around.facts(),
             **self._adopted,
         )
@@ -297,6 +310,7 @@ class Recollection:
                 self._custom_tracked = custom_tracked(self.database)
             if self._reordered_rules is None and has_older_format(home.marks):
                 self._reordered_rules = reordered_rules(self.database)
+                self._rules_below_source_guard = rules_below_source_guard(self.database)
         address = _address(home)
         if self.known.whole or address is None:
             return

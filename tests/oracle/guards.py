@@ -1,0 +1,34 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Deviations that span several rows: the guards against forged sources and source port 53, and the narrower rule for DHCP."""
+
+from __future__ import annotations
+
+import re
+
+from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.monitor_mac import FROM_MONITOR
+from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.dns_bypass import is_dns_bypass_row
+from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.source_guard import PRIORITIES
+
+DHCP_SERVERS = re.compile(r"(ip[46])\.dst == \{[^}]*\}(?= && udp\.dst == (?:67|547)\))")
+
+
+def unguarded(tables: dict[str, list[dict]]) -> dict[str, list[dict]]:
+    """Return our rows without the guards, and with any destination for DHCP."""
+    rules = {row["_uuid"] for row in tables["ACL"] if _is_guard(row)}
+    meters = {row["_uuid"] for row in tables["QoS"] if is_dns_bypass_row(row["match"])}
+    return {
+        **tables,
+        "ACL": [{**row, "match": DHCP_SERVERS.sub(r"\1", row["match"])} for row in tables["ACL"] if row["_uuid"] not in rules],
+        "QoS": [row for row in tables["QoS"] if row["_uuid"] not in meters],
+        "Address_Set": [row for row in tables["Address_Set"] if not row["name"].startswith("assigned_")],
+        "Port_Group": [{**row, "acls": row["acls"] - rules} for row in tables["Port_Group"] if not is_dns_bypass_row(row["name"])],
+        "Logical_Switch": [
+            {**row, "acls": row["acls"] - rules, "qos_rules": row["qos_rules"] - meters} for row in tables["Logical_Switch"]
+        ],
+    }
+
+
+def _is_guard(rule: dict) -> bool:
+    return rule["priority"] in PRIORITIES or FROM_MONITOR in rule["match"] or is_dns_bypass_row(rule["match"])
