@@ -479,6 +479,7 @@ argument_specs:
             description:
               - Whether to apply source NAT (SNAT) to outbound IPv4 traffic, using the router's address on the uplink. The default is
                 V(true) for a network with an uplink and C(ipv4_address=auto), and V(false) otherwise.
+              - Required if you set a subnet and the uplink has an IPv4 gateway but no C(ipv4_routes).
             type: bool
           ipv4_nat_address:
             description:
@@ -513,6 +514,7 @@ argument_specs:
             description:
               - Whether to apply source NAT (SNAT) to outbound IPv6 traffic, using the router's address on the uplink. The default is
                 V(true) for a network with an uplink and C(ipv6_address=auto), and V(false) otherwise.
+              - Required if you set a subnet and the uplink has an IPv6 gateway but no C(ipv6_routes).
             type: bool
           ipv6_nat_address:
             description:

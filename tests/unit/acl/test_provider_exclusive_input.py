@@ -198,7 +198,7 @@ def test_a_change_warns_if_no_nic_gets_the_tagged_vlans(site: Site) -> None:
     def warns(**task: object) -> bool:
         return NO_TRUNK in str(site.document(**{"uplinks": [], **task}).get("warnings"))
 
-    routed = {"name": "net1", "network": "UPLINK", "ipv4_address": "10.1.0.1/24", "ipv6_address": "none"}
+    routed = {"name": "net1", "network": "UPLINK", "ipv4_address": "10.1.0.1/24", "ipv4_nat": False, "ipv6_address": "none"}
     assert not warns(**SITE)
     assert not warns(networks=[routed], network_nics=[{"network": "net1", "instance": "web"}])
     assert warns(network_nics=[{"network": "net1", "instance": "web", "security_promiscuous": True}])

@@ -130,7 +130,14 @@ def test_cut_underlay_takes_bfd_down(site: Deployment) -> None:
         each.vsctl(
             "add-br br-ext", "set Bridge br-ext datapath_type=dummy", "set Open_vSwitch . external_ids:ovn-bridge-mappings=UPLINK:br-ext"
         )
-    network = {"name": "net1", "network": "UPLINK", "ipv4_address": "10.10.1.1/24", "ipv6_address": "none", "chassis": ["hv0", "hv1"]}
+    network = {
+        "name": "net1",
+        "network": "UPLINK",
+        "ipv4_address": "10.10.1.1/24",
+        "ipv4_nat": False,
+        "ipv6_address": "none",
+        "chassis": ["hv0", "hv1"],
+    }
     run("networks", nb_connection=[site.northbound.endpoint], uplinks=[UPLINK], networks=[network])
     for each, other in zip(site.chassis, reversed(site.chassis)):
         each.appctl("tnl/neigh/set", "br-phys", other.address, other.mac)

@@ -134,7 +134,8 @@ def test_address_exhaustion(northbound: Server) -> None:
         return sorted(each["message"].split()[0] for each in report["findings"] if each["id"] == "address-range")
 
     networks = [
-        {"name": f"net{number}", "network": "UPLINK", "ipv4_address": f"10.10.{number}.1/29", "ipv6_address": "none"} for number in (1, 2)
+        {"name": f"net{number}", "network": "UPLINK", "ipv4_address": f"10.10.{number}.1/29", "ipv4_nat": False, "ipv6_address": "none"}
+        for number in (1, 2)
     ]
     nics = [{"network": "net1", "instance": f"c{number}", "ipv4_address": f"10.10.1.{number}"} for number in range(2, 7)]
     assert exhausted(uplinks=[UPLINK], networks=networks[:1], network_nics=nics[:3]) == []

@@ -147,7 +147,14 @@ def test_a_returning_gateway_connects_to_the_uplink_before_it_joins(hosts, monke
 
     monkeypatch.setattr(handover_ports, "KERNEL", ("dummy",))
     (web,) = hosts.variables["ovn_networks"]
-    second = {"name": "www", "network": "UPLINK", "ipv4_address": "10.10.9.1/24", "ipv6_address": "none", "chassis_order": ["hv0", "hv1"]}
+    second = {
+        "name": "www",
+        "network": "UPLINK",
+        "ipv4_address": "10.10.9.1/24",
+        "ipv4_nat": False,
+        "ipv6_address": "none",
+        "chassis_order": ["hv0", "hv1"],
+    }
     hosts.deploy(ovn_uplinks=[{**STATIC_UPLINK, "shared_switch": shared}], ovn_networks=[web, second])
     active, returning = hosts.hosts
     leave(hosts)

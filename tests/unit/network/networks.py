@@ -18,7 +18,14 @@ UPLINK = {
     "ipv6_ovn_ranges": ["fd42:18:1::100-fd42:18:1::102"],
 }
 ROUTED = {**UPLINK, "ovn_ingress_mode": "routed", "ipv4_routes": ["10.10.0.0/16", "203.0.113.0/24"]}
-NETWORK = {"name": "net1", "network": "UPLINK", "ipv4_address": "10.10.1.1/24", "ipv6_address": "fd42:10:1::1/64"}
+NETWORK = {
+    "name": "net1",
+    "network": "UPLINK",
+    "ipv4_address": "10.10.1.1/24",
+    "ipv6_address": "fd42:10:1::1/64",
+    "ipv4_nat": False,
+    "ipv6_nat": False,
+}
 
 
 def compiled(*networks: dict, uplink: dict | None = None, observed: Observed | None = None, **entries: list[dict]) -> Compiled:

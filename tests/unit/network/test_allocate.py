@@ -10,12 +10,17 @@ import ipaddress
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.addresses import free_subnet
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.reading import Reading
 from ansible_collections.overlay.ovn.plugins.module_utils.network.network.allocate import allocate
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document import Observed
 
 from .networks import compiled, faults
 
-AUTO = {"ipv4_address": None, "ipv6_address": "auto"}
+AUTO = {"ipv4_address": None, "ipv6_address": "auto", "ipv4_nat": None, "ipv6_nat": None}
+
+
+def allocated(*arguments):
+    return allocate(*arguments, Reading({}))
 
 
 def settings(*networks, name="net1", **rest):
@@ -65,7 +70,7 @@ def test_a_chosen_subnet_overlaps_no_router_of_others_and_no_uplink():
 
 def test_a_network_keeps_the_subnet_that_it_has():
     former = settings({})
-    assert subnets(allocate(compiled().document.networks["net1"].settings, list, former, Observed())) == ["10.10.1.0/24", "fd42:10:1::/64"]
+    assert subnets(allocated(compiled().document.networks["net1"].settings, list, former, Observed())) == ["10.10.1.0/24", "fd42:10:1::/64"]
     observed = Observed(ports={"lxd-net5-lr-lrp-int": ["10.9.8.1/24", "fd42:9:8::1/64"]})
     assert subnets(settings({**AUTO, "base_name": "lxd-net5"}, observed=observed)) == ["10.9.8.0/24", "fd42:9:8::/64"]
 
@@ -75,11 +80,11 @@ def test_a_router_that_is_taken_over_keeps_its_ethernet_address():
     taken = settings({"base_name": "lxd-net5"}, observed=observed)
     assert taken.mac == "00:16:3e:00:00:05"
     plain = settings({"base_name": "lxd-net5"})
-    assert allocate(plain, list, taken, observed).mac == "00:16:3e:00:00:05"
-    given = allocate(settings({"base_name": "lxd-net5", "bridge_hwaddr": "00:16:3e:00:00:06"}), list, taken, observed)
+    assert allocated(plain, list, taken, observed).mac == "00:16:3e:00:00:05"
+    given = allocated(settings({"base_name": "lxd-net5", "bridge_hwaddr": "00:16:3e:00:00:06"}), list, taken, observed)
     assert given.mac == "00:16:3e:00:00:06"
-    assert allocate(plain, list, given, observed).mac == "00:16:3e:00:00:05"
-    assert allocate(plain, list, settings({"base_name": "lxd-net5", "bridge_hwaddr": "00:16:3e:00:00:06"}), observed).mac == plain.mac
+    assert allocated(plain, list, given, observed).mac == "00:16:3e:00:00:05"
+    assert allocated(plain, list, settings({"base_name": "lxd-net5", "bridge_hwaddr": "00:16:3e:00:00:06"}), observed).mac == plain.mac
 
 
 def test_ranges_are_checked_in_a_subnet_that_was_chosen():
@@ -95,17 +100,17 @@ def test_no_subnet_is_left():
 def test_what_the_hosts_said_last_counts():
     former = settings({"encap_mtu": 1400})
     plain = settings({})
-    assert allocate(plain, list, former, Observed()).mtu == 1342
-    assert allocate(settings({"bridge_mtu": 1300}), list, former, Observed()).mtu == 1300
-    assert allocate(settings({"encap_mtu": 1500}), list, former, Observed()).mtu == 1442
+    assert allocated(plain, list, former, Observed()).mtu == 1342
+    assert allocated(settings({"bridge_mtu": 1300}), list, former, Observed()).mtu == 1300
+    assert allocated(settings({"encap_mtu": 1500}), list, former, Observed()).mtu == 1442
 
 
 def test_room_for_ipsec_is_kept_until_it_is_switched_off():
     former = settings({"encap_ipsec": True})
     assert former.mtu == 1402
-    assert allocate(settings({"encap_mtu": 1400}), list, former, Observed()).mtu == 1302
-    assert allocate(settings({"encap_mtu": 9000}), list, former, Observed()).mtu == 1500
-    assert allocate(settings({"encap_ipsec": False}), list, former, Observed()).mtu == 1442
+    assert allocated(settings({"encap_mtu": 1400}), list, former, Observed()).mtu == 1302
+    assert allocated(settings({"encap_mtu": 9000}), list, former, Observed()).mtu == 1500
+    assert allocated(settings({"encap_ipsec": False}), list, former, Observed()).mtu == 1442
 
 
 def outer(*networks, name="net1", **rest) -> list[str]:

@@ -62,7 +62,7 @@ def test_backends_that_cannot_be_checked(hosts, l3only, northd, is_checked, warn
 
 @pytest.mark.parametrize("unsupported", [(), OPTIONAL_KEYS])
 def test_only_supported_options_are_written(unsupported):
-    site = {**SITE, "networks": [network("a1", network="UPLINK", ipv6_address="none", ipv6_dhcp_stateful=False)]}
+    site = {**SITE, "networks": [network("a1", network="UPLINK", ipv4_nat=False, ipv6_address="none", ipv6_dhcp_stateful=False)]}
     rows = compiled(site, {"network_nics": [nic("a1", 10, ipv6_address=None)]}, balancer(10), unsupported=frozenset(unsupported)).want.rows
     missing = {key for key in OPTIONAL_KEYS if key not in str([row.columns.get("options") for row in rows])}
     of_other_features = {"northd-backoff-interval-ms", "fdb_age_threshold", "disable_garp_rarp", "lsp_learn_fdb"}

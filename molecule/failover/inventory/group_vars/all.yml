@@ -4,7 +4,8 @@
 # The databases, and the instance that looks outside, are on host1: the gateway is on the other two, as long as one of them is up.
 ovn_networks: "{{ networks + (late_networks if late | default(false) | bool else []) }}"
 late_networks:
-  - {name: late, network: UPLINK, ipv4_address: 10.10.8.1/24, ipv6_address: none, state: "{{ late_state | default('present') }}"}
+  - {name: late, network: UPLINK, ipv4_address: 10.10.8.1/24, ipv4_nat: false, ipv6_address: none,
+     state: "{{ late_state | default('present') }}"}
 networks:
   - name: net1
     network: UPLINK

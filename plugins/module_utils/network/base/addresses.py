@@ -143,7 +143,10 @@ def free_subnet(version: int, seed: str, taken: Iterable[Prefix]) -> Interface:
         found = ipaddress.ip_interface(text)
         if not any(found.network.overlaps(each) for each in taken):
             return found
-    raise ValueError(f"cannot find an unused IPv{version} subnet. Set the subnet explicitly.")
+    raise ValueError(
+        f"cannot find an unused IPv{version} subnet in {'10.0.0.0/8' if version == 4 else 'fd42::/16'}, because other networks or the "
+        "uplink's subnet and DNS servers occupy it. Set the subnet explicitly, or set this option to none."
+    )
 
 
 def eui64(mac: str, network: Prefix) -> Address:

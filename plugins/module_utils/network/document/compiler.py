@@ -43,7 +43,7 @@ from ..listener.drain import Drain, drained_nics
 from ..listener.rows import holders
 from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
-from ..network.check import check_router_ranges
+from ..network.check import check_nat_options, check_router_ranges
 from ..network.options import ISOLATED, PASSING, read_network, uplink_of
 from ..nic.allocate import allocate_nics, released_addresses, report_abandoned
 from ..nic.mac_collisions import resolve_mac_collisions
@@ -360,6 +360,7 @@ class _Compiler:
             look_at_names(touched, document, former)
             self.looks.require()
         self._check(document, touched)
+        check_nat_options(() if self.change.in_place else self.given, self.readings, document)
         self.new_routes = RouterCheck(document, former, touched, self.readings).run()
         self._raise(touched)
         with self.looks.aside():
@@ -663,7 +664,8 @@ class _Compiler:
                     for subnet in settings.subnets()] + hosts
 
         for name in mine:
-            settled[name] = allocate(document.networks[name].settings, taken, document.former_network((name,)), self.observed)
+            reading = self.readings["networks", (name,)]
+            settled[name] = allocate(document.networks[name].settings, taken, document.former_network((name,)), self.observed, reading)
         gone = [known for kind, identity in self.removed if kind == "networks" and (known := document.former_network(identity))]
         readings = {name: self.readings["networks", (name,)] for name in mine}
         outer = outer_addresses(settled, gone, self.observed, readings, self.looks, self.change.uplink_addresses, document.hosts.names)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from itertools import product
@@ -19,16 +20,16 @@ from ..base.reading import Reading
 from ..state.document import Document, Network, Observed
 from ..state.looks import Looks
 from ..state.settings import Settings
-from ..state.uplink import Gateway
-from .options import read_network
+from ..state.uplink import Gateway, Uplink
+from .options import ISOLATED, read_network
 
 # What the hosts said of the tunnels counts until they say something else.
 UNDERLAY = ("encap_mtu", "encap_ip")
 
 
-def allocate(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: Settings | None, observed: Observed) -> Settings:
+def allocate(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: Settings | None, observed: Observed, reading: Reading) -> Settings:
     """The network with what it left open decided, and the decision among its options. C(taken) gives others' subnets."""
-    decided = {**_subnets(settings, taken, former, observed), **_hwaddr(settings, former, observed), **_underlay(settings, former)}
+    decided = {**_subnets(settings, taken, former, observed, reading), **_hwaddr(settings, former, observed), **_underlay(settings, former)}
     if not decided:
         return settings
     uplink = settings.uplink or settings.provider
@@ -37,11 +38,12 @@ def allocate(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: 
                    chassis_standby=settings.chassis_standby, chassis_witnesses=settings.chassis_witnesses)
 
 
-def _subnets(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: Settings | None, observed: Observed) -> dict:
+def _subnets(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: Settings | None, observed: Observed, reading: Reading) -> dict:
     found: dict = {}
     for version in sorted(settings.auto):
-        interface = _kept(settings, version, former, observed) or _free(settings, version, list(taken()), observed)
-        found[f"ipv{version}_address"] = str(interface)
+        option = f"ipv{version}_address"
+        interface = _kept(settings, version, former, observed) or reading.checked(option, _free, settings, version, list(taken()), observed)
+        found[option] = str(interface or ISOLATED)
         found[f"ipv{version}_nat"] = settings.sides[version].nat
     return found
 
@@ -59,8 +61,20 @@ def _kept(settings: Settings, version: int, former: Settings | None, observed: O
 def _free(settings: Settings, version: int, taken: list[Prefix], observed: Observed) -> Interface:
     own = settings.names.internal_router_port
     there = [ipaddress.ip_interface(text).network for name, texts in observed.ports.items() if name != own for text in texts]
-    outer = settings.uplink.sides[version].gateway if settings.uplink else None
-    return free_subnet(version, settings.names.base, [*taken, *there, *([outer.network, ipaddress.ip_network(outer.ip)] if outer else [])])
+    avoided = [*taken, *there, *map(ipaddress.ip_network, settings.nameservers)]
+    if settings.uplink:
+        avoided += _claimed(settings.uplink, version)
+        # The routes lead to OVN, so a subnet within them hides no outside host. It only takes room from forwards.
+        with suppress(ValueError):
+            return free_subnet(version, settings.names.base, [*avoided, *settings.uplink.sides[version].routes])
+    return free_subnet(version, settings.names.base, avoided)
+
+
+def _claimed(uplink: Uplink, version: int) -> list[Prefix]:
+    """Return the addresses on and beyond an uplink that instances must be able to reach."""
+    gateway = uplink.sides[version].gateway
+    link = [gateway.network, ipaddress.ip_network(gateway.ip)] if gateway else []
+    return [*link, *map(ipaddress.ip_network, uplink.nameservers)]
 
 
 def _hwaddr(settings: Settings, former: Settings | None, observed: Observed) -> dict:

@@ -55,6 +55,37 @@ def check_router_ranges(touched: Iterable[Address], readings: Mapping[Address, R
         )))
 
 
+def check_nat_options(listed: Iterable[Address], readings: Mapping[Address, Reading], document: Document) -> None:
+    """Record an error for each subnet that may have no way out. Only the user knows whether the upstream router has a route to it.
+
+    A subnet that is already deployed in this way gets a warning, so that it does not block a repair.
+    """
+    for kind, identity in listed:
+        if kind != "networks":
+            continue
+        settings, reading = document.networks[identity[0]].settings, readings[kind, identity]
+        for version in _unrouted_families(settings):
+            report = reading.warn if _is_deployed(settings, version, document.former_network(identity)) else reading.fault
+            report(f"ipv{version}_nat", (
+                f"this option is required, because uplink {sure(settings.uplink).name} has no ipv{version}_routes that include "
+                f"{settings.sides[version].subnet}. Set it to true for outbound access through NAT, or to false if the upstream router "
+                "has a route to the subnet."
+            ))
+
+
+def _is_deployed(settings: Settings, version: int, former: Settings | None) -> bool:
+    if former is None or version not in _unrouted_families(former):
+        return False
+    return former.sides[version].subnet == settings.sides[version].subnet and sure(former.uplink).name == sure(settings.uplink).name
+
+
+def _unrouted_families(settings: Settings) -> list[int]:
+    """Return the IP versions in which a subnet has no NAT option, on an uplink that has a gateway and no routes."""
+    outer = settings.uplink.sides if settings.uplink else {}
+    unrouted = [version for version, side in outer.items() if side.gateway and not side.routes]
+    return [version for version in unrouted if settings.sides[version].subnet and settings.options.get(f"ipv{version}_nat") is None]
+
+
 def _check_names(settings: Settings, document: Document, reading: Reading) -> None:
     """Dashes do not stand in the names of port groups, so two base names can come to one. The server has each such name once
     (clashes.py looks whose it is)."""

@@ -176,6 +176,7 @@ class Converter(Mapper):
             "dns.domain": product,
             "ipv4.address": "none",
             "ipv6.address": "none",
+            **self._disabled_nat(config),
             **config,
             **self._untranslated_routes(network),
             "security.acls": self._acl_names(network["project"], config),
@@ -197,6 +198,12 @@ class Converter(Mapper):
                 "the keys were imported, but you must unset them in LXD or Incus before a takeover",
             )
         return options
+
+    @staticmethod
+    def _disabled_nat(config: Json) -> dict[str, bool]:
+        """Return the daemon's default for each subnet of a network with an uplink."""
+        has_uplink = config.get("network", "none") != "none"
+        return {f"{ip}.nat": False for ip in ("ipv4", "ipv6") if has_uplink and config.get(f"{ip}.address", "none") != "none"}
 
     def _untranslated_routes(self, network: Json) -> dict[str, bool]:
         """Return the options that keep the routes of NICs outside the network's NAT, as they are in the daemon."""

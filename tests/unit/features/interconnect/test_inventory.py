@@ -60,7 +60,10 @@ def calls(request: Request, *states: dict[str, Any]) -> dict[str, Any]:
         ({"peers": [{**ENTRY, "network": "missing"}]}, "ovn_interconnect_peers[0].network"),
         ({"peers": [{"network": "web", "target_site": "west"}]}, "ovn_interconnect_peers[0].target_network"),
         ({"networks": [{"name": "web", "ipv4_address": "10.2.0.1/16"}]}, "ovn_interconnect_peers[0]"),
-        ({"networks": [{"name": "web", "ipv4_address": "10.1.0.1/24", "network": "UPLINK"}]}, "ovn_interconnect_peers[0]"),
+        (
+            {"networks": [{"name": "web", "ipv4_address": "10.1.0.1/24", "ipv4_nat": False, "network": "UPLINK"}]},
+            "ovn_interconnect_peers[0]",
+        ),
         (
             {"instances": [{"name": "c1", "nics": [{"network": "web", "ipv4_routes": "10.9.0.0/28,10.2.0.0/28"}]}]},
             "ovn_interconnect_peers[0]",
