@@ -124,6 +124,8 @@ options:
         O(overlay.ovn.network#module:uplinks), except that the name, parent and type come from this task.
       - The host needs systemd, nftables and dnsmasq. The task fails if a subnet overlaps a route of the host, and warns if a firewall
         would drop the bridge's traffic.
+      - The host keeps instances from cloud metadata services and its BGP peers, and does not begin to route between its physical
+        interfaces. A bridge of release 1.1.0 or earlier gets these rules unless the environment variable E(OVN_ACCEPT_FORMAT) is V(later).
       - The bridge is deleted with the uplink, or when the uplink gets a parent that is not managed. IP forwarding is restored when the
         last managed bridge is deleted.
     type: dict
@@ -143,6 +145,13 @@ options:
     type: bool
     default: false
     version_added: 0.3.0
+  bgp_peer_addresses:
+    description:
+      - The IP addresses of the host's BGP peers. O(managed_bridge) drops BGP connections that would reach them through the host's NAT.
+      - The role P(overlay.ovn.uplink#role) passes the addresses in the option C(bgp_peers) of the host's uplinks.
+    type: list
+    elements: str
+    version_added: 2.0.0
   force:
     description:
       - Whether to override the safety checks for removing or replacing an uplink.

@@ -42,6 +42,7 @@ COLUMNS = {
     "Load_Balancer": ["_uuid", "vips", "protocol", "health_check", "external_ids"],
     "Load_Balancer_Group": ["_uuid", "load_balancer"],
     "Port_Group": ["name", "ports", "external_ids"],
+    "Copp": ["external_ids"],
 }
 ROUTER, REMOTE, NORMAL = "router", "remote", ""
 LINK_LOCAL = ipaddress.ip_network("fe80::/64")
@@ -224,6 +225,8 @@ class Topology:
     names: dict[str, str] = field(default_factory=dict)
     # Stored resource configurations as JSON, keyed by "network NAME" or "ACL NAME".
     intents: dict[str, str] = field(default_factory=dict)
+    # The stored options of each uplink.
+    uplinks: dict[str, dict] = field(default_factory=dict)
     # Port names, by port group name.
     groups: dict[str, list[str]] = field(default_factory=dict)
     # Pairs of a switch port and the router port attached to it, by router port name.
@@ -465,6 +468,7 @@ def read_topology(tables: Mapping[str, list[dict]]) -> Topology:
     for row in tables["Port_Group"]:
         found.groups[row["name"]] = sorted(port["name"] for port in _ports_of(row, switch_ports))
     found.intents.update(_intents(tables))
+    found.uplinks = {entry["name"]: entry for row in tables["Copp"] if (entry := _entry(row, "uplinks", NAMED))}
     found.published = {(each.address, each.protocol, each.port): each for each in _published(tables["Load_Balancer"], balancers)}
     found.listen_addresses.update(_listen_addresses(tables["Load_Balancer"]))
     for switch in tables["Logical_Switch"]:

@@ -13,6 +13,7 @@ from dataclasses import dataclass, replace
 
 from ..network.base.addresses import Address
 from ..system.progress import PROGRESS
+from .bridge_rules import metadata_obstacle
 from .detours import Detour, unknown_sender
 from .endpoints import ANYWHERE, Spot
 from .packet import ICMP, Packet, Service, Unsendable, packet, resolved_packets
@@ -246,6 +247,8 @@ class VerdictEvaluator:
         else:
             obstacle = NOT_DELIVERED if pair.is_bypass and trace.outputs[1:] else self.reasons.of(trace, pair.target)
         obstacle = self._remote_sender(pair, trace) or obstacle
+        if doors and not (obstacle or last):
+            obstacle = metadata_obstacle(doors[-1], pair.as_sent.target.address, pair.as_sent.service, self.topology)
         if not (obstacle or self.ignore_down):
             obstacle = next(self.placement.obstacles(stops), None)
         if doors and not (obstacle or pair.is_bypass):

@@ -13,7 +13,7 @@ from ...module_utils.inventory.nics import ABSENT, uplink_name
 # Uplink options common to all hosts. The LXD type only concerns the gateway address; each host detects the type of its parent.
 SHARED = ("name", "parent", "vlan", "vlan_tagged", "gvrp", "mtu")
 # The prefixes of the options that configure a managed bridge.
-BRIDGE_PREFIXES = ("bridge_", "dns_", "ipv4_", "ipv6_", "raw_")
+BRIDGE_PREFIXES = ("bridge_", "dns_", "host_", "ipv4_", "ipv6_", "raw_")
 # Only a change in these tables can leave a router without the MAC address of its upstream gateway.
 ROUTING_TABLES = frozenset(
     {

@@ -11,6 +11,7 @@ from dataclasses import asdict, dataclass, field
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, OvnError, first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import LATER, confirmation_request, confirms
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import pooled_labels
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import format_of
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import manages
@@ -139,6 +140,18 @@ def validate(context: Context) -> None:
     plan, found, changes = result.get("plan", {}), result.get("orphans", []), result.get("format_changes", [])
     run_state.save(VALIDATION, asdict(Validation(plan, found, "expectations" in result, digest, repairs, drops, moves, changes)))
     networks.nics.distribute(result.get("network_nics", ()))
+
+
+def confirm_format(context: Context) -> None:
+    """Fail a real run if the format update needs a confirmation that it lacks. The databases may have been repaired since the survey."""
+    site = context.site
+    if site.run.check_mode or site.db.accepted_format == LATER or confirms(site.db.accepted_format):
+        return
+    if not context.module("networks_info", site.db.connections)["older_networks"]:
+        return
+    stored.read_all(context)
+    if changes := context.module("networks", {**_arguments(Networks(site)), "report_rows": 0}).get("format_changes"):
+        raise PlanError(confirmation_request(changes, is_listed=True).splitlines(), format_changes=changes)
 
 
 def _has_unprobed_backends(context: Context, networks: Networks) -> bool:

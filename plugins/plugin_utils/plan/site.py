@@ -222,10 +222,15 @@ class Planner:
         """Whether a host that is no gateway has uplinks."""
         return any(self.networks.work.result("chassis", host).get("uplinks") for host in self.states.keys() - set(self.site.hosts.gateways))
 
+    @cached_property
+    def bridge_hosts(self) -> list[str]:
+        """The hosts on which a managed bridge may change."""
+        return [host for host in self.work["uplink"] if self.states[host].has_managed_bridges]
+
     def _validation_steps(self) -> Iterator[Step]:
         yield from self.features.validate
-        if bridges := [host for host in self.work["uplink"] if self.states[host].has_managed_bridges]:
-            yield Step("uplink", "validate_bridges", bridges)
+        if self.bridge_hosts:
+            yield Step("uplink", "validate_bridges", self.bridge_hosts)
         if self.ports:
             yield Step("common", "check_ports", list(self.ports))
         if self.work["central"] and not self.creates_databases:
@@ -253,6 +258,9 @@ class Planner:
             self.hosts[stage] for stage in ("chassis", "uplink", "instance_nic")
         ):
             yield Step("common", "find_evacuated")
+        # The survey could not list the changes of the format update, and some of them are rules on these hosts.
+        if self.bridge_hosts and not (self.validation.plan or self.creates_databases):
+            yield Step("network", "confirm_format")
 
     def _network_steps(self) -> Iterator[Step]:
         if "networks" in self.tags and Scale(self.site).northd_differs:

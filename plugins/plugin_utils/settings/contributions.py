@@ -18,6 +18,10 @@ class Contributor(RoleSettings):
         """Return options of the chassis module for this host."""
         return {}
 
+    def bridge_options(self) -> dict[str, Any]:
+        """Return options of the uplink module for the managed bridges of this host."""
+        return {}
+
     def network_defaults(self) -> dict[str, Any]:
         """Return default options for every network."""
         return {}
@@ -45,6 +49,10 @@ def _contributors(site: Site) -> list[Contributor]:
 
 def chassis_options(site: Site) -> dict[str, Any]:
     return {key: value for each in _contributors(site) for key, value in each.chassis_options().items()}
+
+
+def bridge_options(site: Site) -> dict[str, Any]:
+    return {key: value for each in _contributors(site) for key, value in each.bridge_options().items()}
 
 
 def network_defaults(site: Site) -> dict[str, Any]:

@@ -11,11 +11,12 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import SHARED, host_uplinks, warm_up_pings
 
 from ..runtime.survey import Check, checks, without_nulls
+from . import contributions
 from .networks import Networks
 from .site import RoleSettings
 from .work import Work
 
-OPTIONS = (*SHARED, "type", "bridge", "managed_bridge", "docker_firewall", "force")
+OPTIONS = (*SHARED, "type", "bridge", "managed_bridge", "docker_firewall", "bgp_peer_addresses", "force")
 
 
 class Uplinks(RoleSettings):
@@ -23,10 +24,13 @@ class Uplinks(RoleSettings):
 
     @cached_property
     def wanted(self) -> list[dict[str, Any]]:
-        return [
-            {**each, "docker_firewall": True} if self.variables.flag("ovn_docker_firewall") else each
-            for each in host_uplinks(self.site.resources.uplinks, self.site.host.uplink_parents, self.site.run.removing)
-        ]
+        uplinks = host_uplinks(self.site.resources.uplinks, self.site.host.uplink_parents, self.site.run.removing)
+        for uplink in uplinks:
+            if self.variables.flag("ovn_docker_firewall"):
+                uplink["docker_firewall"] = True
+            if "managed_bridge" in uplink:
+                uplink.update(contributions.bridge_options(self.site))
+        return uplinks
 
     @cached_property
     def managed(self) -> list[dict[str, Any]]:

@@ -1002,6 +1002,22 @@ argument_specs:
               - Set it if the gateway is outside that subnet, such as V(fe80::1/64) at a hosting provider.
             type: str
             version_added: 0.4.0
+          host_metadata:
+            description:
+              - Whether instances behind a managed bridge may connect to a cloud provider's metadata service, which takes them for the host
+                and can give them its credentials.
+              - By default, the host rejects their TCP connections, except to port 53, to 169.254.0.0/16, 100.100.100.200, 168.63.129.16,
+                C(fd00:42::42), C(fd00:c1::a9fe:a9fe), C(fd00:ec2::254), C(fd00:a9fe:a9fe::1) and C(fd20:ce::254).
+            type: bool
+            version_added: 2.0.0
+          host_routing:
+            description:
+              - Whether the host may route between its physical interfaces, bonds and VLANs after a managed bridge has enabled IP
+                forwarding. Set it on every managed bridge of the host.
+              - By default, the host drops those packets unless NAT or IPsec applies to them. A host that already forwarded is not
+                restricted.
+            type: bool
+            version_added: 2.0.0
       ovn_system_id:
         description:
           - Unique name of the host's chassis in the southbound database. Set it per host. Defaults to the inventory hostname.

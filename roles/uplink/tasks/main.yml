@@ -43,4 +43,6 @@
   loop: "{{ __uplink_planned.uplinks }}"
   loop_control:
     label: "{{ item.name }}"
+  environment:
+    OVN_ACCEPT_FORMAT: "{{ ovn_accept_format | default('', true) }}"
   register: __uplink_wired

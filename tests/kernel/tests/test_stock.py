@@ -10,6 +10,7 @@ import os
 import subprocess
 import sys
 from contextlib import ExitStack
+from itertools import permutations
 from pathlib import Path
 
 import pytest
@@ -44,6 +45,11 @@ MACHINE = [
     "-device",
     "virtio-rng-pci",
 ]
+# Cables connect eth1 to eth2, and eth3 to eth4.
+for port, hub in enumerate((1, 1, 2, 2), 1):
+    MACHINE += ["-netdev", f"hubport,id=port{port},hubid={hub}", "-device", f"virtio-net-pci,netdev=port{port},romfile="]
+# The namespaces that stand for machines on two further networks of the host: the host's interface, their own, and the network.
+NEIGHBORS = {"public": ("eth1", "eth2", "198.18.1"), "private": ("eth3", "eth4", "198.18.2")}
 RESOLVER = [
     "chroot",
     FILES / "tree",
@@ -145,6 +151,67 @@ def test_reboot_causes_no_drift():
     wait_for_boot()
     assert comes_true(downloads, 300), sh("journalctl --boot --priority=warning --output=cat _PID=1")
     quick_start("drift")
+
+
+def pings(space, address, options=""):
+    return sh(f"ip netns exec {space} ping -q -c 1 -w 10 {options} {address} >&2 && echo answered || true") == "answered"
+
+
+@pytest.fixture
+def _neighbors():
+    """Connect two machines that use the host as their gateway."""
+    for space, (own, other, network) in NEIGHBORS.items():
+        sh(f"""
+            ip address add {network}.1/24 dev {own}; ip link set {own} up
+            ip netns add {space}; ip link set {other} netns {space}
+            ip -n {space} address add {network}.2/24 dev {other}; ip -n {space} link set {other} up
+            ip -n {space} route add default via {network}.1
+        """)
+        assert pings(space, f"{network}.1")
+    yield
+    for space, (own, other, _network) in NEIGHBORS.items():
+        sh(f"ip -n {space} link set {other} netns $$; ip netns delete {space}; ip address flush {own}; ip link set {own} down")
+
+
+@pytest.mark.usefixtures("_neighbors")
+def test_the_host_does_not_route_between_physical_interfaces():
+    assert not pings("public", "198.18.2.2") and not pings("private", "198.18.1.2")
+    assert pings("public", "198.18.2.1") and pings("c1", "198.18.2.2")
+    sh("nft delete $(nft list tables | grep overlay_ovn_bridge_)")
+    assert pings("public", "198.18.2.2")
+    sh("nft -f /etc/overlay-ovn/bridges/*.nft")
+    assert not pings("public", "198.18.2.2")
+
+    sh("""nft 'table ip own { chain out { type nat hook postrouting priority 100; iifname "eth3" oifname "eth1" masquerade; }; }'""")
+    assert pings("private", "198.18.1.2") and not pings("public", "198.18.2.2")
+    sh("nft delete table ip own")
+
+
+@pytest.mark.usefixtures("_neighbors")
+def test_a_later_vlan_counts_as_a_physical_interface():
+    for place, parent, number in (("", "eth1", 1), ("-n public", "eth2", 2)):
+        sh(f"ip {place} link add link {parent} name vlan7 up type vlan id 7; ip {place} address add 198.18.7.{number}/24 dev vlan7")
+    sh("ip -n public route add 198.18.2.0/24 via 198.18.7.1")
+    assert pings("public", "198.18.2.1") and not pings("public", "198.18.2.2")
+    sh("ip link delete vlan7; ip -n public link delete vlan7")
+
+
+@pytest.mark.usefixtures("_neighbors")
+def test_the_host_routes_policy_based_ipsec():
+    """The public machine is the other end of a tunnel to the private network."""
+    sh("ip -n public address add 198.18.8.2/32 dev eth2; ip route add 198.18.8.0/24 via 198.18.1.2")
+    ends = {"": ("198.18.1.1", "198.18.2.0/24"), "-n public": ("198.18.1.2", "198.18.8.0/24")}
+    for sender, receiver in permutations(ends):
+        (source, source_subnet), (target, target_subnet) = ends[sender], ends[receiver]
+        tunnel = f"src {source} dst {target} proto esp"
+        for place, direction in ((sender, "out"), (receiver, "in" if receiver else "fwd")):
+            sh(f"""
+                ip {place} xfrm state add {tunnel} spi 1000 mode tunnel aead 'rfc4106(gcm(aes))' 0x{"1" * 40} 128
+                ip {place} xfrm policy add src {source_subnet} dst {target_subnet} dir {direction} tmpl {tunnel} mode tunnel
+            """)
+    assert pings("public", "198.18.2.2", "-I 198.18.8.2") and pings("private", "198.18.8.2")
+    assert not pings("public", "198.18.2.2")
+    sh("ip xfrm policy flush; ip xfrm state flush")
 
 
 def test_teardown():

@@ -161,6 +161,19 @@ def enabled_versions(uplink: str) -> list[int]:
     return [version for version in (4, 6) if uplink in record.get(f"ipv{version}", {}).get("uplinks", ())]
 
 
+def former_routing(links: Links, versions: Collection[int]) -> dict[int, list[str]]:
+    """Return the IP versions that the host forwards only because of managed bridges, each with the interfaces that forwarded before."""
+    record = read_record(_record_file())
+    found = {}
+    for version in versions:
+        kernel = Kernel(links, f"ipv{version}")
+        if original := record.get(kernel.family, {}).get("original") or kernel.snapshot():
+            enabled = [setting for setting, value in original.items() if setting.endswith("/forwarding") and value == "1"]
+            # The setting of an interface does not make it forward IPv6.
+            found[version] = sorted(setting.partition("/")[0] for setting in enabled) if version == 4 else []
+    return found
+
+
 def default_interfaces(version: int) -> list[str]:
     """Return the interface of each default route of the host, which is an empty string for a multipath route."""
     return [each.get("dev", "") for each in json.loads(command_output("ip", "-json", f"-{version}", "route", "show", "default") or "[]")]

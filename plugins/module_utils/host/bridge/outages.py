@@ -64,7 +64,7 @@ def _nat(bridge: Bridge) -> Iterator[Outage]:
     stored, loaded = read_text(str(bridge.names.file("nft"))), bridge.names.table.listing()
     lost = tuple(
         f"IPv{version}"
-        for version, match in ((4, "ip saddr"), (6, "ip6 saddr"))
+        for version, match in ((4, "ip daddr !="), (6, "ip6 daddr !="))
         if version in bridge.routed_versions and bridge.settings.families[version].nat and match in stored and match not in loaded
     )
     if lost:

@@ -29,9 +29,10 @@ from ..links.steps import delete_step, set_steps, sysctl_steps
 from .conflicts import name_in_use
 from .dnsmasq import configuration, dnsmasq_steps
 from .firewall.docker import docker_steps
+from .firewall.isolation import isolation_rules
 from .firewall.tables import nftables_steps, ruleset
 from .firewall.underlay import bridge_steps
-from .forwarding import DOCKER_WILL_DROP, forwarding_steps
+from .forwarding import DOCKER_WILL_DROP, former_routing, forwarding_steps
 from .spec import Bridge, Names
 from .systemd import unit_removal_steps
 
@@ -75,16 +76,23 @@ def expected_link(links: Links, bridge: Bridge) -> Link:
     return replace(links.get(bridge.name) or new, mtu=bridge.settings.mtu, address=bridge.settings.hwaddr)
 
 
-def plan_bridge(links: Links, bridge: Bridge, userspace: bool) -> BridgePlan:
-    """Return the plan that creates or repairs a bridge. `userspace` says whether Open vSwitch uses the netdev datapath."""
+def plan_bridge(links: Links, bridge: Bridge, userspace: bool, postpones_update: bool = False) -> BridgePlan:
+    """Return the plan that creates or repairs a bridge. `userspace` says whether Open vSwitch uses the netdev datapath.
+
+    With `postpones_update`, a bridge that an earlier release created without the isolation rules does not get them.
+    """
     names, settings, link = bridge.names, bridge.settings, links.get(bridge.name)
     if link and not settings.is_ovs and not _is_own(link, names):
         raise InvalidInput([name_in_use(bridge.name)])
     record = read_record(names.file("json"))
     applied, desired = IpConfig.from_record(record), bridge.ip_config
-    recording = record_steps(
-        names.file("json"), {"uplink": names.uplink, "name": bridge.name, "is_ovs": settings.is_ovs, **desired.to_record()}
-    )
+    identity = {"uplink": names.uplink, "name": bridge.name, "is_ovs": settings.is_ovs}
+    if record and postpones_update and not record.get("isolated"):
+        rules = ruleset(bridge, ())
+    else:
+        rules = ruleset(bridge, isolation_rules(bridge, former_routing(links, bridge.routed_versions)))
+        identity["isolated"] = True
+    recording = record_steps(names.file("json"), {**identity, **desired.to_record()})
     setup = _setup_actions(bridge, userspace)
     current = read_ip_config(links, link, with_routes=bool(applied.routes or desired.routes)) if link else IpConfig()
     addresses = ip_steps(bridge.name, None, current=current, applied=applied, desired=desired)
@@ -94,9 +102,9 @@ def plan_bridge(links: Links, bridge: Bridge, userspace: bool) -> BridgePlan:
         *(_repair_steps(bridge, link) if link else [_creation_step(bridge, setup)]),
         *addresses,
         *(recording if record else ()),
-        *nftables_steps(names.table, ruleset(bridge)),
+        *nftables_steps(names.table, rules),
         *docker_steps(names, bridge),
-        *unit_steps(_boot_unit(bridge, setup, at_boot)),
+        *unit_steps(_boot_unit(bridge, setup, [*at_boot, Run(names.table.load)] if rules else at_boot)),
         *dnsmasq_steps(names, configuration(bridge), restart=bool(addresses)),
     ]
     first = forwarding if record else [*recording, *bridge_steps(bridge.name, present=True), *forwarding]
@@ -141,15 +149,14 @@ def _repair_steps(bridge: Bridge, link: Link) -> list[Step]:
     return sysctl_steps(link.name, different, current) + set_steps(link, {**native, "up": True})
 
 
-def _boot_unit(bridge: Bridge, setup: tuple[object, ...], forwarding: list[Run]) -> Unit:
+def _boot_unit(bridge: Bridge, setup: tuple[object, ...], first: list[Run]) -> Unit:
     names, is_ovs = bridge.names, bridge.settings.is_ovs
     # A nested tuple may fail, as this action does if the bridge exists.
     create = [] if is_ovs else [(AddBridge(bridge.name, bridge.settings.hwaddr),)]
-    rules = [Run(names.table.load)] if ruleset(bridge) else []
     return Unit(
         names.boot_unit,
         f"Managed bridge of the OVN uplink {names.uplink}",
-        (*forwarding, *rules, *create, *setup, *bridge.ip_config.actions(bridge.name)),
+        (*first, *create, *setup, *bridge.ip_config.actions(bridge.name)),
         before=f"overlay-ovn-uplink-{names.key}.service ovn-controller.service",
         after="network.target nftables.service ovs-vswitchd.service",
         needs=bridge.name if is_ovs else None,

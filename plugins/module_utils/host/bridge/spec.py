@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from ...firewall.nftables import OwnTable
+from ...network.base.addresses import Address
 from ...network.state.managed_bridge import ManagedBridge
 from ...network.state.uplink import Uplink
 from ..links.config_files import etc
@@ -49,6 +50,7 @@ class Bridge:
     uplink: Uplink
     settings: ManagedBridge
     docker_firewall: bool = False
+    bgp_peers: tuple[Address, ...] = ()
 
     @property
     def name(self) -> str:

@@ -8,11 +8,12 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from ipaddress import ip_network
 from typing import Any
 
 from ...model import values
 from ..base import forms
-from ..base.addresses import Address, Interface, stable_mac
+from ..base.addresses import Address, Interface, Prefix, stable_mac
 from ..base.reading import Reading
 
 MANAGED_ONLY = (
@@ -25,6 +26,8 @@ MANAGED_ONLY = (
     "dns_mode",
     "dns_search",
     "raw_dnsmasq",
+    "host_metadata",
+    "host_routing",
     *(f"ipv{version}_{key}" for version in (4, 6) for key in ("nat", "nat_address", "routing", "dhcp", "dhcp_expiry")),
 )
 MTU_RANGE = range(1280, 16385)
@@ -32,6 +35,18 @@ MTU_RANGE = range(1280, 16385)
 NAME = re.compile(r"(?!(all|default)$)[A-Za-z][A-Za-z0-9_-]{0,14}")
 # dnsmasq silently extends shorter leases.
 MIN_LEASE_SECONDS = 120
+# Where cloud providers give a host its credentials and user data. They also serve DNS and NTP there, so only other TCP ports are blocked.
+METADATA_SERVICES = (
+    "169.254.0.0/16",
+    "100.100.100.200",  # Alibaba Cloud
+    "168.63.129.16",  # Azure
+    "fd00:42::42",  # Scaleway
+    "fd00:c1::a9fe:a9fe",  # Oracle Cloud
+    "fd00:ec2::254",  # AWS
+    "fd00:a9fe:a9fe::1",  # Akamai
+    "fd20:ce::254",  # Google Cloud
+)
+DNS_PORT = 53
 
 
 @dataclass(frozen=True)
@@ -63,6 +78,8 @@ class ManagedBridge:
     dns_mode: str
     search: tuple[str, ...]
     raw_dnsmasq: str
+    blocked_metadata: tuple[Prefix, ...]
+    host_routing: bool
 
 
 def read_managed_bridge(reading: Reading, addresses: Mapping[int, Interface | None]) -> ManagedBridge | None:
@@ -97,7 +114,15 @@ def read_managed_bridge(reading: Reading, addresses: Mapping[int, Interface | No
         dns_mode=reading.get("dns_mode", "managed"),
         search=tuple(reading.checked(where, _domain, text) for where, text in reading.items("dns_search")),
         raw_dnsmasq=reading.get("raw_dnsmasq", ""),
+        blocked_metadata=blocked_metadata(reading.options),
+        host_routing=reading.get("host_routing", False),
     )
+
+
+def blocked_metadata(uplink: Mapping[str, Any]) -> tuple[Prefix, ...]:
+    """Return the metadata services that the hosts of an uplink with these options block."""
+    is_blocked = uplink.get("managed") and not uplink.get("host_metadata")
+    return tuple(map(ip_network, METADATA_SERVICES)) if is_blocked else ()
 
 
 def _family(reading: Reading, version: int, address: Interface | None) -> BridgeFamily | None:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any
@@ -12,7 +13,6 @@ from typing import Any
 from ...errors import Fault, InvalidInput, Refused, sure
 from ...host.bridge.conflicts import host_conflicts, mutual_conflicts, name_in_use, route_conflicts
 from ...host.bridge.firewall.drops import firewall_warnings
-from ...host.bridge.firewall.tables import ruleset
 from ...host.bridge.forwarding import advertisement_warnings
 from ...host.bridge.outages import outages
 from ...host.bridge.plan import BridgePlan, expected_link, ovs_rows, plan_bridge
@@ -25,6 +25,8 @@ from ...host.uplink.parent import UplinkParent
 from ...host.uplink.rows import CurrentWiring, WiringPlan
 from ...host.uplink.spec import AUTO, NATIVE, OVS, read_uplink
 from ...input.normalize import normalize
+from ...model.stored_format import ACCEPT_FORMAT, LATER
+from ...network.base import forms
 from ...network.base.reading import Reading
 from ...network.state import uplink as definition
 from ...ovsdb.session import Session
@@ -42,9 +44,13 @@ def read_bridge(params: Mapping[str, Any]) -> Bridge:
     for option in ("type", "bridge"):
         if params.get(option) not in (None, AUTO):
             reading.fault(option, f"{params[option]} cannot be set for a managed bridge. Use the options bridge_driver and parent instead.")
+    peers = tuple(
+        reading.checked(f"bgp_peer_addresses[{index}]", forms.address, text)
+        for index, text in enumerate(params.get("bgp_peer_addresses") or ())
+    )
     if reading.faults:
         raise InvalidInput(reading.faults)
-    return Bridge(uplink, sure(uplink.bridge), bool(params.get("docker_firewall")))
+    return Bridge(uplink, sure(uplink.bridge), bool(params.get("docker_firewall")), peers)
 
 
 def plan_managed(
@@ -63,7 +69,7 @@ def plan_managed(
         raise InvalidInput(errors)
     if not check_mode:
         _require_programs(bridge)
-    plan = plan_bridge(links, bridge, userspace=uplink.datapath_type == "netdev")
+    plan = plan_bridge(links, bridge, userspace=uplink.datapath_type == "netdev", postpones_update=os.environ.get(ACCEPT_FORMAT) == LATER)
     plan.warnings += warnings + firewall_warnings(bridge) + (advertisement_warnings() if 6 in bridge.routed_versions else [])
     if bridge.settings.is_ovs:
         return UplinkParent(OVS, bridge.name, None), WiringPlan(bridge.name, rows=ovs_rows(bridge, uplink.datapath_type)), plan
@@ -74,7 +80,7 @@ def plan_managed(
 
 def _require_programs(bridge: Bridge) -> None:
     for program, package, needed in (
-        ("nft", "nftables", ruleset(bridge)),
+        ("nft", "nftables", True),
         ("dnsmasq", "dnsmasq (Debian: dnsmasq-base)", bridge.needs_dnsmasq),
     ):
         if needed and not find_program(program):

@@ -43,6 +43,7 @@ ARGUMENTS = merge(
         "datapath_type": {"type": "str", "choices": list(DATAPATHS)},
         "managed_bridge": {"type": "dict"},
         "docker_firewall": {"type": "bool", "default": False},
+        "bgp_peer_addresses": {"type": "list", "elements": "str"},
         "migrate_address": {"type": "bool", "default": False},
         "force": {"type": "bool", "default": False},
         "wait_timeout": {"type": "int", "default": 15},

@@ -47,6 +47,8 @@ OPTIONS = {
     "dns_mode": {"type": "str", "choices": ["managed", "dynamic", "none"]},
     "dns_search": TEXTS,
     "raw_dnsmasq": TEXT,
+    "host_metadata": FLAG,
+    "host_routing": FLAG,
     "dns_nameservers": TEXTS,
     "ovn_ingress_mode": {"type": "str", "choices": ["l2proxy", "routed"], "default": "l2proxy"},
     "shared_switch": FLAG,

@@ -19,7 +19,7 @@ from ...reports.health.causes import ROUTERS
 from ...runtime.survey import Check, checks
 from ...summary import journal
 from .keys import OPTION, bgp_keys, is_speaker, without_bgp
-from .settings import speaker_settings
+from .settings import peer_addresses, speaker_settings
 from .status import status_report
 
 
@@ -87,6 +87,10 @@ class Bgp(Feature):
 
     def refreshed_hosts(self) -> list[str]:
         return self.speakers
+
+    def bridge_options(self) -> dict[str, Any]:
+        addresses = peer_addresses(self.site.resources.given("ovn_uplinks") or [], self.site.host.uplink_parents)
+        return {"bgp_peer_addresses": addresses} if addresses else {}
 
     def network_options(self) -> dict[str, Any]:
         return {"return_bgp_routes": True} if self.speakers else {}

@@ -61,6 +61,17 @@ def speaker_settings(uplinks: list[Any], host: Mapping[str, Any]) -> Speaker:
     )
 
 
+def peer_addresses(uplinks: list[Any], parents: Mapping[str, Any] | None) -> list[str]:
+    """Return the addresses of a host's peers, without reading their passwords. speaker_settings() reports invalid input."""
+    parser = Parser()
+    addresses: set[str] = set()
+    for given, uplink in zip(uplinks, resource_list(uplinks, "ovn_uplinks")[0]):
+        if isinstance(given, Mapping) and host_uplinks([uplink], parents, all_go=False):
+            for path, peer in _peers("", given, []):
+                addresses.update(parser.address(path, peer[key]) for key in peer if fold(key) == "address")
+    return sorted(addresses - {""})
+
+
 def _first(addresses: list[str], version: int) -> str | None:
     return next((each for each in addresses if (":" in each) == (version == 6) and not each.startswith("fe80:")), None)
 

@@ -11,3 +11,7 @@
       - 'added row ACL\[from-lport 1[01] \(?eth\.dst == \S+ .* /\* \S+ \*/\]'
       - 'added row Logical_Router_Policy\[510 inport == "\S+-lr-lrp-ext" && ip[46]\.dst == .* // \S+-lrp-peer-'
       - 'added row Logical_Router_Policy\[500 inport == "\S+-lr-lrp-ext" && outport == "\S+-lrp-peer"\]'
+  - corrects: A managed bridge lent the host's identity to instances, and made the host route between its physical interfaces.
+    differences:
+      - 'host \S+ uplink\[\S+\] gained bgp_peer_addresses='
+      - '^update: \S+ /etc/overlay-ovn/bridges/(?!published)\S+\.nft gained '

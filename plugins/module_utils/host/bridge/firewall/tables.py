@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The NAT table of a managed bridge, and the steps that install it and the other tables of bridges."""
+"""The nftables table of a managed bridge, and the steps that install it and the other tables of bridges."""
 
 from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 
 from ....firewall.nftables import OwnTable
@@ -21,6 +21,7 @@ from ..systemd import drop_in_steps
 UNDERLAY_DIRECTORY = "overlay-ovn/underlay-firewall"
 HOOKS = {
     "postrouting": "type nat hook postrouting priority 100",
+    "translated": "type filter hook postrouting priority 110",
     "forward": "type filter hook forward priority 0",
     # The DNAT rules of other software, at priority -100, take precedence.
     "prerouting": "type nat hook prerouting priority -99",
@@ -28,8 +29,8 @@ HOOKS = {
 }
 
 
-def ruleset(bridge: Bridge) -> str:
-    """Return an nft script that replaces the bridge's table atomically, or an empty string if the bridge needs no rules."""
+def ruleset(bridge: Bridge, isolation: Iterable[tuple[str, str]]) -> str:
+    """Return an nft script that replaces the bridge's table atomically. `isolation` has further rules, each with its chain."""
     chains: dict[str, list[str]] = {}
     for version, family in bridge.settings.families.items():
         ip, subnet = "ip" if version == 4 else "ip6", family.address.network
@@ -41,6 +42,8 @@ def ruleset(bridge: Bridge) -> str:
                 f'meta nfproto ipv{version} {one} "{bridge.name}" {other} != "{bridge.name}" reject'
                 for one, other in (("iifname", "oifname"), ("oifname", "iifname"))
             )
+    for chain, rule in isolation:
+        chains.setdefault(chain, []).append(rule)
     # NAT and the underlay firewall are loaded in one transaction. Unlike a file name, a pattern may match nothing (nft(8)).
     guard = f'\ninclude "{etc(UNDERLAY_DIRECTORY)}/*.nft"' if "postrouting" in chains else ""
     return table_script(bridge.names.table, chains) + guard

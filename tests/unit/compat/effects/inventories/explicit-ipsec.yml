@@ -30,3 +30,10 @@
           bgp_ipv6_nexthop: fd42:18::1
       ovn_networks:
         - {name: net1, network: br0}
+
+2.0.0:
+  all:
+    vars:
+      ovn_uplinks:
+        - {name: br1, type: bridge, managed: true, ipv4_address: 10.174.0.1/24, ipv4_ovn_ranges: [10.174.0.100-10.174.0.199],
+           host_metadata: true, host_routing: true}

@@ -1,0 +1,29 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The format update lists the paths that the hosts of a managed bridge close."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from .test_format_update import BRIDGE, SITE, make_older
+
+
+@pytest.mark.parametrize(
+    ("options", "remedies"),
+    [
+        ({}, ["host_metadata", "host_routing"]),
+        ({"host_metadata": True}, ["host_routing"]),
+        ({"host_routing": True}, ["host_metadata"]),
+        ({"ipv4_routing": False}, []),
+        ({"managed": False}, []),
+    ],
+)
+def test_each_closed_path_is_listed_once_with_its_remedy(site, database, options, remedies):
+    site.apply({**SITE, "uplinks": [{**BRIDGE, "managed": options.get("managed", True)}]})
+    make_older(database)
+    changes = site.apply({**SITE, "uplinks": [{**BRIDGE, **options}]}, check=True).get("format_changes", [])
+    assert re.findall(r"bridge br0 .* set (host_\w+): true", "\n".join(changes)) == remedies
