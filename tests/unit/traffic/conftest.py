@@ -15,3 +15,9 @@ from .world import World
 def world(northbound, fabric):
     with ExitStack() as stack:
         yield World(Site(northbound), fabric, stack)
+
+
+@pytest.fixture(autouse=True)
+def _accept_format(monkeypatch):
+    """Some tests give a network the format of an earlier release. tests/unit/document/test_format_update.py tests the confirmation."""
+    monkeypatch.setenv("OVN_ACCEPT_FORMAT", "8")

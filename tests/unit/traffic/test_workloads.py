@@ -92,6 +92,8 @@ def write_format_4(database, has_arp_filter):
         *f"lr-policy-del overlay-a1-lr 1 -- lr-policy-del overlay-a1-lr 2 -- set Logical_Switch {SWITCH} external_ids:overlay_format=4 "
         f"-- remove Logical_Switch {SWITCH} other_config mcast_eth_src mcast_ip4_src mcast_ip6_src".split()
     )
+    (external,) = (row["name"] for row in database.rows("Logical_Switch") if row["name"] != SWITCH)
+    database.nbctl("acl-del", external)
     if has_arp_filter:
         match = f'outport == "{SWITCH}-lsp-router" && arp.op == 1 && arp.tpa == $overlay_a1_routes_ip4 && arp.tpa != {{10.0.1.1}}'
         database.nbctl(
