@@ -28,6 +28,9 @@ BUILT_CONDITION = re.compile(rf"""(?<![\w.])({"|".join(CONDITIONS)})['"]?\s*[:=]
 # These hold the variables of other hosts or all variables, and are never the source of a rule by name.
 NOT_FOLLOWED = frozenset({"hostvars", "vars", "groups", "ansible_facts"})
 
+# The literal strings of rules: for each combination of option names, the combinations of their values.
+Literals = dict[tuple[str, ...], set[tuple[str, ...]]]
+
 
 class RuleSource:
     """Input before templating, with the `variables` that its templates can reference. `evaluate` returns the value of a template."""
@@ -46,8 +49,9 @@ class RuleSource:
         """Return whether an empty string in an evaluated rule comes from a template."""
         if fold(key) in self._built:
             return True
-        candidates = self._blank_templates.get(key, ())
-        return any(all(rule.get(name) == value for name, value in literals.items()) for literals in candidates)
+        strings = {name: value for name, value in rule.items() if isinstance(value, str)}
+        candidates = self._blank_templates.get(key, {})
+        return any(tuple(map(strings.get, names)) in values for names, values in candidates.items())
 
     @cached_property
     def _sources(self) -> list[Any]:
@@ -64,14 +68,14 @@ class RuleSource:
         return {name for template in _templates(self._sources) for name in BUILT_CONDITION.findall(template)}
 
     @cached_property
-    def _blank_templates(self) -> dict[str, list[dict[str, str]]]:
+    def _blank_templates(self) -> dict[str, Literals]:
         """By condition, the written rules in which it is a template without a result. Their literal strings identify them."""
-        found: dict[str, list[dict[str, str]]] = {}
+        found: dict[str, Literals] = {}
         for rule in _rules(self._sources):
             literals = {name: value for name, value in rule.items() if isinstance(value, str) and not _is_template(value)}
             for key in _conditions(rule):
                 if _is_template(rule[key]) and self._has_no_result(rule[key]):
-                    found.setdefault(key, []).append(literals)
+                    found.setdefault(key, {}).setdefault(tuple(literals), set()).add(tuple(literals.values()))
         return found
 
     def _has_no_result(self, template: str) -> bool:

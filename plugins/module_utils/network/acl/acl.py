@@ -13,6 +13,7 @@ from ...model import values
 from ..base.flavors import FLAVORS
 from ..base.reading import Reading
 from ..state.acl import Acl, Rule, Subject
+from ..state.derived import derived, grouped
 from ..state.document import Document, Network
 from .log_meter import read_log_rate
 from .rule import DIRECTIONS, NAMED_SIDE, read_rule
@@ -60,8 +61,8 @@ def _merge_duplicates(rules: list[Rule], reading: Reading) -> list[Rule]:
 
 def check_acl(acl: Acl, document: Document, reading: Reading) -> None:
     """What its rules speak of exists, and means something in each network that it is in force on."""
-    for other in document.acls.known():
-        if other.name != acl.name and other.group == acl.group:
+    for other in _acls_by_group(document).get(acl.group, ()):
+        if other.name != acl.name:
             reading.fault("base_name", f"the port group name {acl.group} is already used by ACL {other.name}. Choose a different base_name.")
     for where, subject in acl.subjects():
         if problem := _problem(subject, document):
@@ -69,6 +70,11 @@ def check_acl(acl: Acl, document: Document, reading: Reading) -> None:
     for network in document.users_of(acl.name) if concerns_networks(acl, document) else ():
         for where, problem in _unfit(acl, network):
             reading.fault(where, problem)
+
+
+@derived
+def _acls_by_group(document: Document) -> dict[str, list[Acl]]:
+    return grouped((acl.group, acl) for acl in document.acls.known())
 
 
 def concerns_networks(acl: Acl, document: Document) -> bool:

@@ -16,6 +16,7 @@ from ..base.addresses import Prefix, parse_range
 from ..base.memory import remembered
 from ..base.reading import Reading
 from ..state.acl import AddressSet
+from ..state.derived import derived, grouped
 from ..state.document import Document
 from .subjects import read_name, without_host_bits
 
@@ -64,11 +65,16 @@ def _expanded(text: str) -> list[Prefix]:
 
 
 def check_address_set(address_set: AddressSet, document: Document, reading: Reading) -> None:
-    for other in document.address_sets.known():
-        if other.name != address_set.name and other.base == address_set.base:
+    for other in _sets_by_base(document).get(address_set.base, ()):
+        if other.name != address_set.name:
             reading.fault("base_name", (
                 f"the OVN name prefix {address_set.base} is already used by address set {other.name}. Choose a different base_name."
             ))
+
+
+@derived
+def _sets_by_base(document: Document) -> dict[str, list[AddressSet]]:
+    return grouped((each.base, each) for each in document.address_sets.known())
 
 
 def address_set_home(options: dict) -> Ref:

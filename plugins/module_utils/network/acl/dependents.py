@@ -11,6 +11,7 @@ from ...model import northbound as nb
 from ...model.rows import Row, Scope
 from ..base.uses import Address
 from ..state.acl import Acl
+from ..state.derived import derived
 from ..state.document import Document, Network
 from ..state.kind import is_same
 from ..state.nic import KIND, Nic
@@ -27,7 +28,7 @@ def usage_dependents(acls: Collection[str], network: str, document: Document) ->
     return [
         ("networks", (peer.name,))
         for peer in peer_networks(document.networks[network], document)
-        if not _matched_acls(peer, document).isdisjoint(acls)
+        if not _matched_acls(peer.name, document).isdisjoint(acls)
     ]
 
 
@@ -94,7 +95,13 @@ def _acl_names(nics: list[Nic], network: Network) -> set[str]:
 def _is_listed(nics: list[Nic], network: Network, document: Document) -> bool:
     """Return whether a rule of the network lists the port or the addresses of one of these NICs."""
     names, places = _acl_names(nics, network), {"internal", "external"} if any(nic.all_routes for nic in nics) else {"internal"}
-    return any(acl.matched_acls & names or acl.subject_kinds & places for acl in _active_acls(network, document))
+    return bool(_matched_acls(network.name, document) & names or _subject_kinds(network.name, document) & places)
+
+
+@derived
+def _subject_kinds(network: str, document: Document) -> set[str]:
+    """Return the kinds of sources and destinations that the rules of a network use."""
+    return {kind for acl in _active_acls(document.networks[network], document) for kind in acl.subject_kinds}
 
 
 def _listed(nic: Nic, network: Network) -> tuple[object, ...]:
@@ -105,12 +112,13 @@ def _listed(nic: Nic, network: Network) -> tuple[object, ...]:
 
 def peering_dependents(identity: tuple[str, ...], document: Document) -> list[Address]:
     """Return the networks of a created or deleted peering whose rules can match the NICs of a peer."""
-    return [("networks", (name,)) for name in identity if name in document.networks and _matched_acls(document.networks[name], document)]
+    return [("networks", (name,)) for name in identity if name in document.networks and _matched_acls(name, document)]
 
 
-def _matched_acls(network: Network, document: Document) -> set[str]:
+@derived
+def _matched_acls(network: str, document: Document) -> set[str]:
     """Return the ACLs whose members the rules of a network list."""
-    return {matched for acl in _active_acls(network, document) for matched in acl.matched_acls}
+    return {matched for acl in _active_acls(document.networks[network], document) for matched in acl.matched_acls}
 
 
 def _active_acls(network: Network, document: Document) -> list[Acl]:

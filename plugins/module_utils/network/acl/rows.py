@@ -132,8 +132,9 @@ def nic_group_rows(nic: Nic, port: Ref, wanted: list[Acl], document: Document) -
     network, ports = document.networks[nic.network], frozenset([port])
     joins, leaves = Members(add=ports), Members(remove=ports)
     edits: dict[str, Members] = {}
+    names = {acl.name for acl in wanted}
     for acl in {each.name: each for each in [*wanted, *_former_acls(nic, document)]}.values():
-        joined = joined_groups(acl, nic, network) if acl in wanted else set()
+        joined = joined_groups(acl, nic, network) if acl.name in names else set()
         edits |= {group: joins if group in joined else leaves for group in acl.groups}
         if joined or document.is_in_force(acl.name, network.name):  # otherwise the network deletes the member groups
             edits |= {member_group(group, network.names): edits[group] for group in acl.address_groups}

@@ -6,33 +6,13 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import dataclass
-from functools import lru_cache
-from ipaddress import ip_network
 
-from ..state.acl import Acl, Rule, Subject
+from ..state.acl import Acl, Rule
 from ..state.document import Document, Network
 from ..state.nic import Nic
+from .coverage import RuleIndex, covers, header_fields
 from .default_actions import default_action
-from .rule import DIRECTIONS, ICMP, PORT_MAX
-
-LAST_ADDRESS = {4: 2**32 - 1, 6: 2**128 - 1}
-
-
-@dataclass(frozen=True)
-class Values:
-    """The values that a rule accepts in one header field: merged ranges, and names whose addresses can change."""
-
-    ranges: tuple[tuple[int, int], ...]
-    names: frozenset[tuple[str, ...]]
-    is_any: bool
-
-    def covers(self, other: Values) -> bool:
-        return (
-            self.is_any
-            or other.names <= self.names
-            and all(any(low <= first and last <= high for low, high in self.ranges) for first, last in other.ranges)
-        )
+from .rule import DIRECTIONS
 
 
 def warn_in_acl(acl: Acl, document: Document) -> None:
@@ -63,11 +43,18 @@ def warn_in_assignment(network: Network, nic: Nic | None, document: Document) ->
 
 def is_covered(rule: Rule, others: Sequence[Rule]) -> bool:
     """Return whether, in each IP version, one of the other rules matches all packets of a rule."""
-    return all(any(_covers(other, rule, version) for other in others) for version in (4, 6) if _fields(rule, version))
+    return all(any(covers(other, rule, version) for other in others) for version in (4, 6) if header_fields(rule, version))
 
 
 def _warn(messages: Iterable[str], document: Document) -> None:
-    document.notices += [message for message in messages if message not in document.notices]
+    reported = document.cache.setdefault("shadowing warnings", set())
+    new = [message for message in messages if message not in reported]
+    reported.update(new)
+    document.notices += new
+
+
+def _conflicts(one: Rule, other: Rule) -> bool:
+    return one.action != other.action and not (one.allows and other.allows)
 
 
 def _shadowed(acls: Sequence[Acl], direction: str, allows_by_default: bool, versions: Collection[int]) -> Iterator[str]:
@@ -78,67 +65,21 @@ def _shadowed(acls: Sequence[Acl], direction: str, allows_by_default: bool, vers
         for rule in acl.enabled_rules
         if rule.direction == direction
     ]
+    examples = {(priority, rule.action): rule for priority, _acl, rule in ranked}
     stronger = {
-        (priority, action): [(acl, rule) for other, acl, rule in ranked if other > priority and rule.action != action]
-        for priority, action in {(priority, rule.action) for priority, _acl, rule in ranked}
+        (priority, action): [(acl, rule) for other, acl, rule in ranked if other > priority and _conflicts(rule, example)]
+        for (priority, action), example in examples.items()
+    }
+    indexes = {
+        (rank, version): RuleIndex([rule for _acl, rule in rules], version) for rank, rules in stronger.items() for version in versions
     }
     for priority, acl, rule in ranked:
-        conflicting = [each for each in stronger[priority, rule.action] if not (rule.allows and each[1].allows)]
-        winners = [
-            next((each for each in conflicting if _covers(each[1], rule, version)), None)
-            for version in versions
-            if conflicting and _fields(rule, version)
-        ]
-        if winners and winners[0] and all(winners):
-            other, winner = winners[0]
+        rank = priority, rule.action
+        winners = [indexes[rank, version].first_covering(rule) for version in versions if stronger[rank] and header_fields(rule, version)]
+        if winners and winners[0] is not None and None not in winners:
+            other, winner = stronger[rank][winners[0]]
             yield (
                 f"Rule {rule.where} of ACL {acl.name} never applies{'' if other is acl else f' together with ACL {other.name}'}: "
                 f"{winner.where} of ACL {other.name} matches all of its packets, and {winner.action} takes precedence over {rule.action} in any order. "
                 f"Narrow that rule, or replace it with security_acls_default_{direction}_action and security_acls_default_{direction}_logged."
             )
-
-
-def _covers(strong: Rule, weak: Rule, version: int) -> bool:
-    if (
-        strong.protocol not in (None, weak.protocol)
-        or strong.icmp_type not in (None, weak.icmp_type)
-        or strong.icmp_code not in (None, weak.icmp_code)
-    ):
-        return False
-    fields = _fields(strong, version)
-    return bool(fields) and all(map(Values.covers, fields, _fields(weak, version)))
-
-
-@lru_cache(maxsize=8192)
-def _fields(rule: Rule, version: int) -> tuple[Values, ...]:
-    """Return the ports and addresses of a rule, or nothing if it matches no packet of this IP version."""
-    fields = (
-        _ports(rule.destination_ports),
-        _ports(rule.source_ports),
-        _addresses(rule.source, version),
-        _addresses(rule.destination, version),
-    )
-    return fields if ICMP.get(rule.protocol or "", version) == version and all(each.ranges or each.names for each in fields) else ()
-
-
-def _ports(texts: Sequence[str]) -> Values:
-    # Nothing uses port 0, so 1-65535 means all ports.
-    ranges = [(int(text.partition("-")[0]), int(text.rpartition("-")[2])) for text in texts]
-    return _values([(0, 0), *ranges] if texts else [(0, PORT_MAX)], (), PORT_MAX)
-
-
-def _addresses(subjects: Sequence[Subject], version: int) -> Values:
-    ranges = [(int(ip_network(each.words[0])[0]), int(ip_network(each.words[-1])[-1])) for each in subjects if each.version == version]
-    return _values(
-        ranges if subjects else [(0, LAST_ADDRESS[version])], (each.meaning for each in subjects if not each.version), LAST_ADDRESS[version]
-    )
-
-
-def _values(ranges: Iterable[tuple[int, int]], names: Iterable[tuple[str, ...]], highest: int) -> Values:
-    merged: list[tuple[int, int]] = []
-    for first, last in sorted(ranges):
-        if merged and first <= merged[-1][1] + 1:
-            merged[-1] = merged[-1][0], max(last, merged[-1][1])
-        else:
-            merged.append((first, last))
-    return Values(tuple(merged), frozenset(names), merged == [(0, highest)])

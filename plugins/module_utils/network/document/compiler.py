@@ -672,6 +672,7 @@ class _Compiler:
         for name, settings in settled.items():
             document.entries["networks"][name,] = settings
             document.networks[name] = Network(settings, outer[name], self._members(settings))
+        document.derived.clear()
 
     def _check(self, document: Document, touched: list[Address]) -> None:
         for name, identity in touched:

@@ -5,9 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 
 from ..base.uses import Address
+from ..state.derived import grouped
 from ..state.document import Document
 from .kinds import KINDS, references_of
 
@@ -19,28 +20,28 @@ def users_of(
 
     What C(staying) needs is what it is as C(given), in C(document); the rest is as it was, in C(former).
     """
-    found: dict[Address, list[Address]] = {}
-    for needed in going:
-        if not _is_replaced(needed, staying):
-            users = [user for user in dict.fromkeys([*_using(needed, document), *_using(needed, former)])
-                     if user in staying and needed in needs(user, document if user in given else former, {needed[0]})]
-            found.update({needed: users} if users else {})
+    found: dict[Address, list[Address]] = {needed: [] for needed in going if not _is_replaced(needed, staying)}
+    for name, addresses in grouped((needed[0], needed) for needed in found).items():
+        searches = dict.fromkeys(search for needed in addresses for search in _searches(needed))
+        candidates = dict.fromkeys((kind, each) for kind, of in searches for side in (document, former) for each in side.using(kind, of))
+        for user in (each for each in candidates if each in staying):
+            for needed in found.keys() & needs(user, document if user in given else former, {name}):
+                found[needed].append(user)
     kinds = list(KINDS)
-    return {need: sorted(users, key=lambda user: (kinds.index(user[0]), user[1])) for need, users in found.items()}
+    return {need: sorted(users, key=lambda user: (kinds.index(user[0]), user[1])) for need, users in found.items() if users}
 
 
-def _using(address: Address, document: Document) -> list[Address]:
-    """The entries that may need another: those that speak of it, and those of its network that may draw on it."""
+def _searches(address: Address) -> Iterator[tuple[str, Address]]:
+    """Yield each resource type that may need a resource, with what those resources reference: the resource itself, or its network."""
     name, identity = address
     if name == "uplinks":  # A NIC references an uplink only through its network, which may be moving to another uplink.
-        return [("networks", each) for each in document.using("networks", address)]
-    found = []
+        yield "networks", address
+        return
     for kind in KINDS.values():
         if name in kind.references:
-            found += [(kind.plural, each) for each in document.using(kind.plural, address)]
+            yield kind.plural, address
         if name in kind.draws_on:
-            found += [(kind.plural, each) for each in document.using(kind.plural, ("networks", identity[:1]))]
-    return found
+            yield kind.plural, ("networks", identity[:1])
 
 
 def needs(user: Address, document: Document, kinds: Collection[str]) -> list[Address]:

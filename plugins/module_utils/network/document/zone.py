@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 
@@ -144,9 +145,9 @@ def _line(text: str) -> str:
 
 def _check_aliases(zone: Zone, reading: Reading) -> None:
     """A name that stands for another one has no records of its own."""
+    counts = Counter(record.name for record in set(zone.extra))
     for each in zone.extra:
-        beside = [other for other in zone.extra if other.name == each.name and other != each]
-        if each.type == "CNAME" and (beside or each.name == zone.name):
+        if each.type == "CNAME" and (counts[each.name] > 1 or each.name == zone.name):
             reading.fault("records", (
                 f"{each.name} is a CNAME and also has other records, which DNS does not allow. Remove the CNAME or the other records."
             ))
@@ -226,8 +227,9 @@ def check_zone(zone: Zone, records: list[Record], reading: Reading) -> None:
                 f"name server {server} is inside the zone but has no address record. Add an A or AAAA record for it."
             ))
     aliases = {record.name for record in zone.extra if record.type == "CNAME"}
+    listed = set(zone.extra)
     for record in records:
-        if record.name in aliases and record not in zone.extra:
+        if record.name in aliases and record not in listed:
             reading.fault("records", f"the CNAME {record.name} conflicts with the name of an instance. Choose another name.")
 
 

@@ -10,6 +10,7 @@ import ipaddress
 from ..base import forms
 from ..base.addresses import Address
 from ..base.reading import Reading
+from ..state.derived import derived, grouped
 from ..state.document import Document, Network
 from ..state.listener import Listener
 from .health import reserved_source
@@ -30,12 +31,19 @@ def listen_address(listener: Listener, document: Document) -> Address | None:
     return chosen(listener, document) if listener.is_automatic else listener.address
 
 
+@derived
+def listeners_by_address(network: str, document: Document) -> dict[Address | None, list[Listener]]:
+    """Return the forwards and load balancers of a network by the address that they have."""
+    return grouped((listen_address(each, document), each) for each in listeners(network, document))
+
+
 def is_internal(address: Address, network: Network) -> bool:
     """Whether an address is one of the network's own subnet."""
     subnet = network.settings.sides[address.version].subnet
     return subnet is not None and address in subnet
 
 
+@derived
 def reserved(name: str, document: Document) -> set[Address]:
     """The addresses in a network's subnets that instances cannot have: what is listened on, and where probes come from."""
     network, own = document.networks[name], listeners(name, document)

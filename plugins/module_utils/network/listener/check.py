@@ -8,6 +8,7 @@ from __future__ import annotations
 from ...errors import Lack, sure
 from ..base.addresses import Address, is_host
 from ..base.reading import Reading
+from ..state.derived import derived, grouped
 from ..state.document import Document, Network
 from ..state.listener import Listener
 from ..state.nic_addressing import addressing
@@ -61,12 +62,26 @@ def _check_internal(listener: Listener, network: Network, document: Document, re
     users = {side.router: "the router"}
     if side.subnet and not is_host(address, side.subnet):
         users[address] = "the network address" if address == side.subnet.network_address else "the broadcast address"
-    users |= {each: f"NIC {nic.instance} {nic.device}" for nic in document.nics_of(network.name) for each in addressing(nic, document).known}
-    users |= {each: f"NIC {nic.instance} {nic.device} as a shared address" for nic in document.nics_of(network.name) for each in nic.shared}
-    beside = [each for each in listeners(network.name, document) if (each.kind, each.identity) != (listener.kind, listener.identity)]
-    users |= {each.address: each.title for each in beside}
+    if nic := _nic_addresses(network.name, document).get(address):
+        users[address] = nic
+    for other in _listeners_by_requested_address(network.name, document)[address]:
+        if (other.kind, other.identity) != (listener.kind, listener.identity):
+            users[address] = other.title
     if address in users:
         reading.fault("listen_address", f"{address} is in use by {users[address]} in network {network.name}. Choose another address.")
+
+
+@derived
+def _nic_addresses(network: str, document: Document) -> dict[Address, str]:
+    """Return a description of the NIC that has or shares each address."""
+    nics = document.nics_of(network)
+    own = {each: f"NIC {nic.instance} {nic.device}" for nic in nics for each in addressing(nic, document).known}
+    return own | {each: f"NIC {nic.instance} {nic.device} as a shared address" for nic in nics for each in nic.shared}
+
+
+@derived
+def _listeners_by_requested_address(network: str, document: Document) -> dict[Address, list[Listener]]:
+    return grouped((each.address, each) for each in listeners(network, document))
 
 
 def _check_external(listener: Listener, address: Address, network: Network, document: Document, reading: Reading) -> None:

@@ -76,7 +76,7 @@ class Drain:
         """Return the instance's backends whose health check can succeed."""
         ports, network = _ports(self.nics(document), document), document.networks[self.network]
         for version in (4, 6):
-            for address in unprobeable(network, version, document):
+            for address in unprobeable(network.name, version, document):
                 ports.pop(address, None)
         return {key for _balancer, vip in self.vips(document) if can_drain(vip, document) for key in _keys(vip, ports)}
 

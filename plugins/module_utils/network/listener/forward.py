@@ -18,13 +18,12 @@ from ..base.refs import Refs, refs_of
 from ..state.document import Document, Network
 from ..state.listener import Listener, identity
 from ..state.settings import DNAT_AND_SNAT
-from .addresses import is_internal, listen_address, read_addresses
+from .addresses import is_internal, listen_address, listeners_by_address, read_addresses
 from .check import check_listener, check_targets
 from .peers import peer_switch_rows
 from .rows import marks, memory, responder, route_rows, selection_fields
 from .shared_rows import rows_needed_by
 from .targets import Target, check_named, read_target
-from .uplink_use import listeners
 from .vips import ALL_PORTS_PROTOCOL, PROTOCOLS, Balancers, Vip, balancer, balancers_absent, flushing
 
 KIND = "network_forwards"
@@ -187,6 +186,6 @@ def listener_absent(listener: Listener, document: Document) -> list[Row]:
     if not (network and address):
         return []
     stem = listener.row_stem(address)
-    if any(listen_address(each, document) == address and each.row_stem(address) == stem for each in listeners(network.name, document)):
+    if any(each.row_stem(address) == stem for each in listeners_by_address(network.name, document).get(address, ())):
         return []
     return balancers_absent(network.names, stem)

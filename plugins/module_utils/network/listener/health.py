@@ -11,6 +11,7 @@ from ...model import values
 from ..base import forms
 from ..base.addresses import Address, last_usable
 from ..base.reading import Reading
+from ..state.derived import derived
 from ..state.document import Document, Network
 from ..state.nic_addressing import addressing
 
@@ -66,8 +67,10 @@ def require_probe_support(version: int, document: Document) -> None:
                          "so a failed backend is not detected. Upgrade OVN, or set healthcheck: false.")
 
 
-def unprobeable(network: Network, version: int, document: Document) -> dict[Address, str]:
+@derived
+def unprobeable(name: str, version: int, document: Document) -> dict[Address, str]:
     """Return the addresses of NICs that fail a health check even if they work, each with the reason and its remedy."""
+    network = document.networks[name]
     # The instance sends its reply through the router, but OVN accepts it only from the instance's own port.
     is_routed = network.settings.sides[version].l3only and not _from_router(network, version, document)
     found: dict[Address, str] = {}

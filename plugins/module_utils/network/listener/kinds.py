@@ -30,19 +30,7 @@ def _of_listener(identity: tuple, document: Document, former: Document) -> list[
     name = identity[0]
     if name in document.networks and document.networks[name].settings.may_translate_public_routes:
         return [("networks", (name,))]  # the listen address may need an exemption in network/direct_routing.py
-    kept, was = (
-        (
-            reserved(name, side),
-            publishing_hosts(name, side),
-            shared_rows(side.networks[name], side),
-            resolver_listeners(side.networks[name].settings, side),
-            port_address_inputs(side.networks[name], side),
-        )
-        if name in side.networks
-        else ()
-        for side in (document, former)
-    )
-    own: list[Address] = [("networks", identity[:1])] if kept != was else []
+    own: list[Address] = [("networks", identity[:1])] if _change_network(name, document, former) else []
     is_same_address = _listen_addresses(identity, document) == _listen_addresses(identity, former)
     return own if is_same_address else [*own, *trust_dependents([name], document, former)]
 
@@ -51,6 +39,27 @@ def _listen_addresses(identity: tuple, document: Document) -> list[tuple]:
     """Return what the source guard knows about a forward or load balancer, if it exists."""
     found = [document.entries[kind].get(identity) for kind in LISTENERS]
     return [(each.address, each.picked, each.host) for each in found if each]
+
+
+def _change_network(name: str, document: Document, former: Document) -> bool:
+    """Return whether the forwards and load balancers of a network change its rows. The result is cached, because each of them asks."""
+    key = "listeners change the network", name
+    if key not in document.cache:
+        document.cache[key] = _network_inputs(name, document) != _network_inputs(name, former)
+    return document.cache[key]
+
+
+def _network_inputs(name: str, document: Document) -> tuple[object, ...]:
+    if name not in document.networks:
+        return ()
+    network = document.networks[name]
+    return (
+        reserved(name, document),
+        publishing_hosts(name, document),
+        shared_rows(network, document),
+        resolver_listeners(network.settings, document),
+        port_address_inputs(network, document),
+    )
 
 
 FORWARDS = Kind(

@@ -15,8 +15,10 @@ from ..base import forms
 from ..base.addresses import Address
 from ..base.ports import HIGHEST, paired, read_listen, read_ports
 from ..base.reading import Reading
+from ..state.derived import derived, grouped
 from ..state.document import Document, Network
 from ..state.listener import Listener, identity
+from ..state.nic import Nic
 from ..state.nic_addressing import addressing
 from .addresses import listen_address, read_addresses
 from .check import check_listener, check_targets
@@ -25,6 +27,7 @@ from .health import Probe, probe_source, read_probe, require_probe_support, unpr
 from .peers import peer_switch_rows
 from .rows import AFFINITY_FIELDS, marks, memory, responder, route_rows, selection_fields
 from .shared_rows import rows_needed_by
+from .targets import nics_by_instance
 from .vips import Balancers, Vip, written
 
 KIND = "network_load_balancers"
@@ -216,7 +219,7 @@ def check_load_balancer(balancer: LoadBalancer, document: Document, reading: Rea
 def _check_source_unallocated(balancer: LoadBalancer, network: Network, document: Document, reading: Reading) -> None:
     """Record an error if the source address of health checks is allocated to a NIC."""
     source = probe_source(network, balancer.address.version, document)
-    for nic in document.nics_of(network.name):
+    for nic in _nics_with(source, network.name, document):
         if source in nic.shared:
             reading.fault("healthcheck", f"health checks need {source} as their source address, but it is a shared address of "
                                          f"NIC {nic.instance} {nic.device}. Share another address.")
@@ -227,13 +230,18 @@ def _check_source_unallocated(balancer: LoadBalancer, network: Network, document
             ))
 
 
+@derived
+def _nics_with(address: Address | None, network: str, document: Document) -> list[Nic]:
+    """Return the NICs that have or share an address."""
+    return [nic for nic in document.nics_of(network) if address in nic.shared or address in addressing(nic, document).known]
+
+
 def _check_instances(balancer: LoadBalancer, document: Document, reading: Reading) -> None:
     """Require a NIC for each new instance of a pool. An instance that was deleted later only leaves the pool."""
     former = document.former_listener(balancer)
-    known = {nic.instance for nic in document.nics_of(balancer.network)}
-    known |= {instance for network, instance in document.absent_instances if network == balancer.network}
+    known = _known_instances(balancer.network, document)
     stored = former.instances() if former else set()
-    others = _probed_elsewhere(balancer, document)
+    probed = _probed_services(balancer.network, balancer.address.version, document)
     for pool in balancer.pools:
         for member in pool.members:
             if member.instance not in known and member.instance not in stored:
@@ -243,7 +251,8 @@ def _check_instances(balancer: LoadBalancer, document: Document, reading: Readin
             elif member.instance not in known and not reading.is_remembered:
                 document.notices.append(f"A pool of {balancer.title} lists instance {member.instance!r}, which has no NIC in that network. "
                                         "Remove it from the pool, because a new site would reject it.")
-            probe, title = others.get((member.instance, pool.protocol, member.port), (pool.probe, ""))
+            checks = reversed(probed.get((member.instance, pool.protocol, member.port), []))
+            probe, title = next(((probe, each.title) for probe, each in checks if each.identity != balancer.identity), (pool.probe, ""))
             if pool.probe and probe != pool.probe:
                 reading.fault(f"{member.where}.name", (
                     f"{pool.protocol} port {member.port} of instance {member.instance} has a different health check in {title}, but OVN "
@@ -251,23 +260,28 @@ def _check_instances(balancer: LoadBalancer, document: Document, reading: Readin
                 ))
 
 
-def _probed_elsewhere(balancer: LoadBalancer, document: Document) -> dict[tuple, tuple[Probe, str]]:
-    """How services of instances are probed in the same family for other balancers, and for which."""
-    beside = [
-        each for each in document.load_balancers_of(balancer.network)
-        if isinstance(each, LoadBalancer) and each.address.version == balancer.address.version and each.identity != balancer.identity
-    ]
-    return {
-        (member.instance, pool.protocol, member.port): (pool.probe, each.title)
-        for each in beside for pool in each.pools if pool.probe for member in pool.members
-    }
+@derived
+def _known_instances(network: str, document: Document) -> set[str]:
+    """Return the instances that have a NIC in a network, or whose NIC the task lists as absent."""
+    absent = {instance for name, instance in document.absent_instances if name == network}
+    return absent.union(nics_by_instance(network, document))
+
+
+@derived
+def _probed_services(network: str, version: int, document: Document) -> dict[tuple[str, str, int], list[tuple[Probe, LoadBalancer]]]:
+    """Return the health checks of one IP version, each with its load balancer, by instance, protocol and port."""
+    balancers = [each for each in document.load_balancers_of(network) if isinstance(each, LoadBalancer) and each.address.version == version]
+    return grouped(
+        ((member.instance, pool.protocol, member.port), (pool.probe, each))
+        for each in balancers for pool in each.pools if pool.probe for member in pool.members
+    )
 
 
 def load_balancer_rows(balancer: LoadBalancer, document: Document) -> list[Row]:
     """Its load balancers with their health checks, and the route of Incus."""
     network = document.networks[balancer.network]
     address = listen_address(balancer, document) or never()
-    mappings = _mappings(network, address.version, document) if balancer.is_probed else {}
+    mappings = _mappings(network.name, address.version, document) if balancer.is_probed else {}
     stored = memory(balancer, address, network)
     rows = Balancers(
         network.names, address, load_balancer_vips(balancer, document), marks(balancer, network), stored, document.observed,
@@ -296,8 +310,8 @@ def load_balancer_targets(balancer: LoadBalancer, listen_port: int, document: Do
 
 def _with_usable_probes(vips: tuple[Vip, ...], balancer: LoadBalancer, document: Document) -> tuple[Vip, ...]:
     """Omit each health check that all of its backends would fail. Warn about that, and about every backend that OVN cannot check."""
-    reasons = unprobeable(document.networks[balancer.network], balancer.address.version, document)
-    mappings = _mappings(document.networks[balancer.network], balancer.address.version, document)
+    reasons = unprobeable(balancer.network, balancer.address.version, document)
+    mappings = _mappings(balancer.network, balancer.address.version, document)
     usable, notices = [], []
     for vip in vips:
         backends = [address for address, _port in vip.targets if vip.probe]
@@ -323,21 +337,24 @@ def _vips(port: Port, balancer: LoadBalancer, document: Document) -> list[Vip]:
 
 def _addresses(instance: str, balancer: LoadBalancer, document: Document) -> list[Address]:
     """The addresses of an instance in the network, of the balancer's family. OVN takes one that was stopped for one that answers."""
-    nics = sorted((nic for nic in document.nics_of(balancer.network) if nic.instance == instance and nic.enabled), key=lambda nic: nic.device)
+    own = nics_by_instance(balancer.network, document).get(instance, ())
+    nics = sorted((nic for nic in own if nic.enabled), key=lambda nic: nic.device)
     return [each for nic in nics for each in addressing(nic, document).known if each.version == balancer.address.version]
 
 
+@derived
 def _drained_addresses(network: str, document: Document) -> frozenset[Address]:
     nics = [nic for nic in document.nics_of(network) if nic.identity in document.drained]
     return frozenset(address for nic in nics for address in addressing(nic, document).known)
 
 
-def _mappings(network: Network, version: int, document: Document) -> dict[str, str]:
+@derived
+def _mappings(network: str, version: int, document: Document) -> dict[str, str]:
     """The port of each address in the network, and where probes come from."""
-    source = written(probe_source(network, version, document) or never())
+    source = written(probe_source(document.networks[network], version, document) or never())
     return {
         written(address): f"{nic.port}:{source}"
-        for nic in document.nics_of(network.name)
+        for nic in document.nics_of(network)
         for address in addressing(nic, document).known if address.version == version
     }
 

@@ -16,6 +16,7 @@ from ...model.rows import Row
 from ..base.addresses import Address
 from ..base.refs import refs_of
 from ..base.uses import Address as Resource
+from ..state.derived import derived
 from ..state.document import Document, Network
 from .addresses import is_internal
 from .uplink_use import listeners
@@ -25,13 +26,7 @@ def peer_switch_rows(own_rows: list[Row], address: Address, network: Network, do
     """Repeat the attachments that `own_rows` make to the network's switch for each peer that needs them, and undo them for other and former peers."""
     switch = refs_of(network.names).internal_switch
     edits = [each.columns["load_balancer"] for each in own_rows if each.ref == switch]
-    needed = {
-        name: False
-        for pair in dict.keys(document.former.get("network_peers", {}))
-        if network.name in pair
-        for name in pair
-        if name != network.name and name in document.networks
-    }
+    needed = dict.fromkeys(_former_peers(network.name, document), False)
     needed |= {peer.name: _needs_load_balancers(peer, address, network) for _peering, peer in document.peers_of(network.name)}
     return [
         Row(
@@ -41,6 +36,13 @@ def peer_switch_rows(own_rows: list[Row], address: Address, network: Network, do
         for name in sorted(needed)
         for edit in edits
     ]
+
+
+@derived
+def _former_peers(network: str, document: Document) -> list[str]:
+    """Return the networks that were peers when the task began, and still exist."""
+    pairs = [pair for pair in dict.keys(document.former.get("network_peers", {})) if network in pair]
+    return [name for pair in pairs for name in pair if name != network and name in document.networks]
 
 
 def _needs_load_balancers(peer: Network, address: Address, network: Network) -> bool:

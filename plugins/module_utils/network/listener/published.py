@@ -11,6 +11,7 @@ from __future__ import annotations
 from typing import Any
 
 from ..base.reading import Reading
+from ..state.derived import derived, grouped
 from ..state.document import Document, Network
 from ..state.listener import MARKS, Listener
 from .addresses import is_internal
@@ -20,6 +21,7 @@ from .uplink_use import alone, listeners
 OVN_PORTS = (*(("tcp", port) for port in range(6641, 6649)), ("udp", 6081))
 
 
+@derived
 def publishing_hosts(network: str, document: Document) -> set[str]:
     """Return the chassis that publish ports of a network."""
     return {each.host for each in listeners(network, document) if each.host}
@@ -97,11 +99,23 @@ def check_published(forward: Listener, network: Network, document: Document, rea
 
 def _check_other_networks(forward: Listener, document: Document, reading: Reading) -> None:
     """Networks can share a host's address, but not a port."""
-    for other in _all_listeners(document):
-        if other.network == forward.network or (other.host, other.address) != (forward.host, forward.address):
-            continue
-        if shared := min(filter(None, forward.listen_ports().keys() & other.listen_ports().keys()), default=None):
-            reading.fault("ports", f"{shared[0]} port {shared[1]} is also published by {other.title}. Choose another listen_port.")
+    publishers = _publishers(document)
+    lowest_shared: dict[tuple[int, str], tuple[str, int]] = {}
+    for port in sorted(filter(None, forward.listen_ports())):
+        for position, other in publishers.get((forward.host, forward.address, port), ()):
+            if other.network != forward.network:
+                lowest_shared.setdefault((position, other.title), port)
+    for (_position, title), (protocol, number) in sorted(lowest_shared.items()):
+        reading.fault("ports", f"{protocol} port {number} is also published by {title}. Choose another listen_port.")
+
+
+@derived
+def _publishers(document: Document) -> dict[tuple[object, ...], list[tuple[int, Listener]]]:
+    """Return the forwards and load balancers, each with its position, by host, address and port."""
+    published = [each for each in _all_listeners(document) if each.host is not None]
+    return grouped(
+        ((each.host, each.address, port), (position, each)) for position, each in enumerate(published) for port in each.listen_ports()
+    )
 
 
 def check_router_ports(listener: Listener, network: Network, document: Document, reading: Reading) -> None:

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Rows that a network needs only while it has certain forwards or load balancers. Each of them and the network write the same rows."""
+"""Rows that a network needs only while it has certain forwards or load balancers. Any of them and the network write the same rows."""
 
 from __future__ import annotations
 
@@ -41,12 +41,11 @@ def shared_rows(network: Network, document: Document) -> list[Row]:
 
 
 def rows_needed_by(listener: Listener, network: Network, document: Document) -> list[Row]:
-    """Return the shared rows if this forward or load balancer depends on them."""
-    return (
-        shared_rows(network, document)
-        if listener.is_probed or _is_private(listener, network) or _is_solicited_off_subnet(listener, network)
-        else []
-    )
+    """Return the shared rows if this is the task's first forward or load balancer that depends on them."""
+    if not (listener.is_probed or _is_private(listener, network) or _is_solicited_off_subnet(listener, network)):
+        return []
+    first = document.cache.setdefault(("listener that writes the shared rows", network.name), listener)
+    return shared_rows(network, document) if first is listener else []
 
 
 def resolver_listeners(settings: Settings, document: Document) -> list[Listener]:

@@ -11,6 +11,7 @@ from ...errors import Lack
 from ..base import forms
 from ..base.addresses import Address
 from ..base.reading import Reading
+from ..state.derived import derived, grouped
 from ..state.document import Document
 from ..state.listener import Listener
 from ..state.nic import Nic
@@ -28,20 +29,20 @@ class Target:
 
     def nic(self, listener: Listener, document: Document) -> Nic | None:
         """Return the named NIC. An instance has only one NIC in each network that is not nested."""
-        return next(
-            (
-                nic
-                for nic in document.nics_of(listener.network)
-                if nic.instance == self.instance and (nic.device == self.device if self.device else not nic.nested)
-            ),
-            None,
-        )
+        nics = nics_by_instance(listener.network, document).get(self.instance or "", ())
+        return next((nic for nic in nics if (nic.device == self.device if self.device else not nic.nested)), None)
 
     def resolve(self, listener: Listener, document: Document) -> Address | None:
         """Return the address that receives the traffic, or None if the NIC is missing or has no address of the listener's IP version."""
         nic = self.nic(listener, document) if self.instance else None
         known = addressing(nic, document).known if nic else []
         return self.address or next((each for each in known if each.version == listener.address.version), None)
+
+
+@derived
+def nics_by_instance(network: str, document: Document) -> dict[str, list[Nic]]:
+    """Return the NICs of a network by the name of their instance."""
+    return grouped((nic.instance, nic) for nic in document.nics_of(network))
 
 
 def read_target(reading: Reading, prefix: str = "") -> Target | None:

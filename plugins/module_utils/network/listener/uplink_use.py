@@ -8,11 +8,12 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from functools import partial
 
 from ..base.addresses import Address, Prefix, is_host, last_usable
 from ..base.memory import Remembered
+from ..base.prefix_index import PrefixIndex
 from ..base.uses import PUBLISHED, PUBLISHED_INSIDE, use_mark
+from ..state.derived import derived
 from ..state.document import FEW_PORTS, Document, Network
 from ..state.listener import Listener
 from ..state.uplink import Uplink, UplinkSide
@@ -50,7 +51,13 @@ def uses(uplink: Uplink, prefix: Prefix, document: Document, *, publishes: bool 
         gateway = uplink.sides[prefix.version].gateway
         length = gateway.network.prefixlen if gateway else prefix.prefixlen
         document.looks.at_holder(uplink.name, f"{prefix.network_address}/{length}")
-    return [use for use in _book(uplink.name, document)[0] if use.prefix.version == prefix.version and use.prefix.overlaps(prefix)]
+    found = _book(uplink.name, document)[0]
+    return [found[position] for position in _index(uplink.name, document).overlapping(prefix)]
+
+
+@derived
+def _index(uplink: str, document: Document) -> PrefixIndex:
+    return PrefixIndex(use.prefix for use in _book(uplink, document)[0])
 
 
 def provider_networks(uplink: str, document: Document) -> list[Network]:
@@ -83,6 +90,7 @@ def publishing(homes: Mapping[tuple[str, tuple], list[Remembered]]) -> dict[str,
     return found
 
 
+@derived
 def _look_at_publishers(uplink: str, document: Document) -> None:
     """At the networks and NICs of which the outside has prefixes."""
     document.looks.at_users("networks", (PUBLISHED, (uplink,)))
@@ -173,26 +181,29 @@ def _choose(networks: list[Network], found: list[Use], document: Document) -> di
                  if each.is_automatic and network.settings.uplink]
     result: dict[tuple, Address] = {}
     nat_subnets = [side.subnet for network in networks for side in network.settings.sides.values() if side.nat and side.subnet]
-    for choose in (_kept, partial(_first_free, nat_subnets=nat_subnets)):
+    free = {version: _free(side, found, nat_subnets, document) for _each, uplink in automatic[:1] for version, side in uplink.sides.items()}
+    for is_new in (False, True):
         for listener, uplink in sorted(automatic, key=lambda each: _entry(each[0])):
-            address = None if _entry(listener) in result else choose(listener, uplink, found, document)
+            if _entry(listener) in result:
+                continue
+            address = next(free[listener.address.version], None) if is_new else _kept(listener, uplink, document)
             if address:
                 result[_entry(listener)] = address
                 found.append(Use(alone(address), listener.title, listener.network, _entry(listener)))
     return result
 
 
-def _kept(listener: Listener, uplink: Uplink, found: list[Use], document: Document) -> Address | None:
+def _kept(listener: Listener, uplink: Uplink, document: Document) -> Address | None:
     former = document.former_listener(listener)
     picked = listener.picked or (former.picked if former else None)
     return picked if picked and uplink.sides[picked.version].routed(alone(picked)) else None
 
 
-def _first_free(listener: Listener, uplink: Uplink, found: list[Use], document: Document, nat_subnets: list[Prefix]) -> Address | None:
-    side = uplink.sides[listener.address.version]
-    taken = [use.prefix for use in found if use.prefix.version == listener.address.version]
-    taken += [alone(each) for route in side.routes for each in document.hosts.within(route)]
-    return next((free for route in side.routes if (free := _free_in(route, [*taken, *nat_subnets, *_given_out(side)]))), None)
+def _free(side: UplinkSide, found: list[Use], nat_subnets: list[Prefix], document: Document) -> Iterator[Address]:
+    """Yield the free addresses of an uplink's routes. The caller adds each to C(found), because a later route may contain it too."""
+    hosts = [alone(each) for route in side.routes for each in document.hosts.within(route)]
+    for route in side.routes:
+        yield from _free_in(route, [*(use.prefix for use in found), *hosts, *nat_subnets, *_given_out(side)])
 
 
 def _given_out(side: UplinkSide) -> Iterator[Prefix]:
@@ -204,12 +215,11 @@ def _given_out(side: UplinkSide) -> Iterator[Prefix]:
         yield from ipaddress.summarize_address_range(each.first, each.last)
 
 
-def _free_in(route: Prefix, taken: Iterable[Prefix]) -> Address | None:
-    """The first address of a prefix, as hosts count them, that lies in nothing that is taken."""
+def _free_in(route: Prefix, taken: Iterable[Prefix]) -> Iterator[Address]:
+    """Yield the host addresses of a prefix that lie in nothing that is taken, in ascending order."""
     last = last_usable(route) or route.broadcast_address
-    candidate = int(route.network_address) + (0 if last == route.broadcast_address else 1)
-    for start, end in sorted((int(each.network_address), int(each.broadcast_address)) for each in taken if each.version == route.version):
-        if start > candidate:
-            break
+    candidate, stop = int(route.network_address) + (0 if last == route.broadcast_address else 1), int(last) + 1
+    spans = sorted((int(each.network_address), int(each.broadcast_address)) for each in taken if each.version == route.version)
+    for start, end in (*spans, (stop, stop)):
+        yield from map(type(last), range(candidate, min(start, stop)))
         candidate = max(candidate, end + 1)
-    return type(last)(candidate) if candidate <= int(last) else None

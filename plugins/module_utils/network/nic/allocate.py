@@ -56,6 +56,7 @@ def allocate_nics(
         else:
             # ovn-northd must not reassign an address between reading it and making it permanent.
             guards += [port.unchanged() for nic in dynamic if (port := document.observed.switch_ports[nic.port]).is_dynamic]
+    document.derived.clear()
     return guards
 
 

@@ -11,8 +11,8 @@ from ..acl.acl import check_acls
 from ..acl.shadowing import warn_in_assignment
 from ..base.addresses import Address, Prefix, is_host, lies_in
 from ..base.reading import Reading
-from ..listener.addresses import listen_address, reserved
-from ..listener.uplink_use import listeners, uses
+from ..listener.addresses import listeners_by_address, reserved
+from ..listener.uplink_use import uses
 from ..state.document import Document
 from ..state.nic import Nic
 from ..state.nic_addresses import unserved
@@ -250,12 +250,12 @@ def _external(nic: Nic, prefix: Prefix, settings: Settings, document: Document) 
 def _check_egress(nic: Nic, settings: Settings, document: Document, reading: Reading) -> None:
     for version, address in nic.egress.items():
         option = f"ipv{version}_address_external"
-        heard = [listen_address(each, document) for each in listeners(nic.network, document) if not each.host]
+        heard = [each for each in listeners_by_address(nic.network, document).get(address, ()) if not each.host]
         if settings.uplink is None:
             reading.fault(option, f"the external address {address} needs an uplink, but network {nic.network} has none. Remove this option.")
         elif settings.sides[version].subnet is None:
             reading.fault(option, f"{address} cannot be used, because the network has no IPv{version} subnet. Remove this option.")
-        elif address not in heard:
+        elif not heard:
             reading.fault(option, (
                 f"{address} is not the listen address of any forward or load balancer in network {nic.network}. "
                 "Create a forward or a load balancer with that listen_address first. You can create it without targets."

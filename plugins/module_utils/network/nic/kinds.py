@@ -14,7 +14,7 @@ from ..acl.dependents import member_dependents, usage_dependents
 from ..acl.trust import changed_trust_dependents
 from ..base.reading import Reading
 from ..base.uses import Address
-from ..listener.addresses import listen_address
+from ..listener.addresses import listeners_by_address
 from ..listener.kinds import LISTENERS
 from ..listener.shared_rows import resolver_listeners
 from ..listener.uplink_use import listeners
@@ -61,7 +61,10 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
         found.append(own_network)
     if changed_acls or any(nic and nic.has_prefixes for nic in nics):
         found += [("network_peers", each.identity) for each, _other in document.peers_of(network)]
-    return found + [(each.kind, each.identity) for each in listeners(network, document) if each.follows_nics]
+    # These are the same for all NICs of the network.
+    if document.cache.setdefault(("NIC that rewrites the listeners", network), identity) == identity:
+        found += [(each.kind, each.identity) for each in listeners(network, document) if each.follows_nics]
+    return found
 
 
 def _affects_network(nics: list[Nic | None], network: str, document: Document, former: Document) -> bool:
@@ -145,8 +148,9 @@ def _sources_of(kind: str) -> Callable[[Any, Document], list[tuple]]:
     """Return a function that finds the forwards or load balancers whose listen addresses a NIC uses for SNAT."""
     return lambda nic, document: [
         each.identity
-        for each in (listeners(nic.network, document) if nic.egress else ())
-        if each.kind == kind and listen_address(each, document) in nic.egress.values()
+        for address in nic.egress.values()
+        for each in listeners_by_address(nic.network, document).get(address, ())
+        if each.kind == kind
     ]
 
 

@@ -29,6 +29,7 @@ def resolve_mac_collisions(document: Document, listed: Iterable[Address], readin
         reading = readings[KIND, nic.identity] = Reading({**given.options, "hwaddr": mac}, given.path)
         reading.stored = given.stored
         document.entries[KIND][nic.identity] = read_nic(reading, document.entries)
+        document.derived.clear()
 
     pending: dict[str, dict[tuple[str, ...], Nic]] = {}
     for kind, identity in listed:

@@ -20,6 +20,7 @@ from ..base.memory import Remembered
 from ..base.names import Names
 from ..base.uses import Address
 from .acl import Acl, AddressSet
+from .derived import derived
 from .evacuation import Left
 from .listener import Listener
 from .looks import ByName, Looks
@@ -201,6 +202,8 @@ class Document:
 
     def __post_init__(self) -> None:
         self._users: dict[str, dict[Address, list[tuple]]] = {}
+        # The results of the functions that state/derived.py caches. Code that replaces a resource or allocates an address clears them.
+        self.derived: dict[tuple, Any] = {}
 
     def all(self, kind: str) -> list:
         return list(self.entries.get(kind, {}).values())
@@ -303,4 +306,9 @@ class Document:
     def is_in_force(self, acl: str, network: str) -> bool:
         """Whether an ACL is in force on a network."""
         place = self.networks.get(network)
-        return place is not None and (acl in place.settings.acls or any(acl in nic.acls for nic in self.nics_of(network)))
+        return place is not None and (acl in place.settings.acls or acl in _acls_of_nics(network, self))
+
+
+@derived
+def _acls_of_nics(network: str, document: Document) -> set[str]:
+    return {name for nic in document.nics_of(network) for name in nic.acls}

@@ -31,6 +31,11 @@ class Looks:
         self.missing = Needs()
         self._noted = False
 
+    @property
+    def is_recording(self) -> bool:
+        """Whether reads become preconditions of the transaction."""
+        return self._noted
+
     def require(self) -> None:
         """Raises Missing when something was looked at that was not read."""
         if self.missing:
