@@ -109,7 +109,7 @@ argument_specs:
           allow_published_ports:
             description:
               - Whether Docker containers may use C(-p) or C(ports). Connections to those ports bypass OVN.
-              - By default, they may unless the pool, its network or their fixed address has ACLs.
+              - By default, they may unless the pool, its network or their fixed address has ACLs or a default action that blocks.
             type: bool
           fixed_addresses:
             description:

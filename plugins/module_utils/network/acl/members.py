@@ -65,7 +65,9 @@ def joined_groups(acl: Acl, nic: Nic, network: Network) -> set[str]:
     return acl.flavor.joined(
         acl.group,
         {
-            direction: nic.options.get(f"security_acls_default_{direction}_action") or network.settings.defaults[direction].action
+            direction: nic.options.get(f"security_acls_default_{direction}_action")
+            or network.settings.defaults[direction].action
+            or "reject"
             for direction in DIRECTIONS
         },
     )

@@ -15,3 +15,11 @@
     differences:
       - 'host \S+ uplink\[\S+\] gained bgp_peer_addresses='
       - '^update: \S+ /etc/overlay-ovn/bridges/(?!published)\S+\.nft gained '
+  - corrects: An egress rule or default action that allowed a packet also opened its receiver.
+    differences:
+      - '(removed row ACL\[to-lport 10[01]|added row ACL\[to-lport 15[01]) outport == "'
+      - '(removed row ACL\[\S+ 300|added row ACL\[\S+ 130) \(.*inport == '
+      # The copies of reversed egress rules, and the rows that stateless rules need.
+      - '(added|removed) row ACL\[\S+ (301|400|499|501) \(*(ip && |!eth.src\[40\] && )?\(?inport == @\w+_egress_reversed'
+      - '(added|removed) row ACL\[\S+ 1 .*: action=allow-stateless,'
+      - 'added row ACL\[to-lport 1 0\]'
