@@ -17,7 +17,7 @@ from ...model.marks import ACL_MARK, ACL_NETWORK_MARK
 from ...model.rows import Row, row
 from ..base.addresses import Prefix
 from ..state.acl import Acl, member_group
-from ..state.document import Document, Network
+from ..state.document import Document, Network, nics_by_acl
 from ..state.nic import Nic
 from .rule import DIRECTIONS
 
@@ -52,11 +52,9 @@ def member_nics(acl: Acl, group: str, network: Network, document: Document) -> l
     """Return the NICs of a network that belong in one of an ACL's groups, including those of stopped instances."""
     key = "members of an ACL", acl.name, group, network.name
     if key not in document.cache:
-        document.cache[key] = [
-            nic
-            for nic in document.nics_of(network.name)
-            if acl.name in (*network.settings.acls, *nic.acls) and group in joined_groups(acl, nic, network)
-        ]
+        is_inherited = acl.name in network.settings.acls
+        nics = document.nics_of(network.name) if is_inherited else nics_by_acl(network.name, document).get(acl.name, [])
+        document.cache[key] = [nic for nic in nics if group in joined_groups(acl, nic, network)]
     return document.cache[key]
 
 

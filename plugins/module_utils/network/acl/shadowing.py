@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from ..state.acl import Acl, Rule
 from ..state.document import Document, Network
 from ..state.nic import Nic
-from .coverage import RuleIndex, covers, header_fields
+from .coverage import RuleIndex, header_fields
 from .default_actions import default_action
 from .rule import DIRECTIONS
 
@@ -39,11 +39,6 @@ def warn_in_assignment(network: Network, nic: Nic | None, document: Document) ->
             document.cache[key] = True
             acls = [acl for name in dict.fromkeys(names) if (acl := document.acls.get(name))]
             _warn(_shadowed(acls, direction, allows, versions), document)
-
-
-def is_covered(rule: Rule, others: Sequence[Rule]) -> bool:
-    """Return whether, in each IP version, one of the other rules matches all packets of a rule."""
-    return all(any(covers(other, rule, version) for other in others) for version in (4, 6) if header_fields(rule, version))
 
 
 def _warn(messages: Iterable[str], document: Document) -> None:

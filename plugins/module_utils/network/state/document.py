@@ -20,7 +20,7 @@ from ..base.memory import Remembered
 from ..base.names import Names
 from ..base.uses import Address
 from .acl import Acl, AddressSet
-from .derived import derived
+from .derived import derived, grouped
 from .evacuation import Left
 from .listener import Listener
 from .looks import ByName, Looks
@@ -306,9 +306,10 @@ class Document:
     def is_in_force(self, acl: str, network: str) -> bool:
         """Whether an ACL is in force on a network."""
         place = self.networks.get(network)
-        return place is not None and (acl in place.settings.acls or acl in _acls_of_nics(network, self))
+        return place is not None and (acl in place.settings.acls or acl in nics_by_acl(network, self))
 
 
 @derived
-def _acls_of_nics(network: str, document: Document) -> set[str]:
-    return {name for nic in document.nics_of(network) for name in nic.acls}
+def nics_by_acl(network: str, document: Document) -> dict[str, list[Nic]]:
+    """Return the NICs of a network by the ACLs that they list themselves."""
+    return grouped((name, nic) for nic in document.nics_of(network) for name in dict.fromkeys(nic.acls))

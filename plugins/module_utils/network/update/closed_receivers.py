@@ -11,13 +11,15 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from ipaddress import ip_network, summarize_address_range
 
+from ..acl.coverage import RuleIndex, header_fields
 from ..acl.default_actions import default_action
 from ..acl.members import member_nics, own_prefixes, peer_networks
 from ..acl.rows import acls_in_force
-from ..acl.shadowing import is_covered
 from ..base.addresses import Prefix
 from ..base.filters import BLOCKING
+from ..base.prefix_index import PrefixIndex
 from ..state.acl import Acl, Rule, Subject
+from ..state.derived import derived, grouped
 from ..state.document import Document, Network
 from ..state.nic import Nic
 from ..state.nic_addressing import addressing
@@ -90,10 +92,7 @@ class Receivers:
 
     def _closed(self, receivers: list[Nic], wanted: Rule) -> list[Nic]:
         """Return the receivers whose own rules do not allow all packets of a rule."""
-        is_open = {}
-        for names in set(map(self._acls, receivers)):
-            rules = [rule for name in names for rule in self.document.acls[name].enabled_rules]
-            is_open[names] = is_covered(wanted, [rule for rule in rules if rule.direction == "ingress" and rule.allows])
+        is_open = {names: _admits(names, wanted, self.document) for names in set(map(self._acls, receivers))}
         return [nic for nic in receivers if not is_open[self._acls(nic)]]
 
     def _destinations(self, rule: Rule) -> list[Nic]:
@@ -101,10 +100,19 @@ class Receivers:
         if not rule.destination or any(subject.kind == "internal" for subject in rule.destination):
             return self._nics
         prefixes = {prefix for subject in rule.destination for prefix in self._prefixes(subject)}
-        if any(self._is_on_link(prefix) for prefix in prefixes - self._owners.keys()):
+        if any(self._on_link.overlapping(prefix) for prefix in prefixes if prefix not in self._owners):
             return self._nics
         ports = {port for prefix in prefixes for port in self._owners.get(prefix, ())}
-        return [nic for nic in self._nics if nic.port in ports or not set(rule.named_acls).isdisjoint(self._acls(nic))]
+        by_address = [nic for port in ports for nic in self._by_port.get(port, ())]
+        return [*by_address, *(nic for name in rule.named_acls for nic in self._by_acl.get(name, ()))]
+
+    @cached_property
+    def _by_port(self) -> dict[str, list[Nic]]:
+        return grouped((nic.port, nic) for nic in self._nics)
+
+    @cached_property
+    def _by_acl(self) -> dict[str, list[Nic]]:
+        return grouped((name, nic) for nic in self._nics for name in self._acls(nic))
 
     def _prefixes(self, subject: Subject) -> list[Prefix]:
         if subject.kind == "set":
@@ -123,17 +131,25 @@ class Receivers:
                 owners.setdefault(ip_network(address), []).append(nic.port)
         return owners
 
-    def _is_on_link(self, prefix: Prefix) -> bool:
-        return any(each.version == prefix.version and each.overlaps(prefix) for each in self._on_link)
-
     @cached_property
-    def _on_link(self) -> list[Prefix]:
+    def _on_link(self) -> PrefixIndex:
         """The destinations that a NIC can receive packets for. An instance that is a gateway receives them for any."""
         lease, nics = self.network.settings.lease, self.document.nics_of(self.network.name)
         next_hops = {lease.gateway, *(hop for _prefix, hop in lease.routes), *(hop for nic in nics for hop in nic.gateways.values())}
         if next_hops - {None, *(side.router for side in self.network.settings.sides.values())}:
-            return [ip_network("0.0.0.0/0"), ip_network("::/0")]
-        return [*own_prefixes(self.network, self.document), *ON_LINK]
+            return PrefixIndex([ip_network("0.0.0.0/0"), ip_network("::/0")])
+        return PrefixIndex([*own_prefixes(self.network, self.document), *ON_LINK])
+
+
+def _admits(acls: tuple[str, ...], wanted: Rule, document: Document) -> bool:
+    """Return whether, in each IP version, one ingress rule of these ACLs allows all packets of a rule."""
+    versions = [version for version in (4, 6) if header_fields(wanted, version)]
+    return all(any(_allow_rules(name, version, document).first_covering(wanted) is not None for name in acls) for version in versions)
+
+
+@derived
+def _allow_rules(acl: str, version: int, document: Document) -> RuleIndex:
+    return RuleIndex([rule for rule in document.acls[acl].enabled_rules if rule.direction == "ingress" and rule.allows], version)
 
 
 def _ingress_rule(egress: Rule, acl: Acl) -> Rule:
