@@ -125,10 +125,11 @@ def test_rules_that_trust_no_address_need_no_rows(site: Site, acl: dict) -> None
     assert guard_rows(site) == []
 
 
-def test_single_tasks_write_the_same_rows_as_the_whole_site(site: Site) -> None:
+@pytest.mark.parametrize("options", [{}, {"ipv4_nat_routes": True}])
+def test_single_tasks_write_the_same_rows_as_the_whole_site(site: Site, options: dict) -> None:
     config = {
         "uplinks": [WAN],
-        "networks": [network("a1", **uplinked(nat=True)), network("a2")],
+        "networks": [network("a1", **uplinked(nat=True), **options), network("a2")],
         "network_peers": [PEERING],
         "network_address_sets": [{"name": "office", "addresses": [OFFICE]}],
         "network_acls": [admitting("$office")],

@@ -28,8 +28,6 @@ def _of_listener(identity: tuple, document: Document, former: Document) -> list[
     A new or deleted listen address also changes the source guards of the network and its peers.
     """
     name = identity[0]
-    if name in document.networks and document.networks[name].settings.may_translate_public_routes:
-        return [("networks", (name,))]  # the listen address may need an exemption in network/direct_routing.py
     own: list[Address] = [("networks", identity[:1])] if _change_network(name, document, former) else []
     is_same_address = _listen_addresses(identity, document) == _listen_addresses(identity, former)
     return own if is_same_address else [*own, *trust_dependents([name], document, former)]
@@ -43,6 +41,8 @@ def _listen_addresses(identity: tuple, document: Document) -> list[tuple]:
 
 def _change_network(name: str, document: Document, former: Document) -> bool:
     """Return whether the forwards and load balancers of a network change its rows. The result is cached, because each of them asks."""
+    if name in document.networks and document.networks[name].settings.may_translate_public_routes:
+        return True  # a listen address may need an exemption in network/direct_routing.py
     key = "listeners change the network", name
     if key not in document.cache:
         document.cache[key] = _network_inputs(name, document) != _network_inputs(name, former)
