@@ -14,6 +14,7 @@
         name: overlay.ovn.common
         tasks_from: selected
       vars:
+        common_playbook: dns
         common_needs_root: false
 
 - name: Gather facts from central hosts and DNS servers

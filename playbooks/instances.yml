@@ -17,6 +17,7 @@
         tasks_from: selected
         rolespec_validate: false
       vars:
+        common_playbook: instances
         common_needs_tunnels: false
 
 - name: Find the hosts of the selected instances

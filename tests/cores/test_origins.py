@@ -79,3 +79,16 @@ def test_a_nic_that_cannot_be_attached_is_located(cloud):
     }
     run = cloud.play("site.yml", "--tags=networks,nics")
     assert run.status == 2 and re.search(r"hosts.json:1: .*ovn_instances\[3\]", run.text), run.text
+
+
+@pytest.mark.parametrize("playbook", ["validate.yml", "site.yml", "own.yml"])
+def test_misread_input_is_rejected_with_its_line(cloud, playbook):
+    (cloud.folder / "group_vars").mkdir(exist_ok=True)
+    (cloud.folder / "group_vars/all.yml").write_text(
+        "ovn_network_acls: '{{ own }}'\nown:\n- name: 2027-01-05\n- name: 010\nmode: 0644\novn_metrics_enabled: true\n"
+    )
+    (cloud.folder / "own.yml").write_text("- {hosts: ovn_chassis, gather_facts: false, roles: [overlay.ovn.chassis, overlay.ovn.metrics]}")
+    cloud.variables.pop("ovn_network_acls", None)
+    run = cloud.play(str(cloud.folder / playbook) if playbook == "own.yml" else playbook)
+    errors = set(re.findall(r"group_vars/all.yml:(\d+): (?:name|mode|The variable)", run.text))
+    assert run.status == 2 and errors == {"3", "4", "6"} and not run.on("chassis"), run.text

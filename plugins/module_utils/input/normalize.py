@@ -15,6 +15,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import replace
+from datetime import date
 from typing import Any
 
 from ansible.module_utils.common.validation import check_type_bool, check_type_dict, check_type_int
@@ -108,6 +109,8 @@ class Normalizer:
             if option.get("required") and (resource or kind != "str"):
                 self._error(path, "is empty. Set a value" + (", or [] for an empty list." if kind == "list" else "."))
             return value
+        if kind == "str" and isinstance(value, date):
+            value = str(value)
         if not isinstance(value, PLAIN):
             return value
         if kind == "list":

@@ -17,7 +17,7 @@ from ..contract.step import Context, PlanError
 from ..inventory.inventory_sources import inventory_problem
 from ..inventory.lists import names
 from ..inventory.role_input import similar_name, variable_warnings
-from ..plan import availability, batches, scale, validation
+from ..plan import availability, batches, misread, scale, validation
 from ..plan.detection import transport_faults
 from ..plan.provider_networks import trunk_warnings
 from ..plan.tunnel_types import tunnel_faults
@@ -51,7 +51,11 @@ def run(context: Context) -> None:
         for warning in variable_warnings(site.hostvars.raw_get(site.hosts.chassis[0])):
             journal.warn(warning)
         validation.warn_unused(context)
-        summary = Validator(context, report).run(mode)
+        if misread_input := misread.faults(context):
+            report.add(misread_input)
+            report.skip("the remaining settings. Correct the errors first.")
+        else:
+            summary = Validator(context, report).run(mode)
     elif not report.errors:
         report.add(
             [

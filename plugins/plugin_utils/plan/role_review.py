@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Review the input that the roles do not apply in a user's play. Only a removed variable or an unchecked plan is an error."""
+"""Review the input that the roles do not apply in a user's play. Only removed or misread input and an unchecked plan are errors."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from ..settings.nics import Nics
 from ..settings.site import RoleSettings, Site
 from ..summary import journal
 from ..summary.failures import module_error
-from . import approval, evacuated_hosts, unused_input
+from . import approval, evacuated_hosts, misread, unused_input
 from .deployment import Verification
 
 ENTERED = "__common_entered"
@@ -62,6 +62,7 @@ def enter(context: Context) -> Entry:
     _reject_unchecked_plan(site)
     role = site.variables["ansible_role_name"].rpartition(".")[2]
     reject_removed(site.variables)
+    misread.reject_in_role(context, role)
     for warning in variable_warnings(site.variables.raw):
         journal.warn(warning)
     evacuated_hosts.enter(site)

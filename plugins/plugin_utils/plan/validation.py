@@ -30,7 +30,7 @@ from ..settings.site import Site
 from ..settings.variables import require_resolved
 from ..settings.work import NOT_PLANNED, Work
 from ..summary import aborted, journal, unreachable
-from . import play_order, unused_input
+from . import misread, play_order, unused_input
 from .facts import DECIDED, Facts
 from .provider_networks import placement_faults
 from .tunnel_types import tunnel_faults
@@ -48,6 +48,8 @@ CHASSIS_SETTINGS = (
 )
 # These playbooks warn about a removed variable, and fail only if they need its value. See require_successor().
 EMERGENCY_PLAYBOOKS = ("central_recover", "central_remove", "central_restore", "evacuate", "undo")
+# These playbooks apply the values of the inventory.
+APPLYING_PLAYBOOKS = ("dns", "instances", "site")
 
 
 class Preparation(StepResult):
@@ -91,6 +93,8 @@ def invocation(context: Context) -> Preparation:
         _warn(map(str, removed_faults(site.variables, *raw)))
     else:
         reject_removed(site.variables, *raw)
+    if value("common_playbook") in APPLYING_PLAYBOOKS:
+        misread.reject(context)
     _warn({warning for variables in raw for warning in variable_warnings(variables)})
     _warn(awx_warnings(site.hostvars))
     if value("common_playbook") == "site":
@@ -147,6 +151,8 @@ def inventory(context: Context) -> None:
     """Validate the resource lists and their references to each other and to hosts, regardless of --limit."""
     site = context.site
     reject_removed(site.variables, *map(site.hostvars.of_inventory, site.hosts.selected))
+    if context.user_play:
+        misread.reject(context)
     _warn(variable_warnings(site.hostvars.raw_get(site.host.name), site.variables))
     _require_host_settings(site)
     site.resources.validate()

@@ -152,7 +152,7 @@ class SourceFiles:
 
     def of(self, variables: Mapping[str, Any]) -> list[SourceFile]:
         """Return the files that apply to the host with these variables."""
-        *groups, host = _owners(variables)
+        *groups, host = owners(variables)
         return [
             *self._inventories,
             *(file for group in groups for file in self._of_owner("group_vars", group)),
@@ -160,11 +160,19 @@ class SourceFiles:
             *self._others,
         ]
 
+    def unencrypted(self, variables: Mapping[str, Any]) -> list[SourceFile]:
+        """Return the files that every run may search. Before ansible-core 2.19, decrypting needs a temporary file."""
+        return [file for file in self.of(variables) if not file.is_encrypted]
+
     def definitions(self, variables: Mapping[str, Any], name: str) -> list[Definition]:
         """Return all definitions of a variable for a host, including those that others override."""
-        owners = _owners(variables)
+        applying = owners(variables)
         return [
-            own[name] for file in self.of(variables) if name in file.text for owner, own in file.sections if owner in owners and name in own
+            own[name]
+            for file in self.of(variables)
+            if name in file.text
+            for owner, own in file.sections
+            if owner in applying and name in own
         ]
 
     def _of_owner(self, folder: str, owner: str) -> list[SourceFile]:
@@ -179,5 +187,6 @@ class SourceFiles:
         return [SourceFile(path, kind, self.loader) for path in absolute if os.path.isfile(path)]
 
 
-def _owners(variables: Mapping[str, Any]) -> list[str]:
+def owners(variables: Mapping[str, Any]) -> list[str]:
+    """Return the groups of a host, followed by its name."""
     return ["all", *variables.get("group_names", ()), variables["inventory_hostname"]]

@@ -52,10 +52,10 @@ class Messages:
             result["notes"] = notes
 
     def file_warnings(self) -> Iterator[str]:
-        return self._origins.warnings(self._site.variables)
+        return self._origins.replaced_lists(self._site.variables, same_directory=True)
 
     @cached_property
-    def _files(self) -> SourceFiles:
+    def files(self) -> SourceFiles:
         play = self._task.get_play() if self._task else None
         roles = [role.get_role_path() for role in play.get_roles() if not role.get_name().startswith("overlay.ovn.")] if play else []
         vars_files = list(self._vars_files(play.get_vars_files())) if play else []
@@ -70,7 +70,7 @@ class Messages:
 
     @cached_property
     def _origins(self) -> Origins:
-        return Origins(self._files)
+        return Origins(self.files)
 
     @cached_property
     def _hosts(self) -> dict[str, Variables]:
@@ -85,7 +85,7 @@ class Messages:
     def _vault(self) -> VaultValues:
         # The validate playbook overrides the connection variables of its task.
         own = [self._site.hostvars.raw_get(host) for host in (self._site.host.name,) if host in self._site.hostvars]
-        return VaultValues(self._files, [*own, *(each.raw for each in self._hosts.values())])
+        return VaultValues(self.files, [*own, *(each.raw for each in self._hosts.values())])
 
     def _hidden(self, value: Any) -> Any:
         if isinstance(value, dict):

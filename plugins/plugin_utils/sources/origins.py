@@ -8,11 +8,8 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import suppress
 from typing import Any
 
-import yaml
-from ansible.module_utils.common.yaml import SafeLoader
 from jinja2 import Undefined
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model.spelling import fold
@@ -20,13 +17,11 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.spelling import 
 from ..inventory.lists import LISTS
 from ..settings.templates import Templates
 from ..settings.variables import ENCRYPTED, Variables
-from .files import VAULT_HEADER, Definition, SourceFile, SourceFiles
+from .files import VAULT_HEADER, Definition, SourceFiles
 
 # Each search reads all items of a list that a template builds.
 MAX_SEARCHES = 100
 MAX_DEPTH = 4
-BASE_60_PORT = re.compile(r"^[^#\n]*?\b((?:listen|target|source|destination)_port): +\[?[1-9]\d*:[0-5]?\d *(?:[],}#]|$)", re.MULTILINE)
-BASE_60 = re.compile(r"[1-9]\d*:[0-5]?\d")
 
 
 class Origins:
@@ -47,7 +42,7 @@ class Origins:
     def replaced_lists(self, variables: Variables, same_directory: bool = False) -> Iterator[str]:
         """Describe the resource lists that another file overrides. Within the directory of one group, that is rarely intended."""
         for name in LISTS:
-            if sum(f"{name}:" in file.text for file in self._unencrypted(variables)) < 2 or not (
+            if sum(f"{name}:" in file.text for file in self._files.unencrypted(variables.raw)) < 2 or not (
                 used := self._definitions(variables, name)
             ):
                 continue
@@ -57,29 +52,12 @@ class Origins:
                 if each not in used and each.value and is_sibling == same_directory:
                     yield f"{used[-1]}: {name} replaces the list in {each}, because Ansible does not merge lists. To use both, join them."
 
-    def warnings(self, variables: Variables) -> Iterator[str]:
-        """Yield the mistakes that are no longer visible in the values."""
-        yield from self.replaced_lists(variables, same_directory=True)
-        for file in self._unencrypted(variables):
-            for match in BASE_60_PORT.finditer(file.text) if "ovn_network_" in file.text else ():
-                line = file.text.count("\n", 0, match.start()) + 1
-                yield f"{file.name}:{line}: YAML reads this {match[1]} as one number in base 60. Write a single port, or a range such as 20-21."
-            for line in _base_60_vlans(file.text) if "tagged" in file.text else ():
-                yield (
-                    f"{file.name}:{line}: YAML reads this VLAN range as one number in base 60, so the uplink carries another VLAN. "
-                    "Write a range such as 10-20."
-                )
-
-    def _unencrypted(self, variables: Variables) -> list[SourceFile]:
-        """Return the files that every run may search. Before ansible-core 2.19, decrypting needs a temporary file."""
-        return [file for file in self._files.of(variables.raw) if not file.is_encrypted]
-
     def _definitions(self, variables: Variables, name: str) -> list[Definition]:
         """Return the definitions that have the variable's value."""
         found = []
         for each in self._files.definitions(variables.raw, name) if name in variables else ():
             if (key := (id(each), id(variables.raw[name]))) not in self._effective:
-                self._effective[key] = _matches(each.value, variables.raw[name], evaluated=False)
+                self._effective[key] = has_value(each, variables.raw[name])
             found += [each] if self._effective[key] else []
         return found
 
@@ -95,17 +73,9 @@ class Origins:
         return [each for source in sources for each in _search(source, source.value, items[index], MAX_DEPTH)]
 
 
-def _base_60_vlans(text: str) -> Iterator[int]:
-    """Yield the lines on which vlan_tagged has an unquoted value such as 10:20, in any style of list."""
-    key, previous = "", None
-    with suppress(yaml.YAMLError):
-        for token in yaml.scan(text, SafeLoader):
-            if isinstance(token, yaml.ScalarToken):
-                if isinstance(previous, yaml.KeyToken):
-                    key = fold(token.value)
-                elif key == "vlan_tagged" and token.plain and BASE_60.fullmatch(token.value):
-                    yield token.start_mark.line + 1
-            previous = token
+def has_value(definition: Definition, value: Any) -> bool:
+    """Return whether a definition is the one that gave a variable its value before templating."""
+    return _matches(definition.value, value, evaluated=False)
 
 
 def _search(definition: Definition, written: Any, item: dict[str, Any], depth: int) -> Iterator[Definition]:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+from datetime import date
 from pathlib import Path
 
 import pytest
@@ -17,6 +18,7 @@ from ansible.parsing.dataloader import DataLoader  # noqa: E402
 from ansible.vars.hostvars import HostVars  # noqa: E402
 from ansible.vars.manager import VariableManager  # noqa: E402
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.role_input import resource_list  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.offline import validate  # noqa: E402
@@ -110,11 +112,7 @@ def test_an_error_has_the_line_of_the_effective_value(inventory, files, location
             {"group_vars/all.yml": "ovn_uplinks: [{name: wan, parent: eth1}]\novn_uplink_parents: {wan: {vlan_id: 5}}"},
             "ovn_uplink_parents.wan.vlan_id",
         ),
-        ({"host_vars/h2.yml": "ovn_ipsec_enabled: true"}, "host_vars/h2.yml:1"),
-        (
-            {"group_vars/all.yml": "ovn_network_acls:\n- {name: a, ingress: [{action: allow, protocol: tcp, destination_port: 22:22}]}"},
-            "group_vars/all.yml:2",
-        ),
+        ({"host_vars/h2.yml": "ovn_ipsec_enabled: false"}, "host_vars/h2.yml:1"),
         ({"hosts": HOSTS + "ovn_gateway: {hosts: {h1: }}\novn_central_b: {hosts: {h2: }}"}, "ovn_gateways"),
     ],
 )
@@ -135,21 +133,101 @@ TRUNK = """ovn_uplinks:
 """
 
 
+ACL = "ovn_network_acls:\n- {name: a, ingress: [{action: allow, protocol: tcp, destination_port: %s}]}"
+
+
+def rejected_lines(source):
+    """Return the locations that validate reports, after checking that site reports the same ones."""
+    report = "\n".join(run(validate.run, source)[0]["report"])
+    with pytest.raises(InvalidInput) as caught:
+        run(validation.invocation, source, common_playbook="site")
+    assert all(fault.message.partition(": ")[2] in report for fault in caught.value.faults)
+    return re.findall(r"(?m)^Error: (\S+): ", report)
+
+
 @pytest.mark.parametrize(
-    ("option", "lines"),
+    ("text", "lines"),
     [
-        ("vlan_tagged: 10:20", [5]),
-        ("vlan.tagged: [5, 10:20]  # 30:40", [5]),
-        ("vlan_tagged:\n  - 5\n  # 30:40\n  - 10:20\n  - 1:2", [8, 9]),
-        ("vlan_tagged: [10-20]\n  mtu: 25:00", []),
+        *((TRUNK % f"vlan: {value}", [5]) for value in ("010", "10:20", "yes", "true")),
+        (TRUNK % "vlan.tagged: [5, 10:20]  # 30:40", [5]),
+        (TRUNK % "vlan_tagged:\n  - 5\n  # 30:40\n  - 10:20\n  - 1:2", [8, 9]),
+        *((ACL % value, [2]) for value in ("20:21", "0443", "[80, 022]")),
+        *(("ovn_instances:" + INSTANCE % value, [2]) for value in ("no", "on", "true", "010", "007", "1.10", "0x10", "1_0", "2027-01-05")),
+        ("ovn_instances: [{name: a, host: no, nics: []}]", [1]),
+        ("ovn_networks:\n- name: n\n  bridge_mtu: 01400\n  config:\n    ipv4.dhcp.expiry: 12:00\n    user.country: no", [3, 5, 6]),
+        ("ovn_networks:\n- name: n\n  user: {release: 1.10}\n  dns_search: [no]", [3, 4]),
+        ("base: &base\n  bridge_mtu: 01400\novn_networks: [{<<: *base, name: n}, {<<: *base, name: m}]", [2]),
+        ("ovn_uplink_parents:\n  010: eth1\n  LAN: {vlan: 010}", [3, 2]),
+        ("ovn_dns_zones: [{name: z, records: [{name: 010, entries: []}]}]", [1]),
+        ("ovn_extra: {ovn_networks: [{name: 1.10}]}", [1]),
+        ("ovn_interconnect_site: no\novn_central_backup_schedule: 3:00", [1, 2]),
+        ("ovn_networks: '{{ own + more | default([]) }}'\nown: [{name: 010}]\nmore: '{{ last }}'\nlast: [{name: no}]", [2, 4]),
+        ("ovn_networks: [{name: 'net{{ ids.a }}'}]\nids:\n  a: 010\n  b: 010", [3]),
     ],
 )
-def test_a_vlan_range_in_base_60_fails_a_strict_validation(inventory, option, lines):
-    source = inventory({"group_vars/all.yml": TRUNK % option})
-    result, warnings = run(validate.run, source, ovn_validate_strict=True)
-    assert result.get("problems", []) == warnings
-    assert [text.partition(": ")[0] for text in warnings] == [f"group_vars/all.yml:{line}" for line in lines]
-    assert run(validation.invocation, source, common_playbook="site") == ({}, warnings)
+def test_a_value_that_yaml_converts_is_rejected(inventory, text, lines):
+    assert sorted(rejected_lines(inventory({"group_vars/all.yml": text}))) == sorted(f"group_vars/all.yml:{line}" for line in lines)
+
+
+def test_converted_values_are_found_for_every_host(inventory):
+    files = {
+        "hosts": HOSTS.replace("198.18.0.2", "198.18.0.2, number: 010"),
+        "group_vars/all.yml": "ovn_system_id: 'h{{ number }}'\nnumber: 1",
+    }
+    assert rejected_lines(inventory(files)) == ["hosts:9"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "mode: 0644\ncountry: no\novn_release: 1.10\nservers: [{name: no, vlan: 010}]",
+        "ovn_networks: [{name: 102, ipv4_address: 10.1.0.1/24, ipv6_address: no, ipv4_dhcp: yes, bridge_mtu: 1_400, user: {a: true, b: 1.5}}]",
+        "ovn_networks: [{name: \"{{ 'a' if large else 'b' }}\", description: \"{{ large | ternary('x', 'y') }}\"}]\nlarge: yes",
+        "ovn_networks: '{{ own }}'\nown: [{name: n}]\nunused: [{name: 010}]",
+        "ovn_ovs_bridges: [{name: br0, other_config: {stp-enable: yes}}]\novn_plan_verify: no\novn_central_backup_schedule: false",
+        "ovn_acl_log_since: 2027-01-05",
+        "ovn_ipsec_enabled: true\novn_ipsec: false",
+        "ovn_sb_connection: true\novn_ipsec_enabled: maybe",
+    ],
+)
+def test_values_that_keep_their_meaning_and_other_variables_are_accepted(inventory, text):
+    assert not run(validation.invocation, inventory({"group_vars/all.yml": text}), common_playbook="site")[0]
+
+
+def test_an_overridden_value_is_not_rejected(inventory):
+    source = inventory({"group_vars/all.yml": "ovn_networks: [{name: 010}]"})
+    assert not run(validation.invocation, source, common_playbook="site", ovn_networks=[{"name": "n"}])[0]
+
+
+def test_a_quoted_value_means_what_was_typed(inventory):
+    text = TRUNK % 'vlan: "010"' + ACL % '"0443"' + "\novn_instances:" + INSTANCE % '"no"'
+    assert not run(validate.run, inventory({"group_vars/all.yml": text}))[0]
+    assert resource_list([{"name": "010", "parent": "eth1", "vlan": "010"}], "ovn_uplinks")[0][0] == {
+        "name": "010",
+        "parent": "eth1",
+        "vlan": 10,
+    }
+    assert resource_list([{"name": date(2027, 1, 5)}], "ovn_networks") == ([{"name": "2027-01-05"}], [])
+
+
+def test_a_converted_secret_is_not_shown(inventory):
+    source = inventory({"group_vars/all.yml": TRUNK % "bgp_peers: [{name: a, password: 01234567}]"})
+    report = str(run(validate.run, source)[0]["report"])
+    assert "all.yml:5" in report and "1234567" not in report and str(0o1234567) not in report
+
+
+@pytest.mark.parametrize("text", ["ovn_ipsec_enabled: true", "ovn_enable_ipsec: 'yes'", "ovn_tsl: '{{ 1 == 1 }}'"])
+def test_a_misspelt_switch_that_is_true_is_rejected(inventory, text):
+    assert rejected_lines(inventory({"host_vars/h2.yml": text})) == ["host_vars/h2.yml:1"]
+
+
+@pytest.mark.parametrize(
+    "variables",
+    [*({"common_playbook": name} for name in validation.EMERGENCY_PLAYBOOKS), {}, {"common_playbook": "site", "ovn_state": "absent"}],
+)
+def test_misread_input_blocks_no_emergency_or_removal(inventory, variables):
+    source = inventory({"group_vars/all.yml": "ovn_ipsec_enabled: true\n" + TRUNK % "vlan: 010"})
+    assert not run(validation.invocation, source, **variables)[0]
 
 
 def test_tagged_vlans_without_a_promiscuous_nic_fail_a_strict_validation(inventory):
