@@ -182,6 +182,11 @@ DEVIATIONS = [
         _without_keys("options", lambda key: key in ("mac_binding_age_threshold", "ct_flush", "ovn-owned", "mcast_flood")),
     ),
     Deviation(
+        None,
+        "The collection sets `gateway_mtu_bypass` on the router's uplink port, so that multicast senders get no ICMP errors.",
+        _without_keys("options", lambda key: key == "gateway_mtu_bypass"),
+    ),
+    Deviation(
         "Logical_Switch",
         "With multicast snooping, the collection sets the source addresses of IGMP and MLD queries. Without queries, memberships expire.",
         _without_keys("other_config", lambda key: key in ("mcast_eth_src", "mcast_ip4_src", "mcast_ip6_src")),

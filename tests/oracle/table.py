@@ -69,6 +69,7 @@ BESIDE = [
     ("Logical_Router_Policy", "For a network that uses ACLs, routers drop packets from the uplink that have one of the network's source "
      "addresses, and packets to link-local addresses."),
     ("ACL, Logical_Router_Policy", "Without `allow_direct_routing`, the uplink cannot route to NAT subnets or through a router to its peers."),
+    ("ACL, QoS", "On OVN releases whose standby gateways refresh MAC bindings, filters on the external switch drop those requests."),
     ("Logical_Router_Policy", "Policies at priorities 1 and 2 drop packets for the uplink's routes that the router would send back to the uplink."),
     ("ACL, Address_Set, Port_Group, QoS", "In a network with ACLs, extra rows drop forged source addresses that an allow rule trusts, the "
      "MAC address of health checks, and new connections from UDP port 53 on releases with CVE-2025-0650."),

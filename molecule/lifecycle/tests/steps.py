@@ -20,7 +20,7 @@ from typing import Any
 
 import controller
 import traffic
-from faults import FAULTS, NBCTL, POWER_OFF, POWER_ON, Fault
+from faults import FAULTS, POWER_OFF, POWER_ON, Fault
 from generator import edited, prepared
 from lab import LAB, comes_true, host, restart
 from outages import HARMLESS, OUTAGES, ROUTINE, SERVE, SIDE_EFFECTS, USE_ROUTER, Outage
@@ -31,8 +31,6 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import FOR
 BASELINE = os.environ.get("LIFECYCLE_BASELINE", "")
 COMMAND = re.compile(r"[Rr]un '(.+?)' on (host\d)")
 PLAYBOOK = re.compile(r"(?:overlay\.ovn\.|the )(site|instances)\b(?: playbook with (--tags \w+|-e \w+=\w+))?")
-# The workaround from the guide to uplinks. With OVN 25.03.0, other hosts can otherwise attract the inbound traffic of the forwards.
-DISABLE_MAC_AGING = f"{NBCTL} set Logical_Router overlay-net2-lr options:mac_binding_age_threshold=0"
 Findings = list[dict[str, Any]]
 
 
@@ -45,7 +43,6 @@ class Lifecycle:
         if not controller.load():
             controller.save(self.model)
             controller.run("site", checkout=BASELINE)
-            _execute(("host1",), DISABLE_MAC_AGING)
         traffic.require_working(self.model)
 
     def update(self) -> None:

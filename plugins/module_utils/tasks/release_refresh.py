@@ -13,6 +13,7 @@ from ..model.northbound import TABLES
 from ..model.rows import Want
 from ..network.document.compiler import DocumentChange
 from ..network.listener.shared_rows import PROBE_MATCH
+from ..network.network.standby_filter import ON_STANDBY
 from ..network.nic.dns import MAPPED_PREFIX
 from ..network.nic.provider import TUNNEL_ERROR
 from ..ovsdb.database import Database
@@ -58,7 +59,7 @@ def _adapt_to_ovn(options: TaskOptions) -> dict[str, Any]:
         return {
             **unchanged,
             "warnings": [
-                f"The networks were not adapted to the running release of OVN, so load balancer health checks may fail: {first_few(map(str, exc.faults))} "
+                f"The networks were not adapted to the running release of OVN, so they may lose traffic: {first_few(map(str, exc.faults))} "
                 "Review the output of the drift playbook, and then run the site playbook or the tasks that manage the networks."
             ],
         }
@@ -76,7 +77,7 @@ def _causes(change: RowChange) -> set[bool]:
     if change.action == "update":
         return {_depends_on_release(change.table, name, column) for name, column in change.columns.items()}
     match = change.columns.get("match")
-    prefix = {"ACL": PROBE_MATCH, "QoS": TUNNEL_ERROR}.get(change.table)
+    prefix = {"ACL": (PROBE_MATCH, ON_STANDBY), "QoS": (TUNNEL_ERROR, ON_STANDBY)}.get(change.table)
     is_optional_rule = prefix is not None and match is not None and str(match.new or match.old).startswith(prefix)
     return {is_optional_rule or concerns_dns_bypass(change) or change.table == "Load_Balancer_Health_Check"}
 

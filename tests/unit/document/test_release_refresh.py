@@ -20,7 +20,7 @@ def run_release(site, release):
                 "op": "update",
                 "table": "NB_Global",
                 "where": [],
-                "row": {"options": ["map", [["northd_internal_version", f"{release}.0-20.0.0-70.0"]]]},
+                "row": {"options": ["map", [["northd_internal_version", f"{release}-20.0.0-70.0"]]]},
             }
         ]
     )
@@ -41,14 +41,37 @@ def test_health_checks_follow_an_upgrade_and_a_rollback(site, l3only, former):
         "networks": [WHOLE["networks"][0], network("net2", 2, ipv4_l3only=l3only, chassis=["h1", "h2"])],
         "origin": "inventory",
     }
-    run_release(site, "25.03")
+    run_release(site, "25.03.0")
     site.apply(resources)
-    for release, expected in (("26.03", {"10.10.2.1"}), ("25.03", former)):
+    for release, expected in (("26.03.0", {"10.10.2.1"}), ("25.03.0", former)):
         run_release(site, release)
         assert not site.apply({}, refresh=True, owner="other")["changed"]
         results = [site.apply({}, check, refresh=True) for check in (True, False, False)]
         assert [each["changed"] for each in results] == [True, True, False], results
         assert sources(site) == expected and not site.apply(resources)["changed"]
+
+
+def standby_filters(site):
+    """Return the table of each row that filters a standby gateway's packets for net1."""
+    start = '!is_chassis_resident("cr-overlay-net1-'
+    return [table for table in ("ACL", "QoS") for row in site.rows(table).get(table, {}).values() if row["match"].startswith(start)]
+
+
+@pytest.mark.parametrize("shared", [False, True])
+def test_the_filters_for_standby_gateways_follow_the_release(site, shared):
+    arp, both = ["ACL", "ACL"], ["ACL", "ACL", "QoS"]
+    releases = {"23.03.1": [], "24.03.6": both, "24.03.8": [], "25.03.0": arp, "25.03.2": both, "25.03.3": [], "25.09.2": both}
+    resources = {**WHOLE, "uplinks": [{**each, "shared_switch": shared} for each in WHOLE["uplinks"]]}
+    site.apply(resources)
+    for release, expected in releases.items():
+        run_release(site, release)
+        assert "warnings" not in site.apply({}, refresh=True)
+        assert standby_filters(site) == expected and not site.apply(resources)["changed"]
+    site.apply({"uplinks": [{**each, "shared_switch": not shared} for each in WHOLE["uplinks"]]})
+    assert standby_filters(site) == both
+    site.apply({"uplinks": resources["uplinks"]})
+    site.apply({kind: resources[kind] for kind in reversed(resources) if kind != "uplinks"}, state="absent")
+    assert not standby_filters(site)
 
 
 def test_options_that_became_available_are_set(site, monkeypatch):
@@ -64,22 +87,22 @@ def test_options_that_became_available_are_set(site, monkeypatch):
 
 
 def test_a_manual_change_is_not_reverted(site):
-    run_release(site, "25.03")
+    run_release(site, "25.03.0")
     site.apply(PROBED)
     site.write([{"op": "update", "table": "NAT", "where": [["logical_ip", "==", "10.10.1.0/24"]], "row": {"external_ip": "198.18.1.77"}}])
     before = site.rows()
     assert "warnings" not in site.apply({}, refresh=True)
-    run_release(site, "26.03")
+    run_release(site, "26.03.0")
     assert "NAT" in site.apply({}, refresh=True)["warnings"][0] and site.rows() == before
 
 
 def test_a_manual_change_in_a_row_that_needs_adapting_is_not_reverted(site):
     key = "198.18.1.77:1"
-    run_release(site, "25.03")
+    run_release(site, "25.03.0")
     site.apply(PROBED)
     probed = [["ip_port_mappings", "!=", ["map", []]]]
     site.write([{"op": "mutate", "table": "Load_Balancer", "where": probed, "mutations": [["vips", "insert", ["map", [[key, ""]]]]]}])
-    run_release(site, "26.03")
+    run_release(site, "26.03.0")
     site.apply({}, refresh=True)
     assert any(key in row["vips"] for row in site.rows("Load_Balancer")["Load_Balancer"].values())
 

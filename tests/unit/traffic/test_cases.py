@@ -194,3 +194,24 @@ def test_instances_reach_the_router_of_another_network_on_the_uplink(world):
     for name in world.model.nics:
         for version in (4, 6):
             world.machines[name].run(f"ping -c 1 -w 20 {world.model.networks['a2'][f'uplink_ipv{version}_address']}")
+
+
+@pytest.mark.each_release
+def test_only_unicast_from_the_uplink_gets_an_error_for_its_size(world):
+    start(world, [nic("a1", 10)])
+    outside = world.machines[OUTSIDE]
+
+    def errors():
+        counters = outside.run("nstat -asz IcmpInDestUnreachs Icmp6InPktTooBigs")
+        return [int(line.split()[1]) for line in counters.splitlines()[1:]]
+
+    def send(*targets):
+        for each in targets:
+            outside.run(f"ping -c 2 -i 0.2 -W 0.5 -M do -s 1450 {each}", check=False)
+
+    send("-I eth0 239.1.1.1", "-I eth0 ff05::1234")
+    assert errors() == [0, 0]
+    deadline = time.monotonic() + PATIENCE
+    while not all(errors()):
+        send("198.18.1.100", "fd42:18:1::100")
+        assert time.monotonic() < deadline

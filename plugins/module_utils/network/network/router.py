@@ -50,7 +50,8 @@ def _external_port(settings: Settings, refs: Refs, outer: dict[int, Interface]) 
     return row(nb.LOGICAL_ROUTER_PORT, (settings.names.external_router_port,), {
         "mac": settings.mac,
         "networks": [str(outer[version]) for version in sorted(outer)],
-        "options": Merge({"gateway_mtu": settings.mtu}),
+        # Without the bypass, some OVN releases answer large multicast packets of other machines on the uplink with "packet too big".
+        "options": Merge({"gateway_mtu": settings.mtu, "gateway_mtu_bypass": Default("eth.mcast")}),
         "ha_chassis_group": refs.chassis_group,
         "external_ids": network_marks(settings.names),
     }, parent=refs.router)

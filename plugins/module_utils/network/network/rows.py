@@ -42,6 +42,7 @@ from .loops import loop_rows
 from .provider import provider_rows
 from .router import address_set_rows, binding_absent_rows, internal_port, router_rows
 from .shared_switch import own_switch_absent, shared_switch_scopes
+from .standby_filter import standby_filter_rows, standby_filter_scopes
 from .switch import external_switch, switch_rows
 
 
@@ -72,6 +73,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *binding_absent_rows(former, settings),
         *own_switch_absent(settings, former),
         *port_address_rows(network, document),
+        *standby_filter_rows(network, document.observed),
     ]
 
 
@@ -118,6 +120,7 @@ def network_scopes(settings: Settings, document: Document) -> list[Scope]:
     refs = refs_of(settings.names)
     own = [Scope(table, ((NETWORK_MARK, settings.names.base),), refs.places.get(table)) for table in NETWORK_TABLES]
     own += meter_scopes(settings, document.former_network(settings.identity), (NETWORK_MARK, settings.names.base))
+    own += standby_filter_scopes(settings, document.former_network(settings.identity))
     own += shared_switch_scopes(settings, document.former_network(settings.identity))
     return [*own, *port_security_scopes(settings, document), *acl_network_scopes(Network(settings), document)]
 

@@ -54,7 +54,7 @@ def run_change(
     except Unreachable:
         judge_alone(change)
         raise
-    if doubts := [*_doubts(last), *release_warnings(options.connection, last)]:
+    if doubts := [*_doubts(last), *release_warnings(last)]:
         result["warnings"] = [*result.get("warnings", ()), *doubts]
     if last.format_changes:
         result["format_changes"] = list(last.format_changes)

@@ -11,6 +11,10 @@
       - 'added row ACL\[from-lport 1[01] \(?eth\.dst == \S+ .* /\* \S+ \*/\]'
       - 'added row Logical_Router_Policy\[510 inport == "\S+-lr-lrp-ext" && ip[46]\.dst == .* // \S+-lrp-peer-'
       - 'added row Logical_Router_Policy\[500 inport == "\S+-lr-lrp-ext" && outport == "\S+-lrp-peer"\]'
+  - corrects: A standby gateway attracted inbound traffic, and routers sent errors to the uplink's multicast senders.
+    differences:
+      - 'added row (ACL|QoS)\[from-lport 2[01] !is_chassis_resident\('
+      - 'row Logical_Router_Port\[\S+-lrp-ext\] gained options\.gateway_mtu_bypass=eth\.mcast$'
   - corrects: A managed bridge lent the host's identity to instances, and made the host route between its physical interfaces.
     differences:
       - 'host \S+ uplink\[\S+\] gained bgp_peer_addresses='

@@ -1,0 +1,12 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+bugfixes:
+  - >-
+    networks - with OVN 24.03.6, 24.03.7, 24.09.3, 25.03.0 to 25.03.2 (Debian 13) and 25.09.0 to 25.09.2, a standby gateway no longer
+    attracts and drops inbound traffic, and the warning about that is gone. Filters on the external switch drop its ARP requests and
+    neighbor solicitations. If you turned off the aging of MAC bindings as a workaround, turn it on again after the update, for each such
+    network, with ``ovn-nbctl --no-leader-only set Logical_Router overlay-NAME-lr options:mac_binding_age_threshold=300``.
+  - >-
+    networks - routers no longer answer large multicast and broadcast packets of other machines on the uplink with ICMP errors, which made
+    IPv6 senders lower their MTU.
