@@ -140,3 +140,20 @@ def test_filters_return_the_contents_of_the_database(cloud):
     ]
     run = cloud.play([{"hosts": "central", "gather_facts": False, "tasks": tasks}])
     assert run.status == 0, run.text
+
+
+def test_gateways_that_the_run_will_add_do_not_cause_a_rejection(tmp_path_factory, schema_root):
+    """The simulation precedes the registration of the hosts, so the network has no gateway on its new uplink yet."""
+    cloud = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)
+    try:
+        cloud.variables["ovn_networks"][0]["security_acls"] = []
+        assert cloud.play("site.yml").status == 0
+        new = {"name": "NEW", "parent": "eth2", "ipv4_gateway": "198.18.200.1/24", "ipv4_ovn_ranges": ["198.18.200.100-198.18.200.199"]}
+        cloud.variables["ovn_uplinks"].append(new)
+        cloud.variables["ovn_networks"][0]["network"] = "NEW"
+        cloud.variables["ovn_expectations"] = [{"from": "c0", "to": "outside"}]
+        run = cloud.play("site.yml")
+    finally:
+        cloud.stop()
+    assert "PLAY [Configure networks" in run.text and "Expectation not met" not in run.text, run.text
+    assert "be verified" not in run.text, run.text
