@@ -5,9 +5,15 @@
 
 from __future__ import annotations
 
+from ipaddress import ip_address
+
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.source_guard import PRIORITIES
+from ansible_collections.overlay.ovn.plugins.module_utils.reach.endpoints import Spot
+from ansible_collections.overlay.ovn.plugins.module_utils.reach.packet import Service
+from ansible_collections.overlay.ovn.plugins.module_utils.reach.paths import Path
+from ansible_collections.overlay.ovn.plugins.module_utils.reach.verdicts import Pair
 
 from ...support.fabric import Fabric
 from ...support.probes import BROADCAST, Probe, link_local, misdelivered, probe
@@ -28,6 +34,14 @@ def admitting(*sources: str) -> dict:
 def guard_rows(site: Site) -> list[dict]:
     sets = [row for row in site.rows("Address_Set") if row["name"].startswith("assigned_")]
     return [*sets, *(row for row in site.rows("ACL") if row["priority"] in PRIORITIES)]
+
+
+def remedy(fabric: Fabric, sender: str, receiver: str, service: Service, source: str) -> str:
+    """Return what explain advises for a blocked packet from a source address."""
+    survey = snapshot(fabric)
+    ends = {port.instance: Spot(port.addresses[0], port) for port in survey.topology.ports.values() if port.instance and port.addresses}
+    pair = Pair(ends[sender], ends[receiver], service, Path("probe", ends[receiver].address, service, source=ip_address(source)))
+    return survey.verdicts([pair])[pair].obstacle.remedy
 
 
 def as_reply(fabric: Fabric, forged: Probe, next_hop: str) -> Probe:
@@ -96,6 +110,7 @@ def test_only_the_named_nic_is_admitted(site: Site, fabric: Fabric) -> None:
     assert [each for each in replies if misdelivered(fabric, [as_reply(fabric, *each)])] == []
     (finding,) = snapshot(fabric).evaluate([{"from": ["a1h12", "a2h12"], "to": ["a1h11"], "port": 22, "reachable": False}])
     assert finding.is_met and not finding.warning
+    assert "port_security: false" in remedy(fabric, "a1h12", "a1h11", Service("tcp", 22), OFFICE)
 
 
 @pytest.mark.each_release

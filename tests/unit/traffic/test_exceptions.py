@@ -8,6 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.dns_bypass import GROUP_PREFIX
+from ansible_collections.overlay.ovn.plugins.module_utils.reach.packet import Service
 
 from ...support.fabric import OUTSIDE, Fabric
 from ...support.frames import SYN
@@ -15,6 +16,7 @@ from ...support.probes import BROADCAST, misdelivered, probe
 from ...support.tenants import OUTSIDE_HOST, WAN, network, nic, uplinked
 from ..acl.comparison import snapshot
 from ..acl.conftest import ALLOW, Site
+from ..acl.test_source_guard import remedy
 from ..document.conftest import Site as Tasks
 from ..document.test_format_update import make_older
 from . import world as world_module
@@ -53,6 +55,9 @@ def test_udp_from_port_53_passes_no_acl(northbound, fabric: Fabric) -> None:
     forbidden = {"protocol": "udp", "port": 5000, "reachable": False}
     expectations = [{"from": ["a1h11", "a2h11"], "to": ["a1h10", "a1h12"]}, {"from": ["a1h10"], "to": ["a1h11", "198.18.1.1"]}]
     assert [each.is_met for each in snapshot(fabric).evaluate([{**each, **forbidden} for each in expectations])] == [True, True]
+    for sender, receiver in ((far, closed), (closed, far)):
+        advice = remedy(fabric, sender["instance"], receiver["instance"], Service("udp", 5000, 53), sender["ipv4_address"])
+        assert ("source port" in advice) == bool(site.rows("QoS"))
 
 
 @pytest.mark.each_release

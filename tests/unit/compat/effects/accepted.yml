@@ -27,3 +27,12 @@
       - '(added|removed) row ACL\[\S+ (301|400|499|501) \(*(ip && |!eth.src\[40\] && )?\(?inport == @\w+_egress_reversed'
       - '(added|removed) row ACL\[\S+ 1 .*: action=allow-stateless,'
       - 'added row ACL\[to-lport 1 0\]'
+  - corrects: A NIC could match an allow rule with a forged address, or skip ACLs with the MAC address of health checks.
+    differences:
+      - 'added row ACL\[from-lport [2-7] inport == '
+      - 'added row Address_Set\[assigned_\S+_ip[46]\]'
+      - 'added row ACL\[from-lport (1|32767) inport == .* && eth\.src == \$svc_monitor_mac\]'
+  - corrects: Default actions let UDP to the DHCP ports of any address pass.
+    differences:
+      - '(added|removed) row ACL\[\S+ 200 .*udp\.dst == 67\)'
+      - 'added row ACL\[from-lport 200 arp \|\| eth\.type == 0x8035 '

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 import pytest
-from conftest import FAMILIES, INSTANCES, address, knock, listening
+from conftest import FAMILIES, INSTANCES, address, arrives, knock, listening, owning
 
 # What the ACLs guard and guard-incus do with each port.
 OPEN, CLOSED, CLIENTS_ONLY = 80, 83, 8004
@@ -47,3 +47,11 @@ def test_egress_rule_does_not_open_other_nics_of_the_peer(receiver: str, version
 def test_same_address_in_another_tenant_grants_nothing(receiver: str, version: int) -> None:
     assert address("g6", version) == address("t1", version)
     assert open_ports("g6", receiver, version) == [OPEN]
+
+
+@FAMILIES
+def test_a_forged_address_does_not_match_an_acl_name(version: int) -> None:
+    door, trusted = f"tcp,{address('v1', version)},{CLIENTS_ONLY}", address("g3", version)
+    with owning("g5", trusted):
+        assert not arrives("v1", trusted, lambda: knock("g5", door, source=trusted))
+    assert arrives("v1", trusted, lambda: knock("g3", door))
