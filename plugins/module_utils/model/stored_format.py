@@ -23,6 +23,7 @@ UPDATE_EFFECTS = "The networks get the rules of this release of overlay.ovn, whi
 CONFIRM = (
     f"To confirm, add -e {ACCEPT_FORMAT.lower()}={FORMAT[1]} (for a module, set the environment variable {ACCEPT_FORMAT}={FORMAT[1]})."
 )
+DRY_RUN_PREFIX = "Format update: "
 POSTPONE = f"To leave these networks unchanged, for example during a recovery, use the value {LATER}."
 
 
@@ -48,13 +49,10 @@ def confirmation_request(changes: Sequence[str], is_listed: bool) -> str:
     return "\n".join([UPDATE_EFFECTS, *(f"- {line}" for line in changes), f"{advice} {CONFIRM}", POSTPONE])
 
 
-def update_warnings(changes: Sequence[str]) -> list[str]:
+def update_warnings(changes: Sequence[str], is_confirmed: bool) -> list[str]:
     """Return the same list for a dry run. Ansible joins the lines of a warning, so each change is one."""
-    return (
-        [*(f"Format update: {line}" for line in changes), f"A real run needs a confirmation of the format update. {CONFIRM}"]
-        if changes
-        else []
-    )
+    question = [f"A real run needs a confirmation. {CONFIRM}"] if changes and not is_confirmed else []
+    return [f"{DRY_RUN_PREFIX}{line}" for line in (*changes, *question)]
 
 
 def newer_format(rows: Iterable[Mapping[str, str]]) -> str:

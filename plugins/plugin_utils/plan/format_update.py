@@ -16,4 +16,4 @@ from ..settings.site import Site
 def require_confirmation(site: Site, changes: Sequence[str], *, is_listed: bool) -> None:
     """Fail a real run unless the user accepts the `format_changes` that the networks module predicted."""
     if changes and not site.run.check_mode and not confirms(site.db.accepted_format):
-        raise PlanError([*confirmation_request(changes, is_listed).splitlines(), UNTOUCHED], format_changes=list(changes))
+        raise PlanError([*confirmation_request(changes, is_listed).splitlines(), UNTOUCHED])

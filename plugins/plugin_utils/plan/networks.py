@@ -151,7 +151,7 @@ def confirm_format(context: Context) -> None:
         return
     stored.read_all(context)
     if changes := context.module("networks", {**_arguments(Networks(site)), "report_rows": 0}).get("format_changes"):
-        raise PlanError(confirmation_request(changes, is_listed=True).splitlines(), format_changes=changes)
+        raise PlanError(confirmation_request(changes, is_listed=True).splitlines())
 
 
 def _has_unprobed_backends(context: Context, networks: Networks) -> bool:

@@ -9,7 +9,6 @@ import time
 from pathlib import Path
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, Fault, InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import update_warnings
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import names
 
 from ..contract.step import Context, PlanError, StepResult
@@ -75,10 +74,7 @@ def plan(context: Context) -> UpgradePlan:
 def _review_format_update(context: Context) -> bool:
     """Return whether networks need the format update before they can be adapted to another OVN. Fail if it lacks its confirmation."""
     predicted = context.module("networks", {"refresh": True, "report_rows": 0, **context.site.db.connections})
-    changes = predicted.get("format_changes", [])
-    require_confirmation(context.site, changes, is_listed=False)
-    for warning in update_warnings(changes) if context.site.run.check_mode else ():
-        journal.warn(warning)
+    require_confirmation(context.site, predicted.get("format_changes", ()), is_listed=False)
     return bool(predicted.get("changed"))
 
 

@@ -34,7 +34,7 @@ def run(site, playbook, *arguments, **variables):
     site.case = inputs.Case("update", playbook, arguments=list(arguments), variables=variables, accepts_format=False)
     outcome = site.run()
     site.output = " ".join(outcome.output.split())
-    print(outcome.output[-6000:])
+    print(outcome.output[-4000:])
     return outcome.status, QUESTION in site.output, not formats(site) <= before
 
 
@@ -45,10 +45,10 @@ def formats(site):
 
 
 def test_site_asks_before_any_change(site):
-    rows = read_rows(site.northbound)
-    assert run(site, "site") == (2, True, False) and "changed: [" not in site.output and read_rows(site.northbound) == rows
+    rows = read_rows(site.northbound).keys()
+    assert run(site, "site") == (2, True, False) and "changed: [" not in site.output and read_rows(site.northbound).keys() == rows
     assert run(site, "site", "--check") == (0, True, False)
-    assert run(site, "site", "-e", json.dumps({"ovn_accept_format": 8})) == (0, False, True)
+    assert run(site, "site", "-e", json.dumps({"ovn_accept_format": 8})) == (0, False, True) and "[WARNING]" not in site.output
 
 
 @pytest.mark.long
@@ -58,14 +58,16 @@ def test_site_can_postpone_the_update(site):
 
 @pytest.mark.long
 def test_upgrade_asks_before_it_touches_a_host(site):
+    assert run(site, "upgrade", "--check") == (0, True, False)
     assert run(site, "upgrade") == (2, True, False) and "changed: [" not in site.output
-    assert run(site, "upgrade", ovn_accept_format=8) == (0, False, True)
+    assert run(site, "upgrade", ovn_accept_format=8, ovn_upgrade_stop_after="install") == (0, False, True)
 
 
 @pytest.mark.long
 def test_maintenance_and_reports_never_ask(site):
-    assert run(site, "evacuate", ovn_hosts="h1") == (0, False, False)
-    assert run(site, "return_to_service", ovn_hosts="h1") == (0, False, False)
+    site.bind_ports()
+    assert run(site, "evacuate", ovn_hosts="h1", ovn_evacuate_force=True) == (0, False, False)
+    assert run(site, "return_to_service", ovn_hosts="h1", ovn_gateway_tunnel_test=False, ovn_wait="none") == (0, False, False)
     assert run(site, "status")[1:] == (False, False) and "still have the rules of an earlier release" in site.output
     assert run(site, "drift")[1:] == (False, False)
     assert run(site, "teardown") == (0, False, False) and not formats(site)

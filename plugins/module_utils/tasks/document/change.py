@@ -24,7 +24,7 @@ from ...run import uncollected
 from ..gateway.liveness import require_successors
 from .alone import judge_alone
 from .assumed_resources import assumed_result, only_lacks_references
-from .confirmation import compile_or_postpone, require_confirmation
+from .confirmation import compile_or_postpone, is_confirmed, require_confirmation
 from .other_routes import check_other_routes, report_site_peerings
 from .prune_protection import protected_networks
 from .release_warnings import release_warnings
@@ -59,7 +59,7 @@ def run_change(
     if last.format_changes:
         result["format_changes"] = list(last.format_changes)
     if options.check_mode and last.format_changes:
-        result["warnings"] = [*result.get("warnings", ()), *update_warnings(last.format_changes)]
+        result["warnings"] = [*result.get("warnings", ()), *update_warnings(last.format_changes, is_confirmed())]
     if options.check_mode:
         return result, last
     if result["changed"]:
@@ -94,13 +94,12 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
         seen["last"] = compile_or_postpone(database, change, adopt, whole=whole or next(attempts) > NARROW_ATTEMPTS)
         if change.prune and (occupied := protected_networks(database, seen["last"])):
             seen["last"] = compile_or_postpone(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
+        # A prediction only lists the format update, and can precede the task that gives the chassis their tunnel types.
         if not (options.check_mode or options.is_simulation):
             require_confirmation(seen["last"])
+            require_geneve(options.connection, change, seen["last"])
         if stops_for_staging and staging_rows(seen["last"].document):
             raise StagingNeeded
-        # The site playbook predicts a change before it gives the chassis their tunnel types.
-        if not (options.check_mode or options.is_simulation):
-            require_geneve(options.connection, change, seen["last"])
         check_other_routes(database, seen["last"])
         check_replaced_switches(database, seen["last"])
         report_site_peerings(database, seen["last"])

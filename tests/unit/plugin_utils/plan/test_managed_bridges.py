@@ -56,7 +56,7 @@ def test_no_bridge_changes_before_the_confirmation(site, tags):
     site.change = {**site.change, **CHANGES}
     with pytest.raises(PlanError) as error:
         site.plan()
-    assert error.value.result["format_changes"] == CHANGES["format_changes"]
+    assert f"- {CHANGES['format_changes'][0]}" in error.value.result["msg"]
     site.variables["ovn_accept_format"] = FORMAT[1]
     assert "uplink/main" in steps(site) and "network/confirm_format" not in steps(site)
 
