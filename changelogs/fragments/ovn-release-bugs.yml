@@ -10,3 +10,11 @@ bugfixes:
   - >-
     networks - routers no longer answer large multicast and broadcast packets of other machines on the uplink with ICMP errors, which made
     IPv6 senders lower their MTU.
+  - >-
+    networks - enlarging a subnet no longer takes all backends with health checks out of service on OVN 24.03.3 to 25.09.2. The checks keep
+    their source address, which stays reserved.
+breaking_changes:
+  - >-
+    networks - on OVN 24.03.3 to 24.03.7, 24.09, 25.03.0 to 25.03.2 (Debian 13) and 25.09.0 to 25.09.2, a subnet cannot shrink so that it
+    loses the source address of running health checks, because that took the backends out of service. Set ``healthcheck: false`` on the
+    network's load balancers and pools in the run that shrinks it, and enable the checks again in the next run.

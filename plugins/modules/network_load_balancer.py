@@ -18,8 +18,9 @@ description:
     network's name prefix (C(base_name)). With O(host), C(-host) follows the address. They are attached to the network's router and switch.
   - The OVN load balancers are also attached to the switch of a peer network if the listen address is internal, or if the peer uses the same
     uplink without NAT and without anycast routes. The peer's egress ACL rules then see the target address.
-  - Health checks are sent from the last usable address of the subnet, which is then reserved. If the network has C(flavor=lxd) and OVN is
-    version 25.09.90 or later, they are sent from the router's address instead, as they are with C(l3only). ACLs do not block them.
+  - Health checks are sent from the last usable address of the subnet, which is then reserved, and stays in use if the subnet grows. If the
+    network has C(flavor=lxd) and OVN is version 25.09.90 or later, they are sent from the router's address instead, as they are with
+    C(l3only). ACLs do not block them.
 notes:
   - No chassis probes a stopped instance whose port is unbound. The task takes such a backend out of service if another one is in service.
     It returns when its health check succeeds. A NIC that the same task creates is left to a later one, because it may be attached next.

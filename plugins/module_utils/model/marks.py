@@ -48,6 +48,8 @@ ADDRESSES_MARK = "overlay_addresses"
 DRAINED_MARK = "overlay_drained"
 # On the port of a provider NIC that can no longer migrate, and keeps the meter that it got for that (nic/provider.py): "true".
 MIGRATED_MARK = "overlay_migrated"
+# On an internal switch, by IP version: the source address of health checks, if the subnet has grown and it is no longer the last one.
+PROBE_SOURCE_MARKS = {4: "overlay_probe_source4", 6: "overlay_probe_source6"}
 # On a DHCP_Options row: the additional options that its network declares, separated by spaces.
 DHCP_KEYS_MARK = "overlay_dhcp_keys"
 # On an HA_Chassis row whose priority the uplink failover service has overridden: its normal priority.

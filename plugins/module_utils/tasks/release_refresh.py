@@ -9,6 +9,7 @@ from typing import Any
 
 from ..apply import TaskOptions, apply_northbound
 from ..errors import Fault, InvalidInput, first_few
+from ..model.marks import PROBE_SOURCE_MARKS
 from ..model.northbound import TABLES
 from ..model.rows import Want
 from ..network.document.compiler import DocumentChange
@@ -26,7 +27,7 @@ from .document.recollection import OPTIONAL_KEYS, compiled
 from .format_updates import concerns_dns_bypass
 
 # The switch excludes the source address of health checks from allocation.
-KEYS = {"options": set(OPTIONAL_KEYS), "other_config": {"exclude_ips", "fdb_age_threshold"}}
+KEYS = {"options": set(OPTIONAL_KEYS), "other_config": {"exclude_ips", "fdb_age_threshold"}, "external_ids": {*PROBE_SOURCE_MARKS.values()}}
 COLUMNS = {("Load_Balancer", "ip_port_mappings"), ("Load_Balancer", "health_check")}
 
 

@@ -51,6 +51,33 @@ def test_health_checks_follow_an_upgrade_and_a_rollback(site, l3only, former):
         assert sources(site) == expected and not site.apply(resources)["changed"]
 
 
+def with_subnet(address, resources=PROBED):
+    return {**resources, "networks": [WHOLE["networks"][0], {**WHOLE["networks"][1], "ipv4_address": address}]}
+
+
+def test_health_checks_keep_their_source_while_the_subnet_contains_it(site):
+    run_release(site, "25.03.0")
+    site.apply(PROBED)
+    grown = with_subnet("10.10.2.1/23")
+    site.apply({"networks": grown["networks"]})
+    assert sources(site) == {"10.10.2.254"} and not site.apply(grown)["changed"]
+    assert not site.apply({"network_nics": WHOLE["network_nics"]})["changed"]
+    for release, expected in (("26.03.0", {"10.10.2.1"}), ("25.03.0", {"10.10.3.254"})):
+        run_release(site, release)
+        assert "warnings" not in site.apply({}, refresh=True) and sources(site) == expected
+
+
+def test_a_subnet_shrinks_only_without_health_checks(site):
+    run_release(site, "25.03.0")
+    site.apply(with_subnet("10.10.2.1/23"))
+    with pytest.raises(InvalidInput) as error:
+        site.apply(PROBED)
+    assert [each.path for each in error.value.faults] == ["networks[1].ipv4_address"]
+    site.apply(WHOLE)
+    site.apply(PROBED)
+    assert sources(site) == {"10.10.2.254"}
+
+
 def standby_filters(site):
     """Return the table of each row that filters a standby gateway's packets for net1."""
     start = '!is_chassis_resident("cr-overlay-net1-'

@@ -149,3 +149,14 @@ def test_a_nested_member_returns_when_its_parent_starts(world):
     world.fabric.attach([parent])
     world.settle()
     assert {row["ip"]: row["status"] for row in world.southbound("Service_Monitor", "ip", "status")}["10.0.1.17"] == "online"
+
+
+@pytest.mark.each_release
+def test_a_pool_survives_an_enlarged_subnet(world):
+    config = start(world, balancer(members=MEMBERS[:1]))
+    world.apply(networks=[{**config["networks"][0], "ipv4_address": "10.0.1.1/22"}])
+    world.machines[MEMBERS[0]].run("ip neighbor flush dev eth0")
+    for stopped in ({(MEMBERS[0], 80)}, set()):  # only a working health check reports both changes
+        world.model.stopped = stopped
+        world.settle()
+    assert set(servers(world, connections("grown", 2)).values()) == {MEMBERS[0]}

@@ -43,7 +43,7 @@ from ..listener.drain import Drain, drained_nics
 from ..listener.rows import holders
 from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
-from ..network.check import check_nat_options, check_router_ranges
+from ..network.check import check_nat_options, check_probe_sources, check_router_ranges
 from ..network.options import ISOLATED, PASSING, read_network, uplink_of
 from ..nic.allocate import allocate_nics, released_addresses, report_abandoned
 from ..nic.mac_collisions import resolve_mac_collisions
@@ -361,6 +361,7 @@ class _Compiler:
             self.looks.require()
         self._check(document, touched)
         check_nat_options(() if self.change.in_place else self.given, self.readings, document)
+        check_probe_sources(() if self.change.in_place else self.given, self.readings, document)
         self.new_routes = RouterCheck(document, former, touched, self.readings).run()
         self._raise(touched)
         with self.looks.aside():

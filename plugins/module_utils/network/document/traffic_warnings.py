@@ -211,7 +211,7 @@ def _nic(nic: Nic, document: Document) -> Iterator[str]:
     ):
         yield (
             f"The uplink cannot resolve the addresses that network {nic.network} publishes, because l2proxy: arp_proxy needs OVN 23.06 or newer. "
-            "Upgrade OVN, or set l2proxy: dnat_and_snat on the network."
+            "Set l2proxy: dnat_and_snat on the network."
         )
 
 
@@ -219,7 +219,7 @@ def _exclusive_nic(nic: Nic, document: Document) -> Iterator[str]:
     if nic.promiscuous and "fdb_age_threshold" in document.observed.unsupported:
         yield (
             f"Before OVN 23.09, learned MAC addresses never expire, so NIC {nic.instance} {nic.device} cannot reach a MAC address that has "
-            "moved from it to another machine, such as a virtual MAC. Upgrade OVN, or run 'ovn-sbctl --all destroy FDB' after such a move."
+            "moved from it to another machine, such as a virtual MAC. Run 'ovn-sbctl --all destroy FDB' after such a move."
         )
     if has_port_security(nic, document.networks[nic.network].settings):
         yield (
@@ -229,7 +229,7 @@ def _exclusive_nic(nic: Nic, document: Document) -> Iterator[str]:
     elif nic.can_migrate and "disable_garp_rarp" in document.observed.unsupported:
         yield (
             f"Before OVN 24.09, the first host of NIC {nic.instance} {nic.device} announces it for 30 seconds after it gets the interface, even "
-            "if the guest runs elsewhere. Full-size packets can then be lost until the guest sends a packet. Upgrade OVN to avoid that."
+            "if the guest runs elsewhere. Full-size packets can then be lost until the guest sends a packet. Debian 13's OVN avoids that."
         )
 
 

@@ -5,9 +5,13 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import dataclass
+from ipaddress import ip_address
 
 from ...model import values
+from ...model.marks import PROBE_SOURCE_MARKS
+from ...prerequisites.releases import includes
 from ..base import forms
 from ..base.addresses import Address, last_usable
 from ..base.reading import Reading
@@ -20,6 +24,9 @@ COUNT = range(1, 2**31)
 FROM_ROUTER = (25, 9, 90)
 # The first version of ovn-northd that monitors IPv6 backends, which became 23.03.
 IPV6_PROBES = (22, 12, 90)
+# The first releases whose ovn-controller ignores a new source address of a running health check, and the first with the fix
+# (ovn-org/ovn commit 86b2478ad).
+STALE_SOURCE_SINCE, STALE_SOURCE_FIXED = "24.03.3", "24.03.8 25.03.3 25.09.3"
 
 
 @dataclass(frozen=True)
@@ -46,11 +53,61 @@ def read_probe(reading: Reading) -> Probe | None:
 
 def probe_source(network: Network, version: int, document: Document) -> Address | None:
     """The address that probes come from: the router's as LXD has it, where northd can, else the last that a host could have, which
-    is Incus' choice."""
+    is Incus' choice. That address stays when the subnet grows."""
     side = network.settings.sides[version]
     if side.subnet is None:
         return None
-    return side.router if _from_router(network, version, document) else last_usable(side.subnet)
+    if _from_router(network, version, document):
+        return side.router
+    current, last = _current_source(network.name, version, document), last_usable(side.subnet)
+    return current if current and last and side.subnet[0] < current <= last and current != side.router else last
+
+
+def probed_versions(name: str, document: Document) -> list[int]:
+    """Return the IP versions in which a network has health checks."""
+    return sorted({each.address.version for each in document.load_balancers_of(name) if each.is_probed})
+
+
+def probe_source_marks(network: Network, document: Document) -> dict[str, str | None]:
+    """Return the external_ids of the internal switch that store the source addresses which no longer follow from the subnets."""
+    probed = probed_versions(network.name, document)
+    marks: dict[str, str | None] = {}
+    for version, key in PROBE_SOURCE_MARKS.items():
+        subnet = network.settings.sides[version].subnet
+        source = reserved_source(network, version, document) if version in probed else None
+        marks[key] = str(source) if source and subnet and source != last_usable(subnet) else None
+    return marks
+
+
+def require_same_source(network: Network, version: int, document: Document) -> None:
+    """Raise ValueError if running health checks would get a new source address, which this release of OVN ignores."""
+    release, former = northd_release(document.observed.northd), document.former_network(network.settings.identity)
+    if not former or not includes(release, STALE_SOURCE_SINCE) or includes(release, STALE_SOURCE_FIXED):
+        return
+    before, after = former.sides[version].subnet, network.settings.sides[version].subnet
+    current = _current_source(network.name, version, document)
+    # In an unrelated subnet, the backends have new addresses and therefore new health checks.
+    if current and before and after and before.overlaps(after) and current != probe_source(network, version, document):
+        raise ValueError(f"health checks are sent from {current}, which is not a free address of the new subnet {after}. This release of OVN "
+                         "would keep using it, and take all backends out of service. Set healthcheck: false on the network's load "
+                         "balancers and pools while you change the subnet, and enable it again in a later run.")
+
+
+@derived
+def _current_source(name: str, version: int, document: Document) -> Address | None:
+    """Return the reserved source address that running health checks have, if it may differ from the subnet's last address."""
+    settings = document.networks[name].settings
+    former = document.former_network(settings.identity)
+    switch = document.observed.internal_switches.get((former or settings).names.internal_switch)
+    if switch and version in switch.probe_sources:
+        with suppress(ValueError):  # the next write replaces a damaged value
+            if (stored := ip_address(switch.probe_sources[version])).version == version:
+                return stored
+    subnet = former.sides[version].subnet if former else None
+    if subnet is None or subnet == settings.sides[version].subnet:
+        return None
+    running = [document.former_listener(each) for each in document.load_balancers_of(name)]
+    return last_usable(subnet) if any(each and each.is_probed and each.address.version == version for each in running) else None
 
 
 def reserved_source(network: Network, version: int, document: Document) -> Address | None:
@@ -77,7 +134,7 @@ def unprobeable(name: str, version: int, document: Document) -> dict[Address, st
     for nic in document.nics_of(network.name):
         found |= dict.fromkeys(nic.shared, "it is a shared address. Use the NICs' own addresses, or set healthcheck: false.")
         if is_routed:
-            found |= dict.fromkeys(addressing(nic, document).known, f"ipv{version}_l3only is set. Upgrade to OVN 26.03, or set healthcheck: false.")
+            found |= dict.fromkeys(addressing(nic, document).known, f"ipv{version}_l3only is set. Set healthcheck: false, or use OVN 26.03.2.")
         elif nic.migrate_to:
             found |= dict.fromkeys(addressing(nic, document).known, f"probes do not follow {nic.instance} to {nic.migrate_to}. "
                                                                     "Remove migrate_to as soon as the instance has moved.")

@@ -14,6 +14,7 @@ from ..acl.shadowing import warn_in_assignment
 from ..base.addresses import Prefix, is_host
 from ..base.reading import Reading
 from ..base.uses import Address
+from ..listener.health import probed_versions, require_same_source
 from ..listener.uplink_use import uses
 from ..nic.allocate import check_kept
 from ..state.document import Document, Network
@@ -71,6 +72,15 @@ def check_nat_options(listed: Iterable[Address], readings: Mapping[Address, Read
                 f"{settings.sides[version].subnet}. Set it to true for outbound access through NAT, or to false if the upstream router "
                 "has a route to the subnet."
             ))
+
+
+def check_probe_sources(listed: Iterable[Address], readings: Mapping[Address, Reading], document: Document) -> None:
+    """Record an error for each changed subnet that would stop the network's health checks."""
+    for kind, identity in listed:
+        if kind != "networks":
+            continue
+        for version in probed_versions(identity[0], document):
+            readings[kind, identity].checked(f"ipv{version}_address", require_same_source, document.networks[identity[0]], version, document)
 
 
 def _is_deployed(settings: Settings, version: int, former: Settings | None) -> bool:

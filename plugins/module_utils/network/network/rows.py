@@ -22,6 +22,7 @@ from ..gateway.member_changes import desired_reserves, member_changes
 from ..gateway.priorities import priorities, standby_priorities
 from ..gateway.witness import witness_rows
 from ..listener.addresses import reserved
+from ..listener.health import probe_source_marks
 from ..listener.port_addresses import port_address_rows
 from ..listener.published import publishing_hosts
 from ..listener.shared_rows import shared_rows
@@ -64,6 +65,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         row(nb.PORT_GROUP, refs.port_group.key, {"external_ids": network_marks(settings.names)}),
         *network_acl_rows(network, document),
         *resolver_rows(settings, document),
+        Row(refs.internal_switch, {"external_ids": Merge(probe_source_marks(network, document))}),
         *port_security_rows(settings, document),
         *source_guard_rows(network, document),
         *monitor_mac_rows(network, document),

@@ -56,6 +56,8 @@ class Switch:
     uuid: str
     ports: frozenset[str]
     is_trunk: bool = False
+    # The stored source address of health checks, by IP version.
+    probe_sources: dict[int, str] = field(default_factory=dict, compare=False)
 
     def unchanged(self) -> Guard:
         ports = ("set", tuple(("uuid", each) for each in sorted(self.ports)))

@@ -33,6 +33,7 @@ from ...model.marks import (
     NIC_MARK,
     NIC_NETWORK_MARK,
     PEER_MARK,
+    PROBE_SOURCE_MARKS,
     TRUNK_MARK,
 )
 from ...model.rows import Ref
@@ -273,7 +274,9 @@ class Recollection:
 
     def _take_switches(self, rows: list[dict]) -> None:
         for row in rows:
-            self._internal_switches.setdefault(row["name"], Switch(row["_uuid"], row["ports"], TRUNK_MARK in row["external_ids"]))
+            marks = row["external_ids"]
+            sources = {version: marks[key] for version, key in PROBE_SOURCE_MARKS.items() if key in marks}
+            self._internal_switches.setdefault(row["name"], Switch(row["_uuid"], row["ports"], TRUNK_MARK in marks, sources))
 
     def _take_ports(self, rows: list[dict]) -> None:
         self._ports.update((row["name"], SwitchPort(row)) for row in rows)

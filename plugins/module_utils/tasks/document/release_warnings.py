@@ -27,9 +27,5 @@ def release_warnings(compiled: Compiled) -> Iterator[str]:
     if mobile:
         yield (
             f"In OVN {version}, these instances can lose external traffic in a gateway failover unless they run on their first host: "
-            f"{first_few(mobile)}. Upgrade OVN to {_newer(release, FAILOVER_FIXED)} or newer, or list their current host first."
+            f"{first_few(mobile)}. List their current host first."
         )
-
-
-def _newer(release: tuple[int, ...], fixed: str) -> str:
-    return ", ".join(each for each in fixed.split() if northd_release(each) > release)

@@ -183,7 +183,7 @@ def test_the_steps_of_both_playbooks_agree(cloud, page):
         # Only the hosts report which external ports they attached.
         differing = {text for text in offline.warnings ^ online.warnings if "external ports" not in text}
         # validate does not know the release of OVN, so it also warns about the limits of older ones.
-        differing -= {text for text in offline.warnings if "Upgrade to OVN" in text}
+        differing -= {text for text in offline.warnings if "or use OVN" in text}
         if bool(offline.error) != bool(online.error) or differing:
             differences.append(f"{edit}\n  validate: {offline}\n  site: {online}")
         rejected += [(edited, edit)] if offline.error and not depends_on_deployment(edit, offline.error) else []
