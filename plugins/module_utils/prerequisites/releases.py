@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import Any
 
 from ..errors import Fault, InvalidInput, first_few
+from ..model.versions import includes, parse_version
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..ovsdb.schema import Schema
@@ -32,23 +33,12 @@ SCHEMA_VERSIONS = {
     "26.03": (7, 18, 0),
     "26.09": (7, 19, 0),
 }
-Version = tuple[int, ...]
 LAST_PATCH = 999
 
 
 def is_older(schema: Schema, release: str) -> bool:
     """Return whether the northbound schema predates an OVN release. A schema without a version is assumed to be current."""
-    return bool(schema.version) and _version(schema.version) < SCHEMA_VERSIONS[release]
-
-
-def _version(text: str) -> Version:
-    return tuple(map(int, text.split(".")))
-
-
-def includes(version: Version, since: str) -> bool:
-    """Return whether a version has a change. See introduced.py for the format of `since`."""
-    *backports, first = map(_version, since.split())
-    return version >= first or any(each[:2] == version[:2] and version >= each for each in backports)
+    return bool(schema.version) and parse_version(schema.version) < SCHEMA_VERSIONS[release]
 
 
 class Release:
@@ -60,14 +50,14 @@ class Release:
             (version for name, version in SCHEMA_VERSIONS.items() if not is_older(northbound.schema, name)),
             default=SCHEMA_VERSIONS["22.03"],
         )
-        self._branches = [_version(name) for name, version in SCHEMA_VERSIONS.items() if version == schema]
+        self._branches = [parse_version(name) for name, version in SCHEMA_VERSIONS.items() if version == schema]
 
     @cached_property
     def _northd(self) -> str:
         """The version of ovn-northd, if it has run with this schema."""
         rows = self._northbound.read([op.select("NB_Global", [], ["options"])])[0]
         found = re.match(r"\d+\.\d+\.\d+", rows[0]["options"].get("northd_internal_version", "") if rows else "")
-        return found[0] if found and _version(found[0])[:2] in self._branches else ""
+        return found[0] if found and parse_version(found[0])[:2] in self._branches else ""
 
     def may_lack(self, since: str) -> bool:
         """Return whether any release with this schema lacks a setting. This sends no query."""
@@ -75,7 +65,9 @@ class Release:
 
     def lacks(self, since: str) -> bool:
         """Return whether the site lacks a setting. Without ovn-northd, the newest release with this schema is assumed."""
-        return self.may_lack(since) and not includes(_version(self._northd) if self._northd else (*self._branches[-1], LAST_PATCH), since)
+        return self.may_lack(since) and not includes(
+            parse_version(self._northd) if self._northd else (*self._branches[-1], LAST_PATCH), since
+        )
 
     def explain(self, since: str, effect: str) -> str:
         server = f"OVN {self._northd}" if self._northd else f"schema {self._northbound.schema.version}"

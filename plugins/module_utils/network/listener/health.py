@@ -11,7 +11,7 @@ from ipaddress import ip_address
 
 from ...model import values
 from ...model.marks import PROBE_SOURCE_MARKS
-from ...prerequisites.releases import includes
+from ...model.versions import includes
 from ..base import forms
 from ..base.addresses import Address, last_usable
 from ..base.reading import Reading

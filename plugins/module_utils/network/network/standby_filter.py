@@ -14,7 +14,7 @@ from ...errors import sure
 from ...model import northbound as nb
 from ...model.marks import NETWORK_MARK
 from ...model.rows import Link, Ref, Row, Scope, row
-from ...prerequisites.releases import includes
+from ...model.versions import includes
 from ..base.refs import derived_marks
 from ..listener.health import northd_release
 from ..nic.port_security import NEVER_REFILLED

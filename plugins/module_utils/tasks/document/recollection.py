@@ -40,6 +40,7 @@ from ...model.rows import Ref
 from ...model.stored_format import ALLOW_DOWNGRADE, REMEDY, newer_format
 from ...model.stored_format import is_older as has_older_format
 from ...model.table import Table
+from ...model.versions import includes
 from ...network.base.memory import Remembered, recalled
 from ...network.base.names import Names, base_name
 from ...network.base.reading import Reading
@@ -58,7 +59,7 @@ from ...network.state.switch_port import SwitchPort
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...prerequisites.custom_rules import reordered_rules, rules_below_source_guard
-from ...prerequisites.releases import includes, is_older
+from ...prerequisites.releases import is_older
 from ...prerequisites.tracking import custom_tracked
 from ...reconcile.state.size import is_large
 from ..options.entries import ENTRIES

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...errors import first_few
+from ...model.versions import includes
 from ...network.document.compiler import Compiled
 from ...network.listener.health import northd_release
-from ...prerequisites.releases import includes
 
 # The first releases that add a port's additional chassis to HA_Chassis_Group:ref_chassis, so that they run BFD with the gateways.
 FAILOVER_FIXED = "24.03.5 24.09.2"
