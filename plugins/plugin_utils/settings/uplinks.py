@@ -16,7 +16,7 @@ from .networks import Networks
 from .site import RoleSettings
 from .work import Work
 
-OPTIONS = (*SHARED, "type", "bridge", "managed_bridge", "docker_firewall", "bgp_peer_addresses", "force")
+OPTIONS = (*SHARED, "type", "bridge", "managed_bridge", "docker_firewall", "force")
 
 
 class Uplinks(RoleSettings):
@@ -28,8 +28,6 @@ class Uplinks(RoleSettings):
         for uplink in uplinks:
             if self.variables.flag("ovn_docker_firewall"):
                 uplink["docker_firewall"] = True
-            if "managed_bridge" in uplink:
-                uplink.update(contributions.bridge_options(self.site))
         return uplinks
 
     @cached_property
@@ -52,6 +50,7 @@ class Uplinks(RoleSettings):
                 {
                     **{name: each.get(name) for name in OPTIONS},
                     **{name: each.get(name) or None for name in ("vlan", "vlan_tagged", "mtu")},
+                    **(contributions.bridge_options(self.site) if "managed_bridge" in each else {}),
                     "datapath_type": host.datapath_type or None,
                     "ovs_connection": host.ovs_connection,
                 }

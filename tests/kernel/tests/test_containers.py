@@ -60,7 +60,7 @@ TRAEFIK = shutil.which("traefik")
 BASELINE = os.environ.get("KERNEL_BASELINE")
 
 
-def play(name: str) -> str:
+def play(name: str, **variables: object) -> str:
     """Run a playbook of the collection and return its output."""
     done = subprocess.run(
         [
@@ -70,7 +70,7 @@ def play(name: str) -> str:
             "-e",
             f"@{INSTALL.with_name('named_nics.yml')}",
             "-e",
-            json.dumps(VARIABLES),
+            json.dumps({**VARIABLES, **variables}),
         ],
         stdin=subprocess.DEVNULL,
         capture_output=True,
@@ -121,7 +121,7 @@ def test_update_of_the_collection_disturbs_no_workload() -> None:
         "systemd-run --unit update-ping --property KillSignal=SIGINT --property StandardOutput=file:/run/update-ping "
         "ip netns exec c1 ping -q -i 0.2 198.18.0.12",
     )
-    report = play("site")
+    report = play("site", ovn_accept_format=8)
     sent, received = map(
         int,
         re.search(
