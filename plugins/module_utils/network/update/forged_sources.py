@@ -15,17 +15,18 @@ from .update import Update
 
 
 def guarded_sources(update: Update) -> Iterator[str]:
-    """Yield a line for each network with NICs that lose the use of other addresses."""
-    document = update.document
+    """Yield one line for all networks with NICs that lose the use of other addresses."""
+    document, places = update.document, []
     for network in update.networks:
         nics = [nic for nic in document.nics_of(network.name) if not (is_exempt(nic) or has_port_security(nic, network.settings))]
-        if nics and (trusting := trusting_networks(network, document)):
-            yield (
-                f"In network {network.name}, {first_few(sorted({nic.instance for nic in nics}))} can no longer send with the address of "
-                f"another NIC, or with an outside address that an ingress rule allows, because ACLs of "
-                f"{first_few(each.name for each in trusting)} trust those addresses. If an instance forwards packets between its neighbors, "
-                "or from a prefix that is not in its ipv4_routes or ipv6_routes, set port_security: false on its NIC."
-            )
+        if nics and trusting_networks(network, document):
+            places.append(f"{network.name} ({first_few(sorted({nic.instance for nic in nics}))})")
+    if places:
+        yield (
+            "In these networks, instances can no longer send with the address of another NIC, or with an outside address that an ingress "
+            f"rule allows, because the ACLs of the network or a peer trust those addresses: {', '.join(places)}. If an instance forwards "
+            "packets between its neighbors, or from a prefix that is not in its ipv4_routes or ipv6_routes, set port_security: false on its NIC."
+        )
 
 
 def overridden_custom_rules(update: Update) -> Iterator[str]:
