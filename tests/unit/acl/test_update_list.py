@@ -15,6 +15,7 @@ import yaml
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import FORMAT
 from ansible_collections.overlay.ovn.plugins.module_utils.network.update.acl_evaluation import (
+    closed_pool_ports,
     enforced_default_actions,
     separated_reversed_rules,
     tracked_stateless_rules,
@@ -94,6 +95,51 @@ def test_only_a_common_acl_opened_a_nic_in_a_peer_network() -> None:
     assert any("a1h10" in line and named(line)[-1] == "a2h12" for line in lines(closed_receivers, config))
 
 
+def test_rules_with_the_same_path_share_a_line_that_names_the_acls_to_change() -> None:
+    (line,) = lines(closed_receivers, site_with({**ALLOW, **HTTP}, {**ALLOW, "protocol": "udp"}))
+    assert [yaml.safe_load(each)["protocol"] for each in re.findall("{.*?}", line)] == ["tcp", "udp"]
+    assert "db, web:" in line
+
+
+PORT = {"protocol": "tcp", "listen_port": "8080"}
+
+
+@pytest.mark.parametrize(
+    ("kind", "options"),
+    [
+        ("network_forwards", {"target_instance": "a1h10"}),
+        ("network_forwards", {"ports": [{**PORT, "target_address": "10.0.1.10", "target_port": "80"}]}),
+        ("network_forwards", {"ports": [{**PORT, "target_address": "10.0.1.250", "target_port": "80"}]}),
+        (
+            "network_load_balancers",
+            {"pools": [{"name": "all", "target_port": 80, "instances": [{"name": "a1h10"}]}], "ports": [{**PORT, "target_pool": "all"}]},
+        ),
+    ],
+)
+def test_an_instance_that_reached_itself_through_a_listen_address_is_listed(kind: str, options: dict) -> None:
+    def listed(*ingress: dict, has_listener: bool = True) -> list[list[str]]:
+        config = {
+            "networks": [network("a1")],
+            "network_acls": [{"name": "app", "ingress": list(ingress), "egress": [ALLOW]}],
+            "network_nics": [nic("a1", 10, "app", shared_addresses=["10.0.1.250"])],
+            kind: [{"network": "a1", "listen_address": "10.0.1.200", **options}] if has_listener else [],
+        }
+        return list(map(named, lines(closed_receivers, config)))
+
+    assert listed({**ALLOW, **HTTP, "source": ["@external"]}) == [["a1h10"]]
+    assert listed({**ALLOW, "source": ["app"]}) == listed(has_listener=False) == []
+    assert listed({**ALLOW, **HTTP}) == ([] if "ports" in options else [["a1h10"]])
+
+
+def test_pools_that_lose_their_published_ports_are_listed() -> None:
+    config = site_with()
+    config["network_nics"] += [nic("a1", 20, name="pool.open"), nic("a1", 21, "db", name="pool.filtered")]
+    assert lines(closed_pool_ports, config) == []
+    config["networks"][0]["security_acls_default_ingress_action"] = "drop"
+    (line,) = lines(closed_pool_ports, config)
+    assert ": open." in line
+
+
 def test_default_actions_are_listed_for_nics_without_acls() -> None:
     config = site_with()
     assert lines(enforced_default_actions, config) == []
@@ -119,6 +165,6 @@ def test_the_update_stops_for_a_closed_path_and_for_custom_rules_that_change_ran
         database.nbctl("acl-add", "overlay-a1-ls-int", "to-lport", priority, f"tcp.dst == {port}", action)
     database.nbctl("set", "Logical_Switch", "overlay-a1-ls-int", f"external_ids:{FORMAT[0]}=7")
     monkeypatch.delenv("OVN_ACCEPT_FORMAT", raising=False)
-    with pytest.raises(InvalidInput, match=r"egress\[0\] of ACL out") as refusal:
+    with pytest.raises(InvalidInput, match=r"ACL out \(egress\[0\]\)") as refusal:
         site.document(**config)
     assert re.findall(r"tcp.dst == (\d)", str(refusal.value)) == ["1", "3"]

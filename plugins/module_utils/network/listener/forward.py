@@ -144,6 +144,12 @@ def forward_targets(forward: Forward, listen_port: int, document: Document) -> l
     return [(protocol, address, port) for protocol, (target, port) in targets.items() if target and (address := target.resolve(forward, document))]
 
 
+def all_forward_targets(forward: Forward, document: Document) -> list[tuple[str | None, Address, int | None]]:
+    """Return the protocol, address and port of each target. The default target has neither a protocol nor a port."""
+    targets = [(None, forward.default, None), *((each.protocol, each.target, port) for each in forward.mappings for _listen, port in each.ports)]
+    return [(protocol, address, port) for protocol, target, port in targets if target and (address := target.resolve(forward, document))]
+
+
 def _by_translation(address: Address, network: Network) -> bool:
     return network.settings.is_incus and not is_internal(address, network)
 

@@ -308,6 +308,12 @@ def load_balancer_targets(balancer: LoadBalancer, listen_port: int, document: Do
     return [(vip.protocol, address, port or listen_port) for vip in vips for address, port in vip.targets]
 
 
+def all_load_balancer_targets(balancer: LoadBalancer, document: Document) -> list[tuple[str, Address, int]]:
+    """Return the protocol, address and port of each backend."""
+    vips = [vip for port in balancer.ports for vip in _vips(port, balancer, document)]
+    return [(vip.protocol, address, port or vip.port) for vip in vips for address, port in vip.targets]
+
+
 def _with_usable_probes(vips: tuple[Vip, ...], balancer: LoadBalancer, document: Document) -> tuple[Vip, ...]:
     """Omit each health check that all of its backends would fail. Warn about that, and about every backend that OVN cannot check."""
     reasons = unprobeable(balancer.network, balancer.address.version, document)

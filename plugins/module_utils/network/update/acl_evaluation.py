@@ -8,12 +8,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...errors import first_few
-from ..acl.default_actions import BLOCKING_INGRESS_PRIORITY, default_action
+from ..acl.default_actions import BLOCKING_INGRESS_PRIORITY, default_action, is_filtered
 from ..acl.members import member_nics
 from ..acl.rows import acls_in_force
 from ..acl.rule import DIRECTIONS
 from ..base.filters import BLOCKING
 from ..base.flavors import ORDINARY
+from ..base.pool_names import DEVICE_PREFIX
 from ..state.acl import Acl
 from ..state.document import Document, Network
 from .nic_names import nic_names
@@ -32,6 +33,20 @@ def enforced_default_actions(update: Update) -> Iterator[str]:
                     f"{'inbound' if direction == 'ingress' else 'outbound'} connections of NICs without an ACL: {nic_names(blocked)}. "
                     "To keep them open, set that option only on NICs that have an ACL."
                 )
+
+
+def closed_pool_ports(update: Update) -> Iterator[str]:
+    """Yield a line for each network with container pools that only a default action filters."""
+    for network in update.networks:
+        settings = network.settings
+        nics = (
+            [] if settings.acls else [nic for nic in update.document.nics_of(network.name) if not nic.acls and is_filtered(nic, settings)]
+        )
+        if pools := sorted({nic.device.removeprefix(DEVICE_PREFIX) for nic in nics if nic.device.startswith(DEVICE_PREFIX)}):
+            yield (
+                f"In network {network.name}, Docker containers with -p or ports can no longer start in these pools, because those ports "
+                f"bypass the default actions: {', '.join(pools)}. To keep them, set allow_published_ports: true on the pool."
+            )
 
 
 def separated_reversed_rules(update: Update) -> Iterator[str]:

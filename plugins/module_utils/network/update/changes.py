@@ -11,7 +11,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
-from .acl_evaluation import enforced_default_actions, reordered_custom_rules, separated_reversed_rules, tracked_stateless_rules
+from .acl_evaluation import (
+    closed_pool_ports,
+    enforced_default_actions,
+    reordered_custom_rules,
+    separated_reversed_rules,
+    tracked_stateless_rules,
+)
 from .acl_exceptions import closed_dhcp_ports, closed_source_port
 from .closed_receivers import closed_receivers
 from .direct_routing import closed_direct_routes
@@ -25,6 +31,7 @@ CHANGED_DEFAULTS: tuple[Callable[[Update], Iterator[str]], ...] = (
     closed_direct_routes,
     closed_receivers,
     enforced_default_actions,
+    closed_pool_ports,
     separated_reversed_rules,
     tracked_stateless_rules,
     reordered_custom_rules,

@@ -11,13 +11,17 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from ipaddress import ip_network, summarize_address_range
 
+from ...errors import first_few
 from ..acl.coverage import RuleIndex, header_fields
 from ..acl.default_actions import default_action
 from ..acl.members import member_nics, own_prefixes, peer_networks
 from ..acl.rows import acls_in_force
-from ..base.addresses import Prefix
+from ..base.addresses import Address, Prefix
 from ..base.filters import BLOCKING
 from ..base.prefix_index import PrefixIndex
+from ..listener.forward import Forward, all_forward_targets
+from ..listener.load_balancer import LoadBalancer, all_load_balancer_targets
+from ..listener.uplink_use import listeners
 from ..state.acl import Acl, Rule, Subject
 from ..state.derived import derived, grouped
 from ..state.document import Document, Network
@@ -53,13 +57,17 @@ class Receivers:
         for acl in (document.acls[name] for name in sorted(acls_in_force(network, document))):
             local = member_nics(acl, acl.everybody, network, document)
             remote = [nic for peer in peer_networks(network, document) for nic in member_nics(acl, acl.everybody, peer, document)]
+            # Rules with the same senders and receivers share a line.
+            paths: dict[str, list[Rule]] = {}
             for rule in (each for each in acl.enabled_rules if each.direction == "egress" and each.allows):
                 wanted, reached = _ingress_rule(rule, acl), self._destinations(rule)
                 members = [nic for nic in reached if remote and acl.name in self._acls(nic)]
                 from_peers = self._closed(members, wanted)
-                closed = [*self._closed_to_neighbors(reached, local, wanted), *from_peers]
-                if closed:
-                    yield self._line(f"rule {rule.where} of ACL {acl.name}", [*local, *(remote if from_peers else ())], closed, wanted)
+                if closed := [*self._closed_to_neighbors(reached, local, wanted), *from_peers]:
+                    paths.setdefault(self._path([*local, *(remote if from_peers else ())], closed), []).append(rule)
+            for path, rules in paths.items():
+                cause = f"ACL {acl.name} ({first_few(rule.where for rule in rules)})"
+                yield self._line(cause, path, [_ingress_rule(rule, acl) for rule in rules])
 
     def opened_by_default_actions(self) -> Iterator[str]:
         """Yield the lines for default egress actions. The senders are grouped by an ACL that an ingress rule can name."""
@@ -70,13 +78,19 @@ class Receivers:
         for name, senders in sorted(groups.items()):
             wanted = Rule("", "ingress", 0, "allow", "enabled", source=(Subject("acl", (name,)),))
             if closed := self._closed_to_neighbors(self._nics, senders, wanted):
-                yield self._line("the default egress action allow", senders, closed, wanted)
+                yield self._line("the default egress action allow", self._path(senders, closed), [wanted])
 
-    def _line(self, cause: str, senders: list[Nic], receivers: list[Nic], wanted: Rule) -> str:
-        return (
-            f"In network {self.network.name}, {cause} no longer lets {nic_names(senders)} connect to {nic_names(receivers)}. "
-            f"To keep that, add the ingress rule {_as_yaml(wanted)} to an ACL of each receiver."
-        )
+    def _line(self, cause: str, path: str, wanted: list[Rule]) -> str:
+        return f"In network {self.network.name}, {cause} no longer lets {path}: {', '.join(dict.fromkeys(map(_as_yaml, wanted)))}."
+
+    def _path(self, senders: list[Nic], receivers: list[Nic]) -> str:
+        """Describe the connections that close. A long list of NICs is cut short, so the remedy names the narrowest ACL of each receiver."""
+        others = [nic for nic in receivers if not _is_only(nic, senders)]
+        ends = [nic_names(others)] if others else []
+        if len(others) < len(receivers):
+            ends.append("itself through a forward or load balancer")
+        acls = sorted({min(self._acls(nic), key=lambda name: len(self._by_acl[name])) for nic in receivers})
+        return f"{nic_names(senders)} connect to {', or to '.join(ends)}. To keep that, add to the ingress rules of {', '.join(acls)}"
 
     def _acls(self, nic: Nic) -> tuple[str, ...]:
         return (*self.network.settings.acls, *nic.acls)
@@ -87,13 +101,26 @@ class Receivers:
         return [nic for nic in nics if self._acls(nic) and default_action(nic, self.network.settings, "ingress") in BLOCKING]
 
     def _closed_to_neighbors(self, receivers: list[Nic], senders: list[Nic], wanted: Rule) -> list[Nic]:
-        others = [nic for nic in receivers if any(sender is not nic for sender in senders[:2])]
+        others = [nic for nic in receivers if senders and (not _is_only(nic, senders) or nic.port in self._closed_targets)]
         return self._closed(self._closed(others, wanted), replace(wanted, source=(Subject("internal"),)))
 
     def _closed(self, receivers: list[Nic], wanted: Rule) -> list[Nic]:
         """Return the receivers whose own rules do not allow all packets of a rule."""
         is_open = {names: _admits(names, wanted, self.document) for names in set(map(self._acls, receivers))}
         return [nic for nic in receivers if not is_open[self._acls(nic)]]
+
+    @cached_property
+    def _closed_targets(self) -> set[str]:
+        """The ports of the receivers that are the target of a forward or load balancer, but do not admit themselves to it."""
+        routing = [nic for nic in self._nics if nic.all_routes]
+        closed = set()
+        for protocol, address, port in _targets(self.network, self.document):
+            routed = [nic.port for nic in routing if any(address in route for route in nic.all_routes)]
+            wanted = Rule("", "ingress", 0, "allow", "enabled", protocol=protocol, destination_ports=(str(port),) if port else ())
+            for owner in (*self._owners.get(ip_network(address), ()), *routed):
+                if self._closed(self._by_port.get(owner, []), replace(wanted, source=(Subject("internal"),))):
+                    closed.add(owner)
+        return closed
 
     def _destinations(self, rule: Rule) -> list[Nic]:
         """Return the receivers that the destination of an egress rule can match."""
@@ -139,6 +166,18 @@ class Receivers:
         if next_hops - {None, *(side.router for side in self.network.settings.sides.values())}:
             return PrefixIndex([ip_network("0.0.0.0/0"), ip_network("::/0")])
         return PrefixIndex([*own_prefixes(self.network, self.document), *ON_LINK])
+
+
+def _is_only(nic: Nic, senders: list[Nic]) -> bool:
+    return len(senders) == 1 and senders[0] is nic
+
+
+def _targets(network: Network, document: Document) -> Iterator[tuple[str | None, Address, int | None]]:
+    for listener in listeners(network.name, document):
+        if isinstance(listener, Forward):
+            yield from all_forward_targets(listener, document)
+        elif isinstance(listener, LoadBalancer):
+            yield from all_load_balancer_targets(listener, document)
 
 
 def _admits(acls: tuple[str, ...], wanted: Rule, document: Document) -> bool:
