@@ -59,8 +59,10 @@ def probe_source(network: Network, version: int, document: Document) -> Address 
         return None
     if _from_router(network, version, document):
         return side.router
-    current, last = _current_source(network.name, version, document), last_usable(side.subnet)
-    return current if current and last and side.subnet[0] < current <= last and current != side.router else last
+    current = _current_source(network.name, version, document)
+    if current and current in side.subnet and current not in (side.subnet[0], side.subnet[-1], side.router):
+        return current
+    return last_usable(side.subnet)
 
 
 def probed_versions(name: str, document: Document) -> list[int]:
