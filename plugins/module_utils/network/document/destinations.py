@@ -145,11 +145,17 @@ class RouterCheck:
 def _conflicts(destinations: Iterable[Destination]) -> Iterator[tuple[Destination, Destination]]:
     """Yield the conflicting pairs, each with the longer prefix first."""
     enclosing: list[Destination] = []
-    for each in sorted(destinations, key=lambda each: (each.prefix.version, each.prefix, each.resource)):
+    for each in sorted(destinations, key=_order):
         while enclosing and each.prefix.network_address not in enclosing[-1].prefix:
             enclosing.pop()
         yield from ((each, other) for other in enclosing if each.conflicts_with(other))
         enclosing.append(each)
+
+
+def _order(destination: Destination) -> tuple[int, int, int, Resource]:
+    """Return a sort key that puts a prefix before those within it. Integers compare much faster than prefixes."""
+    prefix = destination.prefix
+    return prefix.version, int(prefix.network_address), prefix.prefixlen, destination.resource
 
 
 def _reachable(name: str, document: Document) -> list[Destination]:
