@@ -135,6 +135,19 @@ def test_deleting_the_whole_site_asks_nothing(older):
     assert not any(older.rows().values())
 
 
+@pytest.mark.parametrize("remaining_changes", [False, True])
+def test_a_teardown_beside_an_older_peer_is_complete_or_names_the_update(older, monkeypatch, remaining_changes):
+    monkeypatch.setenv(ACCEPT_FORMAT, "later")
+    own = {"networks": [network(2)]} if remaining_changes else {"networks": [network(1)], "network_nics": [VPN]}
+    task = {**own, "network_peers": SITE["network_peers"]}
+    if remaining_changes:
+        with pytest.raises(InvalidInput, match=f"(?s){ROUTE}.*ovn_accept_format=8"):
+            older.apply(task, state="absent")
+        monkeypatch.setenv(ACCEPT_FORMAT, "8")
+    older.apply(task, state="absent")
+    assert len(older.info()["networks"]) == 2
+
+
 def test_undo_asks_and_then_restores_the_configuration_with_the_current_rows(older, database, monkeypatch, tmp_path):
     history = {"backup_dir": str(tmp_path)}
     monkeypatch.setenv(ACCEPT_FORMAT, "8")
@@ -142,6 +155,9 @@ def test_undo_asks_and_then_restores_the_configuration_with_the_current_rows(old
     make_older(database, 4)
     monkeypatch.delenv(ACCEPT_FORMAT)
     with pytest.raises(InvalidInput, match="site playbook first"):
+        older.apply({}, rollback="last", **history)
+    monkeypatch.setenv(ACCEPT_FORMAT, "later")
+    with pytest.raises(InvalidInput, match="(?s)cannot be postponed.*net1.*ovn_accept_format=8"):
         older.apply({}, rollback="last", **history)
     monkeypatch.setenv(ACCEPT_FORMAT, "8")
     older.apply({}, rollback="last", **history)

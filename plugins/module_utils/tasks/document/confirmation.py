@@ -9,7 +9,7 @@ import os
 from dataclasses import replace
 
 from ...errors import Fault, InvalidInput, first_few
-from ...model.stored_format import ACCEPT_FORMAT, LATER, confirmation_request, confirms
+from ...model.stored_format import ACCEPT_FORMAT, CONFIRM, LATER, confirmation_request, confirms
 from ...network.document.compiler import Compiled, DocumentChange, Entry
 from ...network.document.kinds import KINDS
 from ...network.document.older_formats import UpdateNeeded
@@ -39,6 +39,8 @@ def compile_or_postpone(database: Database, change: DocumentChange, adopt: bool,
         return compiled(database, replace(change, postpones_update=is_postponed()), adopt, whole=whole)
     except UpdateNeeded as exc:
         older = exc.resources
+    if change.in_place or _only_deletes_networks(change):
+        return _compile_whole(database, change, adopt, whole)
     networks = {identity[0] for kind, identity in older if kind == "networks"}
 
     def is_outside(entry: Entry) -> bool:
@@ -54,3 +56,16 @@ def compile_or_postpone(database: Database, change: DocumentChange, adopt: bool,
         "site playbook."
     )
     return rest
+
+
+def _only_deletes_networks(change: DocumentChange) -> bool:
+    return not change.present and any(kind == "networks" for kind, _options, _path in change.absent)
+
+
+def _compile_whole(database: Database, change: DocumentChange, adopt: bool, whole: bool) -> Compiled:
+    """Compile a rollback or a teardown, which must not omit resources. Raise InvalidInput if the update that it needs changes traffic."""
+    result = compiled(database, change, adopt, whole=whole)
+    if result.format_changes:
+        reason = "This rollback or deletion also rewrites networks that remain, so their format update cannot be postponed:"
+        raise InvalidInput([Fault("", "\n".join([reason, *(f"- {line}" for line in result.format_changes), CONFIRM]))])
+    return result
