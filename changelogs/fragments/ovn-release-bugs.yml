@@ -18,3 +18,12 @@ breaking_changes:
     networks - on OVN 24.03.3 to 24.03.7, 24.09, 25.03.0 to 25.03.2 (Debian 13) and 25.09.0 to 25.09.2, a subnet cannot shrink so that it
     loses the source address of running health checks, because that took the backends out of service. Set ``healthcheck: false`` on the
     network's load balancers and pools in the run that shrinks it, and enable the checks again in the next run.
+known_issues:
+  - >-
+    Before OVN 24.03.7 and 25.03.2, including on Debian 12 and 13, a quiet network can lose its inbound traffic after two gateways have
+    briefly lost contact with each other, because the active one does not announce the router again. The loss ends when an instance sends a
+    packet through the uplink, or when the upstream router repeats its ARP request, which can take five minutes. Do not set
+    ``garp_max_timeout_sec`` against it, because a gateway that has lost the databases then keeps attracting traffic after its evacuation.
+  - >-
+    On the OVN releases that need the filter for standby gateways, one neighbor solicitation can pass it after a host becomes a standby or
+    restarts, and interrupt inbound traffic for some seconds. On Debian 13, this concerns only routers without an IPv4 address on the uplink.
