@@ -9,6 +9,7 @@ from dataclasses import dataclass
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.dns_bypass import is_dns_bypass_row
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import network_acl, network_address_set, networks
 
@@ -70,7 +71,8 @@ class Site:
         return {"ports": {names[uuid] for uuid in found["ports"]}, "rules": {matches[uuid] for uuid in found["acls"]}}
 
     def groups(self) -> set[str]:
-        return {row["name"] for row in self.rows("Port_Group")}
+        """Return the names of the port groups that every release of OVN gets."""
+        return {row["name"] for row in self.rows("Port_Group") if not is_dns_bypass_row(row["name"])}
 
     def write(self, *operations: dict) -> None:
         """What somebody else does to the database."""

@@ -196,5 +196,5 @@ def test_a_rule_that_refers_to_a_damaged_acl_is_named_when_a_nic_rewrites_it(sit
     site.apply({"uplinks": [UPLINK], "networks": [network(security_acls=["db"])], "network_nics": [nic("c1", 11)],
                 "network_acls": [{"name": "web"}, {"name": "db", "ingress": rules}]})
     site.write([op.delete("Port_Group", [["name", "==", "overlay_acl_web"]])])
-    with pytest.raises(InvalidInput, match="ACL.* web"):
+    with pytest.raises(InvalidInput, match="ACL.* '?web"):
         site.apply({"network_nics": [{**(nic("c2", 12) if state == "present" else nic("c1", 11)), "state": state}]})

@@ -34,7 +34,7 @@ CHANGES = {
     "limits": ({"limits_max": "10Mbit", "limits_priority": 7}, {"Logical_Switch_Port", "QoS"}),
     "a promiscuous NIC": ({"security_promiscuous": True}, {"Logical_Switch_Port"}),
     "ACLs": ({"security_acls": ["web"], "security_acls_default_egress_action": "allow"},
-             {"Logical_Switch_Port", "Port_Group", "ACL", "Logical_Router_Policy", "Logical_Switch"}),
+             {"Logical_Switch_Port", "Port_Group", "ACL", "QoS", "Logical_Router_Policy", "Logical_Switch"}),
     "a stopped instance": ({"enabled": False}, {"Logical_Switch_Port", "DNS", "NAT", "Port_Group"}),
     "its chassis": ({"requested_chassis": "host2"}, {"Logical_Switch_Port"}),
     "its domain": ({"dns_domain": "lab.example"}, {"Logical_Switch_Port", "DNS"}),
