@@ -96,6 +96,17 @@ options:
       - The IPv6 default gateway of the instance, or V(none) for no default route through this NIC. The default is the network's router.
       - Requires O(configure_netns=true), because all NICs of a network receive the same router advertisements.
     type: str
+  other_nics:
+    description:
+      - Where the other NICs of the instance lead, which decides the routes and DNS servers that this NIC gets through DHCP and
+        O(configure_netns). The roles derive it from C(ovn_instances). Set it for a NIC outside OVN, or if you call the modules directly.
+      - With V(none) or no value, the NIC has a default route.
+      - With V(isolated), no other NIC leads outside. The NIC also gets routes to its network's peers and to the routes of other NICs.
+      - With V(external), another NIC leads outside. The NIC gets those routes too, but a default route only in the address families of its
+        network's uplink, and no DNS server without an uplink. A gateway or C(dns_nameservers) that you set still applies.
+    type: str
+    choices: [none, isolated, external]
+    version_added: 2.0.0
   hwaddr:
     description:
       - The MAC address of the NIC. By default it is derived from the network, instance and NIC names.

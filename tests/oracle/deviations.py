@@ -104,6 +104,13 @@ def _without_instance(row: dict) -> None:
         row["name"] = INSTANCE.sub("INST1", row["name"])
 
 
+def _without_default_route(row: dict) -> None:
+    options = row.get("options", {})
+    if "classless_static_route" in options:
+        routes = options["classless_static_route"].replace(f",0.0.0.0/0,{options.get('router')}}}", "}")
+        row["options"] = {**options, "classless_static_route": routes}
+
+
 def _track_default(row: dict) -> None:
     if row.get("priority") in NIC_DEFAULTS and row["action"] == "allow":
         row["action"] = "allow-related"
@@ -190,6 +197,22 @@ DEVIATIONS = [
         "Logical_Switch",
         "With multicast snooping, the collection sets the source addresses of IGMP and MLD queries. Without queries, memberships expire.",
         _without_keys("other_config", lambda key: key in ("mcast_eth_src", "mcast_ip4_src", "mcast_ip6_src")),
+    ),
+    Deviation(
+        "Logical_Router_Port",
+        "A router without an IPv6 uplink advertises itself with a low preference, so that an instance with several NICs prefers another.",
+        _without_keys("ipv6_ra_configs", lambda key: key == "router_preference"),
+    ),
+    Deviation(
+        "DHCP_Options",
+        "The collection sends `dns.search` through DHCPv4 too, like Incus but unlike LXD.",
+        _without_keys("options", lambda key: key == "domain_search_list"),
+        "lxd",
+    ),
+    Deviation(
+        "DHCP_Options",
+        "The collection adds the default route to the static routes, because DHCP clients that get those ignore the router option.",
+        _without_default_route,
     ),
     Deviation(
         "Port_Group",

@@ -221,6 +221,10 @@ class Fabric:
                 ]
             )
 
+    def place(self, interfaces: Iterable[str], chassis: DummyChassis) -> None:
+        """Record the chassis of interfaces that were plugged without attach()."""
+        self._hosts |= dict.fromkeys(interfaces, chassis)
+
     def chassis_of(self, interface: str) -> DummyChassis:
         """Return the chassis that an interface is plugged into."""
         return self._hosts[interface]

@@ -30,6 +30,7 @@ class Guest:
         relay = stack.enter_context(subprocess.Popen(["unshare", "--net", sys.executable, "-IS", __file__, path], stdout=subprocess.PIPE))
         stack.callback(relay.terminate)
         assert relay.stdout and relay.stdout.readline()
+        self.pid = relay.pid
         self._shell = ["nsenter", "--net", f"--target={relay.pid}", "sh", "-ec"]
         self.run(f"ip link set lo up; ip link set eth0 address {mac} up")
 

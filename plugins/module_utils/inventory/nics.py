@@ -62,7 +62,7 @@ def instance_nics(
     """
     bases, by_name = base_names(networks, remembered), {each["name"]: each for each in networks}
     found = [
-        _nic(instance, nic, bases, ",".join(str(system_ids.get(host, host)) for host in instance_hosts(instance)), state)
+        _nic(instance, _with_other_nics(nic, instance, by_name), bases, ",".join(str(system_ids.get(host, host)) for host in instance_hosts(instance)), state)
         | _destination(instance.get("migrate_to"), system_ids)
         | ({"container": _container(instance["name"], nic, order, by_name.get(nic["network"]))} if nic.get("type") in RUNTIMES else {})
         for instance in instances for order, nic in enumerate(instance["nics"])
@@ -70,10 +70,44 @@ def instance_nics(
     return _where_they_are(found, nic_places(remembered, networks), system_ids)
 
 
-def _container(name: str, nic: Mapping, order: int, network: Mapping | None) -> dict:
-    """Return the option container of the nics module. A gateway that the user chose can lead out of a network without an uplink."""
+def _with_other_nics(nic: dict, instance: Mapping, networks: Mapping[str, Mapping]) -> dict:
+    """Return a NIC with the option other_nics, if its instance has several."""
+    others = [each for each in instance["nics"] if each is not nic and each.get("state") != ABSENT and each.get("enabled") is not False]
+    if not others or nic.get("other_nics"):
+        return nic
+    others = [each for each in others if _guest(each) == _guest(nic)]
+    if not others:
+        return {**nic, "other_nics": "none"}
+    # The container drivers rank an isolated network last by themselves, and need its gateway for that.
+    is_ranked = nic.get("type") in RUNTIMES and _is_isolated(nic, networks.get(nic["network"]))
+    has_exit = any(_leads_outside(each, networks.get(each["network"])) for each in others)
+    return {**nic, "other_nics": "external" if has_exit and not is_ranked else "isolated"}
+
+
+def _guest(nic: Mapping) -> object:
+    """Return a value that is the same for NICs that share a routing table."""
+    return nic.get("netns"), nic.get("type") in RUNTIMES
+
+
+def _is_isolated(nic: Mapping, network: Mapping | None) -> bool:
+    """A gateway that the user chose can lead out of a network without an uplink. An unknown network may have one."""
     exits = (uplink_name(network), network.get("ipv4_dhcp_gateway"), nic.get("ipv4_gateway"), nic.get("ipv6_gateway")) if network else ()
-    optional = {"order": order, "isolated": bool(exits) and set(exits) <= {None, "none"}, "compose_project": nic.get("compose_project")}
+    return bool(exits) and set(exits) <= {None, "none"}
+
+
+def _leads_outside(nic: Mapping, network: Mapping | None) -> bool:
+    options = network or {}
+    gateways = {4: nic.get("ipv4_gateway") or options.get("ipv4_dhcp_gateway"), 6: nic.get("ipv6_gateway")}
+    usable = [
+        version for version, gateway in gateways.items()
+        if "none" not in (gateway, nic.get(f"ipv{version}_address"), options.get(f"ipv{version}_address"))
+    ]
+    return bool(usable) and not _is_isolated(nic, network)
+
+
+def _container(name: str, nic: Mapping, order: int, network: Mapping | None) -> dict:
+    """Return the option container of the nics module."""
+    optional = {"order": order, "isolated": _is_isolated(nic, network), "compose_project": nic.get("compose_project")}
     return {"runtime": nic["type"], "name": name, "network": nic["network"],
             **{key: value for key, value in optional.items() if value}, **nic.get("container", {})}
 

@@ -16,6 +16,7 @@ from functools import cached_property
 
 from ..model.marks import ACL_MARK, NETWORK_MARK, NIC_MARK
 from .detours import guest_routes, neighbors
+from .instance_routes import offered_routes, routing_profile
 from .paths import mentioned_addresses, prefix_samples
 from .placement import Placement
 from .reasons import OFFSET, REFUSED
@@ -80,6 +81,8 @@ class Equivalence:
         gateways = {each.instance or each.name for switch, _prefix, hop in routes for each in neighbors(switch, hop, self.topology)}
         signatures.distinguish(port.name for port in ports if (port.instance or port.name) in gateways)
         signatures.add_record("guest routes", _words(*(prefix for _switch, prefix, _hop in routes)))
+        offered = {prefix for port in ports for prefix in offered_routes(port, 4, self.topology) or () if prefix.prefixlen}
+        signatures.add_record("offered routes", _words(*offered))
         self._add_flows(signatures, scope)
         for group, names in self._groups(bindings, scope):
             signatures.add_set(group, json.dumps(list(names)))
@@ -163,7 +166,16 @@ class Equivalence:
         host = self.placement.host(port)
         routes = guest_routes(port, self.topology)
         links = (host.uplinks if port.provider else host.zones) if host else None
-        return port.switch, port.acls, routes, len(port.addresses), bool(port.instance), port.is_up, links
+        return (
+            port.switch,
+            port.acls,
+            routes,
+            len(port.addresses),
+            bool(port.instance),
+            port.is_up,
+            links,
+            routing_profile(port, self.topology),
+        )
 
 
 def _words(*values: object) -> str:

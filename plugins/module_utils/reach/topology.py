@@ -33,6 +33,7 @@ COLUMNS = {
         "up",
         "enabled",
         "port_security",
+        "dhcpv4_options",
         "external_ids",
     ],
     "Logical_Router": ["_uuid", "name", "ports", "nat", "static_routes", "load_balancer", "load_balancer_group"],
@@ -41,6 +42,7 @@ COLUMNS = {
     "NAT": ["_uuid", "type", "external_ip", "logical_ip", "external_ids"],
     "Load_Balancer": ["_uuid", "vips", "protocol", "health_check", "external_ids"],
     "Load_Balancer_Group": ["_uuid", "load_balancer"],
+    "DHCP_Options": ["_uuid", "options"],
     "Port_Group": ["name", "ports", "external_ids"],
     "Copp": ["external_ids"],
 }
@@ -79,6 +81,8 @@ class Port:
     provider: str = ""
     # The NIC has an ACL, or a default action that blocks.
     is_filtered: bool = False
+    # The UUID of the port's DHCPv4 options.
+    lease: str | None = None
 
     @cached_property
     def link_local(self) -> Address | None:
@@ -235,6 +239,8 @@ class Topology:
     published: dict[tuple[Address, str, int | None], Listener] = field(default_factory=dict)
     # The listen addresses of forwards and load balancers, including those that have no target.
     listen_addresses: set[Address] = field(default_factory=set)
+    # DHCP options, by UUID.
+    leases: dict[str, dict[str, str]] = field(default_factory=dict)
 
     @cached_property
     def members(self) -> dict[str, list[Port]]:
@@ -468,6 +474,7 @@ def read_topology(tables: Mapping[str, list[dict]]) -> Topology:
     for row in tables["Port_Group"]:
         found.groups[row["name"]] = sorted(port["name"] for port in _ports_of(row, switch_ports))
     found.intents.update(_intents(tables))
+    found.leases = {row["_uuid"]: row["options"] for row in tables["DHCP_Options"]}
     found.uplinks = {entry["name"]: entry for row in tables["Copp"] if (entry := _entry(row, "uplinks", NAMED))}
     found.published = {(each.address, each.protocol, each.port): each for each in _published(tables["Load_Balancer"], balancers)}
     found.listen_addresses.update(_listen_addresses(tables["Load_Balancer"]))
@@ -612,7 +619,10 @@ def _entry(row: dict, kind: str, shape: dict) -> dict | None:
 
 
 def _intents(tables: Mapping[str, list[dict]]) -> Iterator[tuple[str, str]]:
-    for word, kind, table in (("network", "networks", "Logical_Switch"), ("ACL", "network_acls", "Port_Group")):
+    for word, kind, table in (
+        ("network", "networks", "Logical_Switch"),
+        ("ACL", "network_acls", "Port_Group"),
+    ):
         for row in tables[table]:
             if entry := _entry(row, kind, NAMED):
                 yield f"{word} {entry['name']}", row["external_ids"][CONFIG_MARK]
@@ -654,6 +664,7 @@ def _port(row: dict, switch: str, network: str, acls: frozenset[str], network_op
         "unknown" in row["addresses"],
         provider,
         bool(nic and sets_filters(nic, network_options)),
+        row["dhcpv4_options"],
     )
 
 

@@ -16,6 +16,7 @@ from ..system.progress import PROGRESS
 from .bridge_rules import metadata_obstacle
 from .detours import Detour, unknown_sender
 from .endpoints import ANYWHERE, Spot
+from .instance_routes import missing_route, unrouted_subnet
 from .packet import ICMP, Packet, Service, Unsendable, packet, resolved_packets
 from .paths import Path
 from .placement import Placement
@@ -253,6 +254,8 @@ class VerdictEvaluator:
             obstacle = next(self.placement.obstacles(stops), None)
         if doors and not (obstacle or pair.is_bypass):
             obstacle = self._missing_snat(pair.source, trace, doors[0])
+        if not (obstacle or pair.is_bypass):
+            obstacle = self._unrouted(pair, trace, doors)
         # Connection tracking reverses NAT for the reply, which ovn-trace cannot simulate.
         is_translated = trace.is_changed or (pair.via and pair.via.is_translated)
         return Verdict(
@@ -264,6 +267,17 @@ class VerdictEvaluator:
             bool(pair.target.port) and not (obstacle or is_translated or pair.is_bypass),
             uplink_source=str(_as_seen(pair.source, trace).address) if doors and pair.source.port else "",
         )
+
+    def _unrouted(self, pair: Pair, trace: Trace, doors: list[Door]) -> Obstacle | None:
+        """Detect that a route outside OVN is missing: in the sender, in the receiver, or on the upstream router."""
+        sent, topology = pair.as_sent, self.topology
+        if obstacle := missing_route(sent.source.port, sent.target.address, topology):
+            return obstacle
+        if obstacle := missing_route(pair.target.port, _as_seen(sent.source, trace).address, topology):
+            return _lost_reply(obstacle)
+        if not doors or trace.is_changed or self._assumed_door(sent):
+            return None
+        return unrouted_subnet(sent.source, doors[0], topology) or unrouted_subnet(sent.target, doors[-1], topology)
 
     def _with_untracked_reply(self, verdict: Verdict, trace: Trace, tracer: Tracers) -> Verdict:
         """Return the verdict after checking the reply at the ports that do not track the connection."""

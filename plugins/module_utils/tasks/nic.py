@@ -47,5 +47,5 @@ def facts(nic: Nic, compiled: Compiled) -> dict:
         "mtu": nic.mtu or (here.settings.mtu if here else None),
         "ipv4_address": addresses.get(4),
         "ipv6_address": addresses.get(6),
-        **({"guest_config": guest_config(here)} if here and nic.options.get("configure_netns") else {}),
+        **({"guest_config": guest_config(here, compiled.document)} if here and nic.options.get("configure_netns") else {}),
     }

@@ -370,6 +370,20 @@ argument_specs:
                 type: list
                 elements: str
                 version_added: 0.2.0
+              other_nics:
+                description:
+                  - Where the other NICs of the instance lead, which decides the routes and DNS servers that this NIC gets through DHCP and
+                    C(configure_netns). The roles derive it from C(ovn_instances). Set it for a NIC outside OVN, or if you call the modules
+                    directly.
+                  - With V(none) or no value, the NIC has a default route.
+                  - With V(isolated), no other NIC leads outside. The NIC also gets routes to its network's peers and to the routes of other
+                    NICs.
+                  - With V(external), another NIC leads outside. The NIC gets those routes too, but a default route only in the address
+                    families of its network's uplink, and no DNS server without an uplink. A gateway or C(dns_nameservers) that you set
+                    still applies.
+                type: str
+                choices: [none, isolated, external]
+                version_added: 2.0.0
       ovn_only: &only
         description:
           - Names of the instances (containers and virtual machines) whose NICs are configured in this run, as a list or as a string

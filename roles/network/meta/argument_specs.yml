@@ -440,8 +440,7 @@ argument_specs:
           ipv4_dhcp_routes:
             description:
               - Static routes that DHCP advertises to instances, each as a prefix and its next hop, such as V(10.20.0.0/16,10.10.1.9).
-              - Many DHCP clients ignore the default gateway when they receive static routes, so include a default route such as
-                V(0.0.0.0/0,10.10.1.1).
+              - Instances keep their default route, unless the list has its own or C(ipv4_dhcp_gateway=none).
             type: list
             elements: str
           ipv4_l3only:

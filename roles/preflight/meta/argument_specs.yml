@@ -480,8 +480,7 @@ argument_specs:
           ipv4_dhcp_routes:
             description:
               - Static routes that DHCP advertises to instances, each as a prefix and its next hop, such as V(10.20.0.0/16,10.10.1.9).
-              - Many DHCP clients ignore the default gateway when they receive static routes, so include a default route such as
-                V(0.0.0.0/0,10.10.1.1).
+              - Instances keep their default route, unless the list has its own or C(ipv4_dhcp_gateway=none).
             type: list
             elements: str
           ipv4_l3only:
@@ -1041,3 +1040,17 @@ argument_specs:
                 type: list
                 elements: str
                 version_added: 0.2.0
+              other_nics:
+                description:
+                  - Where the other NICs of the instance lead, which decides the routes and DNS servers that this NIC gets through DHCP and
+                    C(configure_netns). The roles derive it from C(ovn_instances). Set it for a NIC outside OVN, or if you call the modules
+                    directly.
+                  - With V(none) or no value, the NIC has a default route.
+                  - With V(isolated), no other NIC leads outside. The NIC also gets routes to its network's peers and to the routes of other
+                    NICs.
+                  - With V(external), another NIC leads outside. The NIC gets those routes too, but a default route only in the address
+                    families of its network's uplink, and no DNS server without an uplink. A gateway or C(dns_nameservers) that you set
+                    still applies.
+                type: str
+                choices: [none, isolated, external]
+                version_added: 2.0.0

@@ -16,6 +16,7 @@ from ..base.uses import Address
 from ..listener.kinds import LISTENERS
 from ..listener.peers import listeners_in
 from ..listener.uplink_use import provider_networks
+from ..nic.guest_routes import route_dependents
 from ..state import peer
 from ..state.document import Document
 from ..state.kind import Kind, acls_of, by_name, is_same
@@ -77,7 +78,7 @@ def _of_network(identity: tuple, document: Document, former: Document) -> list[A
         else [each.name for _peering, each in document.peers_of(identity[0])]
     )
     for_acls = [*network_dependents(identity[0], document, former), *trust_dependents(identity, document, former)]
-    return [*inside, *for_acls, *listeners_in(peers, document)]
+    return [*inside, *for_acls, *listeners_in(peers, document), *route_dependents(peers, document)]
 
 
 def _path_to_peers(settings: Settings) -> tuple:
@@ -91,7 +92,7 @@ def _of_peering(identity: tuple, document: Document, former: Document) -> list[A
         return []
     is_guarded = any(network_sources(name, side) for name in identity for side in (document, former))
     guarded: list[Address] = [("networks", (name,)) for name in identity] if is_guarded else []
-    return [*peering_dependents(identity, document), *guarded, *listeners_in(identity, document)]
+    return [*peering_dependents(identity, document), *guarded, *listeners_in(identity, document), *route_dependents(identity, document)]
 
 
 def _uplink_of(settings: Settings) -> list[tuple]:

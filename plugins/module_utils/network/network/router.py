@@ -86,8 +86,8 @@ def _advertisements(settings: Settings) -> dict:
 
 
 def _preference(settings: Settings | None) -> dict[str, str]:
-    """Let machines outside OVN prefer their own router to one that has no IPv6 uplink (RFC 4191)."""
-    if not (settings and settings.advertises_externally) or settings.uplink and settings.uplink.sides[6].gateway:
+    """Let hosts prefer any other router to one that has no IPv6 uplink (RFC 4191)."""
+    if not (settings and settings.advertised and settings.sides[6].subnet) or settings.has_exit(6):
         return {}
     return {"router_preference": "LOW"}
 

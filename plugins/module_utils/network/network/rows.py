@@ -37,6 +37,7 @@ from ..nic.unfiltered import unfiltered_rows
 from ..state.document import Document, Network, Observed
 from ..state.nic_addressing import addressing
 from ..state.settings import Settings
+from .advertised_routes import advertised_route_rows
 from .baseline import baseline_rows, hushed_rows
 from .direct_routing import direct_routing_rows
 from .loops import loop_rows
@@ -57,6 +58,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
     if settings.has_router:
         rows += [*router_rows(settings, refs, network.outer, document.observed, former), *dhcp_rows(settings, refs, former),
                  *shared_rows(network, document), *route_nat_rows(network, document), *loop_rows(network, document),
+                 *advertised_route_rows(settings, document),
                  *direct_routing_rows(network, document)]
     return [
         *rows,

@@ -6,19 +6,28 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from ipaddress import ip_address, ip_network
 
+from ...errors import first_few
 from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.marks import DHCP_KEYS_MARK
 from ...model.nb import dhcp
 from ...model.rows import Row, row
+from ..base.addresses import Address, Prefix
 from ..base.reading import Reading
 from ..base.refs import Refs, network_marks, nic_marks
+from ..state.document import Document
 from ..state.nic import Nic
 from ..state.settings import Settings, served
+from .guest_routes import ANYWHERE, guest_settings, offers_dns, specific_routes
 
 # Under l3only nothing but the router is on the link.
 HOST_MASK = "255.255.255.255"
+ON_LINK = ip_address("0.0.0.0")
+# An option holds 255 bytes, and a route takes up to 9. Two more routes are for the default gateway.
+MAX_ROUTES = 26
+DNS_KEYS = frozenset({"dns_server", "domain_name", "domain_search_list", "domain_search"})
 
 
 def read_dhcp_options(reading: Reading, version: int) -> dict[str, str]:
@@ -47,28 +56,60 @@ def dhcp_rows(settings: Settings, refs: Refs, former: Settings | None = None) ->
     return [row(nb.DHCP_OPTIONS, refs.dhcp[version].key, _columns(settings, former, version, network_marks(settings.names))) for version in served(settings)]
 
 
-def nic_dhcp_rows(nic: Nic, settings: Settings, former: Settings | None = None) -> list[Row]:
-    """Return the NIC's own DHCPv4 options, if it overrides the MTU or the gateway of its network."""
-    if not (nic.overrides_dhcp and 4 in served(settings)):
-        return []
-    lease = replace(settings.lease, gateway=nic.gateways.get(4, settings.lease.gateway))
-    own = replace(settings, mtu=nic.mtu or settings.mtu, lease=lease)
-    return [row(nb.DHCP_OPTIONS, (f"{nic.port}-ip4",), _columns(own, former, 4, nic_marks(nic.names, nic.port)))]
+def nic_dhcp_rows(nic: Nic, document: Document, former: Settings | None = None) -> dict[int, Row]:
+    """Return the NIC's own DHCP options by IP version, where they differ from those of its network."""
+    if not nic.overrides_dhcp:
+        return {}
+    settings = document.networks[nic.network].settings
+    own = _with_routes(guest_settings(nic, settings), nic, document)
+    has_dns = offers_dns(nic, settings)
+    return {
+        version: row(nb.DHCP_OPTIONS, (f"{nic.port}-ip{version}",), _columns(own, former, version, nic_marks(nic.names, nic.port), has_dns=has_dns))
+        for version in served(settings)
+        if version == 4 or not has_dns
+    }
 
 
-def _columns(settings: Settings, former: Settings | None, version: int, marks: Merge) -> dict[str, object]:
+def _with_routes(settings: Settings, nic: Nic, document: Document) -> Settings:
+    """Add the NIC's specific routes to the lease, as far as they fit into the option. The network's own routes take precedence."""
+    routes = [(prefix, hop) for prefix, hop in specific_routes(nic, document) if prefix.version == 4]
+    room = max(0, MAX_ROUTES - len(settings.lease.routes))
+    if routes[room:] and 4 in served(settings) and not nic.options.get("configure_netns"):
+        document.notices.append(
+            f"NIC {nic.instance} {nic.device} gets no route to {first_few([str(prefix) for prefix, _hop in routes[room:]])}, because DHCP "
+            f"has room for {MAX_ROUTES} routes. Add a route that covers them to ipv4_dhcp_routes of network {nic.network}."
+        )
+    return replace(settings, lease=replace(settings.lease, routes=(*settings.lease.routes, *routes[:room])))
+
+
+def classless_routes(settings: Settings) -> list[tuple[Prefix, Address]]:
+    """Return the static routes of a lease. Clients that get any ignore the router option (RFC 3442), so they include the default route."""
+    side, lease = settings.sides[4], settings.lease
+    routes = list(lease.routes)
+    if routes and lease.gateway and ANYWHERE[4] not in dict(routes):
+        routes.append((ANYWHERE[4], lease.gateway))
+    if side.l3only:
+        hops = dict.fromkeys(ip_network(hop) for _prefix, hop in routes if not hop.is_unspecified)
+        return [*((hop, ON_LINK) for hop in hops if hop not in dict(routes)), *routes]
+    return routes
+
+
+def _columns(settings: Settings, former: Settings | None, version: int, marks: Merge, *, has_dns: bool = True) -> dict[str, object]:
     """Return the columns of a row. Options that the network neither derives nor has declared belong to someone else, and stay."""
     declared, before = (each.dhcp_options.get(version, {}) if each else {} for each in (settings, former))
+    derived = (_four if version == 4 else _six)(settings)
+    if not has_dns:
+        derived |= dict.fromkeys(derived.keys() & DNS_KEYS)
     return {
         "cidr": str(settings.sides[version].subnet),
-        "options": Merge({**dict.fromkeys(before), **declared, **(_four if version == 4 else _six)(settings)}),
+        "options": Merge({**dict.fromkeys(before), **declared, **derived}),
         "external_ids": Merge({**marks.items, DHCP_KEYS_MARK: " ".join(sorted(declared)) or None}),
     }
 
 
 def _four(settings: Settings) -> dict:
     side, lease = settings.sides[4], settings.lease
-    routes = ",".join(f"{net},{gateway}" for net, gateway in lease.routes)
+    routes = ",".join(f"{net},{gateway}" for net, gateway in classless_routes(settings))
     return {
         "server_id": str(side.router),
         "server_mac": settings.mac,
@@ -78,7 +119,7 @@ def _four(settings: Settings) -> dict:
         "classless_static_route": f"{{{routes}}}" if routes else None,
         "dns_server": _servers(settings, 4),
         "domain_name": f'"{settings.domain}"',
-        "domain_search_list": _search(settings) if settings.is_incus else None,
+        "domain_search_list": _search(settings) if settings.is_incus or settings.search != (settings.domain,) else None,
         "mtu": settings.mtu,
     }
 

@@ -25,6 +25,7 @@ from ..state.settings import Settings
 from .check import check_nic
 from .dhcp import nic_dhcp_rows
 from .dns_bypass import exposed_nics
+from .guest_routes import route_dependents
 from .port_security import uses_port_security
 from .read import network_around, read_nic
 from .resolvers import diverted_servers
@@ -61,10 +62,23 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
         found.append(own_network)
     if changed_acls or any(nic and nic.has_prefixes for nic in nics):
         found += [("network_peers", each.identity) for each, _other in document.peers_of(network)]
+    found += _route_dependents(nics, identity, document)
     # These are the same for all NICs of the network.
     if document.cache.setdefault(("NIC that rewrites the listeners", network), identity) == identity:
         found += [(each.kind, each.identity) for each in listeners(network, document) if each.follows_nics]
     return found
+
+
+def _route_dependents(nics: list[Nic | None], identity: tuple, document: Document) -> list[Address]:
+    """Return the resources whose routes for instances with several NICs depend on the change between two forms of a NIC."""
+    network, instance, _device = identity
+    changes_routes = len({tuple(nic.all_routes if nic and nic.enabled else ()) for nic in nics}) > 1
+    changes_role = len({bool(nic and nic.other_nics) for nic in nics}) > 1
+    if not (changes_routes or changes_role):
+        return []
+    networks = [network, *(peer.name for _peering, peer in document.peers_of(network))]
+    own_network: list[Address] = [("networks", (network,))] if changes_role else []
+    return own_network + route_dependents(networks, document, None if changes_routes else instance)
 
 
 def _affects_network(nics: list[Nic | None], network: str, document: Document, former: Document) -> bool:
@@ -171,6 +185,6 @@ NICS = Kind(
     publishes_on=_published_by_nic,
     as_user="NIC {1} {2} of network {0}".format,
     references={"networks": network_of, "network_acls": acls_of, "network_nics": _nic_around, "uplinks": _dhcp_uplink},
-    told_rows=lambda nic, document: nic_dhcp_rows(nic, document.networks[nic.network].settings),
+    told_rows=lambda nic, document: list(nic_dhcp_rows(nic, document).values()),
     draws_on={kind: _sources_of(kind) for kind in LISTENERS},
 )

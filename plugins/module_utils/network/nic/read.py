@@ -56,6 +56,7 @@ def read_nic(reading: Reading, entries: dict | None = None) -> Nic:
         connected=reading.get("connected", True),
         mtu=None if reading.get("mtu") is None else reading.checked("mtu", forms.within, reading.get("mtu"), MTU_RANGE, " bytes"),
         gateways=_gateways(reading),
+        other_nics=None if reading.get("other_nics") == "none" else reading.get("other_nics"),
         chassis=reading.get("requested_chassis"),
         migrate_to=reading.get("migrate_to"),
         domain=_domain(reading),

@@ -43,11 +43,11 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
     """The rows of a NIC."""
     network = document.networks[nic.network]
     refs, here, before = refs_of(nic.names), addressing(nic, document), former_addressing(nic, document)
-    dhcp = nic_dhcp_rows(nic, here.settings, before.settings if before else None)
-    port = _port(nic, here, refs, dhcp[0].ref if dhcp else refs.dhcp[4], document)
+    dhcp = nic_dhcp_rows(nic, document, before.settings if before else None)
+    port = _port(nic, here, refs, {**refs.dhcp, **{version: each.ref for version, each in dhcp.items()}}, document)
     return [
         port,
-        *dhcp,
+        *dhcp.values(),
         *dns_rows(here, refs, document.observed, is_new=before is None),
         *group_rows(nic, port.ref, network, refs, document),
         *relisted_rows(nic, document),
@@ -63,7 +63,7 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
     ]
 
 
-def _port(nic: Nic, here: Addressing, refs: Refs, dhcpv4: Ref, document: Document) -> Row:
+def _port(nic: Nic, here: Addressing, refs: Refs, dhcp: dict[int, Ref], document: Document) -> Row:
     families, enabled = served(here.settings), nic.enabled and nic.connected
     parent = document.entries[KIND].get((nic.network, nic.instance, nic.nested)) if nic.nested else None
     allocated = " ".join(map(spelt, here.known)) if here.known and is_dynamic(nic, here.settings) else None
@@ -71,8 +71,8 @@ def _port(nic: Nic, here: Addressing, refs: Refs, dhcpv4: Ref, document: Documen
         # OVN answers ARP and ND for the addresses of a port, even if no instance uses them. It must not do so on a physical network.
         "addresses": port_addresses(nic, [] if here.settings.provider else here.addresses),
         **port_security_columns(here, former_addressing(nic, document)),
-        "dhcpv4_options": dhcpv4 if 4 in families else None,
-        "dhcpv6_options": refs.dhcp[6] if 6 in families else None,
+        "dhcpv4_options": dhcp[4] if 4 in families else None,
+        "dhcpv6_options": dhcp[6] if 6 in families else None,
         "parent_name": parent.port if parent else None,
         "tag_request": nic.vlan,
         # LXD leaves the column unset, which means the same as true.

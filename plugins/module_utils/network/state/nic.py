@@ -12,6 +12,7 @@ from ..base.addresses import Address, Prefix
 from ..base.names import Names
 
 KIND = "network_nics"
+ISOLATED, EXTERNAL = "isolated", "external"
 PRIORITY = 100
 
 
@@ -58,6 +59,8 @@ class Nic:
     mtu: int | None = None
     # The default gateways that override those of the network, by IP version. None means no default route.
     gateways: dict[int, Address | None] = field(default_factory=dict)
+    # Where the instance's other NICs lead: ISOLATED or EXTERNAL. None if it has no others.
+    other_nics: str | None = None
     chassis: str | None = None
     # The destination chassis of a live migration.
     migrate_to: str | None = None
@@ -105,7 +108,7 @@ class Nic:
     @property
     def overrides_dhcp(self) -> bool:
         """Whether the NIC needs DHCPv4 options that differ from those of its network."""
-        return self.mtu is not None or 4 in self.gateways
+        return self.mtu is not None or 4 in self.gateways or self.other_nics is not None
 
     @property
     def all_routes(self) -> list[Prefix]:

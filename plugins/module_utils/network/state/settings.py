@@ -182,6 +182,11 @@ class Settings:
         """Whether router advertisements reach machines outside OVN."""
         return bool(self.advertised and self.sides[6].subnet and self.host_ports())
 
+    def has_exit(self, version: int) -> bool:
+        """Return whether the network's uplink has a gateway in an IP version."""
+        uplink = self.uplink or self.provider
+        return bool(uplink and uplink.sides[version].gateway)
+
     def host_ports(self) -> list[str]:
         """Return the names of the logical ports of external interfaces and tunnels."""
         return [*(self.names.external_port(each.chassis, each.name) for each in self.external_ports), *self.tunnel_ports]

@@ -23,6 +23,7 @@ from .closed_receivers import closed_receivers
 from .direct_routing import closed_direct_routes
 from .dns_answers import changed_dns_answers
 from .forged_sources import guarded_sources, overridden_custom_rules
+from .guest_routes import changed_guest_routes
 from .managed_bridges import closed_bridge_paths
 from .translated_routes import newly_translated_routes
 from .update import Update
@@ -40,6 +41,7 @@ CHANGED_DEFAULTS: tuple[Callable[[Update], Iterator[str]], ...] = (
     closed_dhcp_ports,
     closed_source_port,
     changed_dns_answers,
+    changed_guest_routes,
     closed_bridge_paths,
     newly_translated_routes,
 )

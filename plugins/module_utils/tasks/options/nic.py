@@ -38,6 +38,7 @@ OPTIONS = {
     "limits_priority": NUMBER,
     "migrate_to": TEXT,
     "nested": TEXT,
+    "other_nics": {"type": "str", "choices": ["none", "isolated", "external"]},
     "requested_chassis": TEXT,
     **SECURITY,
     "security_promiscuous": {"type": "bool", "default": False},

@@ -36,3 +36,11 @@
     differences:
       - '(added|removed) row ACL\[\S+ 200 .*udp\.dst == 67\)'
       - 'added row ACL\[from-lport 200 arp \|\| eth\.type == 0x8035 '
+  - corrects: A network without an uplink took the default route and the DNS server of an instance with several NICs.
+    differences:
+      - '(added|removed) row DHCP_Options\[(10\.(237\.113|91\.146|1\.0)\.0/24|fd42:2c9:1fb4:698e::/64)\]'
+      - 'row DHCP_Options\S+ in=\S+-instance-c2-eth[01]\]\S+ (gained created=|lost options\.(router|dns_server|domain_name|domain_search)=)'
+      - 'row Logical_Router_Port\S+ gained ipv6_ra_configs\.(router_preference=LOW|route_info=)'
+  - corrects: Extra DHCP routes removed the default route, and DHCPv4 did not announce dns_search.
+    differences:
+      - 'row DHCP_Options.* (gained|lost) options\.(classless_static_route|domain_search_list)='

@@ -425,3 +425,5 @@
     vars:
       ovn_networks:
         - {name: direct, network: br0, ipv4_address: 10.15.0.1/24, ipv4_nat: true, ipv6_address: none, allow_direct_routing: true}
+      ovn_instances:
+        - {name: multihomed, host: h0, nics: [{network: direct, netns: multihomed, other_nics: external}]}
