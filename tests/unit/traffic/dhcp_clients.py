@@ -24,13 +24,13 @@ mount -t sysfs -o ro none /sys
 mkdir -p /var/lib/dhcp /var/lib/dhcpcd /run/systemd/network /run/systemd/netif
 mount --bind {folder}/etc /etc
 """
-# Each command runs in the foreground. The interfaces start in the given order.
+# The shell stays, because a client that drops its privileges would not die with unshare. The interfaces start in the given order.
 COMMANDS = {
     "dhclient": "for each in {interfaces}; do dhclient -1 -pf /run/$each.pid $each; done; exec sleep infinity",
-    "dhcpcd": "exec dhcpcd --nobackground --nodev --nodelay --noarp --noipv4ll --quiet {interfaces}",
+    "dhcpcd": "dhcpcd --nobackground --nodev --nodelay --noarp --noipv4ll --quiet {interfaces} & wait",
     "networkd": (
         "printf '[Match]\\nName=eth*\\n[Network]\\nDHCP=ipv4\\n[DHCPv4]\\nUseDomains=yes\\n' > /run/systemd/network/10-all.network; "
-        f"chown systemd-network: /run/systemd/netif; exec {NETWORKD}"
+        f"chown systemd-network: /run/systemd/netif; {NETWORKD} & wait"
     ),
 }
 COPIED = ("passwd", "group", "nsswitch.conf", "machine-id", "dhcp", "dhcpcd.conf", "alternatives", "iproute2", "fstab")
