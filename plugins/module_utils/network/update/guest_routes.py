@@ -32,7 +32,7 @@ def changed_guest_routes(update: Update) -> Iterator[str]:
 
 def _several_nics(settings: Settings, nics: list[Nic]) -> str:
     names = first_few(sorted({nic.instance for nic in nics}))
-    line = f"In network {settings.name}, instances with several NICs ({names}) now get routes to its peers and to the routes of its NICs."
+    line = f"In network {settings.name}, instances with several NICs ({names}) now get routes to its local peers and NIC routes."
     dead_ends = [f"IPv{version}" for version, side in settings.sides.items() if side.subnet and not settings.has_exit(version)]
     if dead_ends and any(nic.other_nics in (None, EXTERNAL) for nic in nics):
         line += f" If another NIC leads outside, they lose this network's default route for {' and '.join(dead_ends)}"
