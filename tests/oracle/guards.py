@@ -1,13 +1,14 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Deviations that span several rows: the guards against forged sources and source port 53, and the narrower rule for DHCP."""
+"""Deviations that span several rows: the guards against forged sources, port 53 and standby gateways, and the narrower rule for DHCP."""
 
 from __future__ import annotations
 
 import re
 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.monitor_mac import FROM_MONITOR
+from ansible_collections.overlay.ovn.plugins.module_utils.network.network.standby_filter import ON_STANDBY
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.dns_bypass import is_dns_bypass_row
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.source_guard import PRIORITIES
 
@@ -17,7 +18,7 @@ DHCP_SERVERS = re.compile(r"(ip[46])\.dst == \{[^}]*\}(?= && udp\.dst == (?:67|5
 def unguarded(tables: dict[str, list[dict]]) -> dict[str, list[dict]]:
     """Return our rows without the guards, and with any destination for DHCP."""
     rules = {row["_uuid"] for row in tables["ACL"] if _is_guard(row)}
-    meters = {row["_uuid"] for row in tables["QoS"] if is_dns_bypass_row(row["match"])}
+    meters = {row["_uuid"] for row in tables["QoS"] if is_dns_bypass_row(row["match"]) or ON_STANDBY in row["match"]}
     return {
         **tables,
         "ACL": [{**row, "match": DHCP_SERVERS.sub(r"\1", row["match"])} for row in tables["ACL"] if row["_uuid"] not in rules],
@@ -31,4 +32,5 @@ def unguarded(tables: dict[str, list[dict]]) -> dict[str, list[dict]]:
 
 
 def _is_guard(rule: dict) -> bool:
-    return rule["priority"] in PRIORITIES or FROM_MONITOR in rule["match"] or is_dns_bypass_row(rule["match"])
+    match = rule["match"]
+    return rule["priority"] in PRIORITIES or FROM_MONITOR in match or ON_STANDBY in match or is_dns_bypass_row(match)

@@ -84,7 +84,8 @@ def test_taking_over_changes_only_what_is_meant_to_differ(daemon, case, northbou
         monkeypatch.setenv("OVN_ACCEPT_FORMAT", "8")
     done, _compiled = run_change(TaskOptions.of(params, False), change, adopt=True)
     assert planned["diff"] == done["diff"]
-    assert "\n".join(_differences(before, _without_default_targets(unscoped(unhushed(unguarded(in_lxd_layout(rows(northbound)))))))) == ""
+    after = _without_default_targets(unscoped(unhushed(unguarded(in_lxd_layout(rows(northbound))))))
+    assert "\n".join(_differences(before, _without_mtu_bypass(after))) == ""
     assert not run_change(TaskOptions.of(params, True), change, adopt=True)[0]["changed"]
 
 
@@ -103,6 +104,13 @@ def _without_default_targets(tables: dict) -> dict:
     added = {row["_uuid"] for row in tables["Load_Balancer"] if row["name"].endswith("-default")}
     return {**tables, "Load_Balancer": [row for row in tables["Load_Balancer"] if row["_uuid"] not in added],
             "Logical_Switch": [{**row, "load_balancer": row["load_balancer"] - added} for row in tables["Logical_Switch"]]}
+
+
+def _without_mtu_bypass(tables: dict) -> dict:
+    """Remove the option that exempts multicast from the MTU check of router ports (a deviation)."""
+    ports = [{**row, "options": {key: value for key, value in row["options"].items() if key != "gateway_mtu_bypass"}}
+             for row in tables["Logical_Router_Port"]]
+    return {**tables, "Logical_Router_Port": ports}
 
 
 def _differences(before: dict, after: dict) -> list[str]:
