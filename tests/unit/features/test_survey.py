@@ -97,7 +97,7 @@ def _with_delegates(monkeypatch):
         ("ipsec", lambda site: site.differing.update(h1="ipsec_info")),
         ("ipsec", lambda site: site.ipsec.update(enabled=False)),
         ("ipsec", lambda site: site.variables.update(ovn_ipsec=False)),
-        ("ipsec", lambda site: site.variables.update(ovn_encap_type="vxlan")),
+        ("ipsec", lambda site: site.variables.update(ovn_encap_type=["geneve", "vxlan"])),
         ("interconnect", lambda site: site.differing.update(h0="interconnect_daemon")),
         ("interconnect", lambda site: site.differing.update(h0="interconnect")),
         ("interconnect", lambda site: site.database.update(outdated=True)),

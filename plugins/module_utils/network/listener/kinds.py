@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from ...model import northbound as nb
 from ..acl.trust import trust_dependents
 from ..base.uses import Address
@@ -22,21 +24,21 @@ from .shared_rows import resolver_listeners, shared_rows
 LISTENERS = ("network_forwards", "network_load_balancers")
 
 
-def _of_listener(identity: tuple, document: Document, former: Document) -> list[Address]:
+def _of_listener(kind: str, identity: tuple, document: Document, former: Document) -> list[Address]:
     """Return the network if its reserved or port addresses, the hosts that publish its ports, its DNS servers or its shared rows change.
 
     A new or deleted listen address also changes the source guards of the network and its peers.
     """
     name = identity[0]
     own: list[Address] = [("networks", identity[:1])] if _change_network(name, document, former) else []
-    is_same_address = _listen_addresses(identity, document) == _listen_addresses(identity, former)
+    is_same_address = _listen_address(kind, identity, document) == _listen_address(kind, identity, former)
     return own if is_same_address else [*own, *trust_dependents([name], document, former)]
 
 
-def _listen_addresses(identity: tuple, document: Document) -> list[tuple]:
+def _listen_address(kind: str, identity: tuple, document: Document) -> tuple[object, ...]:
     """Return what the source guard knows about a forward or load balancer, if it exists."""
-    found = [document.entries[kind].get(identity) for kind in LISTENERS]
-    return [(each.address, each.picked, each.host) for each in found if each]
+    listener = document.entries[kind].get(identity)
+    return (listener.address, listener.picked, listener.host) if listener else ()
 
 
 def _change_network(name: str, document: Document, former: Document) -> bool:
@@ -72,7 +74,7 @@ FORWARDS = Kind(
     rows=forward_rows,
     scopes=forward_scopes,
     absent=forward_absent,
-    followers=_of_listener,
+    followers=partial(_of_listener, "network_forwards"),
     guards=listener_guards,
     networks=its_network,
     as_user="forward {1} of network {0}".format,
@@ -90,7 +92,7 @@ LOAD_BALANCERS = Kind(
     rows=load_balancer_rows,
     scopes=load_balancer_scopes,
     absent=load_balancer_absent,
-    followers=_of_listener,
+    followers=partial(_of_listener, "network_load_balancers"),
     guards=listener_guards,
     networks=its_network,
     as_user="load balancer {1} of network {0}".format,
