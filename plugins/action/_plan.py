@@ -16,7 +16,6 @@ from ansible.utils.vars import load_extra_vars
 from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
-from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import DRY_RUN_PREFIX
 from ansible_collections.overlay.ovn.plugins.module_utils.run import failure
 from ansible_collections.overlay.ovn.plugins.plugin_utils.actions.subtask import run_subtask, subtask
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError, Result
@@ -87,11 +86,7 @@ class ActionModule(ActionBase):
         # The step decides whether a failure counts, and a connection error ends the step.
         task.ignore_errors = task.ignore_unreachable = True
         result = run_subtask(self, task, task_vars)
-        warnings = result.pop("warnings", None) or []
-        # A real run asks for the confirmation of the format update itself.
-        if not self._task.check_mode:
-            warnings = [each for each in warnings if not str(each).startswith(DRY_RUN_PREFIX)]
-        if warnings:
+        if warnings := result.pop("warnings", None):
             own_result.setdefault("warnings", []).extend(warnings)
         if facts := result.get("ansible_facts"):
             own_result.setdefault("ansible_facts", {}).update(facts)

@@ -23,7 +23,6 @@ UPDATE_EFFECTS = "The networks get the rules of this release of overlay.ovn, whi
 CONFIRM = (
     f"To confirm, add -e {ACCEPT_FORMAT.lower()}={FORMAT[1]} (for a module, set the environment variable {ACCEPT_FORMAT}={FORMAT[1]})."
 )
-DRY_RUN_PREFIX = "Format update: "
 POSTPONE = f"To leave these networks unchanged, for example during a recovery, use the value {LATER}."
 
 
@@ -49,10 +48,9 @@ def confirmation_request(changes: Sequence[str], is_listed: bool) -> str:
     return "\n".join([UPDATE_EFFECTS, *(f"- {line}" for line in changes), f"{advice} {CONFIRM}", POSTPONE])
 
 
-def update_warnings(changes: Sequence[str], is_confirmed: bool) -> list[str]:
+def update_warnings(changes: Sequence[str]) -> list[str]:
     """Return the same list for a dry run. Ansible joins the lines of a warning, so each change is one."""
-    question = [f"A real run needs a confirmation. {CONFIRM}"] if changes and not is_confirmed else []
-    return [f"{DRY_RUN_PREFIX}{line}" for line in (*changes, *question)]
+    return [f"Format update: {line}" for line in (*changes, f"A real run needs a confirmation. {CONFIRM}")] if changes else []
 
 
 def newer_format(rows: Iterable[Mapping[str, str]]) -> str:

@@ -11,6 +11,7 @@ from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import normal
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import update_warnings
 from ansible_collections.overlay.ovn.plugins.module_utils.run import OWN_WARNINGS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
 
@@ -39,12 +40,20 @@ class LauncherAction(normal.ActionModule):
         recorder = Recorder(self._task, task_vars)
         self._is_recorded = recorder.active
         result = recorder.run(lambda: self._annotated(self._perform(tmp, task_vars), task_vars or {}))
-        recorder.module_finished(result, result.pop(OWN_WARNINGS, []))
+        update = self._format_update(result, task_vars or {})
+        if update:
+            result["warnings"] = [*result.get("warnings", ()), *update]
+        recorder.module_finished(result, [*result.pop(OWN_WARNINGS, []), *update])
         if self._task.check_mode and result.get("changed") and module in predicted_acls.KINDS:
             predicted_acls.record(module, plain(self._task.args))
         # A user's playbook may read the diff of a registered result.
         display_long_result(self._task, recorder.host, result, keep_diff=not recorder.active and bool(self._task.register))
         return result
+
+    def _format_update(self, result: Result, task_vars: dict[str, Any]) -> list[str]:
+        """Return the list of the format update for a dry run. The planning steps of a real run report it as an error instead."""
+        is_planning = self._task.changed_when == [False] and not task_vars.get("ansible_check_mode")
+        return update_warnings(result.get("format_changes", ())) if self._task.check_mode and not is_planning else []
 
     def _mark_empty_conditions(self, task_vars: dict[str, Any]) -> None:
         """Pass the ACL conditions that evaluate to nothing in a form that the module rejects."""

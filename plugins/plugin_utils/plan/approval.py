@@ -20,8 +20,19 @@ from ..settings.site import Site
 from ..summary import journal
 
 VARIABLE = "ovn_plan_id"
-# These variables do not affect what the site playbook changes. AWX gives the credential files new names in every job.
-IGNORED = {VARIABLE, "ovn_plan_graph", "ovn_extra", "ovn_serial", "ovn_ca_cert", "ovn_certificate", "ovn_private_key", "ovn_dns_zones"}
+# These variables do not affect what the site playbook changes, or the plan of the networks covers their effect. AWX gives the credential
+# files new names in every job.
+IGNORED = {
+    VARIABLE,
+    "ovn_accept_format",
+    "ovn_plan_graph",
+    "ovn_extra",
+    "ovn_serial",
+    "ovn_ca_cert",
+    "ovn_certificate",
+    "ovn_private_key",
+    "ovn_dns_zones",
+}
 
 
 def is_wanted(site: Site) -> bool:

@@ -78,10 +78,10 @@ def test_an_unconfirmed_task_lists_the_changes_and_writes_nothing(older, monkeyp
     assert older.rows() == before
 
 
-def test_a_dry_run_prints_the_list_and_the_confirmed_run_converts_everything(older, database, monkeypatch):
+def test_a_dry_run_returns_the_list_and_the_confirmed_run_converts_everything(older, database, monkeypatch):
     predicted = older.apply(SITE, check=True)
     (line,) = predicted["format_changes"]
-    assert any(line in each for each in predicted["warnings"]) and older.info()["older_networks"] == ["net1", "net2", "net3"]
+    assert ROUTE in line and older.info()["older_networks"] == ["net1", "net2", "net3"]
     monkeypatch.setenv(ACCEPT_FORMAT, "8")
     assert older.apply(SITE)["diff"] == predicted["diff"] and is_translated(database)
     assert UNTRANSLATED_MARK not in older.row("Logical_Switch", "overlay-net1-ls-int")["external_ids"]

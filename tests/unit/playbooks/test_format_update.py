@@ -4,6 +4,7 @@
 """Which playbooks ask for the confirmation of the format update, on the databases that the previous release deployed."""
 
 import json
+import re
 
 import pytest
 
@@ -47,8 +48,9 @@ def formats(site):
 def test_site_asks_before_any_change(site):
     rows = read_rows(site.northbound).keys()
     assert run(site, "site") == (2, True, False) and "changed: [" not in site.output and read_rows(site.northbound).keys() == rows
-    assert run(site, "site", "--check") == (0, True, False)
-    assert run(site, "site", "-e", json.dumps({"ovn_accept_format": 8})) == (0, False, True) and "[WARNING]" not in site.output
+    assert run(site, "site", "--check") == (0, True, False) and "allow_direct_routing: true" in site.output
+    confirmed = {"ovn_accept_format": 8, "ovn_plan_id": re.search(r"plan-[0-9a-f]{12}", site.output)[0]}
+    assert run(site, "site", "-e", json.dumps(confirmed)) == (0, False, True) and "[WARNING]" not in site.output
 
 
 @pytest.mark.long

@@ -14,7 +14,6 @@ from ...apply import TaskOptions, apply_northbound
 from ...errors import InvalidInput, Unreachable, having_done
 from ...model import northbound as nb
 from ...model.marks import MARKED
-from ...model.stored_format import update_warnings
 from ...network.document.compiler import Compiled, DocumentChange, Entry
 from ...network.document.damage import damage
 from ...network.gateway.member_changes import kept
@@ -24,7 +23,7 @@ from ...run import uncollected
 from ..gateway.liveness import require_successors
 from .alone import judge_alone
 from .assumed_resources import assumed_result, only_lacks_references
-from .confirmation import compile_or_postpone, is_confirmed, require_confirmation
+from .confirmation import compile_or_postpone, require_confirmation
 from .other_routes import check_other_routes, report_site_peerings
 from .prune_protection import protected_networks
 from .release_warnings import release_warnings
@@ -58,8 +57,6 @@ def run_change(
         result["warnings"] = [*result.get("warnings", ()), *doubts]
     if last.format_changes:
         result["format_changes"] = list(last.format_changes)
-    if options.check_mode and last.format_changes:
-        result["warnings"] = [*result.get("warnings", ()), *update_warnings(last.format_changes, is_confirmed())]
     if options.check_mode:
         return result, last
     if result["changed"]:

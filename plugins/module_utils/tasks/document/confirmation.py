@@ -22,14 +22,9 @@ def is_postponed() -> bool:
     return os.environ.get(ACCEPT_FORMAT) == LATER
 
 
-def is_confirmed() -> bool:
-    """Return whether the user accepts the format update."""
-    return confirms(os.environ.get(ACCEPT_FORMAT))
-
-
 def require_confirmation(change: Compiled) -> None:
     """Raise InvalidInput if the format update would change traffic, and the user has not confirmed it."""
-    if change.format_changes and not is_confirmed():
+    if change.format_changes and not confirms(os.environ.get(ACCEPT_FORMAT)):
         raise InvalidInput([Fault("", confirmation_request(change.format_changes, is_listed=change.lists_networks))])
 
 
