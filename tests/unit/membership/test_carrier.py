@@ -49,7 +49,7 @@ class Site:
         uplink = uplink or UPLINK
         subnet = f"10.{sum(name.encode()) % 250}.1.1/24"
         network = {"name": name, "network": uplink["name"], "ipv4_address": subnet, "ipv6_address": "none", "chassis": list(chassis)}
-        self.run("networks", uplinks=[uplink], networks=[{**network, **options}], wait="none", force=True)
+        self.run("networks", uplinks=[uplink], networks=[{**network, "ipv4_nat": False, **options}], wait="none", force=True)
         self.fail_over()
 
     def fail_over(self):
