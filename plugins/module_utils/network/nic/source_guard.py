@@ -35,6 +35,8 @@ from ..state.settings import Settings
 
 # The priorities, highest first. They are just above the stateless rows, so that few rules of the low-level modules rank below them.
 OWN, TO_TRUSTING, TO_ROUTER, ASSIGNED, UNDECLARED, NAMED = PRIORITIES = range(7, 1, -1)
+# A packet that a load balancer returns to its sender skips these rows, but reach/verdicts.py can only trace it from the sender's port.
+NOT_HAIRPIN = "flags.loopback == 0"
 LINK_LOCAL = ip_network("fe80::/64")
 GROUP_ADDRESSES = (ip_network("224.0.0.0/4"), ip_network("255.255.255.255"), ip_network("ff00::/8"))
 # What a guest may use besides the subnet, even if a rule names it. DHCP and MLD begin with the unspecified address.
@@ -78,7 +80,8 @@ def _rules(network: Network, trusting: list[Network], version: int, document: Do
     """Yield the priority, match and action of the rows for sources that are not the sender's own."""
     names, settings, ip = network.names, network.settings, f"ip{version}"
     from_nic, to_router = f"inport == @{names.port_group}", f"eth.dst == {settings.mac}"
-    assigned = f"{from_nic} && {ip}.src == ${_set(names, version).key[0]}"
+    sent = f"{from_nic} && {NOT_HAIRPIN}"
+    assigned = f"{sent} && {ip}.src == ${_set(names, version).key[0]}"
     peers = [f"${each.names.routes(version)}" for each in trusting if each is not network]
     listening = sorted({str(address) for each in trusting for address in _listen_addresses(each, document) if address.version == version})
     own, named = f"${names.routes(version)}", named_addresses(network, version, document)
@@ -86,7 +89,7 @@ def _rules(network: Network, trusting: list[Network], version: int, document: Do
     protected = [*([own] if is_trusting else []), *peers, *listening, *named]
     yield TO_TRUSTING, f"{assigned} && {to_router} && {ip}.dst == {value_set(protected)}", "drop"
     if peers or listening:
-        yield TO_TRUSTING, f"{from_nic} && ct.new && {ip}.src == {value_set([*peers, *listening])} && {ip}.dst == {own}", "drop"
+        yield TO_TRUSTING, f"{sent} && ct.new && {ip}.src == {value_set([*peers, *listening])} && {ip}.dst == {own}", "drop"
     if not is_trusting:
         return
     # A guest may forward the packets of its neighbors. The router drops sources from outside the network.
@@ -95,7 +98,7 @@ def _rules(network: Network, trusting: list[Network], version: int, document: Do
     if named:
         on_link = [*(subnet for subnet in settings.subnets() if subnet.version == version), *ON_LINK[version]]
         yield UNDECLARED, f"{from_nic} && {ip}.src == {value_set(on_link)}", "allow"
-        yield NAMED, f"{from_nic} && {ip}.src == {value_set(named)}", "drop"
+        yield NAMED, f"{sent} && {ip}.src == {value_set(named)}", "drop"
 
 
 def _listen_addresses(network: Network, document: Document) -> list[Address]:

@@ -6,6 +6,10 @@
 #   differences   regular expressions for the lines that compare-effects, the update part and test_returned_keys.py print
 
 2.0.0:
+  - corrects: The networks of earlier releases need the format update, so a verification finds changes, and status names them.
+    differences:
+      - '^(provider-)?verify: exit status 0 became 2$'
+      - '^when-status: host localhost copy\[DIRECTORY/status\.json\] (lost|gained) checksum='
   - corrects: Machines on an uplink could route into NAT subnets, and through a router to its peers.
     differences:
       - 'added row ACL\[from-lport 1[01] \(?eth\.dst == \S+ .* /\* \S+ \*/\]'
