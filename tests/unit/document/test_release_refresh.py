@@ -51,8 +51,8 @@ def test_health_checks_follow_an_upgrade_and_a_rollback(site, l3only, former):
         assert sources(site) == expected and not site.apply(resources)["changed"]
 
 
-def with_subnet(address, resources=PROBED):
-    return {**resources, "networks": [WHOLE["networks"][0], {**WHOLE["networks"][1], "ipv4_address": address}]}
+def with_subnet(address, resources=None):
+    return {**(resources or PROBED), "networks": [WHOLE["networks"][0], {**WHOLE["networks"][1], "ipv4_address": address}]}
 
 
 def test_health_checks_keep_their_source_while_the_subnet_contains_it(site):

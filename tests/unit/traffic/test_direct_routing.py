@@ -42,9 +42,9 @@ def apply(site, fabric, **config):
     fabric.attach(config.get("network_nics", []))
 
 
-def delivered(fabric, destinations, expected, sources=NEIGHBOR, mac=ROUTER_MAC):
+def delivered(fabric, destinations, expected, sources=None, mac=ROUTER_MAC):
     """Send datagrams from the uplink to the router of a1, and return the destinations for which an instance received one."""
-    sent = []
+    sent, sources = [], sources or NEIGHBOR
 
     def arrived():
         return {address for address, number in sent if fabric.seen(number, SYN)}
