@@ -69,6 +69,10 @@ def invocation(context: Context) -> Preparation:
         return {"tasks": []}
     # Only this play has all hosts, so only here is it certain whether those of an earlier playbook have failed.
     play_order.unfinished_batch(site)
+    strings = texts_for_lists(site.hostvars, site.host.name)
+    # Before ansible-core 2.19, a template whose list contains an unquoted date yields a string, so name the date instead.
+    if strings and value("common_playbook") in APPLYING_PLAYBOOKS:
+        misread.reject(context)
     if error := invocation_error(
         Invocation(
             supported_tags=tags,
@@ -81,7 +85,7 @@ def invocation(context: Context) -> Preparation:
             groups=value("groups"),
             central_group=hosts.central_group,
             chassis_group=hosts.chassis_group,
-            strings=texts_for_lists(site.hostvars, site.host.name),
+            strings=strings,
         ),
         site.hostvars,
     ):
