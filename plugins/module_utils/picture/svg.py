@@ -34,11 +34,11 @@ text.add, text.change, text.destroy { fill: var(--action); font-weight: 600 }
 
 @dataclass
 class Drawing:
-    """The SVG fragments so far and their lower edge. C(tops) has the top center of each box, where links attach."""
+    """The SVG fragments so far and their lower edge. C(tops) has the top, left and width of each box, for links."""
 
     parts: list[str] = field(default_factory=list)
     bottom: float = MARGIN
-    tops: dict[str, tuple[float, float]] = field(default_factory=dict)
+    tops: dict[str, tuple[float, float, float]] = field(default_factory=dict)
 
 
 def svg(view: View, style: str = STYLE) -> str:
@@ -46,7 +46,7 @@ def svg(view: View, style: str = STYLE) -> str:
     drawing = Drawing()
     for section in view.sections:
         _section(section, drawing)
-    links = [_link(drawing.tops[one], drawing.tops[other]) for one, other in view.links if drawing.tops[one][1] == drawing.tops[other][1]]
+    links = [_link(drawing.tops[one], drawing.tops[other]) for one, other in view.links]
     height = drawing.bottom + MARGIN
     width = max([WIDTH, *(_width(group) + 2 * MARGIN for section in view.sections for group in section.groups)])
     return (
@@ -111,7 +111,7 @@ def _box(box: Box, left: float, top: float, width: float, drawing: Drawing) -> f
     shown, more = box.entries[:MOST], len(box.entries) - MOST
     lines = len(box.details) + len(shown) + sum(bool(entry.note) for entry in shown) + (more > 0)
     height = HEAD + lines * LINE + (6 if lines else 0)
-    drawing.tops[box.key] = left + width / 2, top
+    drawing.tops[box.key] = top, left, width
     parts = [
         f'<g class="box {box.action}" data-key="{escape(box.key)}"><title>{escape(box.title)}</title>'
         f'<rect x="{left:g}" y="{top:g}" width="{width:g}" height="{height:g}" rx="8"/>'
@@ -158,7 +158,9 @@ def _fitting(text: str, letters: float) -> str:
     return found
 
 
-def _link(one: tuple[float, float], other: tuple[float, float]) -> str:
-    """Return a dashed line between two boxes in the same row."""
-    (left, top), (right, _top) = sorted((one, other))
-    return f'<path class="peer" d="M{left + 20:g} {top:g}V{top - GAP / 2:g}H{right - 20:g}V{top:g}"/>'
+def _link(one: tuple[float, float, float], other: tuple[float, float, float]) -> str:
+    """Return a dashed line between the top edges of two boxes. It changes rows in the gap to the left of the second box."""
+    (top, left, width), (other_top, other_left, other_width) = sorted((one, other))
+    descent = f"H{other_left - GAP / 2:g}V{other_top - GAP / 2:g}" if other_top != top else ""
+    start, end = left + width / 2 + 20, other_left + other_width / 2 - 20
+    return f'<path class="peer" d="M{start:g} {top:g}V{top - GAP / 2:g}{descent}H{end:g}V{other_top:g}"/>'

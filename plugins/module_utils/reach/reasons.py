@@ -126,6 +126,17 @@ class Reasons:
         is_policy = trace.last.stage == "lr_in_policy"
         return Obstacle(f"{said} (in {trace.last.stage}, {trace.last.match})", remedy, is_policy, flow=trace.last if is_policy else None)
 
+    def with_missing_route(self, obstacle: Obstacle, source: Spot, target: Spot) -> Obstacle:
+        """Replace the remedy for a blocking ACL if the packet would find no route to the target's network anyway."""
+        sender, receiver = source.port, target.port
+        if not (obstacle.flow and "_acl" in obstacle.flow.stage and sender and receiver) or sender.switch == receiver.switch:
+            return obstacle
+        if self.topology.localnet(receiver) or not self.topology.lacks_route(sender, target.address):
+            return obstacle
+        return obstacle._replace(
+            remedy=f"Network {sender.network} has no route to network {receiver.network}, so an ACL rule alone does not help. {NO_WAY}"
+        )
+
     def names_port(self, flow: Flow, port: str) -> bool:
         """Return whether the ACL of a flow lists a port by name, in this row or in another row of the same rule."""
         label = RULE_LABEL.search(flow.match)

@@ -288,10 +288,13 @@ class Topology:
         return {port.name: beside.mac for port, beside in self.entrances.values()}
 
     @cached_property
+    def _routers_by_port(self) -> dict[str, Router]:
+        return {port.name: router for router in self.routers for port in router.ports}
+
+    @cached_property
     def doors(self) -> list[Door]:
-        routers = {port.name: router for router in self.routers for port in router.ports}
         return [
-            Door(port, beside, routers[beside.name])
+            Door(port, beside, self._routers_by_port[beside.name])
             for _name, port in sorted(self.ports.items())
             if port.kind == LOCALNET
             for beside in self.gateways.get(port.switch, ())
@@ -332,6 +335,17 @@ class Topology:
         own = set(self.gateways.get(port.switch, ())) if port else set()
         doors = [door for door in self.doors if door.beside.is_on_link(source) and door.leads_to(target)]
         return min(doors, key=lambda door: own.isdisjoint(door.router.ports)) if doors and not self.doors_to(target) else None
+
+    def lacks_route(self, port: Port, address: Address) -> bool:
+        """Return whether the port's network has a router, and none that leads to the address, either inside OVN or through an uplink."""
+        routers = [self._routers_by_port[each.name] for each in self.gateways.get(port.switch, ()) if each.name in self._routers_by_port]
+        for router in routers:
+            exits = [door.beside for door in self.doors if door.router is router]
+            hops = [hop for prefix, hop in router.routes if address in prefix]
+            is_routed_inside = any(not any(each.is_on_link(hop) for each in exits) for hop in hops)
+            if is_routed_inside or any(each.is_on_link(address) for each in router.ports) or (exits and self.doors_to(address)):
+                return False
+        return bool(routers)
 
     def _routes_inward(self, door: Door, address: Address) -> bool:
         """Return whether a gateway has a static route to the address that the outside can be assumed to use."""

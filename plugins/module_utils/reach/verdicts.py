@@ -247,6 +247,8 @@ class VerdictEvaluator:
             obstacle = _other_port(pair, trace) or self._past_the_gateway(pair.as_sent, trace, stops)
         else:
             obstacle = NOT_DELIVERED if pair.is_bypass and trace.outputs[1:] else self.reasons.of(trace, pair.target)
+            if not pair.via:
+                obstacle = self.reasons.with_missing_route(obstacle, pair.source, pair.target)
         obstacle = self._remote_sender(pair, trace) or obstacle
         if doors and not (obstacle or last):
             obstacle = metadata_obstacle(doors[-1], pair.as_sent.target.address, pair.as_sent.service, self.topology)

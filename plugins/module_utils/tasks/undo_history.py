@@ -33,7 +33,7 @@ def run_undo_history(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
     try:
         before = {path.name for path in backup.history_files(directory, "")}
         after = set(sorted(before.union(given))[-params["keep"] :]) if given else before
-        added = {name: _decode(name, given[name]) for name in sorted(after - before)}
+        added = {name: decode_record(name, given[name]) for name in sorted(after - before)}
         exported = {name: _encode(directory / name) for name in sorted(after.difference(given)) if params["export"]}
         if after != before and not check_mode:
             directory.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -62,7 +62,7 @@ def _encode(path: Path) -> str:
     return base64.b64encode(zlib.compress(path.read_bytes())).decode()
 
 
-def _decode(name: str, encoded: str) -> str:
+def decode_record(name: str, encoded: str) -> str:
     """Validate a record in transport form and return its text."""
     if not RECORD_NAME.fullmatch(name):
         raise InvalidInput(

@@ -30,6 +30,8 @@ class Report:
 
     errors: dict[str, list[str]] = field(default_factory=dict)
     unchecked: dict[str, list[str]] = field(default_factory=dict)
+    # The resource lists that were checked, although their templates may give other values once facts are gathered.
+    without_facts: list[str] = field(default_factory=list)
     # The unmet expectations about which the site playbook only warns.
     advisories: dict[str, list[str]] = field(default_factory=dict)
     # What the crash of one host would cost.
@@ -43,11 +45,14 @@ class Report:
         self.unchecked.setdefault(text, []).append(host)
 
     def lines(self) -> list[str]:
-        return [
+        lines = [
             f"{title}{_on(hosts)}: {text}"
             for title, texts in (("Error", self.errors), ("Advisory", self.advisories), ("Not checked", self.unchecked))
             for text, hosts in texts.items()
         ]
+        if self.without_facts:
+            lines.append(f"Checked without facts: {', '.join(self.without_facts)}.")
+        return lines
 
 
 def _on(hosts: Iterable[str]) -> str:

@@ -150,7 +150,7 @@ class Snapshot:
                 lists[name] = [] if faults else canonical
                 unknown += [name] if faults else []
             elif variables.is_resolved(name) and self._needs_facts(variables, name):
-                self._report.skip(f"the values that {name} has once facts are gathered")
+                self._report.without_facts.append(name)
         if extra := self._variables[host].get("ovn_extra"):
             self._report.add(faults_of(lambda: lists.update(with_extra({host: lists}, host, extra))))
         for own in self._variables.values():

@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-import base64
 import json
 from collections.abc import Iterable, Iterator, Mapping
-from pathlib import PurePosixPath
+
+from ...module_utils.tasks.undo_history import decode_record
 
 # The maximum number of reported changes, and of resources per change.
 MOST_CHANGES, MOST_ENTRIES = 3, 5
@@ -158,14 +158,11 @@ def _counted(interface: dict) -> str:
 
 
 def _changes(hostvars: Mapping[str, Mapping], central: Iterable[str]) -> Iterator[str]:
-    files = {
-        PurePosixPath(each["item"]).stem: each["content"]
-        for host in central
-        for each in (hostvars[host].get("__diagnostics_last_changes") or {}).get("results", ())
-        if "content" in each
-    }
-    for name in sorted(files, reverse=True)[:MOST_CHANGES]:
-        kept = json.loads(base64.b64decode(files[name]))
+    records: dict[str, str] = {}
+    for host in central:
+        records.update((hostvars[host].get("__diagnostics_history") or {}).get("records", {}))
+    for file in sorted(records, reverse=True)[:MOST_CHANGES]:
+        name, kept = file.removesuffix(".json"), json.loads(decode_record(file, records[file]))
         entries = [_called(kind, entry) for kind, some in kept["document"].items() if isinstance(some, list) for entry in some]
         more = f" and {len(entries) - MOST_ENTRIES} more" if entries[MOST_ENTRIES:] else ""
         yield f"{name} {kept['comment'] or 'by an unknown user'}: {', '.join(entries[:MOST_ENTRIES]) or 'database rows only'}{more}"

@@ -20,8 +20,11 @@
   any_errors_fatal: false
   when: inventory_hostname in __diagnostics_trace.hosts
 
-- name: Read the most recent entries in the history of network changes
-  ansible.builtin.include_tasks: last_changes.yml
+- name: Read the history of network changes
+  overlay.ovn.undo_history:
+    path: "{{ lookup('overlay.ovn._settings', 'run.undo_dir') }}"
+    export: true
+  register: __diagnostics_history
   when: inventory_hostname in __common_hosts.central
 
 - name: Show the result of the connection trace and the suggested fix

@@ -10,3 +10,9 @@
 
 - name: Write the topology diagram to a file
   ansible.builtin.import_tasks: write_output.yml
+
+- name: Show the path of the diagram
+  ansible.builtin.debug:
+    msg: Wrote the diagram {{ __diagnostics_output.path }}
+  when: not ansible_check_mode
+  run_once: true

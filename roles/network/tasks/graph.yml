@@ -7,6 +7,7 @@
     content: "{{ __network_made.graph }}"
     dest: "{{ ['.' | realpath, ovn_plan_graph] | path_join }}"
     mode: "0644"
+  register: __network_diagram
   when: __network_made.graph is defined
   check_mode: false
   changed_when: false
@@ -16,3 +17,9 @@
   become: false
   vars:
     ansible_become: false  # An inventory variable would override the keyword.
+
+- name: Show the path of the diagram
+  ansible.builtin.debug:
+    msg: Wrote the diagram {{ __network_diagram.dest }}
+  when: __network_diagram is not skipped
+  run_once: true

@@ -14,6 +14,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.mermaid import mermaid
+from ansible_collections.overlay.ovn.plugins.module_utils.picture.svg import svg
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks, topology_graph
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports import inventory_view
 
@@ -53,6 +54,21 @@ def test_an_image_shows_all_networks_and_collapses_long_lists(draw):
     texts = [each.text for each in ElementTree.fromstring(draw("svg")).iter("{http://www.w3.org/2000/svg}text")]
     assert {"uplink UPLINK", "front", "back", "quiet", "10.10.0.1/24", "c0 eth0", "peered with overlay-back-lr", SPITEFUL} <= set(texts)
     assert "and 3 more" in texts and "c9 eth0" not in texts
+
+
+@pytest.mark.parametrize("count", [2, 7], ids=["another section", "another row"])
+def test_each_peering_is_a_line_between_its_routers(count):
+    inner = [{"name": f"n{number}"} for number in range(1, count)]
+    peers = [{"network": "n0", "target_network": each["name"]} for each in inner]
+    view = inventory_view.logical({"ovn_networks": [{"name": "n0", "network": "UPLINK"}, *inner], "ovn_network_peers": peers})
+    image = ElementTree.fromstring(svg(view))
+    frames = {each.get("data-key"): each.find("{*}rect").attrib for each in image.findall("{*}g")}
+
+    def box_at(x: str, y: str) -> str:
+        return next(key for key, at in frames.items() if at["y"] == y and 0 < float(x) - float(at["x"]) < float(at["width"]))
+
+    ends = [re.fullmatch(r"M(\S+) (\d+)V.*H(\d+)V(\d+)", line.get("d")) for line in image.findall("{*}path[@class='peer']")]
+    assert [(box_at(end[1], end[2]), box_at(end[3], end[4])) for end in ends] == list(view.links) and len(ends) == len(peers)
 
 
 def test_a_page_contains_everything_and_names_cannot_end_its_script(draw):

@@ -8,8 +8,11 @@ from __future__ import annotations
 import importlib.util
 import json
 import re
+from collections import Counter
 
 import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.undo_history import run_undo_history
 
 from ...support.cloud import DOWN, Cloud
 
@@ -61,6 +64,7 @@ def test_a_change_is_simulated_applied_and_rolled_back(cloud):
     said = " ".join(predicted.text.split())
     assert predicted.status == 0 and "not met after this change: c0 reaches c1 (tcp port 80)" in said, said
     assert "Changed reachability results" in said and "~ c1 eth0" in (cloud.folder / "plan.svg").read_text()
+    assert f"Wrote the diagram {cloud.folder / 'plan.svg'}" in said
     refused = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({**CLOSED, "ovn_simulate": "required"}))
     assert refused.status != 0 and "The planned change would break this reachability expectation. Nothing was changed." in " ".join(
         refused.text.split()
@@ -99,8 +103,19 @@ def test_an_unchanged_site_verifies_expectations_only_at_the_end(cloud):
     assert run.status != 0 and "1 of 1 expectations are not met" in run.text and "Expectation not met" not in run.text, run.text
 
 
-def test_explain_reports_reachability(cloud):
-    run = cloud.play("explain.yml", "-e", "ovn_from=c0", "-e", "ovn_to=c1", "-e", "ovn_port=80")
+def test_explain_reports_reachability_and_recent_changes_in_five_rounds(cloud, tmp_path):
+    for day in range(1, 5):
+        record = {"comment": "by ada", "document": {"networks": [{"name": f"net{day}"}]}}
+        (tmp_path / f"2027-01-0{day}.json").write_text(json.dumps(record))
+    history = run_undo_history({"path": tmp_path, "keep": 50, "records": None, "export": True}, False)
+    answers = json.dumps({"scale_answers": {"overlay.ovn.undo_history": {"central": history}}})
+    run = cloud.play("explain.yml", "-e", "ovn_from=c0", "-e", "ovn_to=c1", "-e", "ovn_port=80", "-e", answers)
+    assert re.findall(r"2027-01-0(\d) by ada: network net\1", run.text) == ["4", "3", "2"], run.text
+    # Hosts run a task together, so each task takes as many rounds as its busiest host runs modules.
+    runs = Counter((each["within"], each["host"]) for each in run.modules)
+    rounds = {task: count for (task, _host), count in reversed(runs.most_common())}
+    # The controller runs the trace itself here, so that round is not logged.
+    assert sum(rounds.values()) + 1 <= 5, rounds
     assert run.status == 0 and "does not reach c1 eth0 (10.10.0.3): c0 eth0 is down: nothing is attached to its port." in run.text, run.text
     assert "h0 has no interface for port overlay-net0-instance-c0-eth0." in run.text, run.text
     assert cloud.play("explain.yml", "-e", "ovn_from=c0").status != 0
@@ -113,7 +128,7 @@ def test_the_graphs_of_an_inventory_and_of_its_databases_agree(cloud, monkeypatc
     def drawn(source: str) -> str:
         file = cloud.folder / f"{source}.svg"
         run = cloud.play("graph.yml", "-e", json.dumps({"ovn_graph": str(file), "ovn_graph_source": source, "ovn_graph_view": view}))
-        assert run.status == 0, run.text
+        assert run.status == 0 and f"Wrote the diagram {file}" in run.text, run.text
         return file.read_text()
 
     there = drawn("databases")

@@ -228,6 +228,22 @@ def test_a_chassis_off_the_path_does_not_change_the_explanation(site):
     assert explain(result, skipped, {"other": "other"}, []) == explain(result, {}, {}, [])
 
 
+def test_an_acl_rule_is_advised_only_if_a_route_exists(site):
+    nics = [{"network": network, "instance": f"in-{network}", "security_acls": ["db"]} for network in ("front", "empty")]
+    routed = {"name": "routed", "network": "UPLINK", "ipv4_address": "203.0.113.129/25", "ipv4_nat": False, "ipv6_address": "none"}
+    site.networks(wait="sb", networks=[routed], network_nics=[*nics, {"network": "routed", "instance": "public"}])
+    remedies = {
+        ("in-front", "db1"): "Add an egress allow rule",
+        ("in-front", "public"): "Add an egress allow rule",
+        ("in-front", "lonely"): "Network front has no route to network apart",
+        ("in-front", "in-empty"): "Network front has no route to network empty",
+        ("in-empty", "public"): "Network empty has no route to network routed",
+    }
+    results = site.expect(*({"from": source, "to": target, "port": 22} for source, target in remedies), details=True)
+    for remedy, result in zip(remedies.values(), results["expectations"]):
+        assert result["connections"][0]["remedy"].startswith(remedy), result
+
+
 def test_a_missing_snat_rule_is_reported(site):
     expectation = {"from": "lonely", "to": "outside"}
     assert site.expect(expectation, details=True)["expectations"][0]["connections"][0]["uplink_source"].startswith("198.18.1.10")

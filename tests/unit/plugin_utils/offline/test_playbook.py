@@ -59,3 +59,13 @@ ovn_uplinks:
             "ovn_uplinks[0].bgp_peers[0].password",
         }, output
         assert not project.was_contacted()
+
+
+def test_a_list_from_a_template_file_is_checked(tmp_path):
+    with user_project(tmp_path) as project:
+        project.write("networks.j2", "[{name: net1, ipv4_address: {{ subnet }}}]")
+        project.write("group_vars/all.yml", "ovn_networks: \"{{ lookup('template', inventory_dir ~ '/networks.j2') | from_yaml }}\"")
+        project.write("check.yml", "- import_playbook: overlay.ovn.validate")
+        status, output = project.play("check.yml", "-e", "subnet=10.1.1.300/24")
+        assert status == 2 and "ovn_networks[0].ipv4_address" in output, output
+        assert "Checked without facts: ovn_networks." in output and not re.search(r"Not checked.*ovn_networks", output), output
