@@ -23,6 +23,7 @@ from ..settings.site import Site
 from ..settings.variables import Variables, plain
 from ..sources.messages import Messages
 from ..summary.recorder import Recorder, Result
+from .keepalive import enable_keepalive
 from .payload import PLUGINS, pack
 
 SWITCH = "ovn_module_launcher"
@@ -37,6 +38,7 @@ class LauncherAction(normal.ActionModule):
         module = self._task.action.rpartition(".")[2]
         if module in acl_conditions.MODULES:
             self._mark_empty_conditions(task_vars or {})
+        enable_keepalive(self._connection)
         recorder = Recorder(self._task, task_vars)
         self._is_recorded = recorder.active
         result = recorder.run(lambda: self._annotated(self._perform(tmp, task_vars), task_vars or {}))

@@ -9,6 +9,8 @@ from typing import Any
 
 from ansible.executor import module_common
 
+from .keepalive import enable_keepalive
+
 
 def subtask(action: Any, module: str, arguments: dict[str, Any]) -> Any:
     """Return a copy of the action's task that calls a module, given by its full name."""
@@ -19,6 +21,7 @@ def subtask(action: Any, module: str, arguments: dict[str, Any]) -> Any:
 
 def run_subtask(action: Any, task: Any, task_vars: dict[str, Any]) -> dict[str, Any]:
     """Run a task through the action plugin that Ansible would choose, and return its result."""
+    enable_keepalive(action._connection)
     loaders = action._shared_loader_obj
     name = loaders.module_loader.find_plugin_with_context(task.action).action_plugin
     return loaders.action_loader.get(
