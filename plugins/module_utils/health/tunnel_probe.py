@@ -90,15 +90,17 @@ def _probe(database: Database, bridge: Bridge, peers: set[str], params: dict[str
         tunnels = list(_tunnels(database, peers))
         for tunnel in tunnels:
             bridge.transmit(tunnel.ofport, FRAME)
-        frames += 1
-        time.sleep(INTERVAL)
         packets = bridge.received_packets()
         counters = {each.remote_ip: packets.get(each.ofport, 0) for each in tunnels}
         heard = {each.chassis for each in tunnels if since is not None and counters[each.remote_ip] > int(since.get(each.remote_ip, 0))}
         silent = [each for each in tunnels if each.chassis not in heard]
         done = peers <= _set_up(tunnels) if since is None else not silent
-        if frames >= MIN_FRAMES and (done or time.monotonic() >= deadline):
+        # Earlier frames may have missed a tunnel that was not set up yet.
+        if done or time.monotonic() >= deadline:
+            frames += 1
+        if frames >= MIN_FRAMES:
             break
+        time.sleep(INTERVAL)
     if since is None:
         return {"counters": counters, "tunnels": {}}
     return {"counters": counters, "tunnels": {**{name: {"receiving": True} for name in heard}, **_diagnose(silent)}}

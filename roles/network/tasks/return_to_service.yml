@@ -52,7 +52,7 @@
     networks: "{{ __network_planned.leaves }}"
     nb_connection: "{{ __common_db.northbound }}"
     sb_connection: "{{ __common_db.southbound }}"
-  when: __network_planned.evacuated
+  when: __network_planned.evacuated and __network_planned.leaves | length > 0
   throttle: 1
   delegate_to: "{{ __common_db.host }}"
   environment: "{{ __common_db.credentials }}"

@@ -18,6 +18,7 @@
       register: __network_tunnels_before
       failed_when: false
 
+    # Each reading sends packets too. If one host takes all readings in turn, some of those arrive between the two of every chassis.
     - name: Send test packets through the tunnels
       overlay.ovn.tunnel_info:
         peers: "{{ __network_planned.test.peers }}"
@@ -27,6 +28,7 @@
       loop_control:
         label: "{{ item.item.host }}"
       delegate_to: "{{ item.item.host | default(inventory_hostname) }}"
+      when: __network_planned.test.probes | length > 1
       failed_when: false
 
     - name: Wait for the test packets of the other chassis

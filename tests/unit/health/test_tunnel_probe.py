@@ -25,8 +25,6 @@ def probe(endpoint: str, wait_timeout: int, since: dict[str, int] | None = None)
 
 def exchange(chassis: list[DummyChassis], seconds: int) -> list[dict[str, Any]]:
     before = {each.server.endpoint: probe(each.server.endpoint, 30)["counters"] for each in chassis}
-    for endpoint in before:
-        probe(endpoint, 0)
     return [probe(endpoint, seconds, counters)["tunnels"] for endpoint, counters in before.items()]
 
 

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from ...support.cloud import UPLINK, Cloud, network
+from ..health.conftest import run as run_module
 
 pytestmark = pytest.mark.once
 SILENT = {"receiving": False, "remote_ip": "198.18.4.2", "ports": ["6081/udp"], "answers_ping": True, "firewall": []}
@@ -46,3 +47,25 @@ def test_a_blocked_host_fails_and_another_one_joins(short_path: Path, schema_roo
         ["ovn-nbctl", f"--db={cloud.northbound.endpoint}", "--bare", "--columns=chassis_name", "list", "HA_Chassis"], text=True
     )
     assert sorted(members.split()) == ["h0", "h2"]
+
+
+@pytest.mark.integration
+def test_a_returning_gateway_visits_each_chassis_twice(short_path: Path, schema_root: Path, request: pytest.FixtureRequest) -> None:
+    """The returning host delegates to the chassis in turn, so every module run is a round."""
+    cloud = Cloud(short_path, schema_root, hosts=3, instances=0, networks=1)
+    request.addfinalizer(cloud.stop)
+    cloud.register_chassis()
+    connections = {"nb_connection": [cloud.northbound.endpoint], "sb_connection": [cloud.northd.southbound.endpoint]}
+    run_module(
+        "networks", uplinks=[UPLINK], networks=[{**network(0), "security_acls": [], "chassis": cloud.hosts}], wait="sb", **connections
+    )
+    run_module("chassis_membership", name="h1", state="evacuated", force=True, **connections)
+    subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", "lsp-bind", "cr-overlay-net0-lr-lrp-ext", "h0"], check=True)
+    answer = {"running": True, "counters": {}, "tunnels": dict.fromkeys(cloud.hosts, SILENT)}
+    cloud.variables["scale_answers"] = {"overlay.ovn.tunnel_info": {"h1": answer}}
+    task = {"import_role": {"name": "overlay.ovn.network", "tasks_from": "return_to_service"}}
+
+    run = cloud.play([{"hosts": "h1", "gather_facts": False, "tasks": [task]}])
+
+    assert run.status == 2 and "h1 is not added as a gateway" in run.text, run.text
+    assert ["since" in each["args"] for each in run.modules if each["module"].endswith("tunnel_info")] == [False] * 3 + [True] * 3
