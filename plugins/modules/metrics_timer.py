@@ -32,12 +32,12 @@ options:
     default: 60
   central:
     description:
-      - Whether to collect the metrics of the database servers, ovn-northd and the backups.
+      - Whether to collect the metrics of the database servers, ovn-northd and the backups, and the names of NICs.
     type: bool
     default: false
   chassis:
     description:
-      - Whether to collect the metrics of ovn-controller and Open vSwitch.
+      - Whether to collect the metrics of ovn-controller and Open vSwitch, including the traffic of NICs.
     type: bool
     default: false
   backup_schedule:

@@ -1,12 +1,13 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Unit tests of the alert rules, run by the distribution's promtool."""
+"""Unit tests of the alert and recording rules, run by the distribution's promtool."""
 
 from __future__ import annotations
 
 import json
 import re
+from typing import Any
 
 import pytest
 import yaml
@@ -115,6 +116,28 @@ def test_a_drain_alerts_after_an_hour(alert: str, time: str) -> None:
     assert_firing(alert, metrics, time)
 
 
+def test_recorded_traffic_survives_a_reset_a_second_chassis_and_disagreeing_central_hosts() -> None:
+    """One chassis counts 1 per second and is reset, the other counts 2 per second. Each metric has its own multiple of that."""
+    factors = {"receive_bytes": 1, "receive_packets": 2, "transmit_bytes": 3, "transmit_packets": 4}
+    metrics = {
+        f'ovn_nic_info{{job="ovn",instance="{central}",port="p",network="{network}",instance_name="c1",nic="eth0"}}': "1x10"
+        for central, network in (("host1", "old"), ("host2", "new"), ("host3", "new"))
+    }
+    checks = []
+    for name, factor in factors.items():
+        step = 60 * factor
+        metrics[f'ovn_nic_{name}_total{{job="ovn",instance="host1",port="p"}}'] = f"0+{step}x7 {step}+{step}x2"
+        metrics[f'ovn_nic_{name}_total{{job="ovn",instance="host2",port="p"}}'] = f"0+{2 * step}x10"
+        checks.append(
+            {
+                "expr": f"round(sum without (network) (nic:ovn_nic_{name}:rate5m), 0.5)",
+                "eval_time": "10m",
+                "exp_samples": [{"labels": '{job="ovn",instance_name="c1",nic="eth0"}', "value": 3 * factor}],
+            }
+        )
+    run_promtool([{"series": series, "values": values} for series, values in metrics.items()], checks)
+
+
 def assert_firing(alert: str, metrics: dict[str, str], time: str) -> None:
     series = [
         {"series": f'ovn_{name}{{job="ovn",instance="host1"{comma}{labels}}}', "values": each}
@@ -126,8 +149,12 @@ def assert_firing(alert: str, metrics: dict[str, str], time: str) -> None:
         "eval_time": time,
         "exp_samples": [{"labels": f'{{alertname="{alert}"}}', "value": 1}] if alert else [],
     }
+    run_promtool(series, [firing])
+
+
+def run_promtool(series: list[dict[str, str]], checks: list[dict[str, Any]]) -> None:
     test = {
         "rule_files": ["/etc/prometheus/ovn.rules.yml"],
-        "tests": [{"interval": "1m", "input_series": series, "promql_expr_test": [firing]}],
+        "tests": [{"interval": "1m", "input_series": series, "promql_expr_test": checks}],
     }
     host("outside").check_output("printf %%s %s > rules.json && promtool test rules rules.json", json.dumps(test))

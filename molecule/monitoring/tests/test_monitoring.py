@@ -19,6 +19,23 @@ TIMERS = ("--tags", "ovn_metrics,ovn_backup_schedule")
 FILES = "/etc/systemd/system/overlay-ovn-{0}.* /etc/systemd/system/*.wants/overlay-ovn-{0}.* /usr/local/lib/overlay-ovn/{0}.*"
 TEXTFILE = "/var/lib/prometheus/node-exporter/ovn.prom"
 C1, C2 = (Instance(f"c{number}", f"host{number}", "net1", f"c{number}") for number in (1, 2))
+# The inventory after net1 was renamed and c2 has moved to host3.
+RENAMED_AND_MOVED = {
+    "ovn_networks": [
+        {
+            "name": "front",
+            "renamed_from": "net1",
+            "network": "UPLINK",
+            "ipv4_address": "10.10.1.1/24",
+            "ipv6_address": "none",
+            "ipv4_nat": True,
+        }
+    ],
+    "ovn_instances": [
+        {"name": name, "host": place, "nics": [{"name": "eth0", "network": "front", "netns": name}]}
+        for name, place in (("c1", "host1"), ("c2", "host3"))
+    ],
+}
 
 
 def play(name: str, *options: str, rc: int = 0, **variables: Any) -> Run:
@@ -150,10 +167,26 @@ def test_a_backup_is_fetched_to_the_controller(tmp_path: Path) -> None:
         assert (copy / file).read_bytes() in [host(name).file(f"/var/backups/ovn/fetched/{file}").content for name in ("host2", "host3")]
 
 
+def test_the_traffic_of_an_instance_follows_a_rename_and_a_move() -> None:
+    def nics(expression: str) -> list[tuple[str, ...]]:
+        return sorted((each["network"], each["instance_name"], each["nic"]) for each in query(expression))
+
+    target, sent = C1.address("inet"), "nic:ovn_nic_transmit_bytes:rate5m"
+    before, after = ([(network, name, "eth0") for name in ("c1", "c2")] for network in ("net1", "front"))
+    assert comes_true(lambda: C2.pings(target) and nics(f"0 < {sent} < 1000") == before, 90), query(sent)
+
+    host("host3").check_output("systemctl start instance@c2")
+    play("site.yml", **RENAMED_AND_MOVED)
+    moved = Instance("c2", "host3", "front", "c2")
+    # Only the large pings from the new host can raise the rate this far.
+    assert comes_true(lambda: moved.pings(target, "-c 100 -i 0.01 -s 1300") and nics(f"{sent} > 1000") == after, 120), query(sent)
+    assert nics('{__name__=~"nic:ovn_nic_.*"}') == sorted(after * 4)
+
+
 def test_disabling_and_teardown_remove_the_timers_but_keep_the_backups() -> None:
-    play("site.yml", "--tags", "ovn_metrics", "--limit", "host2", ovn_metrics=False)
+    play("site.yml", "--tags", "ovn_metrics", "--limit", "host2", ovn_metrics=False, **RENAMED_AND_MOVED)
     assert not existing("host2", f"{FILES.format('metrics')} {TEXTFILE}") and existing("host2", FILES.format("backup"))
-    play("teardown.yml", ovn_teardown_central=True)
+    play("teardown.yml", ovn_teardown_central=True, **RENAMED_AND_MOVED)
     for name in CHASSIS:
         assert not existing(name, f"{FILES.format('metrics')} {FILES.format('backup')} {TEXTFILE}")
         assert not host(name).check_output("systemctl list-units --all --no-legend 'overlay-ovn-metrics*' 'overlay-ovn-backup*'")

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Prometheus alert rules for the metrics of the role overlay.ovn.metrics. Scrape each OVN deployment with its own job.
+# Prometheus alert and recording rules for the metrics of the role overlay.ovn.metrics. Scrape each OVN deployment with its own job.
 groups:
   - name: ovn
     rules:
@@ -225,3 +225,35 @@ groups:
         annotations:
           summary: "The file system of {{ $labels.path }} on {{ $labels.instance }} is almost full."
           description: Free disk space before the databases fail to write.
+
+  # Traffic per second, as the instance sees it. The sum joins the chassis of a NIC that has moved.
+  # Every central host exports ovn_nic_info, and they disagree briefly after a rename, so topk selects one.
+  - name: ovn-nics
+    rules:
+      - record: nic:ovn_nic_receive_bytes:rate5m
+        expr: >-
+          sum by (job, network, instance_name, nic) (
+            rate(ovn_nic_receive_bytes_total[5m])
+            * on (job, port) group_left (network, instance_name, nic) topk by (job, port) (1, ovn_nic_info)
+          )
+
+      - record: nic:ovn_nic_receive_packets:rate5m
+        expr: >-
+          sum by (job, network, instance_name, nic) (
+            rate(ovn_nic_receive_packets_total[5m])
+            * on (job, port) group_left (network, instance_name, nic) topk by (job, port) (1, ovn_nic_info)
+          )
+
+      - record: nic:ovn_nic_transmit_bytes:rate5m
+        expr: >-
+          sum by (job, network, instance_name, nic) (
+            rate(ovn_nic_transmit_bytes_total[5m])
+            * on (job, port) group_left (network, instance_name, nic) topk by (job, port) (1, ovn_nic_info)
+          )
+
+      - record: nic:ovn_nic_transmit_packets:rate5m
+        expr: >-
+          sum by (job, network, instance_name, nic) (
+            rate(ovn_nic_transmit_packets_total[5m])
+            * on (job, port) group_left (network, instance_name, nic) topk by (job, port) (1, ovn_nic_info)
+          )

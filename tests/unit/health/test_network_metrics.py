@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The metrics of gateways and load balancers, from real databases, ovn-northd and ovn-controller."""
+"""The metrics of gateways, load balancers and NICs, from real databases, ovn-northd and ovn-controller."""
 
 from __future__ import annotations
 
@@ -9,11 +9,14 @@ import time
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.features.metrics.exposition import render
 from ansible_collections.overlay.ovn.plugins.module_utils.features.metrics.networks import network_metrics
+from ansible_collections.overlay.ovn.plugins.module_utils.features.metrics.nics import nic_counters
 from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.metrics import SETTINGS
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 
 from ...support.deployment import appctl
+from ...support.frames import Segment
 from ..cluster.conftest import params
 from .conftest import UPLINK, run
 
@@ -109,3 +112,45 @@ def test_backends(site):
     expect(site, "load_balancer_backend_up", "backend", {"10.10.1.12:80": 1, "[fd42:1::12]:80": 1})
     drained = {"10.10.1.11:80": 1, "[fd42:1::11]:80": 1, "10.10.1.12:80": 0, "[fd42:1::12]:80": 0}
     expect(site, "load_balancer_backend_drained", "backend", drained)
+
+
+def test_nics(site):
+    north, chassis = {"nb_connection": [site.northbound.endpoint]}, site.chassis[0]
+    network = {"name": "net1", "ipv4_address": "10.10.1.1/24", "ipv6_address": "none"}
+    nics = [
+        {"network": "net1", "instance": "c1", "ipv4_address": "10.10.1.11", "hwaddr": "02:00:00:00:00:01"},
+        {
+            "network": "net1",
+            "instance": "c2",
+            "ipv4_address": "10.10.1.12",
+            "hwaddr": "02:00:00:00:00:02",
+            "name": "e1",
+            "instance_id": "7",
+        },
+    ]
+    one, two = "overlay-net1-instance-c1-eth0", "overlay-net1-instance-7-e1"
+    run("networks", **north, networks=[network], network_nics=nics)
+    chassis.plug({"c1": one, "c2": two})
+    chassis.wait_installed(["c1", "c2"])
+    chassis.vsctl(f"add-port br-phys stale -- set Interface stale type=dummy external_ids:iface-id={one}")
+    for dummy in range(2):  # the second round covers the flows that depend on the claimed ports
+        site.nbctl("--wait=hv sync")
+    frame = Segment(nics[0]["hwaddr"], nics[1]["hwaddr"], "10.10.1.11", "10.10.1.12", 1024, 80).frame()
+    chassis.appctl("netdev-dummy/receive", "c1", *[frame.hex()] * 3)
+    chassis.vsctl("wait-until Interface c1 statistics:rx_packets>=3")
+    lines = render(nic_counters(chassis.server.socket, 30)).splitlines()
+    assert "# TYPE ovn_nic_receive_bytes_total counter" in lines
+    assert {line for line in lines if not line.startswith("#") and not line.endswith(" 0")} == {
+        f'ovn_nic_{direction}_{unit}_total{{port="{port}"}} {value}'
+        for direction, port in (("transmit", one), ("receive", two))
+        for unit, value in (("packets", 3), ("bytes", 3 * len(frame)))
+    }
+
+    def names():
+        samples = network_metrics(params(SETTINGS, {"run_folder": site.folder, "database_folder": site.folder}))
+        return {tuple(each.labels.values()) for each in samples if each.name == "ovn_nic_info"}
+
+    run("networks", **north, networks=[{**network, "name": "front", "renamed_from": "net1"}])
+    assert names() == {(one, "front", "c1", "eth0"), (two, "front", "c2", "e1")}
+    site.nbctl(f"set Logical_Switch_Port {one} external_ids:overlay_config=damaged")
+    assert names() == {(two, "front", "c2", "e1")}

@@ -17,6 +17,7 @@ from ...ovsdb import operations as op
 from ...ovsdb.transport import TIMEOUTS
 from ...system.commands import run
 from .exposition import Sample, sample
+from .nics import nic_counters
 
 NORTHD_STATES = {"standby": 0, "active": 1, "paused": 2}
 COUNTERS = [
@@ -134,7 +135,7 @@ def _statistics(prefix: str, daemon: Daemon, counters: Iterable[str]) -> Iterato
 
 
 def switch_metrics(settings: dict[str, Any]) -> Iterator[Sample]:
-    """Yield the chassis settings, the tunnels and the size of the integration bridge."""
+    """Yield the chassis settings, the tunnels, the traffic of NICs and the size of the integration bridge."""
     folder, timeout = settings["ovs_run_folder"], settings["timeout"]
     vswitchd = responding(folder, "ovs-vswitchd", timeout)
     yield sample("vswitchd_up", "Whether ovs-vswitchd responds.", bool(vswitchd))
@@ -177,6 +178,7 @@ def switch_metrics(settings: dict[str, Any]) -> Iterator[Sample]:
         "Whether flow-restore-wait stops the forwarding of new connections.",
         awaits_flow_restore(vswitchd, dict(roots[0]["other_config"][1]), keys),
     )
+    yield from nic_counters(Path(folder, "db.sock"), timeout)
     socket = Path(folder, f"{keys.get('ovn-bridge', 'br-int')}.mgmt")
     with open_bridge(socket, timeout) as bridge:
         yield sample(

@@ -19,6 +19,7 @@ from ...network.state.reserves import Reserves
 from ...ovsdb import operations as op
 from ...ovsdb.transport import TIMEOUTS
 from .exposition import Sample, sample
+from .nics import nic_names
 
 UNAVAILABLE = (ConnectionError, *TIMEOUTS)
 EMPTY = ["set", []]
@@ -27,7 +28,10 @@ EMPTY = ["set", []]
 def network_metrics(settings: dict[str, Any]) -> Iterator[Sample]:
     """Yield nothing if a local server is down or cut off from its cluster. Other metrics report that, and its data may be outdated."""
     north, south = places(settings, "OVN_Northbound"), places(settings, "OVN_Southbound")
-    if _is_connected(north) and _is_connected(south):
+    if not _is_connected(north):
+        return
+    yield from nic_names(north)
+    if _is_connected(south):
         yield from _gateways(north, south)
         yield from _backends(north, south)
 
