@@ -54,6 +54,13 @@ options:
       - The maximum number of log entries to return, from V(1) to V(100000). If more entries match, the newest ones are returned.
     type: int
     default: 100
+  summary:
+    description:
+      - Whether to return RV(log_groups) instead of RV(log_entries). O(limit) then counts groups.
+      - To bound memory use, at most 10000 groups of denied packets and 10000 of other packets are counted, or O(limit) if that is higher.
+    type: bool
+    default: false
+    version_added: 2.0.0
   timeout:
     description:
       - The maximum time for reading the log files, in seconds.
@@ -73,7 +80,7 @@ EXAMPLES = r"""
 RETURN = r"""
 log_entries:
   description: The matching log entries, oldest first. Fields that do not apply to a packet's protocol are null.
-  returned: success
+  returned: success, unless O(summary=true)
   type: list
   elements: dict
   sample:
@@ -89,6 +96,32 @@ log_entries:
       destination_port: 443
       icmp_type: null
       icmp_code: null
+log_groups:
+  description:
+    - The matching log entries, grouped by rule, verdict, protocol, addresses and destination port. Denials come first, and then the
+      groups with the most packets.
+    - C(source_ports) is the number of distinct source ports.
+  returned: success, if O(summary=true)
+  type: list
+  elements: dict
+  version_added: 2.0.0
+  sample:
+    - name: overlay_acl_web-ingress-0
+      verdict: allow
+      protocol: tcp
+      source: 10.10.1.2
+      destination: 10.10.1.3
+      source_mac: "00:16:3e:00:00:02"
+      destination_mac: "00:16:3e:00:00:03"
+      destination_port: 443
+      packets: 299
+      source_ports: 5
+      last_time: "2026-03-01T14:30:07.120Z"
+uncounted_packets:
+  description: The number of matching log entries that were not counted, because there were too many groups.
+  returned: success, if O(summary=true)
+  type: int
+  version_added: 2.0.0
 skipped_files:
   description: The log files that could not be read completely, each with its C(path) and the C(reason). Entries in these files may be missing.
   returned: success
@@ -98,7 +131,7 @@ skipped_files:
     - path: /var/log/ovn/ovn-controller.log.2.zst
       reason: only gzip compression is supported
 truncated:
-  description: Whether older matching entries were omitted because of O(limit).
+  description: Whether older matching entries, or further groups, were omitted because of O(limit).
   returned: success
   type: bool
 """

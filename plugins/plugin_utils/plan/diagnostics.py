@@ -19,7 +19,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.explain import
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.support import support
 
 from ..contract.step import Context, PlanError, StepResult, succeeded
-from ..reports.acl_log import acl_log_query, acl_log_report
+from ..reports.acl_log import acl_log_query, acl_log_report, acl_log_summary
 from ..reports.health import observations
 from ..reports.inventory_graph import inventory_graph
 from ..runtime import awx_output, run_state
@@ -47,6 +47,8 @@ def select_acl_log(context: Context) -> None:
     )
     if "error" in query:
         raise PlanError(query["error"])
+    if site.variables["ovn_acl_log_format"] == "summary":
+        query["options"]["summary"] = True
     run_state.save(ACL_NAMES, info)
     run_state.save(ACL_QUERY, query["options"])
 
@@ -62,10 +64,10 @@ def report_acl_log(context: Context) -> StepResult:
     """Merge the entries of all chassis, and print them unless they go to a file."""
     site, path = context.site, Diagnostics(context.site).path("ovn_acl_log_file")
     results = {host: each["acl_log"] for host, each in observations.load_all(site.hosts.active).items() if "acl_log" in each}
-    report, form = (
-        acl_log_report(run_state.require(ACL_NAMES), results, run_state.require(ACL_QUERY)["limit"]),
-        site.variables["ovn_acl_log_format"],
-    )
+    query = run_state.require(ACL_QUERY)
+    merge = acl_log_summary if query.get("summary") else acl_log_report
+    report = merge(run_state.require(ACL_NAMES), results, query["limit"])
+    form = "json" if site.variables["ovn_acl_log_format"] == "json" else "table"
     content = json.dumps(report["json"], indent=4, sort_keys=True) if form == "json" else "\n".join(report["table"])
     run_state.save(
         OUTPUT, {"artifacts": {"ovn_acl_log": report["json"]}, "path": path, "content": f"{content}\n", "errors": report["json"]["errors"]}

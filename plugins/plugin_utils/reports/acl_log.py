@@ -15,10 +15,13 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rule_rows 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.reading import Reading
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.read import read_nic
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.acl_log import read_query
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.acl_log_groups import group_order
 
 Info = Mapping[str, Any]
 PREFIX = "ovn_acl_log_"
 COLUMNS = ("time", "host", "rule", "verdict", "protocol", "source", "destination")
+SUMMARY_COLUMNS = ("verdict", "source", "destination", "protocol", "rule", "packets", "source ports", "last time")
+NO_ENTRIES = "No ACL log entries match. Only rules with state: logged, and logged default actions, write entries."
 
 
 def acl_log_query(info: Info, filters: Mapping[str, Any]) -> dict[str, Any]:
@@ -116,19 +119,8 @@ def acl_log_report(info: Info, results: Mapping[str, Mapping[str, Any]], limit: 
     names = _Names(info)
     entries = [names.annotate(entry, host) for entry, host in merged[-limit:]]
     truncated = len(merged) > limit or any(result.get("truncated") for result in results.values())
-    errors = [f"Cannot read the log of {host}: {result.get('msg')}" for host, result in results.items() if "log_entries" not in result]
-    errors += [
-        f"Cannot read all of the log file {each['path']} on {host}: {each['reason']}. To omit older files, set {PREFIX}since."
-        for host, result in results.items()
-        for each in result.get("skipped_files", ())
-    ]
-    if "document" not in info:
-        errors.append(f"Cannot read ACL and instance names from the northbound database: {info.get('msg')}")
-    lines = (
-        _table(entries)
-        if entries
-        else ["No ACL log entries match. Only rules with state: logged, and logged default actions, write entries."]
-    )
+    errors = _errors(info, results, "log_entries")
+    lines = _align([COLUMNS, *map(_entry_cells, entries)]) if entries else [NO_ENTRIES]
     if truncated:
         lines.append(f"Only the newest {limit} entries are shown. Set {PREFIX}limit to see more.")
     if errors:
@@ -136,15 +128,67 @@ def acl_log_report(info: Info, results: Mapping[str, Mapping[str, Any]], limit: 
     return {"json": {"entries": entries, "truncated": truncated, "errors": errors}, "table": lines}
 
 
-def _table(entries: list[dict[str, Any]]) -> list[str]:
-    """Format entries as aligned lines, with a header."""
-    rows = [
-        COLUMNS,
-        *(
-            (each["time"], each["host"], _rule(each), each["verdict"], each["protocol"], _side(each, "source"), _side(each, "destination"))
-            for each in entries
-        ),
+def acl_log_summary(info: Info, results: Mapping[str, Mapping[str, Any]], limit: int) -> dict[str, Any]:
+    """Merge the groups that acl_log_info returned by host. Return the same report as C(json) and as the lines of a C(table)."""
+    merged = _merge_groups(_Names(info), results)
+    groups = sorted(merged, key=group_order)[:limit]
+    truncated = len(merged) > limit or any(result.get("truncated") for result in results.values())
+    uncounted = sum(result.get("uncounted_packets", 0) for result in results.values())
+    errors = _errors(info, results, "log_groups")
+    lines = [NO_ENTRIES]
+    if groups:
+        lines = _align([SUMMARY_COLUMNS, *map(_group_cells, groups)])
+        lines.append("Only logged rules and logged default actions appear. Log rate limits lower the counts.")
+    if truncated:
+        lines.append(f"Only the first {limit} groups are shown. Set {PREFIX}limit to see more.")
+    if uncounted:
+        lines.append(f"{uncounted} packets were not counted, because there are too many groups. Set {PREFIX}since or {PREFIX}instances.")
+    if errors:
+        lines += ["This report is incomplete:", *errors]
+    return {"json": {"groups": groups, "truncated": truncated, "uncounted_packets": uncounted, "errors": errors}, "table": lines}
+
+
+def _merge_groups(names: _Names, results: Mapping[str, Mapping[str, Any]]) -> list[dict[str, Any]]:
+    """Add up the groups that would print as the same line, as after an instance has moved. C(host) is that of the last packet."""
+    groups = [names.annotate(group, host) for host in sorted(results) for group in results[host].get("log_groups", ())]
+    merged: dict[tuple[str, ...], dict[str, Any]] = {}
+    for group in sorted(groups, key=lambda each: each["last_time"]):
+        key = _group_identity(group)
+        if earlier := merged.get(key):
+            group["packets"] += earlier["packets"]
+            group["source_ports"] += earlier["source_ports"]
+        merged[key] = group
+    return list(merged.values())
+
+
+def _errors(info: Info, results: Mapping[str, Mapping[str, Any]], key: str) -> list[str]:
+    """Describe what could not be read. A result without C(key) is a failure."""
+    errors = [f"Cannot read the log of {host}: {result.get('msg')}" for host, result in results.items() if key not in result]
+    errors += [
+        f"Cannot read all of the log file {each['path']} on {host}: {each['reason']}. To omit older files, set {PREFIX}since."
+        for host, result in results.items()
+        for each in result.get("skipped_files", ())
     ]
+    if "document" not in info:
+        errors.append(f"Cannot read ACL and instance names from the northbound database: {info.get('msg')}")
+    return errors
+
+
+def _entry_cells(entry: Mapping[str, Any]) -> tuple[str, ...]:
+    ends = _side(entry, "source"), _side(entry, "destination")
+    return entry["time"], entry["host"], _rule(entry), entry["verdict"], entry["protocol"], *ends
+
+
+def _group_identity(group: Mapping[str, Any]) -> tuple[str, ...]:
+    return group["verdict"], _side(group, "source"), _side(group, "destination"), group["protocol"], _rule(group)
+
+
+def _group_cells(group: Mapping[str, Any]) -> tuple[str, ...]:
+    return *_group_identity(group), str(group["packets"]), str(group["source_ports"] or "-"), group["last_time"]
+
+
+def _align(rows: list[tuple[str, ...]]) -> list[str]:
+    """Format rows as aligned lines."""
     widths = [max(map(len, column)) for column in zip(*rows)]
     return ["  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip() for row in rows]
 
@@ -157,8 +201,8 @@ def _rule(entry: Mapping[str, Any]) -> str:
 
 
 def _side(entry: Mapping[str, Any], side: str) -> str:
-    """Describe the source or the destination of an entry."""
-    address, port = entry[side] or entry[f"{side}_mac"] or "unknown", entry[f"{side}_port"]
+    """Describe the source or the destination of an entry or a group. A group has no source port."""
+    address, port = entry[side] or entry[f"{side}_mac"] or "unknown", entry.get(f"{side}_port")
     if port is not None:
         address = f"[{address}]:{port}" if ":" in address else f"{address}:{port}"
     return f"{entry[f'{side}_instance']} {address}" if entry[f"{side}_instance"] else address

@@ -180,8 +180,10 @@ argument_specs:
       ovn_acl_log_format:
         description:
           - Output format of the ACL log.
+          - V(summary) prints one line for each source, destination, protocol, destination port, verdict and rule.
+            O(ovn_acl_log_limit) then counts these lines.
         type: str
-        choices: [table, json]
+        choices: [table, json, summary]
         default: table
       ovn_acl_log_file:
         description:

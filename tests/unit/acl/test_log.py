@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import gzip
 import os
+import re
 import time
 import tracemalloc
 from pathlib import Path
@@ -15,8 +16,9 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.run import perform
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host import acl_log_groups
 from ansible_collections.overlay.ovn.plugins.modules.acl_log_info import TASK
-from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.acl_log import acl_log_query, acl_log_report
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.acl_log import acl_log_query, acl_log_report, acl_log_summary
 
 from ...support.frames import SYN, Segment
 from ..document.conftest import Site
@@ -37,7 +39,7 @@ def line(second: int) -> str:
 
 
 def read(path: Path, **options) -> dict:
-    return perform(TASK, {"path": str(path), "limit": 100, "timeout": 600, **options}, False)
+    return perform(TASK, {"path": str(path), "limit": 100, "summary": False, "timeout": 600, **options}, False)
 
 
 def test_packets_are_logged_with_names_and_a_rate_limit(northbound, fabric, short_path):
@@ -92,6 +94,18 @@ def test_packets_are_logged_with_names_and_a_rate_limit(northbound, fabric, shor
     assert fabric.wait(lambda: all(fabric.seen(each, SYN) for each in burst) and entries()[-1][3] == 1)
     assert entries().count(allowed) <= 11 + 5 * (time.monotonic() - started)
 
+    # The same segment again is another packet of the same connection. The default action has no rate limit.
+    for source_port in (40000, 40000, 40001):
+        fabric.send("peer", Segment(macs["peer"], macs["net2"], "10.10.2.11", "10.10.1.11", source_port, 22))
+    assert fabric.wait(lambda: entries().count(rejected) == 4)
+    results = {host: read(short_path / host / "controller.log", summary=True) for host in ("hv0", "hv1")}
+    count = str(entries().count(allowed))
+    assert [re.split("  +", text)[:-1] for text in acl_log_summary(info, results, 100)["table"][1:-1]] == [
+        ["reject", "peer 10.10.2.11", "c1 10.10.1.11:22", "tcp", "(ingress default)", "4", "3"],
+        ["allow", "c1 10.10.1.11", "www 10.10.1.12:80", "tcp", "front ingress[0]", count, count],
+        ["allow", "c1 10.10.1.11", "www 10.10.1.12:443", "tcp", "front ingress[1]", "1", "1"],
+    ]
+
 
 @pytest.mark.once
 def test_rate_limits_can_be_changed_and_removed(site, four_steps):
@@ -140,6 +154,43 @@ def test_rotated_and_damaged_logs(tmp_path):
     assert f"{log}.3.gz" in report["json"]["errors"][1] and report["json"]["errors"][1] in report["table"]
     (tmp_path / "ovn.log.4.zst").touch()
     assert {each["path"] for each in read(log)["skipped_files"]} == {f"{log}.3.gz", f"{log}.4.zst"}
+
+
+def packet(port: int, source_port: int = 9, verdict: str = "drop", second: int = 1) -> str:
+    return line(second).replace("drop", verdict).replace(f"tp_src=9,tp_dst={second}", f"tp_src={source_port},tp_dst={port}")
+
+
+def test_a_summary_counts_all_files_and_hosts_before_the_limit(tmp_path):
+    log = tmp_path / "ovn.log"
+    log.write_text(packet(80, 0, "allow", second=9) + packet(80, 65535, "allow") * 200 + packet(81, verdict="allow"))
+    (tmp_path / "ovn.log.1").write_text(packet(22) + packet(80, 0, "allow"))
+    (tmp_path / "moved.log").write_text(packet(80, 7, "allow", second=5))
+    results = {"one": read(log, summary=True, limit=2), "two": read(tmp_path / "moved.log", summary=True), "down": {"msg": "timeout"}}
+    report = acl_log_summary({"document": {}}, results, 2)
+    assert [text.split() for text in report["table"][1:3]] == [
+        ["drop", "fd42::1", "[fd42::2]:22", "udp", 'a"b', "1", "1", "2020-01-01T00:00:01.000Z"],
+        ["allow", "fd42::1", "[fd42::2]:80", "udp", 'a"b', "203", "3", "2020-01-01T00:00:09.000Z"],
+    ]
+    assert (report["json"]["truncated"], report["json"]["uncounted_packets"], len(report["json"]["errors"])) == (True, 0, 1)
+    assert not read(log, summary=True, names=["other"])["log_groups"]
+
+
+def test_a_port_scan_neither_fills_memory_nor_displaces_allowed_traffic(tmp_path, monkeypatch):
+    monkeypatch.setattr(acl_log_groups, "MAX_GROUPS", 50)
+    log = tmp_path / "ovn.log"
+    scan = [packet(port, 60000) for port in range(3000)]
+    connections = [packet(80, source_port, "allow") for source_port in range(0, 60000, 20)]
+    log.write_text("".join(scan + connections) + packet(7))
+    tracemalloc.start()
+    try:
+        result = read(log, summary=True, limit=50)
+        assert tracemalloc.get_traced_memory()[1] < 1_000_000
+    finally:
+        tracemalloc.stop()
+    assert (result["log_groups"][0]["destination_port"], result["log_groups"][0]["packets"]) == (7, 2)
+    assert (result["truncated"], result["uncounted_packets"]) == (True, 2950)
+    assert "2950" in acl_log_summary({"document": {}}, {"host": result}, 50)["table"][-1]
+    assert read(log, summary=True, limit=3001)["log_groups"][-1]["source_ports"] == 3000
 
 
 def test_memory_does_not_grow_with_the_log(tmp_path):

@@ -12,14 +12,16 @@ import re
 import time
 import zlib
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta, timezone
 from functools import partial
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
 from ...errors import Fault, InvalidInput, OvnError
+from .acl_log_groups import summarize
 
 ARGUMENTS = {
     "path": {"type": "path", "default": "/var/log/ovn/ovn-controller.log"},
@@ -28,6 +30,7 @@ ARGUMENTS = {
     "names": {"type": "list", "elements": "str"},
     "endpoints": {"type": "list", "elements": "str"},
     "limit": {"type": "int", "default": 100},
+    "summary": {"type": "bool", "default": False},
     "timeout": {"type": "int", "default": 600},
 }
 MAX_LIMIT = 100_000
@@ -108,24 +111,33 @@ def _timestamp(moment: datetime) -> str:
 
 
 def run_acl_log_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
-    """Return the module's result: the newest matching entries, oldest first."""
+    """Return the module's result: the newest matching entries, or a summary of all."""
     query, path = read_query(params), Path(params["path"])
     deadline = time.monotonic() + params["timeout"]
-    found: list[re.Match[str]] = []
     skipped: list[dict[str, str]] = []
-    for file in _log_files(path, query.since):
-        # One entry more than the limit shows that the result is truncated.
-        found[:0] = deque(filter(query.selects, _entries(file, deadline, skipped)), maxlen=query.limit + 1 - len(found))
-        if len(found) > query.limit:
-            break
-    entries = sorted(map(_parse_entry, found[-query.limit :]), key=lambda entry: entry["time"])
+    files = (filter(query.selects, _entries(file, deadline, skipped)) for file in _log_files(path, query.since))
+    if params["summary"]:
+        result = summarize(map(_parse_entry, chain.from_iterable(files)), query.limit)
+    else:
+        result = _newest(files, query.limit)
     return {
         "changed": False,
-        "log_entries": entries,
-        "truncated": len(found) > query.limit,
+        **result,
         "skipped_files": skipped,
         "warnings": [f"Cannot read all of the log file {each['path']}: {each['reason']}" for each in skipped],
     }
+
+
+def _newest(files: Iterable[Iterable[re.Match[str]]], limit: int) -> dict[str, Any]:
+    """Return the newest entries, oldest first. C(files) has the entries of each file, beginning with the newest file."""
+    found: list[re.Match[str]] = []
+    for matches in files:
+        # One entry more than the limit shows that the result is truncated.
+        found[:0] = deque(matches, maxlen=limit + 1 - len(found))
+        if len(found) > limit:
+            break
+    entries = sorted(map(_parse_entry, found[-limit:]), key=lambda entry: entry["time"])
+    return {"log_entries": entries, "truncated": len(found) > limit}
 
 
 def _log_files(path: Path, since: str | None) -> list[Path]:
