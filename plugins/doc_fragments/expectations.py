@@ -28,7 +28,7 @@ options:
       to:
         description:
           - The targets of the connection. Each item is an IP address, V(outside), or the name of an instance, logical port, network, ACL or
-            port group.
+            port group. A DNS name such as V(pg.db.ovn) stands for its NIC or listen address.
           - The listen address of a port forward or load balancer counts as reachable if all of its backends are reachable.
         type: list
         elements: str

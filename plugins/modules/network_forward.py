@@ -65,6 +65,14 @@ options:
       - Pins the automatically allocated listen address to a specific IP address. If omitted, the module chooses a free address.
       - Applies only if O(listen_address) is V(0.0.0.0) or V(::), which request automatic allocation.
     type: str
+  dns_names:
+    description:
+      - DNS names for the listen address, without dots. V(pg) resolves as C(pg.DOMAIN) in the network, and as C(pg.NETWORK.ovn) there and in
+        its peers. Only peers with an uplink get an address outside the network's subnet.
+      - A name must be unique in the network, except that an IPv4 and an IPv6 listen address can share it.
+    type: list
+    elements: str
+    version_added: 2.0.0
   description:
     description:
       - A free-form description of the port forward. It is stored in the northbound database and has no effect on traffic.

@@ -174,6 +174,14 @@ options:
     description:
       - The domain of the instance's DNS record. The default is the network's C(dns_domain).
     type: str
+  dns_names:
+    description:
+      - Additional DNS names of the NIC, without dots. V(pg) resolves as C(pg.DOMAIN) in the network, and as C(pg.NETWORK.ovn) there and in
+        its peers. It must differ from the other names in the network.
+      - Peers can resolve a O(nested) NIC only by these names.
+    type: list
+    elements: str
+    version_added: 2.0.0
   limits_ingress:
     description:
       - The bandwidth limit for traffic to the instance, such as V(10Mbit). The value is rounded down to whole kbit/s.

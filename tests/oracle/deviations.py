@@ -18,6 +18,7 @@ OUR_MARKS = "overlay_"
 # The UUID of an instance.
 INSTANCE = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 STRAY = re.compile(r"(lxd|incus)_acl0(_\w+)?")
+QUALIFIED_NAME = re.compile(r".+\.[^.]+\.ovn")
 NIC_DEFAULTS = (100, 111)
 PORT = {"src": "inport", "dst": "outport"}
 ADDRESSES = re.compile(r"\(ip4\.(src|dst) == \$(lxd_\w+?)((?:_routes)?)_ip4 \|\| ip6\.\1 == \$\2\3_ip6\)")
@@ -71,14 +72,16 @@ def _without_fixed(row: dict) -> None:
         row["other_config"] = {**other, "exclude_ips": " ".join(words)}
 
 
-def _without_pointers(row: dict) -> None:
-    if "records" in row:
-        row["records"] = _by_name(row["records"])
-    each_member(row, "dns_records", lambda each: f"<DNS:{json.dumps(_by_name(json.loads(each[5:-1])), sort_keys=True)}>")
+def _without_records(is_omitted: Callable[[str], object]) -> Callable[[dict], None]:
+    def kept(records: dict[str, str]) -> dict[str, str]:
+        return {name: value for name, value in records.items() if not is_omitted(name)}
 
+    def level(row: dict) -> None:
+        if "records" in row:
+            row["records"] = kept(row["records"])
+        each_member(row, "dns_records", lambda each: f"<DNS:{json.dumps(kept(json.loads(each[5:-1])), sort_keys=True)}>")
 
-def _by_name(records: dict[str, str]) -> dict[str, str]:
-    return {name: value for name, value in records.items() if not name.endswith(".arpa")}
+    return level
 
 
 def _without_empty_records(row: dict) -> None:
@@ -238,8 +241,13 @@ DEVIATIONS = [
     Deviation(
         None,
         "The collection creates reverse DNS (PTR) records for instances, like LXD 6 and Incus but unlike LXD 5.0.",
-        _without_pointers,
+        _without_records(lambda name: name.endswith(".arpa")),
         "lxd",
+    ),
+    Deviation(
+        None,
+        "The collection also resolves each instance as `INSTANCE.NETWORK.ovn`, in its network and its peers.",
+        _without_records(QUALIFIED_NAME.fullmatch),
     ),
     Deviation(
         "Logical_Switch_Port",

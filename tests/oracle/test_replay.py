@@ -142,7 +142,7 @@ def test_a_nic_without_dhcpv4_is_written_as_lxd_6_does(options, given, known, no
     ours = normalise(rows(northbound), our_names("lxd", compiled.document, theirs, replay))
     port = next(row for row in ours["Logical_Switch_Port"] if row["name"].endswith("-INST1-eth0"))
     (names,) = ours["DNS"]
-    assert port["addresses"] == given and [text for name, text in names.get("records", {}).items() if "arpa" not in name] == known
+    assert port["addresses"] == given and [text for name, text in names.get("records", {}).items() if name.endswith(".lxd")] == known
     assert lines(level(ours, "lxd")) == lines(level(recorded(amended(theirs, "lxd")), "lxd"))
     assert lines(level(ours, "lxd")) != lines(level(recorded(theirs), "lxd"))
 

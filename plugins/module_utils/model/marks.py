@@ -85,6 +85,8 @@ EXTRA_ORIGIN = "ovn_extra"
 TRUNK_MARK = "overlay_trunk"
 # On a network whose NICs cannot send with each other's addresses (network/nic/source_guard.py).
 SOURCE_GUARD_MARK = "overlay_source_guard"
+# On a network with DNS names that can equal those of another network (network/nic/dns_claims.py): "true".
+IRREGULAR_NAMES_MARK = "overlay_irregular_names"
 # On a network of an older format whose NAT does not cover the routes of NICs by default (network/update/translated_routes.py).
 UNTRANSLATED_MARK = "overlay_untranslated_routes"
 # The keys that the format update deletes.

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Resolve the names in an expectation: instances, networks, ACLs, port groups, ports, addresses and "outside". No I/O."""
+"""Resolve the names in an expectation: instances, networks, ACLs, port groups, ports, DNS names, addresses and "outside". No I/O."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from ..network.base.addresses import Address
+from ..network.base.dns_names import SUFFIX, extra_labels, qualified_name
 from .topology import NORMAL, Port, Topology
 
 OUTSIDE = "outside"
@@ -86,7 +87,25 @@ class EndpointResolver:
                 found.setdefault(address, []).append(port)
         return found
 
+    @cached_property
+    def _dns_names(self) -> dict[str, list[Port]]:
+        """The NICs by their qualified DNS names."""
+        found: dict[str, list[Port]] = {}
+        for port in self.ports:
+            if port.instance:
+                options = json.loads(port.intent)
+                for label in [*([] if options.get("nested") else [port.instance]), *extra_labels(options)]:
+                    found.setdefault(qualified_name(label, port.network), []).append(port)
+        return found
+
+    def _dns_name(self, word: str) -> str | None:
+        """Return the canonical form of a word that may be a qualified DNS name. The name of a resource takes precedence."""
+        name = word.lower().removesuffix(".")
+        return name if name.endswith(f".{SUFFIX}") and not any(word in named for named in self._named.values()) else None
+
     def _addressed(self, word: str) -> list[Spot]:
+        if (name := self._dns_name(word)) and name in self.topology.listen_names:
+            return [Spot(address) for address in sorted(self.topology.listen_names[name], key=lambda each: (each.version, each))]
         ports = self._ports(word)
         found = [Spot(address, port) for port in ports for address in port.addresses]
         if ports and not found:
@@ -116,6 +135,8 @@ class EndpointResolver:
         return all(source.address.version in self.topology.uplink_families(port) for port in inside)
 
     def _ports(self, word: str) -> list[Port]:
+        if (dns_name := self._dns_name(word)) and dns_name in self._dns_names:
+            return self._dns_names[dns_name]
         kind, _space, name = word.partition(" ")
         if name and kind in self._named:
             meant = {kind: self._named[kind][name]} if name in self._named[kind] else {}
@@ -132,5 +153,9 @@ class EndpointResolver:
 
     def _nearest(self, word: str) -> str:
         names = sorted({name for named in self._named.values() for name in named})
+        if self._dns_name(word):
+            names = sorted({*self._dns_names, *self.topology.listen_names})
+            near = difflib.get_close_matches(word.lower(), names, 1)
+            return f" DNS names have the form NAME.NETWORK.{SUFFIX}{f', such as {near[0]!r}' if near else ''}."
         near = difflib.get_close_matches(word, names, 1)
         return f" Did you mean {near[0]!r}?" if near else ""

@@ -15,6 +15,7 @@ from typing import Any
 
 from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, BFD_OWNER, CONFIG_MARK, FORWARD_MARK, KIND_MARK, LISTENER_MARK, NIC_MARK, OWNER_MARK
 from ..network.base.addresses import Address, Interface, Prefix, address_and_port, eui64
+from ..network.base.dns_names import extra_labels, qualified_name
 from ..network.base.filters import sets_filters
 from ..network.base.memory import recalled
 from ..network.base.names import WITNESS_PORT
@@ -50,6 +51,7 @@ ROUTER, REMOTE, NORMAL = "router", "remote", ""
 LINK_LOCAL = ipaddress.ip_network("fe80::/64")
 NAMED = {"name": {"type": "str", "required": True}}
 PUBLISHED = {"host": {"type": "str", "required": True}, "listen_address": {"type": "str", "required": True}}
+WITH_DNS_NAMES = {"network": {"type": "str", "required": True}, "dns_names": {"type": "list", "required": True}}
 NIC = {"network": {"type": "str", "required": True}, "instance": {"type": "str", "required": True}, "name": {"type": "str"}}
 
 
@@ -239,6 +241,8 @@ class Topology:
     published: dict[tuple[Address, str, int | None], Listener] = field(default_factory=dict)
     # The listen addresses of forwards and load balancers, including those that have no target.
     listen_addresses: set[Address] = field(default_factory=set)
+    # The listen addresses by their qualified DNS names.
+    listen_names: dict[str, set[Address]] = field(default_factory=dict)
     # DHCP options, by UUID.
     leases: dict[str, dict[str, str]] = field(default_factory=dict)
 
@@ -492,6 +496,7 @@ def read_topology(tables: Mapping[str, list[dict]]) -> Topology:
     found.uplinks = {entry["name"]: entry for row in tables["Copp"] if (entry := _entry(row, "uplinks", NAMED))}
     found.published = {(each.address, each.protocol, each.port): each for each in _published(tables["Load_Balancer"], balancers)}
     found.listen_addresses.update(_listen_addresses(tables["Load_Balancer"]))
+    found.listen_names = _listen_names(tables["Load_Balancer"])
     for switch in tables["Logical_Switch"]:
         if switch["external_ids"].get(OWNER_MARK) == BFD_OWNER:
             continue
@@ -528,6 +533,17 @@ def _listen_addresses(load_balancers: Iterable[dict]) -> Iterable[Address]:
     """Return the addresses of the forwards and load balancers, except those that are published on a host."""
     marks = [row["external_ids"].get(LISTENER_MARK, "") for row in load_balancers if not _host_listener(row)]
     return _read(ipaddress.ip_address, [each.rpartition("/")[2] for each in marks])
+
+
+def _listen_names(load_balancers: Iterable[dict]) -> dict[str, set[Address]]:
+    """Return the addresses of the forwards and load balancers by the qualified form of their dns_names."""
+    found: dict[str, set[Address]] = {}
+    for row in load_balancers:
+        if entry := _entry(row, "network_forwards", WITH_DNS_NAMES) or _entry(row, "network_load_balancers", WITH_DNS_NAMES):
+            addresses = set(_read(ipaddress.ip_address, [row["external_ids"].get(LISTENER_MARK, "").rpartition("/")[2]]))
+            for label in extra_labels(entry):
+                found.setdefault(qualified_name(label, entry["network"]), set()).update(addresses)
+    return found
 
 
 def _add_switch(

@@ -16,7 +16,7 @@ from ..cluster.places import Places
 from ..cluster.schema import served_version
 from ..cluster.status import ask_status, read_storage
 from ..errors import OvnError, Refused, first_few
-from ..model.marks import NIC_NETWORK_MARK
+from ..model.marks import NETWORK_MARK, NIC_NETWORK_MARK
 from ..ovsdb import operations as op
 from ..prerequisites import pinning
 from .system import run, wait_until_healthy
@@ -122,9 +122,9 @@ def _dropped_columns(backup: Path, tables: dict[str, Any]) -> list[str]:
 
 def _is_automatic(table: str, column: str, row: dict[str, Any]) -> bool:
     """Return whether the collection sets a value only because the release supports it. It adapts such rows after a rollback."""
-    return (table, column, row[column]) == ("DNS", "options", ["map", [["ovn-owned", "true"]]]) and NIC_NETWORK_MARK in dict(
-        row.get("external_ids", ("map", ()))[1]
-    )
+    if (table, column, row[column]) != ("DNS", "options", ["map", [["ovn-owned", "true"]]]):
+        return False
+    return any(key in (NETWORK_MARK, NIC_NETWORK_MARK) for key, _value in row.get("external_ids", ("map", ()))[1])
 
 
 def convert(place: Places) -> None:

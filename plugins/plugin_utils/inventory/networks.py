@@ -5,11 +5,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from pathlib import PurePath
 
 from ...module_utils.host.containers.records import RUNTIMES
 from ...module_utils.inventory.hosts import facts_of
+from ...module_utils.network.base.dns_names import extra_labels
 from .addresses import tunnel_addresses
 
 
@@ -28,19 +29,35 @@ def network_entries(
     return entries
 
 
-def with_dns_defaults(networks: Iterable[dict], instances: Iterable[dict]) -> list[dict]:
-    """Return the networks, with the DNS records that musl needs where Docker or Podman containers have no IPv6."""
+def with_dns_defaults(
+    networks: Sequence[dict], instances: Iterable[dict], listeners: Iterable[dict], peerings: Iterable[dict]
+) -> list[dict]:
+    """Return the networks, with the DNS records that musl needs where Docker or Podman containers resolve names without IPv6."""
     used = {
         nic["network"]
         for each in instances
         for nic in each["nics"]
         if nic.get("type") in RUNTIMES and nic.get("state", each.get("state")) != "absent"
     }
-    completed = []
-    for network in networks:
-        is_mapped = network["name"] in used and network.get("ipv6_address") == "none" and not network.get("provider")
-        completed.append({"dns_ipv4_mapped": True, **network} if is_mapped else network)
-    return completed
+    sources = {each["name"] for each in networks if each.get("ipv6_address") == "none"} | _with_ipv4_only_names(listeners)
+    clients = set(sources)
+    for peering in peerings:
+        pair = {peering["network"], peering["target_network"]}
+        if peering.get("state") != "absent" and pair & sources:
+            clients |= pair
+    mapped = used & clients
+    return [{"dns_ipv4_mapped": True, **each} if each["name"] in mapped and not each.get("provider") else each for each in networks]
+
+
+def _with_ipv4_only_names(listeners: Iterable[dict]) -> set[str]:
+    """Return the networks in which an item of dns_names has no IPv6 listen address."""
+    ipv4: set[tuple[str, str]] = set()
+    ipv6: set[tuple[str, str]] = set()
+    for listener in listeners:
+        if listener.get("state") != "absent":
+            names = ipv6 if ":" in listener["listen_address"] else ipv4
+            names.update((listener["network"], label) for label in extra_labels(listener))
+    return {network for network, _label in ipv4 - ipv6}
 
 
 def tunnel_underlay(hostvars: Mapping[str, Mapping], hosts: Iterable[str]) -> dict:

@@ -117,10 +117,12 @@ class Networks(RoleSettings):
         """The resource lists of the module. Networks concern all hosts, so a run with --limit creates the ports of all."""
         site = self.site
         gateways = self.assumed_gateways if self.work.play_name == "survey" else self.attached_gateways
+        listeners = [each for kind in LISTENERS for each in site.resources.canonical(VARIABLES[kind])]
+        peerings = site.resources.canonical(VARIABLES["network_peers"])
         return {
             "uplinks": self.free_uplinks if site.run.removing else self.used_uplinks,
             "networks": network_entries(
-                with_dns_defaults(site.resources.networks, site.resources.instances),
+                with_dns_defaults(site.resources.networks, site.resources.instances, listeners, peerings),
                 gateways,
                 self.underlay,
                 run_state.load(REJECTED_GATEWAYS, []),

@@ -127,6 +127,11 @@ argument_specs:
                   - An address of the network outside the C(ipv4_range) of every pool.
                 type: str
                 required: true
+              dns_names:
+                description:
+                  - Additional DNS names of the address, without dots.
+                type: list
+                elements: str
               security_acls:
                 description:
                   - The ACLs that replace those of the pool.

@@ -384,6 +384,14 @@ argument_specs:
                 type: str
                 choices: [none, isolated, external]
                 version_added: 2.0.0
+              dns_names:
+                description:
+                  - Additional DNS names of the NIC, without dots. V(pg) resolves as C(pg.DOMAIN) in the network, and as C(pg.NETWORK.ovn)
+                    there and in its peers. It must differ from the other names in the network.
+                  - Peers can resolve a C(nested) NIC only by these names.
+                type: list
+                elements: str
+                version_added: 2.0.0
       ovn_only: &only
         description:
           - Names of the instances (containers and virtual machines) whose NICs are configured in this run, as a list or as a string

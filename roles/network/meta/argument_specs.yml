@@ -221,7 +221,7 @@ argument_specs:
           to:
             description:
               - The targets of the connection. Each item is an IP address, V(outside), or the name of an instance, logical port, network,
-                ACL or port group.
+                ACL or port group. A DNS name such as V(pg.db.ovn) stands for its NIC or listen address.
               - The listen address of a port forward or load balancer counts as reachable if all of its backends are reachable.
             type: list
             elements: str
@@ -638,11 +638,12 @@ argument_specs:
             version_added: 0.2.0
           dns_ipv4_mapped:
             description:
-              - Whether OVN answers an AAAA query for an instance without IPv6 with its IPv4-mapped address, such as C(::ffff:10.10.1.2).
+              - Whether OVN answers an AAAA query for a name without IPv6, including that of a peer, with its IPv4-mapped address, such as
+                C(::ffff:10.10.1.2).
               - Programs that use musl, as on Alpine Linux, cannot resolve the name otherwise. Connections use IPv4 in both cases, but
                 C(ping) can need C(-4).
               - By default, OVN does so only before release 24.03, and only if the router is the DNS server. The roles also enable it for a
-                network without IPv6 that has a container pool or a NIC of type C(docker) or C(podman).
+                network with containers, if it or a peer has no IPv6, or has C(dns_names) for only an IPv4 listen address.
             type: bool
             version_added: 0.4.0
           ipv4_dhcp_options:

@@ -678,11 +678,12 @@ argument_specs:
             version_added: 0.2.0
           dns_ipv4_mapped:
             description:
-              - Whether OVN answers an AAAA query for an instance without IPv6 with its IPv4-mapped address, such as C(::ffff:10.10.1.2).
+              - Whether OVN answers an AAAA query for a name without IPv6, including that of a peer, with its IPv4-mapped address, such as
+                C(::ffff:10.10.1.2).
               - Programs that use musl, as on Alpine Linux, cannot resolve the name otherwise. Connections use IPv4 in both cases, but
                 C(ping) can need C(-4).
               - By default, OVN does so only before release 24.03, and only if the router is the DNS server. The roles also enable it for a
-                network without IPv6 that has a container pool or a NIC of type C(docker) or C(podman).
+                network with containers, if it or a peer has no IPv6, or has C(dns_names) for only an IPv4 listen address.
             type: bool
             version_added: 0.4.0
           ipv4_dhcp_options:
@@ -1053,4 +1054,12 @@ argument_specs:
                     still applies.
                 type: str
                 choices: [none, isolated, external]
+                version_added: 2.0.0
+              dns_names:
+                description:
+                  - Additional DNS names of the NIC, without dots. V(pg) resolves as C(pg.DOMAIN) in the network, and as C(pg.NETWORK.ovn)
+                    there and in its peers. It must differ from the other names in the network.
+                  - Peers can resolve a C(nested) NIC only by these names.
+                type: list
+                elements: str
                 version_added: 2.0.0

@@ -19,7 +19,8 @@ NEW = {**network("beta", 1, security_acls=["net"], chassis=["c1"]), "renamed_fro
 
 
 def bare(rows: dict) -> dict:
-    """Rows without what remembers entries."""
+    """Rows without what remembers entries, and without the DNS records, which have the network's name."""
+    rows = {**rows, "DNS": {uuid: {**row, "records": len(row["records"])} for uuid, row in rows["DNS"].items()}}
     return {table: {uuid: {**row, "external_ids": {key: value for key, value in row.get("external_ids", {}).items()
                                                    if not key.startswith(("overlay_config", "overlay_uses_"))}}
                     for uuid, row in found.items()} for table, found in rows.items()}
@@ -85,7 +86,7 @@ def southbound(renamed, tmp_path_factory, schema_root):
 def flows(southbound) -> dict[str, dict]:
     """All that ovn-controller makes flows of, by UUID; what is told of a row beside that is left out."""
     session = southbound.session()
-    tables = ("Datapath_Binding", "Port_Binding", "Logical_Flow", "Logical_DP_Group", "Address_Set", "Port_Group", "Load_Balancer", "DNS")
+    tables = ("Datapath_Binding", "Port_Binding", "Logical_Flow", "Logical_DP_Group", "Address_Set", "Port_Group", "Load_Balancer")
     columns = [sorted({"_uuid", *session.schema[table].columns} - {"external_ids"}) for table in tables]
     found = session.read([op.select(table, [], some) for table, some in zip(tables, columns)])
     return {row["_uuid"]: row for rows in found for row in rows}

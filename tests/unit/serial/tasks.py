@@ -81,6 +81,7 @@ def _network(random: Random) -> dict:
     changes = [
         {}, {"security_acls": ["web"]}, {"security_acls": ["db"]}, {"dns_domain": "example.net"}, {"ipv4_nat": False}, {"network": "none"},
         {"ipv4_address": f"10.{number}.0.254/24"}, {"chassis": list(random.sample(HOSTS, 2))}, {"ipv4_address": "10.1.0.1/24"},
+        {"dns_mode": "none"}, {"dns_ipv4_mapped": True},
     ]
     options = random.choice(changes)
     if options.get("network") == "none":
@@ -105,7 +106,8 @@ def _nic(random: Random) -> dict:
     changes = [
         {}, {}, {"security_acls": ["db"]}, {"security_acls": ["web"]}, {"ipv4_routes": ["10.20.0.0/24"]}, {"enabled": False},
         {"ipv4_routes_external": ["198.18.2.8/30"]}, {"hwaddr": "00:16:3e:00:00:01"}, {"requested_chassis": "host2"},
-        {"ipv4_address_external": "198.18.2.1"}, {"name": "eth1"}, {"limits_max": "10Mbit"},
+        {"ipv4_address_external": "198.18.2.1"}, {"name": "eth1"}, {"limits_max": "10Mbit"}, {"dns_names": ["pg"]},
+        {"dns_domain": "n2.ovn"},
     ]
     entry = nic(number, instance, random.choice([11, 12, 13]), **random.choice(changes))
     return {"network_nics": [_absent(random, 0.25, network=f"n{number}", instance=instance) or entry]}

@@ -143,3 +143,19 @@ def test_the_format_update_lists_what_closes(database, options: dict, release: s
     make_older(database)
     lines = " ".join(tasks.apply(config, check=True).get("format_changes", ()))
     assert [each for each in ("ports 67 and 547", "source port 53") if each in lines] == listed
+
+
+@pytest.mark.each_release
+@pytest.mark.parametrize("dns_mode", ["managed", "none"])
+def test_the_names_of_a_peer_do_not_open_source_port_53(northbound, fabric: Fabric, dns_mode: str) -> None:
+    closed, witness, peer = nic("a1", 10, "closed"), nic("a1", 12), nic("a2", 11, dns_names=["pg"])
+    site = Site(northbound)
+    site.document(networks=[network("a1", dns_mode=dns_mode), network("a2")], network_acls=[CLOSED], network_nics=[closed, witness, peer])
+    site.document(uplinks=[], network_peers=[{"network": "a1", "target_network": "a2"}])
+    fabric.attach([closed, witness, peer])
+    for first in (100, 200, 300):
+        for number, each in enumerate([probe(peer, closed, False), probe(peer, witness, True)], first):
+            fabric.send(each.sender, each.segment._replace(source_port=53, port=5000 + number, sequence=number))
+        assert fabric.wait(lambda first=first: fabric.seen(first + 1, SYN))
+    fabric.wait(lambda: False, 0.3)
+    assert not fabric.seen(200, SYN) and not fabric.seen(300, SYN)

@@ -20,6 +20,7 @@ from ...model.marks import (
     CONFIG_MARK,
     FORMAT,
     FORMAT_KINDS,
+    IRREGULAR_NAMES_MARK,
     KIND_MARK,
     MARKED,
     OBSOLETE_MARKS,
@@ -59,6 +60,8 @@ from .clashes import check_bases, check_leaving, check_names, look_at_names
 from .combine import combine
 from .damage import damage
 from .destinations import NewRoute, RouterCheck
+from .dns_check import DnsCheck
+from .dns_rows import shared_dns_rows
 from .guards import Guards
 from .input_warnings import input_warnings
 from .kinds import INSIDE, KINDS, marked_for, references_of
@@ -362,6 +365,7 @@ class _Compiler:
         self._check(document, touched)
         check_nat_options(() if self.change.in_place else self.given, self.readings, document)
         check_probe_sources(() if self.change.in_place else self.given, self.readings, document)
+        self._check_dns_names(document, former, touched)
         self.new_routes = RouterCheck(document, former, touched, self.readings).run()
         self._raise(touched)
         with self.looks.aside():
@@ -369,6 +373,11 @@ class _Compiler:
             check_leaving(touched, self.removed, self.readings, document, former)
         self._raise(touched)
         return touched
+
+    def _check_dns_names(self, document: Document, former: Document, touched: list[Address]) -> None:
+        irregular = {identity[0] for (_kind, identity), homes in self.homes.items() if IRREGULAR_NAMES_MARK in homes[0].marks}
+        old_names = {new: old for (kind, old), new in self.renames.items() if kind == "networks"}
+        DnsCheck(document, former, self.readings, self.given, irregular, old_names, self.change.in_place).run(touched)
 
     def _restored_addresses(self, document: Document) -> dict[str, IpAddress | None]:
         """Return the addresses that a rollback gives to NICs, by port name. None releases a static address.
@@ -704,6 +713,9 @@ class _Compiler:
             own = self._with_uses((name, identity), kind.rows(document.entries[name][identity], document), document)
             rows += _owned_by(own, self.homes[name, identity][0].owner) if (name, identity) in self.converted else own
             scopes += kind.scopes(document.entries[name][identity], document)
+        for name, shared in shared_dns_rows([*touched, *self.removed], document, former):
+            network = "networks", (name,)
+            rows += _owned_by(shared, self.homes[network][0].owner) if network in self.converted else shared
         return rows, list(dict.fromkeys(scopes))
 
     def _guarded(self, touched: list[Address]) -> frozenset[str]:

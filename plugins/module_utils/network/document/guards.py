@@ -23,7 +23,7 @@ from functools import cached_property
 from itertools import chain
 
 from ...errors import sure
-from ...model.marks import ADDRESSES_MARK, CONFIG_MARK, DRAINED_MARK, KIND_MARK, SOURCE_GUARD_MARK
+from ...model.marks import ADDRESSES_MARK, CONFIG_MARK, DRAINED_MARK, IRREGULAR_NAMES_MARK, KIND_MARK, SOURCE_GUARD_MARK
 from ...model.rows import Guard
 from ..base.memory import Remembered
 from ..base.uses import Address, use_mark
@@ -36,8 +36,8 @@ MANY = 50
 # For so many new networks a pass each is borne, so that they are not in the way of others that come at once.
 FEW_NEW = 3
 NETWORKS, NICS = "networks", "network_nics"
-# The external_ids key that a compilation reads besides the stored configuration, by resource type.
-FLAGS = {NETWORKS: SOURCE_GUARD_MARK, NICS: DRAINED_MARK}
+# The external_ids keys that a compilation reads besides the stored configuration, by resource type.
+FLAGS = {NETWORKS: (SOURCE_GUARD_MARK, IRREGULAR_NAMES_MARK), NICS: (DRAINED_MARK,)}
 
 
 @dataclass(frozen=True)
@@ -149,7 +149,6 @@ def _unchanged(home: Remembered) -> Guard:
     # A NIC that is deleted and created again has the same UUID and configuration, but may have another address.
     allocated = [(ADDRESSES_MARK, home.marks[ADDRESSES_MARK])] if ADDRESSES_MARK in home.marks else []
     where = (("_uuid", "==", ("uuid", home.uuid)), ("external_ids", "includes", ("map", ((CONFIG_MARK, home.text), *allocated))))
-    if flag := FLAGS.get(home.kind):
-        function = "includes" if home.marks.get(flag) == "true" else "excludes"
-        return Guard(home.table, (*where, ("external_ids", function, ("map", ((flag, "true"),)))), frozenset([home.uuid]))
-    return Guard(home.table, where, frozenset([home.uuid]))
+    flags = [("external_ids", "includes" if home.marks.get(flag) == "true" else "excludes", ("map", ((flag, "true"),)))
+             for flag in FLAGS.get(home.kind, ())]
+    return Guard(home.table, (*where, *flags), frozenset([home.uuid]))

@@ -13,9 +13,12 @@ from dataclasses import dataclass
 from ...model import values
 from ..base import forms
 from ..base.addresses import Address
+from ..base.dns_names import extra_labels
 from ..base.reading import Reading
+from ..listener.addresses import is_internal
 from ..state.document import Document, Network
 from ..state.nic_addressing import addressing
+from .dns_rows import listener_addresses
 from .reverse_zone import address_range, pointer_name
 from .zone_syntax import MAX_DATA_BYTES, caa_data, digest_data, escape_name, is_valid_name, quote_text, quoted_strings
 
@@ -174,10 +177,13 @@ def _is_in(zone: Zone, network: Network) -> bool:
 
 
 def _of_network(zone: Zone, network: Network, document: Document) -> Iterator[Record]:
-    """The instances' names, and the router's: C(NETWORK.gw)."""
+    """The instances' names, the router's: C(NETWORK.gw), and dns_names, which have no PTR records."""
     settings = network.settings
     named = [(f"{network.name}.gw", [side.router for side in settings.sides.values() if side.router])]
     named += [(nic.instance, addressing(nic, document).known) for nic in document.nics_of(network.name)]
+    if zone.version is None:
+        named += [(label, addressing(nic, document).known) for nic in document.nics_of(network.name) for label in extra_labels(nic.options)]
+        named += listener_addresses(network.name, document).items()
     for name, addresses in named:
         for address in addresses:
             record = _record(zone, network, escape_name(name.lower()), address)
@@ -187,7 +193,7 @@ def _of_network(zone: Zone, network: Network, document: Document) -> Iterator[Re
 
 def _record(zone: Zone, network: Network, name: str, address: Address) -> Record | None:
     """A record for one address; none where addresses that are translated shall not be seen, or that lie in another zone."""
-    if not zone.translated and network.settings.sides[address.version].nat:
+    if not zone.translated and network.settings.sides[address.version].nat and is_internal(address, network):
         return None
     if zone.version is None:
         return Record(f"{name}.{zone.name}", "A" if address.version == 4 else "AAAA", str(address))
@@ -230,7 +236,7 @@ def check_zone(zone: Zone, records: list[Record], reading: Reading) -> None:
     listed = set(zone.extra)
     for record in records:
         if record.name in aliases and record not in listed:
-            reading.fault("records", f"the CNAME {record.name} conflicts with the name of an instance. Choose another name.")
+            reading.fault("records", f"the CNAME {record.name} conflicts with the name of an instance or with dns_names. Choose another name.")
 
 
 def zone_file(zone: Zone, records: list[Record], before: str, day: str) -> str:

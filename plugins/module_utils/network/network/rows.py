@@ -10,7 +10,7 @@ from dataclasses import replace
 from ...errors import sure
 from ...model import northbound as nb
 from ...model.edits import Merge
-from ...model.marks import NETWORK_MARK, PRIORITY_MARK
+from ...model.marks import IRREGULAR_NAMES_MARK, NETWORK_MARK, PRIORITY_MARK
 from ...model.rows import Guard, Ref, Row, Scope, row
 from ..acl.log_meter import meter_rows, meter_scopes
 from ..acl.monitor_mac import monitor_mac_rows
@@ -28,6 +28,7 @@ from ..listener.published import publishing_hosts
 from ..listener.shared_rows import shared_rows
 from ..nic.dhcp import dhcp_rows
 from ..nic.dns_bypass import dns_bypass_rows
+from ..nic.dns_claims import has_irregular_names
 from ..nic.port_security import port_security_rows, port_security_scopes
 from ..nic.resolvers import resolver_rows
 from ..nic.route_nat import route_nat_rows
@@ -72,6 +73,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *source_guard_rows(network, document),
         *monitor_mac_rows(network, document),
         *dns_bypass_rows(settings, document),
+        Row(refs.internal_switch, {"external_ids": Merge({IRREGULAR_NAMES_MARK: "true" if has_irregular_names(settings, document) else None})}),
         *unfiltered_rows(network, document),
         *meter_rows(settings, network_marks(settings.names)),
         *binding_absent_rows(former, settings),
@@ -123,6 +125,8 @@ def network_absent(settings: Settings, document: Document) -> list[Row]:
 def network_scopes(settings: Settings, document: Document) -> list[Scope]:
     refs = refs_of(settings.names)
     own = [Scope(table, ((NETWORK_MARK, settings.names.base),), refs.places.get(table)) for table in NETWORK_TABLES]
+    if settings.identity not in document.entries["networks"]:
+        own.append(Scope(nb.DNS, ((NETWORK_MARK, settings.names.base),)))
     own += meter_scopes(settings, document.former_network(settings.identity), (NETWORK_MARK, settings.names.base))
     own += standby_filter_scopes(settings, document.former_network(settings.identity))
     own += shared_switch_scopes(settings, document.former_network(settings.identity))

@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 from ...model import northbound as nb
-from ...model.edits import Members, Merge, Replace
+from ...model.edits import Edit, Members, Merge, Replace
 from ...model.rows import Row, row
 from ...model.values import spelt
 from ..base.addresses import Address
+from ..base.dns_names import extra_labels, qualified_name
 from ..base.names import PREFIX
 from ..base.refs import Refs, nic_marks
 from ..state.document import Observed
@@ -28,25 +29,33 @@ def dns_rows(here: Addressing, refs: Refs, observed: Observed, *, is_new: bool) 
     nic, settings = here.nic, here.settings
     if settings.dns_mode == "none":
         return [row(nb.DNS, (nic.port,), state="absent", among=refs.records)]
-    name, addresses = dns_name(nic, settings), here.known if nic.is_known else []
-    found, versions = _records(name, addresses), {each.version for each in addresses}
-    options = {}
-    if OWNED_KEY not in observed.unsupported:
-        options["options"] = OWNED if len(versions) == 1 else NOT_OWNED
-    if versions == {4} and answers_with_mapped_address(settings, observed):
-        found[name] += f" {MAPPED_PREFIX}{addresses[0]}"
-    records = row(nb.DNS, (nic.port,), {"records": Replace(found), **options, "external_ids": nic_marks(nic.names, nic.port)})
+    addresses = here.known if nic.is_known else []
+    found = _records(nic, settings, addresses, observed) if addresses else {}
+    columns = record_columns(found, observed, is_owned=len({each.version for each in addresses}) == 1)
+    records = row(nb.DNS, (nic.port,), {**columns, "external_ids": nic_marks(nic.names, nic.port)})
     # What was taken over has other UUIDs, and outlives a switch that is removed by hand.
     records.among = refs.records if is_new and nic.names.base.startswith(PREFIX) else None
     return [records, Row(refs.internal_switch, {"dns_records": Members(add=frozenset([records.ref]))})]
 
 
+def record_columns(records: dict[str, str], observed: Observed, *, is_owned: bool) -> dict[str, Edit]:
+    """Return the columns of a DNS row, apart from its external_ids."""
+    options = {} if OWNED_KEY in observed.unsupported else {"options": OWNED if is_owned else NOT_OWNED}
+    return {"records": Replace(records), **options}
+
+
+def answer(addresses: list[Address], *, is_mapped: bool) -> str:
+    """Return the value of a record. With `is_mapped`, a name without an IPv6 address also gets the IPv4-mapped one."""
+    text = " ".join(map(spelt, addresses))
+    return f"{text} {MAPPED_PREFIX}{addresses[0]}" if is_mapped and all(each.version == 4 for each in addresses) else text
+
+
 def answers_with_mapped_address(settings: Settings, observed: Observed) -> bool:
     """This is the only way to answer an AAAA query. Some programs cannot use the address, so the default is only where all lookups would fail."""
-    return OWNED_KEY in observed.unsupported and _has_no_server(settings) if settings.dns_mapped is None else settings.dns_mapped
+    return OWNED_KEY in observed.unsupported and has_no_server(settings) if settings.dns_mapped is None else settings.dns_mapped
 
 
-def _has_no_server(settings: Settings) -> bool:
+def has_no_server(settings: Settings) -> bool:
     """Return whether instances send their queries to the router, which answers only from DNS rows."""
     return settings.sides[4].router in settings.nameservers if settings.nameservers else settings.uplink is None
 
@@ -55,13 +64,17 @@ def dns_name(nic: Nic, settings: Settings) -> str:
     return f"{nic.instance}.{nic.domain or settings.domain}".lower()
 
 
-def _records(name: str, addresses: list[Address]) -> dict[str, str]:
-    if not addresses:
-        return {}
-    return {name: " ".join(map(spelt, addresses)), **{_pointer(each): name for each in addresses}}
+def _records(nic: Nic, settings: Settings, addresses: list[Address], observed: Observed) -> dict[str, str]:
+    """Return the names of a NIC in its own network. The qualified name of an instance never leads to a nested NIC."""
+    name = dns_name(nic, settings)
+    names = [name] if nic.nested else [name, qualified_name(nic.instance, nic.network)]
+    for label in extra_labels(nic.options):
+        names += [f"{label}.{settings.domain}".lower(), qualified_name(label, nic.network)]
+    text = answer(addresses, is_mapped=answers_with_mapped_address(settings, observed))
+    return {**dict.fromkeys(names, text), **{pointer(each): name for each in addresses}}
 
 
-def _pointer(address: Address) -> str:
+def pointer(address: Address) -> str:
     """Its name under arpa, in a tenth of the time that ipaddress takes."""
     if address.version == 4:
         return "{3}.{2}.{1}.{0}.in-addr.arpa".format(*address.packed)

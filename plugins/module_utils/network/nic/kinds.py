@@ -25,6 +25,7 @@ from ..state.settings import Settings
 from .check import check_nic
 from .dhcp import nic_dhcp_rows
 from .dns_bypass import exposed_nics
+from .dns_claims import has_irregular_name
 from .guest_routes import route_dependents
 from .port_security import uses_port_security
 from .read import network_around, read_nic
@@ -93,6 +94,7 @@ def _affects_network(nics: list[Nic | None], network: str, document: Document, f
         reasons.append(_affects_exemptions(nics, settings))
         reasons.append(_affects_resolvers(nics, settings, document))
         reasons.append(_affects_trunk(nics, settings))
+        reasons.append(len({bool(nic and has_irregular_name(nic, settings)) for nic in nics}) > 1)
         reasons.append(_affects_filters(nics, settings, document, former))
     reasons.append(bool(exposed_nics(network, document)) != bool(exposed_nics(network, former)))
     reasons.append(_affects_publishing(nics, network, document))
@@ -181,7 +183,7 @@ NICS = Kind(
     absent=nic_absent,
     followers=_of_nic,
     networks=its_network,
-    neighbours=tuple(LISTENERS),
+    neighbours=(*LISTENERS, "network_peers"),
     publishes_on=_published_by_nic,
     as_user="NIC {1} {2} of network {0}".format,
     references={"networks": network_of, "network_acls": acls_of, "network_nics": _nic_around, "uplinks": _dhcp_uplink},

@@ -22,6 +22,7 @@ from .acl_exceptions import closed_dhcp_ports, closed_source_port
 from .closed_receivers import closed_receivers
 from .direct_routing import closed_direct_routes
 from .dns_answers import changed_dns_answers
+from .dns_duplicates import ambiguous_dns_names
 from .forged_sources import guarded_sources, overridden_custom_rules
 from .guest_routes import changed_guest_routes
 from .managed_bridges import closed_bridge_paths
@@ -41,6 +42,7 @@ CHANGED_DEFAULTS: tuple[Callable[[Update], Iterator[str]], ...] = (
     closed_dhcp_ports,
     closed_source_port,
     changed_dns_answers,
+    ambiguous_dns_names,
     changed_guest_routes,
     closed_bridge_paths,
     newly_translated_routes,

@@ -63,6 +63,7 @@ from ...prerequisites.releases import is_older
 from ...prerequisites.tracking import custom_tracked
 from ...reconcile.state.size import is_large
 from ..options.entries import ENTRIES
+from .custom_names import read_custom_names
 from .questions import Questions
 from .surroundings import MANY, Surroundings
 
@@ -108,6 +109,7 @@ def compiled(database: Database, change: DocumentChange, adopt: bool = False, *,
     def attempt() -> Compiled:
         if change != DocumentChange():
             memory.require_supported_format()
+        memory.load_custom_names(change)
         return compile_change(change, memory.remembered(), memory.observed(), memory.known, made)
 
     for dummy in range(ROUNDS):
@@ -162,6 +164,7 @@ class Recollection:
         self._ports: dict[str, SwitchPort] = {}
         self._settings: dict | None = None
         self._adopted: dict = {}
+        self._custom_names: dict[str, dict[str, str]] = {}
         self.questions.ask(nb.NB_GLOBAL, [], ["_uuid", "options", "external_ids"], self._take_settings)
         if not whole:
             self._run()
@@ -207,6 +210,7 @@ class Recollection:
             custom_tracked=self._custom_tracked or frozenset(),
             reordered_rules=self._reordered_rules or (),
             rules_below_source_guard=self._rules_below_source_guard,
+            custom_names=self._custom_names,
             **self.around.facts(),
             **self._adopted,
         )
@@ -272,6 +276,16 @@ class Recollection:
             for uuid in switch.ports - known:
                 self.questions.ask(nb.LOGICAL_SWITCH_PORT, [op.by_uuid(uuid)], COLUMNS[NICS], self._take_ports)
         self._run()
+
+    def load_custom_names(self, change: DocumentChange) -> None:
+        """Read the DNS rows of other writers in the networks that may get the same names."""
+        named = {options["network"] for _kind, options, _path in change.present if options.get("dns_names")}
+        named |= {options.get("renamed_from") for kind, options, _path in change.present if kind == NETWORKS and options["name"] in named}
+        homes = [home for home in self._homes[NETWORKS].values() if home.options and (home.options["name"] in named or has_older_format(home.marks))]
+        uuids = {home.uuid for home in homes}
+        unread = {name: switch.uuid for name, switch in self._internal_switches.items() if switch.uuid in uuids and name not in self._custom_names}
+        if unread:
+            self._custom_names |= read_custom_names(self.database, unread, self._ports)
 
     def _take_switches(self, rows: list[dict]) -> None:
         for row in rows:

@@ -13,6 +13,7 @@ LISTEN_OPTIONS = {
     "network": {"type": "str", "required": True},
     "listen_address": {"type": "str", "required": True},
     "host": TEXT,
+    "dns_names": TEXTS,
     "volatile_listen_address": TEXT,
     "description": TEXT,
     "user": {"type": "dict"},

@@ -32,6 +32,7 @@ OPTIONS = {
     **_family(6),
     "configure_netns": {"type": "bool"},
     "dns_domain": TEXT,
+    "dns_names": TEXTS,
     "limits_egress": TEXT,
     "limits_ingress": TEXT,
     "limits_max": TEXT,

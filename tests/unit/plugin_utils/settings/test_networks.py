@@ -31,6 +31,20 @@ def test_only_container_networks_without_ipv6_get_mapped_addresses():
     assert found == {"pool": True, "named": True, "declined": False, "dual": None, "machines": None}
 
 
+def test_containers_get_mapped_addresses_for_the_ipv4_names_of_peers_and_listeners():
+    names = ["peer-of-ipv4", "listener", "peer-of-listener", "both-versions", "two-steps-away"]
+    pairs = [("peer-of-ipv4", "ipv4"), ("listener", "peer-of-listener"), ("two-steps-away", "peer-of-ipv4")]
+    addresses = [("listener", "0.0.0.0"), ("both-versions", "0.0.0.0"), ("both-versions", "::")]
+    site = Inventory(
+        {"h0": {}},
+        ovn_networks=[*({"name": name} for name in names), {"name": "ipv4", "ipv6_address": "none"}],
+        ovn_network_peers=[{"network": one, "target_network": two} for one, two in pairs],
+        ovn_network_forwards=[{"network": name, "listen_address": address, "dns_names": ["pg"]} for name, address in addresses],
+        ovn_instances=[{"name": name, "host": "h0", "nics": [{"network": name, "type": "docker"}]} for name in names],
+    ).site()
+    assert [each["name"] for each in Networks(site).resources["networks"] if each.get("dns_ipv4_mapped")] == names[:3]
+
+
 @pytest.mark.parametrize("stored", [{}, {"dns_ipv4_mapped": True}, {"dns_ipv4_mapped": False}])
 @pytest.mark.parametrize("nic_type", ["docker", "tap"])
 def test_the_dns_answers_of_a_deployed_network_follow_the_inventory(stored, nic_type):
