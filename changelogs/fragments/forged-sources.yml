@@ -14,7 +14,7 @@ breaking_changes:
     another subnet, allow that server in an egress rule.
   - >-
     network_acl - on OVN releases with CVE-2025-0650, such as Debian 12's, a NIC with ACLs can no longer open or accept a UDP connection from
-    source port 53, even if a rule allows it. DNS replies still pass. Remove settings such as BIND's ``query-source port 53``, or upgrade OVN.
+    source port 53, even if a rule allows it. DNS replies still pass. Remove settings such as BIND's ``query-source port 53``.
 security_fixes:
   - network_acl - without ``port_security``, an instance could match an ``allow`` rule by forging the address of another NIC.
   - network_acl - without ``port_security``, an instance could skip the ACLs of its network by using the MAC address of OVN's health checks.

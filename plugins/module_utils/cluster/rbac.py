@@ -24,8 +24,8 @@ def rbac_findings(northbound: Places, southbound: Places) -> Iterator[str]:
         routers = _rows(northbound, "Logical_Router", [["options", "includes", ["map", [["dynamic-routing", "true"]]]]], ["name"])
         if routers and "Learned_Route" in (southbound.call("get_schema") or {}).get("tables", ()):
             yield (
-                f"RBAC prevents ovn-controller from learning routes for {first_few(sorted(row['name'] for row in routers))}: upgrade OVN to "
-                f"25.03.2, 25.09.1 or later, or {REMEDY}"
+                f"RBAC prevents ovn-controller from learning routes for {first_few(sorted(row['name'] for row in routers))}, which needs "
+                f"OVN 25.03.2, 25.09.1 or later: {REMEDY}"
             )
 
 

@@ -125,7 +125,7 @@ def _matches(rule: NewValue, value: Any) -> set[str]:
 
 def _fault(rule: NewValue, values: set[str], change: RowChange, release: Release, compiled: bool) -> Fault:
     key = f"key {rule.key!r}: " if rule.key else ""
-    text = f"{key}{first_few(map(repr, sorted(values)))} {release.explain(rule.since, rule.effect)} Upgrade OVN, or"
+    text = f"{key}{first_few(map(repr, sorted(values)))} {release.explain(rule.since, rule.effect)} With this release,"
     if not compiled:
         return change.wanted.fault(rule.column, f"{text} {rule.remedy}.")
     option, remedy = rule.resource_option or ("", rule.remedy)
@@ -139,5 +139,5 @@ def _ignored_keys(change: RowChange, keys: dict[str, str], reported: set[str], r
         column = change.columns.get(name)
         for key in sorted(keys.keys() & column.new.keys() - column.old.keys() - reported) if column else ():
             if release.lacks(keys[key]):
-                remedy = f"Use {FORMER_NAMES[key]} with this release." if key in FORMER_NAMES else "Upgrade OVN or remove the key."
+                remedy = f"Use {FORMER_NAMES[key]} with this release." if key in FORMER_NAMES else "Remove the key."
                 yield change.wanted.fault(option.name, f"key {key!r}: {release.explain(keys[key], 'ignores it')} {remedy}")

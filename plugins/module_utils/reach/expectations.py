@@ -17,7 +17,7 @@ from .verdicts import Verdict
 
 MAX_NAMED_PATHS = 5
 DNS_FLOW = ("udp.src == 53", 34000)
-DNS_BYPASS = " (CVE-2025-0650: upgrade OVN, or set dns_mode: none on the networks with ACLs)"
+DNS_BYPASS = " (CVE-2025-0650: set dns_mode: none on the networks with ACLs)"
 
 
 @dataclass(frozen=True)

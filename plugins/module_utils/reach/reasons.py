@@ -30,7 +30,7 @@ REFUSED = {"drop": "drops", "reject": "rejects"}
 NOBODY = ("no port in the network has the destination address", "Check that the destination address is assigned to a NIC.")
 FROM_PORT_53 = (
     "on this OVN release, a NIC with ACLs cannot open or accept a UDP connection from source port 53",
-    "Use another source port, or upgrade OVN.",
+    "Use another source port.",
 )
 FORGED = (
     "the source address does not belong to the sending NIC, and an allow rule trusts it",

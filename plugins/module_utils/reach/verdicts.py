@@ -392,7 +392,7 @@ class VerdictEvaluator:
             traces, obstacles = [], [Obstacle(str(exc), NO_WAY)]
         if sent.service.protocol != ICMP and self._assumed_door(sent):
             obstacles += [
-                Obstacle(f"this OVN release translates its source address to {trace.source}", "Upgrade OVN, or connect through a forward.")
+                Obstacle(f"this OVN release translates its source address to {trace.source}", "Connect through a forward.")
                 for trace in traces
                 if trace.source
             ]

@@ -27,9 +27,7 @@ def review(networks: Networks) -> None:
     scale = Scale(networks.site)
     for name, (key, _least) in NORTHD.items():
         if key in scale.northd_options and scale.stored_northd_options and key not in scale.stored_northd_options:
-            raise InvalidInput(
-                [Fault(name, f"the value {scale.northd_options[key]} needs OVN 23.09 or later. Upgrade OVN, or remove the variable.")]
-            )
+            raise InvalidInput([Fault(name, f"the value {scale.northd_options[key]} needs OVN 23.09 or later. Remove the variable.")])
     if not networks.site.run.removing:
         remaining = _remaining(networks)
         for text in (*_uplinks(networks, remaining), *_gateways(scale), *_timers(scale, len(remaining))):

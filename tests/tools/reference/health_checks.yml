@@ -37,7 +37,7 @@ core:
   transaction-rejected: A database is rejecting the transactions of a daemon for a reason other than RBAC.
   rbac-blocks-feature:
     when: BFD for routes, or dynamic routing, needs a permission that role-based access control (RBAC) does not grant.
-    remedy: Apply the setting or OVN upgrade that the finding names, or remove the blocked feature from the configuration.
+    remedy: Apply the setting that the finding names, or remove the blocked feature from the configuration.
   northd-stalled: No ovn-northd is active, or the latest change has not reached the southbound database.
   chassis-unregistered: A chassis of the inventory is missing from the southbound database.
   flows-missing: The integration bridge lacks the default or tunnel flows of ovn-controller.

@@ -67,7 +67,7 @@ def release_faults(params: dict, version: str | None) -> list[Fault]:
                                           "Use geneve."))
     if here == release("25.09") and re.search("[,-]", addresses := ",".join(params["evpn_local_ip"] or ())):
         faults.append(Fault("evpn_local_ip", f"{addresses!r} needs OVN 26.03 or newer; this host's ovn-controller {version} would disable EVPN. "
-                                             "Upgrade OVN, or set one address without a VNI."))
+                                             "Set one address without a VNI."))
     return faults
 
 

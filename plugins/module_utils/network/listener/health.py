@@ -123,7 +123,7 @@ def require_probe_support(version: int, document: Document) -> None:
     release = northd_release(document.observed.northd)
     if version == 6 and release and release < IPV6_PROBES:
         raise ValueError(f"IPv6 health checks need OVN 23.03 or newer; ovn-northd {document.observed.northd.partition('-')[0]} ignores them, "
-                         "so a failed backend is not detected. Upgrade OVN, or set healthcheck: false.")
+                         "so a failed backend is not detected. Set healthcheck: false.")
 
 
 @derived

@@ -206,7 +206,7 @@ def check_load_balancer(balancer: LoadBalancer, document: Document, reading: Rea
     _check_instances(balancer, document, reading)
     if balancer.options.get("session_affinity") and AFFINITY_FIELDS[balancer.address.version] in document.observed.unsupported:
         reading.fault("session_affinity", f"true needs OVN 25.03 or newer for the IPv6 address {balancer.address}, because earlier releases "
-                                          "would send all clients to one backend. Upgrade OVN, or remove this option.")
+                                          "would send all clients to one backend. Remove this option.")
     if balancer.is_probed:
         reading.warn_unless("healthcheck" if balancer.probe else "pools", require_probe_support, balancer.address.version, document)
     if balancer.is_probed and probe_source(network, balancer.address.version, document) is None:

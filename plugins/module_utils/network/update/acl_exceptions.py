@@ -34,5 +34,5 @@ def closed_source_port(update: Update) -> Iterator[str]:
         yield (
             f"In these networks, a NIC with ACLs can no longer open or accept a UDP connection from source port 53, because this release "
             f"of OVN cannot apply rules to it: {first_few(names)}. DNS replies still pass. If a DNS server sends its queries from that port "
-            "(query-source in BIND), remove that setting, or upgrade OVN first."
+            "(query-source in BIND), remove that setting first."
         )
