@@ -272,7 +272,10 @@ class Planner:
             name for port, group in zip(ports, groups) for name in group if len(group) == 1 and gateway_name(port) not in refilled
         }
         alone = {host for host, name in self.chassis.items() if name in irreplaceable}
-        return ({host for host, name in self.chassis.items() if name in members} - alone) | unfinished, alone
+        # The record precedes the move, which may have been refused. Only a host that did leave its groups must return in any case.
+        away = {host for host in unfinished if self.chassis[host] in self.membership["evacuated"]}
+        candidates = {host for host, name in self.chassis.items() if name in members} | unfinished
+        return (candidates - alone) | away, alone
 
     def _batches(self, hosts: list[str], exclusive: Iterable[str] = ()) -> list[list[str]]:
         """Split hosts into batches. The first host is a canary, and a batch holds at most one exclusive host."""

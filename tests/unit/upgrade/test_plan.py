@@ -192,6 +192,14 @@ def test_only_replaceable_gateways_are_evacuated_and_only_our_evacuation_is_ende
     assert (plan["evacuate"], plan["phases"][-1]["hosts"][0]) == (["d", "e"], "e")
 
 
+def test_a_refused_move_does_not_block_the_only_gateway() -> None:
+    states = site()
+    states["d"]["progress"].update(evacuated=True, maintenance="started")
+    plan = planner(states, gateways="d", evacuated="e").plan("1")
+    assert (plan["evacuate"], plan["phases"][-1]["hosts"][0]) == ([], "d")
+    assert planner(states, gateways="de").plan("1")["evacuate"] == ["d", "e"]
+
+
 def test_settings_of_the_user_are_respected() -> None:
     states = site("24.03.0", "25.03.0")
     states["d"]["settings"].update({PIN: "true", WAIT_BEFORE_CLEAR: "30000"})

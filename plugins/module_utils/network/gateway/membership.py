@@ -218,7 +218,7 @@ class Leaving:
         rest = f"its other gateway chassis ({', '.join(others)}) {problem}" if others else "it has no other gateway chassis"
         return Fault("name", (
             f"{self.name} is the last gateway of {place}: {rest}. Without this chassis, {place} would lose its uplink. "
-            "Add another gateway chassis first, or set force: true (-e ovn_evacuate_force=true)."
+            "Add another gateway chassis first, or set force: true (-e ovn_evacuate_force=true for evacuate, decommission and site)."
         ))
 
 
