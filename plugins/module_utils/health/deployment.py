@@ -23,7 +23,7 @@ from ..cluster.files import CLUSTERED, read_file, read_log, records
 from ..cluster.places import ARGUMENTS as PLACES
 from ..errors import InvalidInput
 from ..firewall.ports import source_address
-from ..model.marks import KIND_MARK, NETWORK_MARK, ORIGIN_MARK
+from ..model.marks import KIND_MARK, NETWORK_MARK, ORIGIN_MARK, PAUSED_AGING
 from ..model.stored_format import newer_format
 from ..ovsdb import operations as op
 from ..ovsdb.endpoint import Endpoint, Tls, parse_endpoints
@@ -47,6 +47,7 @@ ARGUMENTS = {
     # Without these, the host's files are not read.
     "database_folder": {"type": "path"},
     "ovs_file": {"type": "path"},
+    "upgrade_progress_file": {"type": "path", "default": "/var/lib/overlay-ovn/upgrade.json"},
 }
 Tables = dict[str, list[dict[str, Any]]]
 TLS_FILES = ["ca_cert", "certificate", "private_key"]
@@ -170,7 +171,10 @@ def _local_database(params: dict[str, Any], client: _Client) -> dict[str, Any] |
 
 
 def _contents(params: dict[str, Any], client: _Client, southbound: dict[str, Any] | None) -> dict[str, Any]:
-    """Return the registered `chassis`, the `origins` of the resources with their gateway chassis, and a `newer_format`."""
+    """Return the registered `chassis`, the `origins` of the resources with their gateway chassis, and a `newer_format`.
+
+    `abandoned_pause` means that MAC aging is paused although this host has no unfinished upgrade, as after a restore.
+    """
     endpoints = [Endpoint("unix", f"{params['run_folder']}/ovnnb_db.sock")]
     if params["contents"] == "remote":
         endpoints = _endpoints(params["nb_connection"])
@@ -188,7 +192,24 @@ def _contents(params: dict[str, Any], client: _Client, southbound: dict[str, Any
         "chassis": southbound["chassis"] if southbound else [],
         "newer_format": newer_format(rows),
         "origins": {origin: sorted(gateways) for origin, gateways in origins.items()},
+        "abandoned_pause": params["contents"] == "local" and _pauses_aging(client, endpoints) and not _is_upgrading(params),
     }
+
+
+def _pauses_aging(client: _Client, northbound: list[Endpoint]) -> bool:
+    """Return whether an upgrade has paused the MAC aging of a router."""
+    routers = client.read(northbound, "OVN_Northbound", {"Logical_Router": ["external_ids"]}).get("Logical_Router", ())
+    return any(list(PAUSED_AGING) in row["external_ids"][1] for row in routers)
+
+
+def _is_upgrading(params: dict[str, Any]) -> bool:
+    """Return whether this host has an unfinished upgrade or rollback, or a record that cannot be read."""
+    try:
+        return bool(json.loads(Path(params["upgrade_progress_file"]).read_bytes()).get("active"))
+    except FileNotFoundError:
+        return False
+    except (OSError, ValueError):
+        return True
 
 
 def _describe(tables: Tables) -> dict[str, Any] | None:

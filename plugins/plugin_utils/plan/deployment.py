@@ -88,6 +88,12 @@ def record(site: Site, result: Result) -> None:
         run_state.save(TUNNEL_ADDRESS.of(site.host.name), result["tunnel_address"])
 
 
+def has_abandoned_pause(site: Site) -> bool:
+    """Return whether all central hosts report that MAC aging is paused without an unfinished upgrade."""
+    reports = [run_state.load(REPORT.of(site.hosts.site_id, host), {}) for host in site.hosts.central]
+    return bool(reports) and all((report.get("contents") or {}).get("abandoned_pause") for report in reports)
+
+
 def inspect(context: Context) -> None:
     """Inspect one host. The option `sources` lists the backups that are about to be restored."""
     site = context.site

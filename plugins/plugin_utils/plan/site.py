@@ -262,9 +262,15 @@ class Planner:
         if self.bridge_hosts and not (self.validation.plan or self.creates_databases):
             yield Step("network", "confirm_format")
 
+    @property
+    def resumes_aging(self) -> bool:
+        return "networks" in self.tags and not self.site.run.removing and deployment.has_abandoned_pause(self.site)
+
     def _network_steps(self) -> Iterator[Step]:
         if "networks" in self.tags and Scale(self.site).northd_differs:
             yield Step("network", "northd")
+        if self.resumes_aging:
+            yield Step("network", "resume_aging")
         applies = "networks" in self.tags and self.runs_networks
         if applies:
             yield from self._apply_steps()
@@ -368,6 +374,7 @@ class Planner:
                 sorted(each, key=str) for each in (site.hosts.central, site.hosts.gateways, site.hosts.identities, site.stored.evacuated)
             ],
             "control_plane": ControlPlane.load().pending,
+            "resumes_aging": self.resumes_aging,
             "removals": sorted(self.removals, key=str),
             "networks": [
                 {**resources, "networks": networks},

@@ -11,8 +11,10 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import Places
+from ansible_collections.overlay.ovn.plugins.module_utils.health import deployment
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.networks import ARGUMENTS, run_networks
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import steps
+from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.system import Progress
 
 from ...support.cloud import ACL, UPLINK, Cloud, network
 from ..features.interconnect.conftest import eventually
@@ -91,6 +93,26 @@ def test_a_binding_outlasts_the_pause_and_its_end(site, last_step):
     site.recompute()
     assert (site.thresholds(), site.learned()) == (["300", "600", "900", "300"], ["198.18.1.1"])
     assert not site.apply()
+
+
+def test_a_pause_is_abandoned_unless_an_upgrade_is_unfinished(site):
+    folder = site.cloud.folder
+    (folder / "ovnnb_db.sock").symlink_to(site.servers["nb"].file.with_suffix(".sock"))
+
+    def is_abandoned():
+        defaults = {name: option.get("default") for name, option in deployment.ARGUMENTS.items()}
+        options = {"contents": "local", "run_folder": folder, "ovs_connection": [], "upgrade_progress_file": folder / "upgrade.json"}
+        return deployment.run_deployment({**defaults, **options}, True)["contents"]["abandoned_pause"]
+
+    assert not is_abandoned()
+    site.step("pause_aging")
+    assert is_abandoned()
+    Progress(active=True).save(str(folder / "upgrade.json"))
+    assert not is_abandoned()
+    site.step("finish")
+    assert is_abandoned()
+    site.step("record_pinning")
+    assert not is_abandoned()
 
 
 def test_many_bindings_outlast_a_busy_northd(site):

@@ -84,6 +84,16 @@ def test_aging_resumes_if_there_is_nothing_to_upgrade(cloud):
     assert (run.status, aging_steps(run)) == (0, ["resume_aging"]), run.text
 
 
+@pytest.mark.integration
+@pytest.mark.parametrize("is_abandoned", [True, False])
+def test_site_resumes_the_aging_of_a_restored_backup(cloud: Cloud, is_abandoned: bool) -> None:
+    contents = {"chassis": [], "newer_format": "", "origins": {}, "abandoned_pause": is_abandoned}
+    variables = {"scale_deployments": {"a": {"contents": contents}}, "ovn_networks": [], "ovn_uplinks": []}
+    run = cloud.play("site.yml", "--check", "--tags=networks", "-e", json.dumps(variables))
+    steps = [each["args"]["step"] for each in run.modules if each["module"].endswith("upgrade_step")]
+    assert (run.status, steps) == (0, ["record_pinning"] * is_abandoned), run.text
+
+
 def test_check_mode_rejects_a_playbook_as_task_file_and_an_unknown_group(cloud: Cloud) -> None:
     run = upgrade(cloud, "--check", ovn_upgrade_tasks=str(PLACE / "playbooks/status.yml"), ovn_evacuate_ha_chassis_groups="net1,typo")
     assert run.status == 2 and "ovn_upgrade_tasks: " in run.text and "'typo'" in run.text, run.text
