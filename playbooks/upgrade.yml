@@ -162,7 +162,7 @@
     - name: Move gateways away, run the user's tasks and restart Open vSwitch
       ansible.builtin.import_role:
         name: overlay.ovn.upgrade
-        tasks_from: host
+        tasks_from: maintenance
 
     - *record_progress
   post_tasks: [*finish_play]

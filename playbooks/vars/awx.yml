@@ -317,6 +317,12 @@ ovn_awx_job_templates:
         type: multiplechoice
         choices: *choices
         required: false
+      - variable: ovn_upgrade_take_over
+        question_name: ID of the interrupted run to take over
+        question_description: Leave this empty unless an error names the ID, and that job has ended.
+        type: text
+        min: 1
+        required: false
       - *format
   - playbook: dns
     description: Publish the DNS zones of the networks

@@ -21,6 +21,7 @@ from typing import Any, TypeVar
 MOST_ALIKE = 3
 MOST_LINES = 30
 UNTOUCHED = "Nothing was changed."
+TAKEN_OVER = "A later run of the upgrade playbook has taken over. Let that run finish, and do not start another."
 REST = "Fix the cause and run the task again to complete the change."
 Value = TypeVar("Value")
 # A quoted value or a single word that is too long to repeat in a message.

@@ -107,6 +107,10 @@ state:
     progress:
       description: The content of O(progress_file).
       type: dict
+    maintained_by:
+      description: The ID of the playbook run that has the host in maintenance, or an empty string.
+      type: str
+      version_added: 2.0.0
 """
 
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, run_module

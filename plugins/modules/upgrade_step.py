@@ -32,17 +32,31 @@ options:
       - V(record_pinning) stores O(pinned_chassis) in the northbound database of a central host.
       - On a central host, V(pause_aging) keeps the MAC addresses that the collection's routers have learned from expiring. V(resume_aging)
         ends that, as does V(record_pinning) without any chassis. V(pause_aging) and V(resume_aging) require version 0.7.0.
+      - V(claim) gives the host to O(run_id), unless another run has it in maintenance. V(release) lets other runs continue a failed
+        maintenance. Both require version 2.0.0.
       - V(verify) waits on a central host until the databases are healthy.
       - V(remove) deletes the record and the temporary files of upgrades from a host that leaves the site. With O(central=true), the host
         remains a central host, so only the progress of its chassis is discarded.
     type: str
     required: true
     choices: [resume, start, install, controllers, databases, schemas, northd, settings, begin_maintenance, switch, end_maintenance,
-              verify, finish, remove, record_pinning, pause_aging, resume_aging]
+              verify, finish, remove, record_pinning, pause_aging, resume_aging, claim, release]
   name:
     description:
       - The name that identifies the upgrade across interrupted runs. Required with O(step=start).
     type: str
+  run_id:
+    description:
+      - Identifies a run of the playbook. If it is set, a step fails unless that run was the last to claim the host.
+      - Required with O(step=claim) and O(step=release).
+    type: str
+    version_added: 2.0.0
+  ended_run_id:
+    description:
+      - With O(step=claim), a run that is known to have ended, so that its maintenance of the host is no obstacle.
+    type: str
+    default: ""
+    version_added: 2.0.0
   previous_packages:
     description:
       - A dictionary that maps package names to the versions that a later rollback reinstalls. Used only with O(step=start).

@@ -73,6 +73,26 @@ def test_upgrade_does_not_patch_the_next_host(cloud, in_handler, playbook):
     assert "UNREACHABLE" in run.text and run.status in (2, 4) and "which ran on d." in run.text.rpartition(STOPPED)[2], run.text
 
 
+@pytest.mark.long
+def test_upgrade_stops_if_the_tasks_fail_on_one_host_of_a_batch(cloud):
+    (tasks := cloud.folder / "tasks.yml").write_text("- ping:\n- {fail: , when: inventory_hostname == 'e'}")
+    states = site("25.03.0", "25.03.0", central="a", chassis="defg")
+    states["a"]["databases"]["OVN_Northbound"]["convert"] = False
+    for state in states.values():
+        state["changes"] = {}
+    cloud.centrals, cloud.hosts, cloud.variables["ovn_instances"] = {"a": {}}, list("defg"), []
+    answers = {
+        "overlay.ovn.upgrade_info": {host: {"state": state} for host, state in states.items()},
+        "overlay.ovn.chassis_membership_info": dict.fromkeys(states, membership(states, gateways="")),
+        "overlay.ovn.upgrade_step": dict.fromkeys(states, {"maintenance": True}),
+    }
+    cloud.variables |= {"scale_answers": answers, "ansible_become": True, "ansible_become_user": "nobody"}
+    cloud.variables |= {"ovn_upgrade_tasks": str(tasks), "ovn_upgrade_tasks_always": True, "ovn_upgrade_batch_size": 2}
+    run = cloud.play("upgrade.yml")
+    assert (run.status, run.on("ping")) == (2, ["d", "e", "f"]), run.text
+    assert "e" in [each["host"] for each in run.modules if each["args"].get("step") == "release"], run.text
+
+
 def refuse_teardown(cloud):
     """Leave a NIC that the inventory does not list, beside a dead chassis."""
     deploy_networks(cloud)

@@ -41,6 +41,7 @@ def site(old: str = "23.03.1", new: str = "25.03.0", central: str = "abc", chass
             "outdated": [],
             "problems": [],
             "progress": asdict(Progress()),
+            "maintained_by": "",
             "registered": list(chassis),
             "disks": [],
             "certificates": [],

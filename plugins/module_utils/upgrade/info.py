@@ -21,6 +21,7 @@ from ..ovsdb.transport import TIMEOUTS
 from ..pki import info as pki
 from ..system.commands import CommandNotFound
 from . import packages
+from .claims import ClaimFile
 from .daemons import CONTROLLER, NORTHD, Daemon, chassis_settings, daemon_problems, daemons, outdated_services, upstream_version
 from .databases import conversion_problems, database_problems, local_chassis, needs_conversion
 from .system import HOST_ARGUMENTS, Progress, run, wait_until_healthy
@@ -88,6 +89,7 @@ def _observe(params: dict[str, Any], directory: Path) -> dict[str, Any]:
         "registered": local_chassis(servers[1]) if serving else [],
         "problems": [*problems(), *_paused(expected)],
         "progress": asdict(progress),
+        "maintained_by": ClaimFile(params["progress_file"]).load().maintained_by,
         "disks": read_disks(
             [*((params["database_folder"], params["backup_folder"]) if servers else ()), *(PACKAGE_DIRECTORIES if changes else ())]
         ),

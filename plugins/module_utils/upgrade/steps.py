@@ -24,6 +24,7 @@ from ..prerequisites import pinning
 from ..system import flow_restore
 from ..system.files import create_directory, write_file
 from . import holds, mac_aging, packages
+from .claims import Claim, ClaimFile
 from .daemons import (
     CONTROLLER,
     NORTHD,
@@ -70,11 +71,15 @@ STEPS = [
     "record_pinning",
     "pause_aging",
     "resume_aging",
+    "claim",
+    "release",
 ]
 ARGUMENTS = {
     **HOST_ARGUMENTS,
     "step": {"type": "str", "choices": STEPS, "required": True},
     "name": {"type": "str"},
+    "run_id": {"type": "str"},
+    "ended_run_id": {"type": "str", "default": ""},
     "previous_packages": {"type": "dict", "default": {}},
     "packages": {"type": "dict", "default": {}},
     "settings": {"type": "dict", "default": {}},
@@ -86,7 +91,7 @@ ARGUMENTS = {
     "ovs_service": {"type": "str", "default": "openvswitch-switch"},
     "controller_service": {"type": "str", "default": "ovn-controller"},
 }
-RULES = {"required_if": [("step", "start", ("name",))]}
+RULES = {"required_if": [("step", "start", ("name",)), ("step", "claim", ("run_id",)), ("step", "release", ("run_id",))]}
 SWITCH_SCHEMA = Path("/usr/share/openvswitch/vswitch.ovsschema")
 STOPPED = "The upgrade stopped here. Fix the cause and run the playbook again, or roll back with -e ovn_upgrade_rollback=true."
 UNITS, DROP_IN = Path("/run/systemd/system"), "overlay-ovn-upgrade.conf"
@@ -99,6 +104,8 @@ def run_upgrade_step(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
     # The module of an interrupted playbook may still be running.
     with locked(Path(params["progress_file"]).parent, STOPPED):
         host = Host(params, check_mode)
+        if host.run_id and params["step"] not in ("claim", "release"):
+            host.claims.require(host.run_id)
         try:
             getattr(host, params["step"])()
         except (OvnError, RpcError) as exc:
@@ -117,6 +124,7 @@ class Host:
     def __init__(self, params: dict[str, Any], check_mode: bool) -> None:
         self.params, self.check_mode = params, check_mode
         self.progress = Progress.load(params["progress_file"])
+        self.run_id, self.claims = params["run_id"], ClaimFile(params["progress_file"])
         self.daemons = daemons(params)
         self.servers = [places(params, name) for name in DATABASES if params["central"]]
         self.actions: list[str] = []
@@ -160,6 +168,20 @@ class Host:
         else:
             file.unlink()
         SYSTEMD.daemon_reload()
+
+    def _record_maintenance(self, in_maintenance: bool) -> None:
+        if self.run_id and not self.check_mode:
+            self.claims.save(Claim(self.run_id, in_maintenance))
+
+    def claim(self) -> None:
+        """Make the steps of earlier runs fail on this host."""
+        if not self.check_mode:
+            self.claims.take(self.run_id, self.params["ended_run_id"])
+
+    def release(self) -> None:
+        """Record that the run has given up the maintenance, so that any other run may continue it."""
+        if self.claims.load().maintained_by == self.run_id:
+            self._record_maintenance(False)
 
     def resume(self) -> None:
         """Complete an interrupted step, which may have left a daemon stopped or a package half installed."""
@@ -333,6 +355,7 @@ class Host:
             self._require_convertible_switch_database()
             self._record("Record the start of the maintenance", maintenance="started", evacuated=self.params["evacuate"])
             self._keep_chassis_on_stop(True)
+        self._record_maintenance(self.progress.maintenance == "started")
 
     def switch(self) -> None:
         """Restart Open vSwitch, the IPsec monitor and the BGP daemon."""
@@ -368,6 +391,7 @@ class Host:
         """Record that the host is back in service."""
         self._keep_chassis_on_stop(False)
         self._record("Record the end of the maintenance", maintenance="done", evacuated=False)
+        self._record_maintenance(False)
 
     def verify(self) -> None:
         """Wait until the databases are healthy and a change reaches the given chassis."""
@@ -388,12 +412,16 @@ class Host:
         """Record that the upgrade is complete."""
         self._keep_chassis_on_stop(False)
         self._record("Record the end of the upgrade", active=False, step="")
+        if not self.check_mode:
+            self.claims.path.unlink(missing_ok=True)
 
     def remove(self) -> None:
         """Delete what upgrades have left on a host that leaves the site. A host that stays a central host keeps its rollback record."""
         for drop_in in UNITS.glob(f"*.service.d/{DROP_IN}"):
             self._do(f"Delete {drop_in}", drop_in.unlink)
             self._do("Reload systemd", SYSTEMD.daemon_reload)
+        if not self.params["central"] and self.claims.path.exists():
+            self._do(f"Delete {self.claims.path}", self.claims.path.unlink)
         if self.params["central"]:
             if self.progress.active:
                 self._record(

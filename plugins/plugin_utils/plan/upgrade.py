@@ -16,6 +16,7 @@ from ..runtime import run_state
 from ..settings.upgrade import PLAN, Upgrade
 from ..summary import journal, progress
 from ..upgrade.planner import upgrade_plan
+from ..upgrade.runs import overlap_errors, own_run_id
 from .format_update import require_confirmation
 
 
@@ -37,10 +38,15 @@ def plan(context: Context) -> UpgradePlan:
     """Print and record the remaining steps. The task is delegated to the northbound host, and the option `tasks` is the user's task file."""
     site, variables = context.site, context.site.variables
     results = {host: site.hostvars[host].value("__upgrade_host", {}) for host in site.hosts.selected}
+    states = {host: result["state"] for host, result in results.items() if "state" in result}
+    maintained_by = {host: state["maintained_by"] for host, state in states.items()}
+    # This comes first, because the other run's maintenance can make the site look unhealthy.
+    if overlaps := list(overlap_errors(maintained_by, variables["ovn_upgrade_take_over"], Upgrade(site).rollback)):
+        raise PlanError([*overlaps, "No upgrade step was started."])
     # The plan reports a failure, after the health problems that may have caused it.
     membership = context.try_module("chassis_membership_info", site.db.connections)
     planned = upgrade_plan(
-        {host: result["state"] for host, result in results.items() if "state" in result},
+        states,
         membership,
         time.strftime("%Y%m%dT%H%M%SZ", time.gmtime()),
         rollback=Upgrade(site).rollback,
@@ -57,6 +63,7 @@ def plan(context: Context) -> UpgradePlan:
     )
     if planned["errors"]:
         raise PlanError([*planned["errors"], "No upgrade step was started."])
+    planned["run_id"] = own_run_id()
     planned["converts"] = bool(planned["hosts"]) and not Upgrade(site).rollback and _review_format_update(context)
     if site.run.check_mode:
         _simulate_evacuations(context, planned["handovers"])

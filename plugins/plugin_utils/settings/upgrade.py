@@ -68,5 +68,6 @@ class Upgrade(RoleSettings):
             "timeout": self.variables["ovn_upgrade_timeout"],
             "ovs_service": host.ovs_service,
             "controller_service": host.controller_services[-1],
+            "run_id": self.plan.get("run_id"),
             "user_tasks": bool(self.tasks_file),
         }

@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import asdict, dataclass
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import TAKEN_OVER, first_few
 
 from ..runtime import run_state
 from . import journal
@@ -36,7 +36,9 @@ class Batch:
         """Return why the playbook stopped, which hosts it lost, and how to continue."""
         unreachable = sorted(set(run_state.items(run_state.UNREACHABLE)))
         sentences = [f"{STOPPED} '{self.play}', which ran on {first_few(self.hosts)}."]
-        if unreachable:
+        if any(TAKEN_OVER in text for _host, text, _not_started in run_state.items(journal.FAILURES)):
+            sentences.append(TAKEN_OVER)
+        elif unreachable:
             sentences += [f"Cannot reach {first_few(unreachable)}.", self.remedy, STAYS_DOWN]
         else:
             sentences.append(self.remedy)

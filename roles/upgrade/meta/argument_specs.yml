@@ -60,6 +60,13 @@ argument_specs:
         type: str
         choices: ["", install, controllers, databases, schemas, northd, settings]
         default: ""
+      ovn_upgrade_take_over:
+        description:
+          - The ID of a run that was interrupted during a host's maintenance, as the error shows it. It confirms that the run has ended.
+          - It is needed only if that run used another controller or container, or if the controller has rebooted since.
+        type: str
+        default: ""
+        version_added: 2.0.0
       ovn_upgrade_tasks:
         description:
           - The path of a task file to run on each host while its gateways are moved away, such as an operating system upgrade and a reboot.

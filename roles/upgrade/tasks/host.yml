@@ -55,6 +55,10 @@
   ansible.builtin.include_tasks: "{{ lookup('overlay.ovn._settings', 'settings.upgrade:Upgrade.tasks_file') }}"
   when: __upgrade_result.maintenance and __upgrade_settings.tasks_file is truthy
 
+# A handler may reboot the host, which is safe only during the maintenance.
+- name: Run the handlers of the custom tasks
+  ansible.builtin.meta: flush_handlers
+
 - name: Restart Open vSwitch if it is outdated, keeping its flows
   overlay.ovn.upgrade_step:
     step: switch

@@ -1,6 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Take the hosts over from earlier runs of the playbook
+  overlay.ovn.upgrade_step:
+    step: claim
+    run_id: "{{ __upgrade_plan.run_id }}"
+    ended_run_id: "{{ __upgrade_host.state.maintained_by }}"
+
 - name: Check that changes reach the chassis before the upgrade
   ansible.builtin.import_tasks: verify.yml
   vars:
@@ -37,14 +43,15 @@
     component: chassis
   when: __common_host.is_chassis
 
+# This runs on every host, because two runs that start together can each have claimed some of the hosts.
 - name: Record the installed package versions for a rollback
   overlay.ovn.upgrade_step:
     step: start
+    run_id: "{{ __upgrade_plan.run_id }}"
     name: "{{ __upgrade_plan.name }}"
     rollback: "{{ ovn_upgrade_rollback }}"
     # If this run installs nothing on the host, the versions from before the last installation stay recorded.
     previous_packages: "{{ __upgrade_host.state.installed if __upgrade_host.state.changes else {} }}"
-  when: __upgrade_host.state.progress.name != __upgrade_plan.name
 
 - name: Record which chassis may ignore changes during the upgrade
   overlay.ovn.upgrade_step:

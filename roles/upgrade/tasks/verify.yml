@@ -5,6 +5,7 @@
 - name: Check the health of the site
   overlay.ovn.upgrade_step:
     step: verify
+    run_id: "{{ __upgrade_plan.run_id }}"
     central: true
     rollback: "{{ ovn_upgrade_rollback }}"
     timeout: "{{ ovn_upgrade_timeout }}"

@@ -17,6 +17,7 @@ description:
   - If the variable C(scale_send) is set, each module is also packed and piped to a process that discards it.
   - The variable C(scale_lost) has, by host, the beginning of a task name. The host goes down when any host runs that task.
   - The variable C(scale_protected) lists the addresses in the underlay firewall of the hosts.
+  - With the variable C(scale_upgrade_records), the steps of an upgrade keep their real records in that directory, one subdirectory per host.
 author: overlay.ovn contributors
 """
 
@@ -157,7 +158,31 @@ def _execute_module(self, module_name=None, module_args=None, task_vars=None, **
         return {"failed": True, "msg": "Simulated failure."}
     if (variable := BY_DELEGATE.get(name.rpartition(".")[2])) in (task_vars or {}):
         return {**answer(name, given), **task_vars[variable].get(self._task.delegate_to or task_vars["inventory_hostname"], {})}
-    return {**answer(name, given), **override(name, task_vars or {})}
+    return host_answer(name, given, self._task.delegate_to, task_vars or {})
+
+
+def host_answer(module: str, arguments: dict, delegate: str | None, variables: dict) -> dict:
+    if module.endswith((".upgrade_step", ".upgrade_info")) and "scale_upgrade_records" in variables:
+        file = Path(variables["scale_upgrade_records"], delegate or variables["inventory_hostname"], "upgrade.json")
+        return upgrade_answer(module, arguments, str(file), override(module, variables))
+    return {**answer(module, arguments), **override(module, variables)}
+
+
+def upgrade_answer(module: str, arguments: dict, progress_file: str, simulated: dict) -> dict:
+    """Run an upgrade step as on a host without daemons, or add the host's records to its simulated state."""
+    from dataclasses import asdict
+
+    from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
+    from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import claims, steps, system
+
+    if module.endswith("_info"):
+        progress, claim = system.Progress.load(progress_file), claims.ClaimFile(progress_file).load()
+        return {"state": {**simulated["state"], "progress": asdict(progress), "maintained_by": claim.maintained_by}}
+    defaults = {name: option.get("default") for name, option in steps.ARGUMENTS.items()}
+    try:
+        return steps.run_upgrade_step({**defaults, **arguments, "central": False, "chassis": False, "progress_file": progress_file}, False)
+    except OvnError as exc:
+        return {"failed": True, "msg": str(exc)}
 
 
 def override(module: str, variables: dict) -> dict:

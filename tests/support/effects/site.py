@@ -27,8 +27,8 @@ from .observations import Observations, describe_calls, describe_rows, read_rows
 
 HERE = Path(__file__).parent
 DATABASES = ("OVN_Northbound", "OVN_Southbound")
-# Temporary paths and timestamps.
-VOLATILE = re.compile(r"ansible-(tmp|local)-[^\"]*|\d{8}T\d{6}[.\d]*Z")
+# Temporary paths, timestamps and run IDs.
+VOLATILE = re.compile(r"ansible-(tmp|local)-[^\"]*|\d{8}T\d{6}[.\d]*Z|\d+@[\w.-]+-[0-9a-f]{8}\b")
 
 
 @dataclass(frozen=True)

@@ -10,6 +10,10 @@
     differences:
       - '^(provider-)?verify: exit status 0 became 2$'
       - '^when-status: host localhost copy\[DIRECTORY/status\.json\] (lost|gained) checksum='
+  - corrects: Overlapping runs of the upgrade playbook could take two RAFT members down together.
+    differences:
+      - 'added host \S+ upgrade_step\[claim\]'
+      - 'host \S+ upgrade_step\[\S+\] gained run_id='
   - corrects: Machines on an uplink could route into NAT subnets, and through a router to its peers.
     differences:
       - 'added row ACL\[from-lport 1[01] \(?eth\.dst == \S+ .* /\* \S+ \*/\]'

@@ -423,6 +423,7 @@
 2.0.0:
   all:
     vars:
+      ovn_upgrade_take_over: 7@controller-12345678
       ovn_networks:
         - {name: direct, network: br0, ipv4_address: 10.15.0.1/24, ipv4_nat: true, ipv6_address: none, allow_direct_routing: true}
       ovn_instances:
