@@ -3,7 +3,7 @@
 ---
 # Roll back a change to the networks: -e ovn_undo=last, or the name of an earlier change. Without ovn_undo, the history is listed.
 #   -e ovn_undo_since=true     also roll back all later changes
-#   -e ovn_undo_confirm=true   apply the rollback; by default only the diff is shown
+#   -e ovn_undo_confirm=true   apply the rollback; by default it is only previewed, and --diff adds the database rows
 # A rollback is recorded in the history, so it can be rolled back too.
 # Revert the change in the inventory as well, or the next run of site.yml applies it again.
 - name: Validate the command-line options and inventory groups

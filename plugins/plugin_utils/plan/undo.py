@@ -1,13 +1,20 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Select the copy of the undo history to roll back from. A central host that was down lacks the changes made since."""
+"""Select the copy of the undo history to roll back from, and report the rollback.
+
+A central host that was down lacks the changes made since.
+"""
 
 from __future__ import annotations
 
+import json
+from collections.abc import Iterator, Mapping
 from pathlib import PurePath
+from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import VERBS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import rollback_host
 
 from ..contract.step import Context, PlanError, StepResult
@@ -46,3 +53,33 @@ def select_history(context: Context) -> HistorySource:
     if dry_run := site.run.check_mode or not variables.flag("ovn_undo_confirm"):
         journal.start_preview()
     return {"host": source, "dry_run": dry_run}
+
+
+def report(context: Context) -> None:
+    """Print the plan of the rollback. A preview lists the changed options, unless Ansible has shown the diff."""
+    variables = context.site.variables
+    result = variables["__network_result"]
+    context.lines.append(result["plan"]["text"])
+    if not variables["__network_planned"]["dry_run"]:
+        return
+    if result["changed"] and not variables.get("ansible_diff_mode"):
+        context.lines += [*changed_options(result), "To see the database rows, add --diff."]
+    context.lines.append("Nothing was changed. To apply the rollback, add -e ovn_undo_confirm=true")
+
+
+def changed_options(result: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the options that differ, for each resource in the diff of the networks module. The rows follow the resources there."""
+    counts = result["plan"].get("entries", {})
+    total = sum(counts.get(verb, 0) for verb in VERBS.values())
+    for each in result.get("diff", [])[:total]:
+        if "prepared" in each:
+            yield each["prepared"].strip()
+            return
+        before, after = each["before"], each["after"]
+        names = [name for name in sorted({*before, *after}) if before.get(name) != after.get(name)]
+        yield f"{each['after_header']}:"
+        yield from (f"  {name}: {_value(before, name)} -> {_value(after, name)}" for name in names)
+
+
+def _value(options: Mapping[str, Any], name: str) -> str:
+    return json.dumps(options[name], sort_keys=True, ensure_ascii=False) if name in options else "unset"

@@ -30,7 +30,6 @@
     wait: "{{ 'none' if __network_planned.dry_run else __common_run.wait }}"
     wait_timeout: "{{ ovn_wait_timeout | default(omit) }}"
   check_mode: "{{ __network_planned.dry_run }}"
-  diff: true
   run_once: true
   delegate_to: "{{ __network_planned.host | default(inventory_hostname) }}"
   environment: "{{ __common_db.credentials }}"
@@ -57,8 +56,6 @@
   any_errors_fatal: false
 
 - name: Show the rollback summary
-  ansible.builtin.debug:
-    msg: >-
-      {{ __network_result.plan.text }}
-      {{ 'Nothing was changed. To apply the rollback, add -e ovn_undo_confirm=true' if __network_planned.dry_run else '' }}
+  overlay.ovn._plan:
+    step: plan.undo.report
   run_once: true

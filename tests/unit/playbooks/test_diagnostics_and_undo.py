@@ -75,7 +75,10 @@ def test_a_change_is_simulated_applied_and_rolled_back(cloud):
     last, *earlier = re.findall(r"\dZ +\d+ resources?, (by [\w, ]*\w)", listed.text)
     assert last == "by ada, job 42" and earlier and "job" not in earlier[0], listed.text
     shown = cloud.play("undo.yml", "-e", "ovn_undo=last")
-    assert shown.status == 0 and "+++ after: ACL web" in shown.text and "-e ovn_undo_confirm=true" in shown.text, shown.text
+    assert shown.status == 0 and "-e ovn_undo_confirm=true" in shown.text and "+++ after" not in shown.text, shown.text
+    assert re.search(r'"ACL web:",\s+"  ingress: .*drop.* -> .*allow', shown.text), shown.text
+    rows = cloud.play("undo.yml", "--diff", "-e", "ovn_undo=last")
+    assert "+++ after: ACL web" in rows.text and rows.text.count("+++ after") > 1 and "ACL web:" not in rows.text, rows.text
     undone = cloud.play("undo.yml", "-e", "ovn_undo=last ovn_undo_confirm=true")
     assert undone.status == 0 and "1 to change, 0 to destroy (change ACL web)" in undone.text, undone.text
     assert "Networks: No changes." in cloud.play("site.yml", "--tags", "networks").text
