@@ -324,6 +324,21 @@ busy:
   type: list
   elements: str
   sample: []
+changed_nics:
+  description: The NICs that the task changes on the host. In check mode, it shows what would change.
+  returned: success
+  type: list
+  elements: dict
+  version_added: 2.0.0
+  contains:
+    iface_id:
+      description: The name of the NIC's logical switch port.
+      type: str
+      sample: overlay-net1-instance-c1-eth0
+    action:
+      description: V(attach), V(update) or V(detach).
+      type: str
+      sample: attach
 open:
   description: The NICs of the task whose TAP device a virtual machine has open, by logical switch port name.
   returned: success

@@ -142,7 +142,9 @@ def test_objects_on_a_bridge_that_the_same_run_creates() -> None:
 def test_a_deletion_while_the_transport_changes() -> None:
     kept = {name: applied()[name][:1] for name in ("ovn_uplinks", "ovn_networks")}
     APPLIED.write_text(json.dumps({**applied(), **kept, "ovn_tls": False, "ovn_instances": []}), encoding="utf-8")
-    plans = preview_and_apply("delete OVN_Southbound listener", "NIC net1 c1 eth0", "uplink BONDED", "network namespace c1")
+    plans = preview_and_apply(
+        "delete OVN_Southbound listener", "NIC net1 c1 eth0", "uplink BONDED", "detach c1 eth0", "network namespace c1"
+    )
     dry, real = ([line for line in plan["lines"] if "to destroy" in line] for plan in plans)
     assert dry[0] == real[0] and all("ovn-bridge-mappings" in lines[1] for lines in (dry, real))
 

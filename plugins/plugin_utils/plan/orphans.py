@@ -50,12 +50,13 @@ KEPT = {
 
 
 def report(networks: Networks, found: Iterable[Orphan]) -> None:
-    """Put the orphans that the networks module found into the summary, and warn about those that incomplete input protects."""
+    """Put the orphans that the networks module found into the summary, and warn about those that this inventory created."""
     if not (scope := networks.prune_scope):
         return
     remaining = [*(each for each in found if each["status"] != "deleted"), *_host_only_uplinks(networks), *_undefined_pools(networks)]
     journal.orphans(remaining, lines(remaining, scope))
-    for warning in lines([each for each in remaining if _reason(each, scope) != KEPT[each["status"]]], scope):
+    # A resource without a recorded origin may belong to another playbook.
+    for warning in lines([each for each in remaining if each["status"] != "unknown_origin"], scope):
         Display().warning(warning)
 
 

@@ -12,6 +12,7 @@ from ..runtime import awx_output, run_state
 from ..settings.work import Work
 from ..summary import journal, progress, unreachable
 from ..summary.disruptions import disruptions
+from ..summary.instances import changes_by_instance
 from ..summary.report import summarize
 from . import play_order
 from .orphans import report_interfaces
@@ -49,7 +50,7 @@ def publish(context: Context) -> Summary:
     approval = {"ovn_plan_id": plan["id"]} if "id" in plan and site.run.publishes_plan_id else {}
     lines = plan["lines"]
     if awx_output.in_awx():
-        plan["disruptions"] = disruptions(recorded.changes)
+        plan["disruptions"] = disruptions(changes_by_instance(recorded))
         lines = _display_for_approval(plan)
     artifacts = {"ovn_plan": plan, **approval}
     if work.plan and site.run.verifies_plan:

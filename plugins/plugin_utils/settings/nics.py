@@ -18,6 +18,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.places impor
 from ..inventory.container_pools import former_instances
 from ..runtime import run_state
 from ..runtime.survey import Check, checks
+from ..summary import journal
 from .exports import exported
 from .resources import PER_HOST, Resource
 from .site import RoleSettings
@@ -94,6 +95,8 @@ class Nics(RoleSettings):
         site = self.site
         halves, wanted = nics.host_halves(self.entries), nics.nics_to_attach(self.entries, ports, predicted)
         all_pruned = run_state.load(PRUNED, []) if Work(site).plan else []
+        labels = {each["lsp"]: "NIC {network} {instance} {name}".format_map(each["named"]) for each in self.entries}
+        journal.label_nics({each["lsp"]: each["label"] for each in all_pruned} | labels)
         # Without moves, the task that attaches the NICs can also wait for them.
         stays = all(
             each["state"] != nics.LEFT and self.places.get(each["lsp"]) in (None, desired_place(each)) and each["nic"].get("type") != "tap"

@@ -32,6 +32,7 @@ PLAN_ID: run_state.Key[str] = run_state.Key("run/journal.id")
 ORPHANS: run_state.Key[dict[str, Any]] = run_state.Key("run/journal.orphans")
 PREVIEW: run_state.Key[bool] = run_state.Key("run/journal.preview")
 CONNECTIONS: run_state.Log[tuple[str, str]] = run_state.Log("run/journal.connections")
+NIC_LABELS: run_state.Log[dict[str, str]] = run_state.Log("run/journal.labels")
 _formatters: list[Callable[[str], str]] = [str]
 
 
@@ -50,6 +51,8 @@ class Change:
     # The number of new NICs, and a description of each one that the result names.
     nic_count: int = 0
     nics: list[str] = field(default_factory=list)
+    # The logical ports of the NICs to which the counted objects of a host belong, by the actions detach, attach and update.
+    ports: dict[str, list[str]] = field(default_factory=dict)
 
 
 @dataclass
@@ -68,6 +71,8 @@ class Journal:
     orphan_lines: list[str] = field(default_factory=list)
     plan_id: str = ""
     connection_errors: dict[str, str] = field(default_factory=dict)
+    # Labels such as "NIC net1 c1 eth0", by logical port.
+    nic_labels: dict[str, str] = field(default_factory=dict)
 
 
 def read() -> Journal:
@@ -84,6 +89,7 @@ def read() -> Journal:
         failures={host: text for host, text, _not_started in run_state.items(FAILURES)},
         unreachable=sorted(set(run_state.items(run_state.UNREACHABLE))),
         connection_errors=connection_errors(),
+        nic_labels={port: label for labels in run_state.items(NIC_LABELS) for port, label in labels.items()},
         networks_checked=run_state.load(NETWORKS_CHECKED, False),
         plan_id=run_state.load(PLAN_ID, ""),
         **run_state.load(ORPHANS, {}),
@@ -98,6 +104,11 @@ def add(change: Change) -> None:
 def predict(host: str, text: str) -> None:
     """Record a change that no module can compute in check mode, such as "add bridge ovnbr0". The task must also report `changed`."""
     add(Change(host, [text]))
+
+
+def label_nics(labels: Mapping[str, str]) -> None:
+    """Record which NIC each logical port belongs to. The name of a port does not always tell."""
+    run_state.append(NIC_LABELS, dict(labels))
 
 
 def notice(text: str) -> None:

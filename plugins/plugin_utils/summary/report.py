@@ -13,6 +13,7 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import VERBS
 
+from .instances import changes_by_instance
 from .journal import GATEWAYS, NETWORKS, Change, Journal
 
 # These limits apply to added and changed resources. Deletions and actions such as restarts are always listed.
@@ -34,17 +35,18 @@ def summarize(
 ) -> dict[str, Any]:
     """Return the value of ovn_plan. `hosts` took part in the run, and `lost` left it because of an error.
 
-    With `brief`, added and changed objects with generated names are only counted. Unless the playbook `manages_networks`, the
-    first line explains why they were not checked.
+    With `brief`, instances stand for the objects of their NICs, and other added and changed objects with generated names are only
+    counted. Unless the playbook `manages_networks`, the first line explains why they were not checked.
     """
     totals = _totals(journal.changes)
     counts = {verb: sum(each.counts.get(verb, 0) for each in totals.values()) for verb in VERBS.values()}
     networks = totals.pop(NETWORKS, None)
     unchanged = set(hosts).difference(totals, lost, journal.unreachable)
+    shown = [each for each in (changes_by_instance(journal) if brief else journal.changes) if each.host != NETWORKS]
     lines = [
         *_network_lines(networks, journal.networks_checked, manages_networks),
-        *_resource_lines(totals.values(), brief),
-        *_action_lines(each for each in journal.changes if each.host != NETWORKS),
+        *_resource_lines(_totals(shown).values(), brief),
+        *_action_lines(shown),
         *([f"Hosts without changes: {len(unchanged)}."] if unchanged else []),
         *_nic_lines(journal.changes),
         *journal.orphan_lines,

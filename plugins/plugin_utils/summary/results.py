@@ -53,6 +53,8 @@ def describe(host: str, module: str, arguments: Json, result: Json) -> list[Chan
         columns = {each.get("after_header"): first_few(_columns(each.get("before"), each.get("after"))) for each in diff}
         change.counts, change.names = _counts(plan), _names(plan)
         change.names["change"] = [f"{name} [{columns[name]}]" if columns.get(name) else name for name in change.names["change"]]
+    for each in result.get("changed_nics", ()):
+        change.ports.setdefault(each["action"], []).append(each["iface_id"])
     return [change] if change.actions or change.counts else []
 
 

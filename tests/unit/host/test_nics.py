@@ -66,6 +66,19 @@ def test_there_and_back(ready, namespaces):
     assert links() == before and iface_ids(ready) == {"br-int": None}
 
 
+def test_the_changed_nics_are_returned(ready, namespaces):
+    def actions(wanted):
+        predicted, done = (ready.run("nics", nics=wanted, check=check)["changed_nics"] for check in (True, False))
+        assert predicted == done
+        return {each["iface_id"]: each["action"] for each in done}
+
+    a, b, vm = three(namespaces.add())
+    assert actions([a, b, vm]) == {"a": "attach", "b": "attach", "vm": "attach"}
+    assert actions([a, b, vm]) == {}
+    gone = [entry(each, state="absent") for each in ("vm", "never")]
+    assert actions([a, {**b, "hwaddr": "00:16:3e:00:00:99"}, *gone]) == {"b": "update", "vm": "detach"}
+
+
 def test_what_is_here_of_other_nics_is_told(ready, namespaces):
     space = namespaces.add()
     wanted = three(space)

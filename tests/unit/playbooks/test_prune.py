@@ -9,6 +9,8 @@ import json
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile.summary import summary
+
 from ...support.cloud import UPLINK, Cloud, instance
 from ..document.conftest import Site
 
@@ -96,9 +98,21 @@ def stored(cloud: Cloud) -> set[str]:
 
 
 def test_site_prunes_the_database_and_the_hosts(cloud):
+    detached = {"changed": True, "plan": summary([("destroy", "link", "link ovn1c5f5d3a08a6")])}
+    detached["changed_nics"] = [{"iface_id": "overlay-net1-instance-c1-eth0", "action": "detach"}]
+    cloud.variables["scale_answers"] = {"overlay.ovn.nics": {"h1": detached}}
     run = cloud.play("site.yml", "--tags", "uplinks,networks,nics", "-e", "ovn_prune=true")
+    assert "h1: detach c1 eth0." in run.text and "still active" not in run.text, run.text
     assert run.status == 0 and stored(cloud) == {"UPLINK", "net0", "web", "c0", "extra", "c2"}, run.text
     assert run.on("nics") == ["h0", "h1", "h1"] and run.on("uplink") == ["h0", "h0", "h1", "h1"]
+
+
+def test_only_the_leftovers_of_the_inventory_cause_a_warning(cloud):
+    task = {"overlay.ovn.network_acl": {"name": "theirs", "nb_connection": [cloud.northbound.endpoint]}}
+    assert cloud.play([{"hosts": "h0", "gather_facts": False, "tasks": [task]}]).status == 0
+    run = cloud.play("site.yml", "--tags", "networks")
+    warning = " ".join(run.text.partition("[WARNING]")[2].split())
+    assert run.status == 0 and "(3): uplink OLD, network net1, NIC net1 c1 eth0. " in warning and "theirs" not in run.text, run.text
 
 
 @pytest.mark.long
@@ -115,6 +129,7 @@ def test_site_lists_what_it_does_not_prune(cloud):
         run = cloud.play("site.yml", *arguments)
         assert (run.status != 0) == ("max_deletes" in arguments[-1]) and stored(cloud) == before, run.text
         assert "uplink OLD, network net1, NIC net1 c1 eth0" in run.text, run.text
+        assert ("[WARNING]: Resources still active" in run.text) == (arguments[0] != "--check" and run.status == 0), run.text
 
 
 @pytest.mark.long

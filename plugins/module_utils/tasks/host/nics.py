@@ -12,6 +12,7 @@ from ...errors import Fault, HalfDone, InvalidInput, sure
 from ...host.links.boot import unit_steps
 from ...host.links.executor import TakenBack
 from ...host.links.links import Links
+from ...host.nic.changes import changed_nics
 from ...host.nic.container import plan_containers, pooled_plan
 from ...host.nic.guest import plan_guests
 from ...host.nic.links import LINKS, REPRESENTORS, LinkPlan, plan_links
@@ -95,6 +96,7 @@ def _run(entries: list[tuple[str, dict]], params: dict, check_mode: bool) -> dic
         **result, "warnings": foreign_warnings(view) + address_warnings(view) + absence_warnings(view), "left_out": reasons(lost),
         "nics": [_told(nic) for nic in nics[:len(given)] if nic.iface_id not in without],
         "plan": pooled_plan(view, result),
+        "changed_nics": changed_nics(view, plan, result["diff"]),
         "down": [nic.iface_id for nic in there if nic.name not in view.attached.installed],
         "others": traces_of_others(view),
         "open": [nic.iface_id for nic in open_taps(view)],

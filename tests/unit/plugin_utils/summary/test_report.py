@@ -133,3 +133,19 @@ def test_a_brief_summary_counts_generated_names_except_in_deletions() -> None:
     assert all(name in full["lines"][1] for name in generated)
     assert brief["lines"][1].endswith("(add link ovnbr0, file /etc/bind/db.ovn, 2 files, 1 link, 1 unit; destroy link ovn1c5f5d3a08a6).")
     assert {**brief, "lines": []} == {**full, "lines": []}
+
+
+def test_a_brief_summary_names_instances_instead_of_their_interfaces() -> None:
+    labels = {"p1": "NIC net1 stage-web1 eth0", "p2": "NIC net1 c2 my-nic"}
+    labels |= {f"p{number}": f"NIC net1 apps-10-1-0-{number} pool.apps" for number in (3, 4)}
+    actions = {"p1": "detach", "unlabelled": "detach", "p2": "attach", "p3": "update", "p4": "update"}
+    result = {
+        "plan": summary(("destroy", "", name) for name in ("Port ovn1c5f5d3a08a6", "link ovn1c5f5d3a08a6", "network namespace web1")),
+        "changed_nics": [{"iface_id": port, "action": action} for port, action in actions.items()],
+    }
+    journal = Journal(describe("h1", "nics", {}, result), nic_labels=labels)
+    full, brief = (summarize(journal, ["h1"], brief=each) for each in (False, True))
+    assert brief["lines"][1:] == [
+        "h1: detach stage-web1 eth0, unlabelled; attach c2 my-nic; update pool net1 apps (2 addresses); delete network namespace web1."
+    ]
+    assert "link ovn1c5f5d3a08a6" in full["lines"][1] and {**brief, "lines": []} == {**full, "lines": []}
