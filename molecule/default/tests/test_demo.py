@@ -28,6 +28,7 @@ def test_an_edit_of_the_inventory_is_applied() -> None:
     )
 
     assert done.returncode == 0, done.stdout[-5000:] + done.stderr
+    assert "\nNetworks: " in done.stdout and "PLAY [" not in done.stdout, done.stdout[-5000:]
     (port,) = rows("ovn-nbctl", "Logical_Router_Port", "networks", where="name=overlay-net3-lr-lrp-ext")
     router = port["networks"].partition("/")[0]
     assert comes_true(lambda: host("outside").run(f"ping -c 1 -W 2 {router}").rc == 0)

@@ -78,7 +78,7 @@ def commands_of_all() -> list[str]:
 
 def assert_printed(step: str, output: str) -> None:
     for line in "\n".join(blocks(step, "text")).splitlines():
-        assert line.removesuffix('..."').removesuffix(",") in output, output[-4000:]
+        assert line.removesuffix("...") in output, output[-4000:]
 
 
 class Reader:
@@ -125,6 +125,7 @@ def _reader(tmp_path_factory: pytest.TempPathFactory) -> Reader:
     )
     (reader.folder / "group_vars").mkdir()
     shutil.copy(INVENTORY / "group_vars" / "lab.yml", reader.folder / "group_vars" / "all.yml")
+    (reader.folder / "ansible.cfg").write_text(*blocks((GUIDES / "guide_installation.rst").read_text(), "ini"))
     (reader.folder / "inventory.yml").write_text(*blocks(STEPS[2], "yaml"))
     return reader
 

@@ -25,7 +25,7 @@ MAX_ERROR = 400
 PARTLY_APPLIED = "This task changed nothing, but the earlier changes of this run remain in place."
 
 
-def _is_ours(task_or_play: Any) -> bool:
+def is_ours(task_or_play: Any) -> bool:
     """Return whether a role or playbook of this collection defines it. AWX takes playbooks and plugins from different copies."""
     return any(
         each.name in ("roles", "playbooks") and (each.parent / "plugins/action/northbound.py").is_file()
@@ -47,13 +47,13 @@ class Recorder:
         self._play_host = str(self._variables.get("inventory_hostname", ""))
         self.host = str(task.delegate_to or self._play_host) if self._play_host else ""
         # False for the user's own tasks, which are neither recorded nor skipped.
-        self.active = bool(self.host) and _is_ours(task)
+        self.active = bool(self.host) and is_ours(task)
 
     @property
     def user_play(self) -> str:
         """The location of the task's play, or an empty string in the collection's playbooks."""
         play = self._task.get_play()
-        return "" if _is_ours(play) else f"{play.get_path()} {play.get_name()}"
+        return "" if is_ours(play) else f"{play.get_path()} {play.get_name()}"
 
     def run(self, action: Callable[[], Result]) -> Result:
         """Call a function that connects to the host, and record its failure.
@@ -84,7 +84,7 @@ class Recorder:
     @contextmanager
     def _connecting(self) -> Iterator[None]:
         """Raise AnsibleConnectionFailure at once if the host was unreachable earlier in one of the collection's playbooks."""
-        tracks_unreachable = self.active and _is_ours(self._task.get_play())
+        tracks_unreachable = self.active and is_ours(self._task.get_play())
         if self.active and not tracks_unreachable:
             # The user's play may have started the host in the meantime.
             run_state.discard(run_state.UNREACHABLE)
@@ -155,5 +155,5 @@ class Recorder:
             journal.add(change)
         if not self._task.check_mode:
             run_state.save(journal.APPLIED, True)
-        if not self._task.check_mode and _is_ours(self._task.get_play()):
+        if not self._task.check_mode and is_ours(self._task.get_play()):
             run_state.save(journal.UNREPORTED, True)
