@@ -28,7 +28,7 @@ extends_documentation_fragment:
 options:
   gateway:
     description:
-      - Whether the host runs the service that watches its uplinks. This service uses only O(ovs_connection) and O(hold_time).
+      - Whether the host runs the service that watches its uplinks. This service does not use the OVN databases.
       - V(false) removes the service and its report. If omitted, the service stays as it is.
     type: bool
   central:
@@ -42,6 +42,16 @@ options:
       - Repeated failures double the time, up to 16 times this value.
     type: int
     default: 30
+  upstream_routers:
+    description:
+      - A list of the upstream router's addresses for each uplink name. An uplink is not watched if this host has one of them.
+    type: dict
+  optional:
+    description:
+      - Whether the services are only a default. They are then not installed on a host that lacks their libraries.
+      - A service that is not installed causes no finding, and an uplink that cannot be watched causes no warning.
+    type: bool
+    default: false
   timeout:
     description:
       - The timeout, in seconds, for each database request of the task. It does not apply to the services.
@@ -61,6 +71,11 @@ uplinks:
   returned: success
   type: dict
   sample: {UPLINK: [eth1]}
+missing:
+  description: The units that were not installed before the task ran. The list is empty unless O(optional=true).
+  returned: success
+  type: list
+  elements: str
 findings:
   description: The problems that the services had before the task ran, each with an C(id), C(severity), C(message) and C(remedy).
   returned: success

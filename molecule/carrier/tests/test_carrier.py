@@ -104,7 +104,7 @@ def test_playbooks_accept_a_demotion():
         assert serves("host1") and claims() == before
         with pinging("a gateway without carrier returns to service") as loss:
             play("evacuate.yml", "-e", "ovn_hosts=host2")
-            play("return_to_service.yml", "-e", "ovn_hosts=host2")
+            play("return_to_service.yml", "-e", "ovn_hosts=host2 ovn_wait_timeout=15")
         assert serves("host1")
     assert serves("host2")
     assert "gateway-demoted" not in play("status.yml").text
@@ -187,6 +187,7 @@ def test_removal_restores_the_priorities():
         play("site.yml", "-e", "ovn_uplink_failover=false")
         assert priorities() == NORMAL and not reporting() and not files()
         assert any(play("site.yml", "--check", "--diff").changed.values()) and not files()
+        assert "failover-service" not in play("status.yml", succeeds=False).text
         play("site.yml")
         assert serves("host1")
     play("teardown.yml")

@@ -9,5 +9,4 @@ ovn_chassis:
   hosts:
     host3: {ansible_host: 198.18.0.13}
   vars:
-    ovn_uplink_failover: true
     ovn_uplink_failover_hold_time: 4

@@ -18,9 +18,6 @@ ansible_pipelining: true
 # ovn_ovs_bonds:
 #   - {name: bond0, bridge: br-ex, interfaces: [eth1, eth2], bond_mode: active-backup}
 
-# React to a gateway's failed uplink cable, and to crashed hosts of load balancer backends that have health checks.
-ovn_uplink_failover: true
-
 # Uplinks connect OVN networks to external networks. The keys are LXD's options with underscores: ipv4.gateway becomes ipv4_gateway.
 ovn_uplinks:
   - name: UPLINK

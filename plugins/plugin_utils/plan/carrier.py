@@ -8,6 +8,7 @@ Only a definite failure of the new gateway counts, and only while the current on
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict, dataclass, field
 from typing import Any
@@ -31,6 +32,9 @@ ANNOUNCED: run_state.Key[dict[str, str]] = run_state.Key("run/carrier.announced"
 DAEMONS = ["controller", "vswitchd", "ovsdb"]
 # The seconds for which a gateway in service may lack its carrier. A returning host gets the playbook's timeout.
 FLAP = 2
+# The seconds between two reads of the reports of uplink failover.
+POLL = 3
+RETURNING = ("rejoin", "return")
 FORCE = "To accept the outage, add -e ovn_evacuate_force=true."
 
 
@@ -130,7 +134,8 @@ def plan(context: Context) -> Probes:
     chassis = [*_take_announced(site, context.options["change"]), *context.options["chassis"]]
     is_forced = bool(chassis) and site.variables.flag("ovn_evacuate_force")
     if chassis and (not is_forced or handover.is_enabled(site)):
-        info = attempt(context, "networks_info", {"document_only": True, "membership": True, **site.db.connections})
+        waits = context.options["change"] in RETURNING and not (is_forced or site.run.check_mode)
+        info = _read_networks(context, chassis if waits else [])
         # The task that changes the groups reports unavailable databases.
         if "membership" in info:
             check = _predict(site, info, chassis, context.options["change"])
@@ -140,6 +145,23 @@ def plan(context: Context) -> Probes:
     involved = {name for move in check.moves for name in (move.source, *move.targets, *move.leaving)}
     ordered = sorted(involved.intersection(check.hosts), key=lambda name: (name not in check.chosen, name))
     return {"probes": [{"chassis": name, "host": check.hosts[name]} for name in ordered], "handover": planned}
+
+
+def _read_networks(context: Context, returning: list[Any]) -> Result:
+    """Return the networks once the returning chassis report no failure of an uplink in use, or after the option `timeout`.
+
+    A host that boots before its link is up reports a failure until the hold time has passed. If it joined meanwhile, it could not relieve
+    the next host of an upgrade, and its networks would return later without their NAT state.
+    """
+    started = time.monotonic()
+    while True:
+        info = attempt(context, "networks_info", {"document_only": True, "membership": True, **context.site.db.connections})
+        membership = info.get("membership", {})
+        failed = {uplink for name in returning for uplink in membership.get("failed_uplinks", {}).get(str(name), ())}
+        is_held = any(group["uplink"] in failed for group in membership.get("gateways", ()))
+        if not is_held or time.monotonic() - started >= float(context.options["timeout"]):
+            return info
+        time.sleep(POLL)
 
 
 def _predict(site: Site, info: Result, chassis: list[Any], change: str) -> Check:
@@ -156,7 +178,7 @@ def _predict(site: Site, info: Result, chassis: list[Any], change: str) -> Check
         joins, leaves = ({name: each[key] for name, each in planned.items() if key in each} for key in ("joins", "leaves"))
         moves = list(prediction.returning(joins, leaves))
     uplinks = {each["name"]: uplink_test(each) for each in info["document"].get("uplinks", ())}
-    return Check(moves, chosen, hosts, uplinks, returning=change in ("rejoin", "return"))
+    return Check(moves, chosen, hosts, uplinks, returning=change in RETURNING)
 
 
 def read(context: Context) -> None:

@@ -6,6 +6,7 @@
 - name: Predict which networks move to another gateway
   overlay.ovn._plan:
     step: plan.carrier.plan
+    timeout: "{{ common_timeout | default(60) }}"
     chassis: "{{ common_chassis }}"
     change: "{{ common_change }}"
   register: __common_moves

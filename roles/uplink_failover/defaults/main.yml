@@ -3,5 +3,5 @@
 ---
 ovn_uplink_failover_hold_time: 30  # noqa: var-naming[no-role-prefix]
 
-# The site playbook applies this role only if the inventory enables it:
-# ovn_uplink_failover: false
+# The default depends on the size of the site:
+# ovn_uplink_failover: true

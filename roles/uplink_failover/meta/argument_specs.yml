@@ -14,14 +14,14 @@ argument_specs:
     examples: |
       - name: Move the gateways when an uplink fails
         hosts: ovn_central:ovn_chassis
-        vars:
-          ovn_uplink_failover: true
         roles:
           - overlay.ovn.uplink_failover
     options:
       ovn_uplink_failover:
         description:
-          - Whether the C(site) playbook installs the services. Set it for the central hosts and the gateways. Off by default.
+          - Whether the C(site) playbook installs the services. Set it for the central hosts and the gateways.
+          - By default, it does so in a site with at least three chassis and two gateways, except on hosts that lack ovsdbapp or set
+            C(ovn_manage_services) to V(false).
         type: bool
       ovn_uplink_failover_hold_time:
         description:

@@ -11,6 +11,8 @@
     gateway: "{{ __uplink_failover_options.gateway and ovn_state | default('present') == 'present' }}"
     central: "{{ __uplink_failover_options.central and ovn_state | default('present') == 'present' }}"
     hold_time: "{{ __uplink_failover_options.hold_time }}"
+    optional: "{{ __uplink_failover_options.optional | default(omit) }}"
+    upstream_routers: "{{ __uplink_failover_options.upstream_routers | default(omit) }}"
     ovs_connection: "{{ __uplink_failover_options.ovs_connection | default(omit) }}"
     nb_connection: "{{ __uplink_failover_options.nb_connection | default(omit) }}"
     sb_connection: "{{ __uplink_failover_options.sb_connection | default(omit) }}"

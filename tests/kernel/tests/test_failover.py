@@ -3,14 +3,16 @@
 
 """One of two gateways crashes on the kernel datapath. The witness has no instance. The tests need fresh hosts and run in order."""
 
+import os
 import re
 import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 from conftest import HERE, comes_true, output, run
 
-ROOT = HERE.parents[1]
+ROOT, STATE = HERE.parents[1], Path(os.environ["KERNEL_STATE"])
 INTERVAL, COUNT = 0.2, 150
 # The host, namespace and destination of each flow, with the seconds that it may lose.
 LIMITS = {
@@ -33,18 +35,35 @@ def gateway(network):
     return run("host3", f"ovn-sbctl get Chassis {chassis} name").stdout.strip()
 
 
+def play(name):
+    done = subprocess.run(
+        ["ansible-playbook", "-i", HERE / "failover", ROOT / f"playbooks/{name}.yml"], capture_output=True, text=True, check=False
+    )
+    assert done.returncode == 0, done.stdout[-4000:] + done.stderr
+
+
 def test_deployment():
     output(
         "host3",
         "set -e; ip netns add outside; ip link set eth2 netns outside; ip -n outside link set eth2 up; "
         "ip -n outside address add 198.18.1.1/24 dev eth2; ip -n outside address add fd42:18:1::1/64 dev eth2 nodad",
     )
-    done = subprocess.run(
-        ["ansible-playbook", "-i", HERE / "failover", ROOT / "playbooks/site.yml"], capture_output=True, text=True, check=False
-    )
-    assert done.returncode == 0, done.stdout[-4000:] + done.stderr
+    play("site")
     assert "system@ovs-system" in output("host1", "ovs-appctl dpif/show")
     assert comes_true(lambda: (gateway("net1"), gateway("net2")) == ("host2", "host1"))
+    for flow in LIMITS:
+        assert comes_true(lambda flow=flow: not lost(flow, 3)), flow
+
+
+def test_a_failed_uplink_moves_its_network_by_default():
+    """The site has one central host and plain TCP."""
+    play("status")
+    output("host2", "ip link set eth2 down")
+    assert comes_true(lambda: gateway("net1") == "host1", 20)
+    for flow in LIMITS:
+        assert comes_true(lambda flow=flow: not lost(flow, 3)), flow
+    output("host2", "ip link set eth2 up")
+    assert comes_true(lambda: gateway("net1") == "host2", 90)
     for flow in LIMITS:
         assert comes_true(lambda flow=flow: not lost(flow, 3)), flow
 
@@ -59,3 +78,14 @@ def test_a_crash_moves_one_network_and_does_not_affect_the_other():
     print(f"Seconds of loss: {seconds}")
     assert gateway("net1") == gateway("net2") == "host1"
     assert all(seconds[flow] <= limit for flow, limit in LIMITS.items()), seconds
+
+
+def test_uplink_failover_survives_a_reboot_of_a_gateway_and_the_central_host():
+    # The shared SSH connections to the crashed host would hang.
+    for path in (*STATE.glob("*.ssh"), *STATE.glob("ssh/*")):
+        path.unlink(missing_ok=True)
+    for command in (("boot", "2"), ("reboot", "3")):
+        subprocess.run([ROOT / "tests/tools/kernel-lab", *command], check=True)
+    assert comes_true(lambda: gateway("net1") == "host2", 600)
+    output("host2", "ip link set eth2 down")
+    assert comes_true(lambda: gateway("net1") == "host1", 60)

@@ -47,6 +47,7 @@ ANSWERS = {
     "stat": {"stat": {"exists": True, "isdir": False, "checksum": "0", "path": "", "mode": "0644"}},
     "_host_config": {"files": []},
     "underlay_firewall": {"addresses": [], "forwards": False},
+    "uplink_failover": {"uplinks": {}, "missing": [], "findings": []},
     "find": {"files": []},
     "undo_history": {"files": [], "records": {}},
     "cluster_info": {"databases": [{"name": each, "remotes": REMOTES, **DATABASE} for each in ("OVN_Northbound", "OVN_Southbound")],
@@ -103,7 +104,7 @@ def host_survey(checks: list[dict], task_vars: dict) -> dict:
         ANSWERS["underlay_firewall"] |= {"hosts": task_vars["scale_protected"], "addresses": [task_vars.get("ovn_encap_ip", "198.18.0.1")]}
     converged = task_vars.get("scale_converged", [])
     # If any host is converged, the site is deployed, and all hosts have the firewall.
-    installed = [check["type"] for check in checks if converged and check["type"] == "underlay_firewall"]
+    installed = [check["type"] for check in checks if converged and check["type"] in ("underlay_firewall", "uplink_failover")]
     recorded = installed + task_vars.get("scale_optional_roles", {}).get(task_vars["inventory_hostname"], [])
     return {**survey(checks, task_vars["inventory_hostname"] in converged, installed), "optional_roles": recorded}
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import random
+from types import SimpleNamespace
 
 import pytest
 from ansible.errors import AnsibleConnectionFailure
@@ -68,7 +69,7 @@ class Site:
         settings = [["ovn-bridge-mappings", "UPLINK:br0,OTHER:br1"], ["ovn-cms-options", f"overlay_failed_uplinks={failed}"]]
         self.cluster.south.session().commit([op.update("Chassis", [["name", "==", name]], {"other_config": ["map", settings]})])
 
-    def check(self, change, *chassis, check_mode=False, planned=None, **states):
+    def check(self, change, *chassis, check_mode=False, planned=None, timeout=0, **states):
         """Run the steps, and return the verdict. A state applies to UPLINK, and is up by default."""
         planned = {"__network_planned": planned or {"joins": [], "leaves": []}}
         inventory = Inventory({host: {"ovn_system_id": name, **planned} for name, host in HOSTS.items()}, **self.variables)
@@ -91,7 +92,7 @@ class Site:
                 },
             }
 
-        options = {"chassis": list(chassis), "change": change}
+        options = {"chassis": list(chassis), "change": change, "timeout": timeout}
         for probe in carrier.plan(Context(inventory.site(), lambda _module, _arguments: self.info(), options))["probes"]:
             assert probe["host"] == HOSTS[probe["chassis"]]
             options = {**probe, "timeout": 60}
@@ -163,6 +164,14 @@ def test_uplink_failover_passes_over_a_reported_failure(site):
     site.set("host1", "evacuated")
     site.report("host1", "UPLINK")
     assert site.accepts("return", "host1", host1="failed")
+
+
+def test_a_returning_host_passes_its_hold_time_first(site, monkeypatch):
+    site.set("host1", "evacuated")
+    site.report("host1", "UPLINK")
+    monkeypatch.setattr(carrier, "time", SimpleNamespace(monotonic=lambda: 0, sleep=lambda _seconds: site.report("host1")))
+    assert site.accepts("rejoin", "host1", check_mode=True, timeout=60) and not site.contacted
+    assert site.accepts("rejoin", "host1", timeout=60) and "alpha" in site.contacted
 
 
 def test_a_cold_standby(site):

@@ -1,7 +1,6 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-ovn_uplink_failover: true
 ovn_uplink_failover_hold_time: 4
 
 # A run must keep the monitor's report even if it replaces the other options.

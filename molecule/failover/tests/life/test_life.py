@@ -139,6 +139,9 @@ def test_no_network_moves_to_a_gateway_without_carrier() -> None:
         assert run.rc == 2 and "eth1 has no carrier" in run.text, run.text
         assert (group(), gateway()) == before and reaches()
 
+    # This check protects the uplinks that no monitor watches.
+    for name in ORDER:
+        host(name).check_output("systemctl stop overlay-ovn-uplink-monitor")
     with unplugged("host3"):
         refuses("evacuate.yml", "host2")
         refuses("decommission.yml", "host2", "-e", "ovn_decommission_confirm=true")
@@ -147,6 +150,9 @@ def test_no_network_moves_to_a_gateway_without_carrier() -> None:
     with unplugged("host2"):
         refuses("return_to_service.yml", "host2")
     host("host2").check_output("ip link set eth1 down")
+    # Now host2 reports a failure, and the playbook waits for its hold time.
+    for name in ORDER:
+        host(name).check_output("systemctl start overlay-ovn-uplink-monitor")
     succeeds("return_to_service.yml", "-e", "ovn_hosts=host2")
     assert is_on("host2") and comes_true(reaches)
 

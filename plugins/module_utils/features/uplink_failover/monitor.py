@@ -9,7 +9,7 @@ The report is in ovn-cms-options, which ovn-controller copies to the southbound 
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from contextlib import closing
 from functools import partial
 from pathlib import Path
@@ -38,7 +38,7 @@ PHYSICAL = ("", "system", "dpdk", "afxdp", "afxdp-nonpmd", "dummy")
 
 def serve(settings: dict[str, Any]) -> None:
     """Run the service."""
-    run_forever(partial(_watch, Connection.of(settings), settings["hold_time"], {}))
+    run_forever(partial(_watch, Connection.of(settings), settings["hold_time"], settings.get("routed", ()), {}))
 
 
 def withdraw(settings: dict[str, Any]) -> None:
@@ -47,8 +47,11 @@ def withdraw(settings: dict[str, Any]) -> None:
         _report(session, frozenset(), frozenset())
 
 
-def watched_interfaces(watch: Watch) -> dict[str, list[Any]]:
-    """Return the Interface rows that connect each uplink to its network. The list is empty if their carrier does not show a failure."""
+def watched_interfaces(watch: Watch, routed: Collection[str]) -> dict[str, list[Any]]:
+    """Return the Interface rows that connect each uplink to its network. The list is empty if their carrier does not show a failure.
+
+    This host is the upstream router of the `routed` uplinks, so their networks need no cable here.
+    """
     bridges = {bridge.name: bridge for bridge in watch.rows("Bridge")}
     found = {}
     for mapping in _external_ids(watch).get("ovn-bridge-mappings", "").split(","):
@@ -64,7 +67,7 @@ def watched_interfaces(watch: Watch) -> dict[str, list[Any]]:
             hidden = any(
                 each.type not in PHYSICAL or each.name in uplink_pair(uplink) or _is_vlan_of(each.name, bridges) for each in interfaces
             )
-            found[uplink] = [] if hidden else interfaces
+            found[uplink] = [] if hidden or uplink in routed else interfaces
     return found
 
 
@@ -83,12 +86,12 @@ def _external_ids(watch: Watch) -> dict[str, str]:
     return next((row.external_ids for row in watch.rows("Open_vSwitch")), {})
 
 
-def _watch(connection: Connection, hold_time: int, dampers: dict[str, Damper]) -> None:
+def _watch(connection: Connection, hold_time: int, routed: Collection[str], dampers: dict[str, Damper]) -> None:
     with connection.open_vswitch() as session, closing(Watch(session, COLUMNS)) as watch:
         lost_peers, peers = LostPeers(lost_chassis(_external_ids(watch))), read_peers(watch.rows("Port"))
         while True:
             reported, now = failed_uplinks(_external_ids(watch)), time.monotonic()
-            carriers = {uplink: _carrier(interfaces) for uplink, interfaces in watched_interfaces(watch).items() if interfaces}
+            carriers = {uplink: _carrier(interfaces) for uplink, interfaces in watched_interfaces(watch, routed).items() if interfaces}
             for uplink in dampers.keys() - carriers.keys():
                 del dampers[uplink]
             for uplink, carrier in carriers.items():

@@ -17,7 +17,8 @@ from ...finding import ERROR, Finding
 from ...ovsdb.endpoint import parse_endpoints
 from ...ovsdb.watch import require_library
 from ...services import installer
-from ...services.program import build_program
+from ...services.program import build_program, interpreter
+from ...system.commands import command_output
 from ...system.host_changes import Host
 from ...system.interpreter import PRIVATE_LIBRARIES
 from ...system.units import systemctl_command
@@ -32,9 +33,12 @@ ARGUMENTS = {
     "gateway": {"type": "bool"},
     "central": {"type": "bool"},
     "hold_time": {"type": "int", "default": 30},
+    "upstream_routers": {"type": "dict"},
+    "optional": {"type": "bool", "default": False},
 }
 # In seconds. A short request timeout lets the services leave a dead server quickly.
 REQUEST_TIMEOUT, SYSTEMD_TIMEOUT = 10, 120
+LIBRARY_PROBE = f"import sys; sys.path.insert(1, '{PRIVATE_LIBRARIES}'); import ovs, ovsdbapp; print('found')"
 MAIN = f"""\
 import json
 import sys
@@ -76,9 +80,9 @@ SyslogIdentifier={name}
 [Install]
 WantedBy=multi-user.target
 """
-# By module option: the job, its description, its function, and the module options that it reads.
+# By module option: the job, its description, its function, and the settings that it reads.
 SERVICES = {
-    "gateway": ("uplink-monitor", "Report OVN uplinks without carrier", monitor.serve, ["ovs_connection", "hold_time"]),
+    "gateway": ("uplink-monitor", "Report OVN uplinks without carrier", monitor.serve, ["ovs_connection", "hold_time", "routed"]),
     "central": ("uplink-failover", "Demote OVN gateways whose uplink has failed", central.serve, ["nb_connection", "sb_connection", *TLS]),
 }
 
@@ -86,26 +90,46 @@ SERVICES = {
 def run_uplink_failover(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
     """Run the module and return its result."""
     _validate(params)
-    if not check_mode and any(params[option] for option in SERVICES):
+    optional = params["optional"]
+    if not (check_mode or optional) and any(params[option] for option in SERVICES):
         require_library()
     host = Host(check_mode, SYSTEMD_TIMEOUT)
+    routed = sorted(name for name, addresses in (params["upstream_routers"] or {}).items() if any(map(_is_assigned, addresses)))
+    values = {**params, "routed": routed}
     findings: list[Finding] = []
+    missing = []
     for option, (name, description, serve, keys) in SERVICES.items():
         job = installer.PythonService(name, description, host)
         if params[option]:
-            findings += _findings(host, job.service)
-            settings = {"timeout": REQUEST_TIMEOUT, **{key: params[key] for key in keys}}
+            if optional and not (job.service.exists() or job.program.exists()):
+                missing.append(job.service.name)
+                if not _has_libraries():
+                    continue
+            else:
+                findings += _findings(host, job.service)
+            settings = {"timeout": REQUEST_TIMEOUT, **{key: values[key] for key in keys}}
             installer.install(host, [job.service.name], job.files(build_program(serve, MAIN), settings, UNIT))
         elif params[option] is not None:
             installer.remove(host, [job.service], job.program, job.settings)
-    uplinks = _watched(Connection.of(params)) if params["gateway"] else {}
+    uplinks = _watched(Connection.of(params), routed) if params["gateway"] else {}
     host.warnings += [
         f"The uplink {name} does not fail over when it loses its carrier, because its parent hides the physical interface. "
         "Use an interface, a bond or a VLAN as the parent, or carry the tunnels on the same cable."
         for name, interfaces in uplinks.items()
-        if host.diff and not interfaces
+        if host.diff and not (interfaces or optional or name in routed)
     ]
-    return {**host.result(), "uplinks": uplinks, "findings": [each._asdict() for each in findings], "warnings": host.warnings}
+    reports = [each._asdict() for each in findings]
+    return {**host.result(), "uplinks": uplinks, "missing": missing, "findings": reports, "warnings": host.warnings}
+
+
+def _is_assigned(address: str) -> bool:
+    """Return whether an interface has the address. Binding a socket would succeed for any address with ip_nonlocal_bind."""
+    return bool(command_output("ip", "-oneline", "address", "show", "to", address))
+
+
+def _has_libraries() -> bool:
+    """Return whether a service can import its libraries. Unlike this module, it ignores PYTHONPATH and the user's packages."""
+    return bool(command_output(interpreter(), "-I", "-c", LIBRARY_PROBE))
 
 
 def _findings(host: Host, unit: Path) -> Iterator[Finding]:
@@ -124,12 +148,11 @@ def _validate(params: dict[str, Any]) -> None:
         parse_endpoints(params[option], option)
 
 
-def _watched(connection: Connection) -> dict[str, list[str]]:
+def _watched(connection: Connection, routed: list[str]) -> dict[str, list[str]]:
     """Return the names of the watched interfaces by uplink, or nothing on a host whose Open vSwitch is not running."""
     with suppress(OvnError):
         require_library()
         with connection.open_vswitch() as session, closing(Watch(session, monitor.COLUMNS)) as watch:
-            return {
-                uplink: sorted(each.name for each in interfaces) for uplink, interfaces in sorted(monitor.watched_interfaces(watch).items())
-            }
+            watched = monitor.watched_interfaces(watch, routed)
+            return {uplink: sorted(each.name for each in interfaces) for uplink, interfaces in sorted(watched.items())}
     return {}

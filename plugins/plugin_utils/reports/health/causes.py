@@ -27,8 +27,8 @@ TUNNELS = f"tunnel-* gateway-missing {TRAFFIC}"
 CHASSIS = f"chassis-* flows-missing port-binding nic-down packet-size {SERVICES} {ROUTERS} {TUNNELS}"
 # The underlay can be an Open vSwitch bridge, and then the host loses all of its connections.
 OFFLINE = f"host-address host-network raft-member database-unreadable northd-down controller-down feature-status {CHASSIS}"
-DATABASE = "database-down raft-member timer-failed backup-age"
-CLIENTS = "database-unreadable northd-* controller-down feature-status"
+DATABASE = "database-down raft-member timer-failed backup-age failover-service"
+CLIENTS = "database-unreadable northd-* controller-down feature-status failover-service"
 # Each sender reports these for a target. The first finding without another cause stands for the rest.
 REPEATED = ("dhcp-failed", "resolver-down", "resolver-unconfirmed", "packet-size")
 # What a finding can cause at its own location, which is a host, a network or a NIC. All IDs are glob patterns.
@@ -56,7 +56,7 @@ LOCAL = {
     "conntrack-full": f"{SERVICES} {ROUTERS} {TRAFFIC}",
     "chassis-lag": f"nic-down {SERVICES} {ROUTERS}",
     "flows-missing": f"inbound-path chassis-lag {SERVICES} {TRAFFIC}",
-    "uplink-down": f"gateway-missing bridge-drift {ROUTERS} {TRAFFIC}",
+    "uplink-down": f"gateway-missing gateway-demoted bridge-drift {ROUTERS} {TRAFFIC}",
     "uplink-firewall": f"{OUTSIDE_PING} {ROUTERS}",
     "uplink-gateway": f"{OUTSIDE_PING} {ROUTERS}",
     "bridge-drift": f"uplink-gateway {OUTSIDE_PING} {ROUTERS}",
@@ -83,8 +83,8 @@ LOCAL = {
 # What a finding can cause anywhere in the site, if it concerns a central host or no particular host.
 SITE_WIDE = {
     "raft-quorum": f"{DATABASE} {CLIENTS} {SERVICES} {ROUTERS}",
-    "host-unreachable": "database-unreadable",
-    "database-down": "database-unreadable",
+    "host-unreachable": "database-unreadable failover-service",
+    "database-down": "database-unreadable failover-service",
     "database-unreadable": CLIENTS,
     "northd-down": "northd-stalled",
     "configuration-drift": f"expectation-unmet host-traffic {ROUTERS}",

@@ -40,6 +40,13 @@
       - 'added row ACL\[from-lport [2-7] inport == '
       - 'added row Address_Set\[assigned_\S+_ip[46]\]'
       - 'added row ACL\[from-lport (1|32767) inport == .* && eth\.src == \$svc_monitor_mac\]'
+  - corrects: By default, a failed uplink cable stopped external traffic, and pools kept the backends of a crashed host.
+    differences:
+      - 'added host \S+ \S*_uplink_failover\['
+      - 'host \S+ \S*_uplink_failover\[\] gained upstream_routers\.'
+      - 'host \S+ \S*lineinfile\[/etc/overlay-ovn/optional-roles\].*\bline=uplink_failover\b'
+      - '^update: added \S+ /etc/systemd/system/\S*overlay-ovn-uplink-(monitor|failover)\.service: '
+      - '^update: \S+ active units gained overlay-ovn-uplink-(monitor|failover)\.service$'
   - corrects: Default actions let UDP to the DHCP ports of any address pass.
     differences:
       - '(added|removed) row ACL\[\S+ 200 .*udp\.dst == 67\)'

@@ -91,3 +91,6 @@ def test_which_parents_are_watched(fabric):
     result = task.run_uplink_failover({**params, "gateway": True, "ovs_connection": [chassis.server.endpoint]}, True)
     assert result["uplinks"] == {"UPLINK": ["outside"], "BOND": ["member1", "member2"], "LINUX": [], "EMPTY": [], "PATCH": []}
     assert len(result["warnings"]) == 3
+    default = {"optional": True, "upstream_routers": {"UPLINK": ["198.18.1.1"], "BOND": ["127.0.0.1"]}}
+    result = task.run_uplink_failover({**params, **default, "gateway": True, "ovs_connection": [chassis.server.endpoint]}, True)
+    assert (result["uplinks"]["UPLINK"], result["uplinks"]["BOND"], result["warnings"]) == (["outside"], [], [])
