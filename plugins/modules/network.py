@@ -364,8 +364,9 @@ options:
         default: l2proxy
       shared_switch:
         description:
-          - Whether all networks on the uplink share one external logical switch, which more than 50 networks need to answer ARP and
-            neighbor discovery. By default, each network has its own, as in LXD.
+          - Whether all networks on the uplink share one external logical switch. Without it, a gateway answers ARP and neighbor discovery
+            for at most 57 networks, and further ones are rejected.
+          - If you omit this option, the switch is shared once a gateway has more than 50 networks, and a shared switch stays.
           - Changing this option briefly interrupts external traffic, but keeps addresses, gateways and open connections.
         type: bool
         version_added: 0.3.0

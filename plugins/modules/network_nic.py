@@ -214,8 +214,7 @@ options:
         OVN activates the port on any chassis where the NIC is attached.
       - Changing this option moves the port immediately. For a live migration, set O(migrate_to) first.
       - With a comma-separated list, which requires OVN 22.06 or later, the port works on each listed chassis that has its interface. Load
-        balancers do not check the health of such a NIC. Before OVN 24.03.5 and 24.09.2, only the first chassis reliably follows a gateway
-        failover.
+        balancers do not check the health of such a NIC.
       - With O(state=absent), the NIC is not deleted if it is currently assigned to a chassis other than this one.
     type: str
   migrate_to:

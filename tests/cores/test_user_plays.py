@@ -184,7 +184,6 @@ def test_a_play_for_all_hosts_skips_a_host_that_returns_later(cloud, ending, con
     ],
 )
 def test_a_job_warns_about_a_list_that_it_cannot_evaluate_and_does_not_apply(cloud, job, variable):
-    cloud.variables["ovn_max_gateways"] = 1
     assert cloud.play([membership(cloud, "evacuated")]).status == 0
     cloud.variables.update({variable: "{{ lists[colour] }}", "lists": {"blue": []}})
     if job == "host_firewall":

@@ -14,7 +14,7 @@ from traffic import Flow
 
 MATRIX = Path(__file__).parents[1]
 # The inventory files of each layout, in the order in which the site grows.
-LAYOUTS = {"no_witness": [], "cold_standby": ["cold_standby"], "witness": ["cluster"], "three_gateways": ["cluster", "third_gateway"]}
+LAYOUTS = {"no_witness": ["no_witness"], "cold_standby": [], "witness": ["cluster"], "three_gateways": ["cluster", "third_gateway"]}
 ROLES = ("active", "standby")
 # The role of host2 in each network, and the network's uplink.
 NETWORKS = {1: ("active", "physical"), 2: ("standby", "physical"), 3: ("active", "bridge"), 4: ("standby", "bridge")}

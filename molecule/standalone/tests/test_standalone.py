@@ -438,7 +438,7 @@ def test_second_host_joins_as_a_standby() -> None:
     assert not re.search("ufw allow|RETRYING.*Ping", run("site", *TWO_HOSTS).text)
     again = run("site", *TWO_HOSTS)
     assert not any(again.changed.values()) and "test packets" not in again.text
-    assert_host1_is_active("host1", "host2")
+    assert_host1_is_active("host1")
 
 
 @LONG
@@ -448,17 +448,16 @@ def test_evacuated_host_returns_only_with_a_working_tunnel() -> None:
         assert "from 198.18.0.11 to any port 6081" in run("return_to_service", *TWO_HOSTS, fails=True, ovn_hosts="host2").text
         assert_host1_is_active("host1")
     run("return_to_service", *TWO_HOSTS, ovn_hosts="host2")
-    assert_host1_is_active("host1", "host2")
+    assert_host1_is_active("host1")
 
 
 @LONG
 def test_cold_standby_takes_over_during_an_evacuation() -> None:
-    assert "ovn_max_gateways: 1" in run("site", *TWO_HOSTS, "--check").text
-    assert "A crash of" not in run("site", *TWO_HOSTS, ovn_max_gateways=1).text
+    assert "A crash of" not in run("site", *TWO_HOSTS).text
     assert_host1_is_active("host1")
-    run("evacuate", *TWO_HOSTS, ovn_hosts="host1", ovn_max_gateways=1)
+    run("evacuate", *TWO_HOSTS, ovn_hosts="host1")
     assert comes_true(lambda: source_address(C1) == "198.18.0.12")
-    run("return_to_service", *TWO_HOSTS, ovn_hosts="host1", ovn_max_gateways=1)
+    run("return_to_service", *TWO_HOSTS, ovn_hosts="host1")
     assert_host1_is_active("host1")
 
 
@@ -468,7 +467,6 @@ def test_cold_standby_takes_over_during_an_upgrade() -> None:
     run(
         "upgrade",
         *TWO_HOSTS,
-        ovn_max_gateways=1,
         ovn_manage_packages=False,
         ovn_upgrade_tasks=str(INVENTORY.parent / "files" / "fetch_page.yml"),
     )
@@ -478,7 +476,7 @@ def test_cold_standby_takes_over_during_an_upgrade() -> None:
 
 @LONG
 def test_failover_changes_the_source_address() -> None:
-    run("site", *TWO_HOSTS, ovn_networks=[{**NETWORK, "chassis_order": ["host2", "host1"]}])
+    run("site", *TWO_HOSTS, ovn_max_gateways=2, ovn_networks=[{**NETWORK, "chassis_order": ["host2", "host1"]}])
     assert comes_true(lambda: source_address(C1) == "198.18.0.12", 60)
     # Failover after a crash would need a third chassis.
     sh("systemctl stop ovn-controller", "host2")

@@ -21,7 +21,6 @@ pytestmark = LONG
 COPY = STATE / "two-hosts"
 C2 = Instance("c2", "host2", "net1", "c2")
 VARIABLES = {
-    "ovn_max_gateways": 1,
     "ovn_instances": [INSTANCE, {"name": "c2", "host": "host2", "nics": [{"network": "net1", "netns": "c2", "configure_netns": True}]}],
 }
 GUIDE = (GUIDES / "guide_recovery.rst").read_text()

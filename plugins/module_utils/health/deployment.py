@@ -23,7 +23,7 @@ from ..cluster.files import CLUSTERED, read_file, read_log, records
 from ..cluster.places import ARGUMENTS as PLACES
 from ..errors import InvalidInput
 from ..firewall.ports import source_address
-from ..model.marks import KIND_MARK, NETWORK_MARK, ORIGIN_MARK, PAUSED_AGING
+from ..model.marks import DERIVED_MARK, KIND_MARK, NETWORK_MARK, ORIGIN_MARK, PAUSED_AGING
 from ..model.stored_format import newer_format
 from ..ovsdb import operations as op
 from ..ovsdb.endpoint import Endpoint, Tls, parse_endpoints
@@ -185,7 +185,9 @@ def _contents(params: dict[str, Any], client: _Client, southbound: dict[str, Any
     networks = {marks.get(NETWORK_MARK, ""): marks.get(ORIGIN_MARK, "") for marks in rows if marks.get(KIND_MARK) == "networks"}
     names = {row["_uuid"][1]: row["chassis_name"] for row in tables.get("HA_Chassis", ())}
     for group in tables.get("HA_Chassis_Group", ()):
-        if (network := dict(group["external_ids"][1]).get(NETWORK_MARK)) in networks:
+        marks = dict(group["external_ids"][1])
+        # The derived groups are those of witnesses, which are not gateways.
+        if (network := marks.get(NETWORK_MARK)) in networks and DERIVED_MARK not in marks:
             members = group["ha_chassis"][1] if group["ha_chassis"][0] == "set" else [group["ha_chassis"]]
             origins[networks[network]].update(names[uuid] for _type, uuid in members)
     return {

@@ -24,6 +24,8 @@ class GatewayLimit:
     eligible: Mapping[str, Collection[str]]
     # A result of chassis_membership_info.
     membership: Resource
+    # With a limit of 1, these chassis come first for networks without a gateway.
+    preferred: Collection[str] = ()
 
     def apply(self, network: Resource, publishers: Collection[str]) -> dict[str, Any]:
         """Return a network's options with fewer `chassis`. `publishers` are the hosts that publish its ports."""
@@ -63,9 +65,9 @@ class GatewayLimit:
         # An evacuated host attaches its uplinks before it returns.
         attached = {*members, *stored, *network.get("chassis", ()), *groups.evacuated}
         # Only a host that this run has seen may replace a gateway.
-        available = [
-            name for name in (*members, *eligible) if name in members or name in network.get("chassis", ()) and name not in groups.evacuated
-        ]
+        seen = [name for name in eligible if name in network.get("chassis", ()) and name not in groups.evacuated]
+        # If no member is active, one that this run has not seen may be the dead host that caused it.
+        available = [*sorted(members, key=lambda name: name not in seen), *sorted(seen, key=lambda name: name not in self.preferred)]
 
         def preference(name: str) -> tuple[int, bool]:
             return order.index(name) if name in order else len(order), name not in publishers

@@ -13,12 +13,14 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, OvnError, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import LATER, confirmation_request, confirms
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import pooled_labels
+from ansible_collections.overlay.ovn.plugins.module_utils.network.update.layout import cold_standby_effect
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import format_of
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import manages
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import host_values
 
 from ..contract import hooks
 from ..contract.step import Context, PlanError, Result, StepResult, succeeded
+from ..inventory.gateway_groups import GatewayGroups
 from ..inventory.lists import LISTS
 from ..inventory.prune import IDENTITY
 from ..runtime import predicted_acls, run_state
@@ -181,8 +183,32 @@ def _arguments(networks: Networks) -> dict[str, Any]:
     layout = GatewayLayout(networks.site)
     # The inventory of a user's play may list only the host that runs it.
     knows_chassis = networks.work.play_name or len(networks.site.hosts.chassis) > 1 or layout.scale.max_gateways
-    select = layout.complete if networks.site.stored.membership and knows_chassis else layout.scale.limited
-    return {**networks.site_arguments, "networks": select(ServingGateways(networks.site).complete(networks.site_arguments["networks"]))}
+    entries = ServingGateways(networks.site).complete(networks.site_arguments["networks"])
+    if networks.site.stored.membership and knows_chassis:
+        entries = layout.complete(entries)
+    elif layout.scale.requested_limit:
+        entries = layout.scale.limited(entries)
+    return {**networks.site_arguments, "networks": entries}
+
+
+def _needs_memberships(site: Site) -> bool:
+    """Return whether a limit on the gateways applies. The default one must not make a teardown depend on the southbound database."""
+    scale = Scale(site)
+    return bool(scale.requested_limit or scale.defaults_to_standby and site.db.southbound and not site.run.removing)
+
+
+def _report_new_standbys(site: Site, entries: list[Resource]) -> None:
+    """Name the gateways that the default for two chassis removes, as it does after a third chassis has left."""
+    if site.run.removing or site.db.accepted_format == LATER or not Scale(site).defaults_to_standby:
+        return
+    groups = GatewayGroups(site.stored.membership)
+    leaving: dict[str, list[str]] = {}
+    for entry in entries:
+        gateways = {*groups.members(entry), *groups.away(entry)}.difference(groups.of(entry).get("standby", ()))
+        for name in gateways.intersection(entry.get("chassis_standby", ())):
+            leaving.setdefault(name, []).append(entry["name"])
+    for name, networks in sorted(leaving.items()):
+        journal.notice(cold_standby_effect(name, networks))
 
 
 def _review_gateways(networks: Networks, entries: list[Resource]) -> None:
@@ -257,10 +283,11 @@ def prepare(context: Context) -> NetworkWork:
     uplinks = {each.get("network") or "none" for each in site.resources.networks if "chassis" not in each}
     needed = len(site.hosts.chassis) > 1 or not uplinks <= {"none", *networks.attached_gateways}
     has_gateways = networks.work.plan and networks.work.plan.stored_is_current or stored.networks_and_gateways(context, needed)
-    if not has_gateways and Scale(site).max_gateways:
+    if not has_gateways and _needs_memberships(site):
         stored.membership(context)
     arguments = {**_arguments(networks), **networks.write_arguments}
     _review_gateways(networks, arguments["networks"])
+    _report_new_standbys(site, arguments["networks"])
     if site.run.check_mode and not site.run.removing:
         run_state.save(PREDICTED_RESOURCES.of(site.hosts.site_id), {kind: arguments[kind] for kind in NIC_DEPENDENCIES})
     if site.run.check_mode and site.run.simulation != "never" or must_simulate(site):

@@ -5,12 +5,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.network.network.shared_switch import SEPARATE_SWITCHES
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries
 
-from ..reports.health.capacity import SEPARATE_SWITCHES, uplink_findings
+from ..reports.health.capacity import uplink_findings
 from ..settings.networks import Networks
 from ..settings.resources import Resource
 from ..settings.scale import NORTHD, Scale
@@ -51,11 +53,20 @@ def _uplinks(networks: Networks, remaining: Mapping[str, Resource]) -> Iterator[
         members[each["name"]] = {*members.get(each["name"], ()), *map(str, each.get("chassis", ()))} - set(
             map(str, each.get("chassis_absent", ()))
         )
-    for name, uplink in {each["name"]: each for each in (*stored.document.get("uplinks", ()), *networks.used_uplinks)}.items():
-        for finding in uplink_findings(
-            uplink, [members.get(network, ()) for network, each in remaining.items() if each.get("network") == name]
-        ):
+    before = {each["name"]: each for each in stored.document.get("uplinks", ())}
+    listed = {each["name"]: each for each in networks.used_uplinks}
+    for name, uplink in (before | listed).items():
+        gateways = [members.get(network, ()) for network, each in remaining.items() if each.get("network") == name]
+        if name in listed and uplink.get("shared_switch") is None:
+            uplink = {**uplink, "shared_switch": before.get(name, {}).get("shared_switch") or _is_crowded(gateways)}
+        for finding in uplink_findings(uplink, gateways):
             yield f"{finding.message}. {finding.remedy}"
+
+
+def _is_crowded(gateways: Iterable[Iterable[str]]) -> bool:
+    """Return whether the networks module will share the switch of an uplink, given the gateways of each of its networks."""
+    counts = Counter(chassis for each in gateways for chassis in each)
+    return any(count > SEPARATE_SWITCHES for count in counts.values())
 
 
 def _gateways(scale: Scale) -> Iterator[str]:

@@ -82,11 +82,18 @@ class GatewayLayout(RoleSettings):
 
     def _with_reserves(self, entry: Resource, given: Resource) -> Resource:
         group, gateways = self.groups.of(entry), self.gateways(entry, given)
-        options: dict[str, list[str]] = {"chassis_standby": []} if group.get("standby") else {}
+        options: dict[str, list[str]] = {"chassis_standby": self._waiting(entry, given, gateways)} if group.get("standby") else {}
         witnesses = self._witnesses(entry, gateways) if self.uses_witness and len(gateways) == 2 else []
         if witnesses or group.get("witness_candidates"):
             options["chassis_witnesses"] = witnesses
         return {**options, **entry}
+
+    def _waiting(self, entry: Resource, given: Resource, gateways: Collection[str]) -> list[str]:
+        """Return the cold standbys that remain because they become gateways only in a run that includes them."""
+        if self.scale.max_gateways or "chassis" in given or self.groups.of(entry)["uplink"] != entry.get("network"):
+            return []
+        eligible = set(self.scale.gateways.get(entry["network"], ())).difference(gateways, listed(entry, "chassis_absent"))
+        return [name for name in self.groups.of(entry)["standby"] if name in eligible]
 
     def _witnesses(self, entry: Resource, gateways: Collection[str]) -> list[str]:
         """Return the candidates. Current ones stay, and new ones are spread, because a witness loads the flows of its networks."""

@@ -11,6 +11,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, I
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import host_uplinks
 
+from ..inventory.booleans import is_enabled
 from ..inventory.gateway_limit import GatewayLimit
 from ..inventory.lists import host_listeners
 from .exports import exported
@@ -29,8 +30,21 @@ class Scale(RoleSettings):
     """An unset variable leaves OVN as it is. Invalid values raise InvalidInput."""
 
     @property
-    def max_gateways(self) -> int | None:
+    def requested_limit(self) -> int | None:
         return self._number("ovn_max_gateways", 1)
+
+    @property
+    def max_gateways(self) -> int | None:
+        return 1 if self.defaults_to_standby else self.requested_limit
+
+    @cached_property
+    def defaults_to_standby(self) -> bool:
+        """Whether the site has two gateways and no chassis that could be their witness. Uplink failover needs both gateways."""
+        hosts = self.site.hosts
+        if self.requested_limit or not len(hosts.chassis) == len(hosts.gateways) == 2:
+            return False
+        scopes = [self.variables, *(self.site.hostvars[host] for host in hosts.gateways)]
+        return not any(is_enabled(each.optional("ovn_uplink_failover")) for each in scopes)
 
     @exported
     def northd_options(self) -> dict[str, str]:
@@ -73,7 +87,10 @@ class Scale(RoleSettings):
         if not self.max_gateways:
             return entries
         site = self.site
-        limit = GatewayLimit(self.max_gateways, self.gateways, site.stored.membership)
+        # An evacuation needs the central host anyway, so as the gateway it is the only host whose crash stops external traffic.
+        central = site.hosts.central if self.defaults_to_standby else []
+        preferred = [site.hosts.system_ids.get(host, host) for host in central]
+        limit = GatewayLimit(self.max_gateways, self.gateways, site.stored.membership, preferred)
         return [
             entry if "chassis" in given else limit.apply(entry, self.publishers.get(entry["name"], ()))
             for given, entry in zip(site.resources.networks, entries)

@@ -45,12 +45,13 @@ argument_specs:
         default: ovn_gateways
       ovn_max_gateways:
         description:
-          - Maximum number of gateways for each network that does not set C(chassis). By default, there is no limit.
+          - Maximum number of gateways for each network that does not set C(chassis). The default is V(1) if the site has only two chassis
+            and does not set C(ovn_uplink_failover) to V(true). Otherwise, there is no limit.
           - The standby gateways with the lowest priorities leave. The active gateway, the hosts in C(chassis_order) and hosts that publish
             ports of the network always stay. If you raise or remove the limit, a joining host can become the active gateway.
           - With V(1), only one host stays, and the others are cold standbys for evacuations. The gateway is the first host
-            in C(chassis_order), or else a host that publishes ports of the network, the current gateway or the first gateway host. Use
-            this value if you have only two chassis.
+            in C(chassis_order), or else a host that publishes ports of the network, the current gateway or the first gateway host. The
+            default for two chassis prefers the central host to the first one.
         type: int
         version_added: 0.3.0
       ovn_gateway_handover: &gateway_handover
@@ -985,8 +986,9 @@ argument_specs:
             elements: str
           shared_switch:
             description:
-              - Whether all networks on the uplink share one external logical switch, which more than 50 networks need to answer ARP and
-                neighbor discovery. By default, each network has its own, as in LXD.
+              - Whether all networks on the uplink share one external logical switch. Without it, a gateway answers ARP and neighbor
+                discovery for at most 57 networks, and further ones are rejected.
+              - If you omit this option, the switch is shared once a gateway has more than 50 networks, and a shared switch stays.
               - Changing this option briefly interrupts external traffic, but keeps addresses, gateways and open connections.
             type: bool
             version_added: 0.3.0

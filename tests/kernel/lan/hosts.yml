@@ -4,6 +4,8 @@
 ---
 # The hosts for tests/test_lan.py. host3 is the router of the physical networks, and does not run OVN.
 all:
+  vars:
+    ovn_max_gateways: 2  # the benchmark compares both gateways
   children:
     ovn_central:
       hosts:

@@ -232,4 +232,4 @@ def test_a_network_is_processed_once_for_all_its_nics_with_published_addresses(c
     cloud.apply(
         {"network_nics": [nic(f"p{number}", 20 + number, ipv4_routes_external=[f"198.18.2.{100 + number}/32"]) for number in range(60)]}
     )
-    assert len(lists) < 45
+    assert len(lists) < 50

@@ -154,11 +154,11 @@ def test_a_renamed_network_is_not_an_orphan(site):
 def test_a_resource_that_is_taken_over_concurrently_survives(site, monkeypatch):
     def take_over(*args, **options):
         monkeypatch.undo()
-        outdated = change.compile_or_postpone(*args, **options)
+        outdated = change.compile_within_capacity(*args, **options)
         site.apply({"network_forwards": WHOLE["network_forwards"]}, origin="other", force=True)
         return outdated
 
-    monkeypatch.setattr(change, "compile_or_postpone", take_over)
+    monkeypatch.setattr(change, "compile_within_capacity", take_over)
     assert not site.apply({**WHOLE, "network_forwards": []}, **PRUNE)["changed"]
 
 

@@ -19,7 +19,7 @@ from ..acl.conftest import Site
 from ..health.conftest import run
 from ..traffic.random_sites import UPLINK
 
-SEPARATE = {**UPLINK, "ipv4_routes": ["198.18.7.0/24", "10.0.0.0/8"]}
+SEPARATE = {**UPLINK, "ipv4_routes": ["198.18.7.0/24", "10.0.0.0/8"], "shared_switch": False}
 SHARED, SWITCH = {**SEPARATE, "shared_switch": True}, "overlay-uplink-UPLINK-ls-shared"
 TABLES = ("Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port", "ACL", "NAT", "HA_Chassis")
 

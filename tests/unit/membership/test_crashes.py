@@ -64,10 +64,11 @@ class Hosts(GatewaySite):
         for one, other in permutations([*self.hosts, third], 2):
             one.vsctl(f"wait-until Interface ovn-{other.name}-0 ofport>0")
         self.northbound, self.third, self._ports = northbound, third, count(1024)
+        self.nics = list(NICS)
 
     def deploy(self, **variables):
         self.variables.update(variables)
-        self.apply(network_nics=NICS)
+        self.apply(network_nics=self.nics)
         wait_for_chassis(self.northbound)
         for one, other in permutations([*self.hosts, self.third], 2):
             one.appctl("tnl/neigh/set", "br-phys", other.address, other.mac)
@@ -75,9 +76,9 @@ class Hosts(GatewaySite):
 
     def leaves(self, sender, through):
         """Return whether a packet of an instance reaches the uplink of a gateway, with the router's address."""
-        nic, port = NICS[sender], next(self._ports)
+        nic, port = self.nics[sender], next(self._ports)
         segment = Segment(nic["hwaddr"], ROUTER, nic["ipv4_address"], "198.19.0.1", port, 80, port)
-        self.hosts[sender].appctl("netdev-dummy/receive", "vm", segment.frame().hex())
+        [*self.hosts, self.third][sender].appctl("netdev-dummy/receive", "vm", segment.frame().hex())
         for _attempt in range(50):
             time.sleep(0.02)
             if any(
@@ -143,6 +144,17 @@ def test_two_gateways_need_the_witness(hosts, shared_switch):
 
     hosts.deploy(ovn_gateway_witness=False)
     until(lambda: not hosts.bfd_is_up(0, 2))
+
+
+def test_an_instance_on_the_second_host_of_its_list_follows_a_failover(hosts):
+    addresses = {"hwaddr": "02:00:00:00:00:12", "ipv4_address": "10.10.0.12"}
+    hosts.nics.append({"network": "web", "instance": "vm", **addresses, "requested_chassis": "hv0,hv2"})
+    hosts.third.plug({"vm": "overlay-web-instance-vm-eth0"})
+    hosts.deploy(ovn_gateway_witness=False)
+    until(lambda: hosts.bfd_is_up(0, 2) and hosts.bfd_is_up(1, 2))
+    until(lambda: hosts.leaves(2, through=0))
+    with hosts.crashed(0):
+        until(lambda: hosts.leaves(2, through=1))
 
 
 def test_a_cold_standby_does_no_harm_and_replaces_a_crashed_gateway(hosts):

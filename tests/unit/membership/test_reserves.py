@@ -58,6 +58,7 @@ def test_an_existing_network_gets_a_witness_and_keeps_its_gateways(site, cluster
 
 
 def test_the_witness_follows_evacuation_and_decommissioning(site, cluster):
+    site.variables["ovn_max_gateways"] = 2
     site.apply()
     first, second = site.group()["witness_candidates"]
     for name, state, expected in [
@@ -166,3 +167,32 @@ def test_the_limit_keeps_the_active_gateway(site, cluster, active, other, state)
     site.apply()
     site.set(other, "present")
     assert roles(site) == ([active], [other]) and not site.group()["witness"] and site.is_settled()
+
+
+@pytest.mark.parametrize(
+    ("variables", "expected"),
+    [
+        ({}, (["host2"], ["host1"])),
+        ({"ovn_uplink_failover": "false"}, (["host2"], ["host1"])),
+        ({"ovn_uplink_failover": True}, (["host1", "host2"], [])),
+        ({"ovn_max_gateways": 2}, (["host1", "host2"], [])),
+    ],
+)
+def test_two_chassis_get_a_cold_standby_beside_the_central_host(site, variables, expected):
+    site.chassis = {"host2": {}, "host1": {}}  # the first one is the central host
+    site.variables.update(variables)
+    site.apply()
+    assert roles(site) == expected and site.is_settled()
+
+
+def test_a_site_shrinks_to_two_chassis_and_grows_again(site, cluster):
+    site.apply()
+    cluster.bind("cr-overlay-web-lr-lrp-ext", "host2")
+    site.chassis = {"host1": {}, "host2": {}}
+    site.apply(limit=["host1"])
+    assert roles(site) == (["host2"], ["host1"]) and not site.group()["witness"] and site.is_settled()
+    site.chassis["host3"] = {}
+    site.apply(limit=["host3"])
+    assert roles(site) == (["host2"], ["host1"])
+    site.apply()
+    assert roles(site) == (["host1", "host2"], []) and site.group()["witness"] == "host3" and site.is_settled()

@@ -10,12 +10,15 @@ from contextlib import closing
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.host.chassis.southbound import Bound, _read_registered
+from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.endpoint import Tls, parse_endpoints
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.placement import activated_chassis
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import networks_info
 from ansible_collections.overlay.ovn.plugins.plugin_utils.eda.events import Watch
 
+from ...support.cloud import UPLINK
 from ...support.frames import ACK, SYN, Segment
+from ..health.conftest import run
 from ..listeners.conftest import Tasks, compiled
 from ..reach.conftest import Site, params
 from ..traffic.test_rules import SITE, balancer
@@ -126,3 +129,23 @@ def test_restrictive_acls_cause_one_warning(northbound):
         True,
         False,
     ]
+
+
+def test_witness_ports_follow_the_additional_chassis(northbound):
+    north = {"nb_connection": [northbound.endpoint]}
+    run("networks", uplinks=[UPLINK], networks=[{**NETWORK, "network": "UPLINK", "ipv4_nat": True, "chassis": ["hv0"]}], **north)
+
+    def witnesses(instance, **options):
+        run("network_nic", network="net1", instance=instance, **options, **north)
+        assert not run("networks_info", **north)["drift"]
+        columns = {"Logical_Switch_Port": "name", "HA_Chassis": "chassis_name"}
+        ports, members = northbound.session().read([op.select(table, [], [name]) for table, name in columns.items()])
+        found = sorted(row["chassis_name"] for row in members if row["chassis_name"] != "hv0")
+        assert sum(row["name"].endswith("-witness") for row in ports) == len(found)
+        return found
+
+    assert witnesses("a", requested_chassis="hv1") == []
+    assert witnesses("a", requested_chassis="hv1,hv2,hv3") == ["hv2", "hv3"]
+    assert witnesses("b", requested_chassis="hv1", migrate_to="hv2", owner="other") == ["hv2", "hv3"]
+    assert witnesses("a", state="absent") == ["hv2"]
+    assert witnesses("b", requested_chassis="hv2", owner="other") == []

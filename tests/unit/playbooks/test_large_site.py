@@ -7,13 +7,13 @@ from __future__ import annotations
 
 import pytest
 
-from ...support.cloud import UPLINK, Cloud
+from ...support.cloud import Cloud
 from ..acl.conftest import Site
 
 pytestmark = pytest.mark.long
 
 
-def test_following_the_warning(short_path, schema_root, request):
+def test_the_shared_switch_and_the_recommended_settings(short_path, schema_root, request):
     cloud = Cloud(short_path, schema_root, hosts=3, instances=0, networks=51)
     request.addfinalizer(cloud.stop)
     cloud.register_chassis()
@@ -36,15 +36,14 @@ def test_following_the_warning(short_path, schema_root, request):
             options.get("northd-backoff-interval-ms"),
         )
 
-    assert "shared_switch" in site()
+    assert "Set shared_switch" not in site()
     cloud.variables.update(
-        ovn_uplinks=[{**UPLINK, "shared_switch": True}],
         ovn_max_gateways=2,
         ovn_northd_probe_interval=60000,
         ovn_northd_backoff_interval=300,
         ovn_gateway_detection_time=600,
     )
-    assert "northd_probe_interval" in site("--check") and state() == (102, 153, 0, None, None)
+    assert "northd_probe_interval" in site("--check") and state() == (52, 153, 0, None, None)
     assert "move network" not in site() and state() == (52, 102, 51, "60000", "300")
     assert {"bfd-min-rx": "200", "bfd-min-tx": "200", "bfd-mult": "3"}.items() <= rows("NB_Global")[0]["options"].items()
     unchanged = site()

@@ -28,7 +28,7 @@ STAGES = ("--tags", "uplinks,networks")
 @pytest.fixture
 def cloud(tmp_path_factory, schema_root):
     made = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=0, networks=2)
-    made.variables["ovn_uplinks"] = [UPLINK, dict(OTHER)]
+    made.variables.update(ovn_uplinks=[UPLINK, dict(OTHER)], ovn_max_gateways=2)
     made.variables["ovn_networks"][1]["network"] = "OTHER"
     yield made
     made.stop()

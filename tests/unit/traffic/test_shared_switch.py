@@ -11,6 +11,8 @@ from contextlib import ExitStack
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import uplink_capacity
+
 from ...support.fabric import OUTSIDE, DummyChassis
 from ...support.lan import ROUTER
 from ...support.tenants import network, nic, uplinked
@@ -46,13 +48,15 @@ def test_status_names_an_address_that_does_not_answer(fabric, stack):
 
 
 @pytest.mark.long
-def test_the_option_repairs_an_overfull_uplink(fabric, stack):
+def test_the_default_repairs_an_overfull_uplink(fabric, stack, monkeypatch):
     uplink = CrowdedUplink(fabric, stack, gateways=1)
-    uplink.deploy(70, listen=())
+    with monkeypatch.context() as patch:  # as an earlier release allowed
+        patch.setattr(uplink_capacity, "ANSWERING_NETWORKS", 70)
+        uplink.deploy(70, listen=(), shared_switch=False)
     findings, _outbound, unanswered = uplink.status()
     print("unanswered of 70:", Counter("NDP" if ":" in each else "ARP" for each in unanswered))
     assert findings == {"router-address", "uplink-capacity"} and unanswered == uplink.unanswered(patience=3)
-    uplink.switch(True)
+    uplink.deploy(70, listen=())
     check(uplink)
 
 

@@ -132,6 +132,8 @@ class DocumentChange:
     update: str | None = None
     # Whether to raise UpdateNeeded instead of converting resources.
     postpones_update: bool = field(default=False, compare=False)
+    # The listed uplinks that get the shared switch because of the number of their networks.
+    crowded_uplinks: frozenset[str] = frozenset()
     drain: Drain | None = None
     hosts: HostAddresses = NO_HOSTS
     reserved_ranges: dict[str, list[IPv4Network]] = field(default_factory=dict)
@@ -435,6 +437,7 @@ class _Compiler:
             address = name, KINDS[name].identity(options)
             self._require_once(address, path)
             self.given[address] = path
+            options = self._with_switch(address, options)
             self.readings[address] = Reading(self._with_place(address, self._with_base(address, options)), path)
             if address in self.homes:
                 self.readings[address].stored = self.homes[address][0].options
@@ -448,6 +451,13 @@ class _Compiler:
         kept = [home.options.get("base_name") for home in self.homes.get(address, ())]
         base = options.get("base_name") or next(iter(kept), default_base(address[0], options[RENAMED_FROM]))
         return {**options, RENAMED_FROM: None, "base_name": None if base == default_base(address[0], options["name"]) else base}
+
+    def _with_switch(self, address: Address, options: dict) -> dict:
+        """An uplink that omits shared_switch keeps a shared switch, except in a rollback."""
+        if address[0] != "uplinks" or options.get("shared_switch") is not None or self.change.in_place:
+            return options
+        has_switch = address in self.homes and self.homes[address][0].options.get("shared_switch")
+        return {**options, "shared_switch": True} if has_switch or options["name"] in self.change.crowded_uplinks else options
 
     def _with_place(self, address: Address, options: dict) -> dict:
         there = self.readings.get(address) if self.change.in_place and address[0] == "network_nics" else None

@@ -30,11 +30,23 @@ def witness_rows(names: Names, witness: str | None, current: Collection[str]) ->
             if current
             else []
         )
-    group = row(nb.HA_CHASSIS_GROUP, (names.witness_group,), {"external_ids": derived_marks(names)})
-    port = {"type": "external", "enabled": False, "ha_chassis_group": group.ref, "external_ids": derived_marks(names)}
+    group, port = _group_and_port(names, names)
     return [
         group,
         row(nb.HA_CHASSIS, (witness,), {"priority": 1, "external_ids": network_marks(names)}, parent=group.ref),
         *(row(nb.HA_CHASSIS, (name,), state="absent", parent=group.ref) for name in current if name != witness),
-        row(nb.LOGICAL_SWITCH_PORT, (names.witness_port,), port, parent=switch),
+        port,
     ]
+
+
+def host_witness_rows(names: Names, chassis: str) -> list[Row]:
+    """Return the rows of a further witness port, which always stays on one chassis."""
+    group, port = _group_and_port(names, Names(f"{names.base}:{chassis}"))
+    return [group, row(nb.HA_CHASSIS, (chassis,), {"priority": 1, "external_ids": derived_marks(names)}, parent=group.ref), port]
+
+
+def _group_and_port(network: Names, witness: Names) -> tuple[Row, Row]:
+    marks = derived_marks(network)
+    group = row(nb.HA_CHASSIS_GROUP, (witness.witness_group,), {"external_ids": marks})
+    columns = {"type": "external", "enabled": False, "ha_chassis_group": group.ref, "external_ids": marks}
+    return group, row(nb.LOGICAL_SWITCH_PORT, (witness.witness_port,), columns, parent=refs_of(network).internal_switch)

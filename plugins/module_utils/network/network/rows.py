@@ -29,6 +29,7 @@ from ..listener.shared_rows import shared_rows
 from ..nic.dhcp import dhcp_rows
 from ..nic.dns_bypass import dns_bypass_rows
 from ..nic.dns_claims import has_irregular_names
+from ..nic.host_witnesses import additional_chassis_rows
 from ..nic.port_security import port_security_rows, port_security_scopes
 from ..nic.resolvers import resolver_rows
 from ..nic.route_nat import route_nat_rows
@@ -64,6 +65,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
     return [
         *rows,
         *_reserve_rows(settings, refs, former, document.observed),
+        *additional_chassis_rows(settings, document),
         *(provider_rows(network, document) if settings.provider else address_set_rows(settings, refs, _behind(settings, document))),
         row(nb.PORT_GROUP, refs.port_group.key, {"external_ids": network_marks(settings.names)}),
         *network_acl_rows(network, document),

@@ -19,6 +19,9 @@ from ..base.refs import refs_of
 from ..state.settings import Settings
 from ..state.uplink import Uplink
 
+# The most networks with separate switches on one gateway: by default, and before some may not answer ARP. See the sizing guide.
+SEPARATE_SWITCHES, ANSWERING_NETWORKS = 50, 57
+
 
 def shared_switch_rows(uplink: Uplink | None, former: Uplink | None) -> list[Row]:
     """Return the switch and its localnet port, or the deletion of a switch that the uplink had before."""

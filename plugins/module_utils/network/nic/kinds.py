@@ -27,6 +27,7 @@ from .dhcp import nic_dhcp_rows
 from .dns_bypass import exposed_nics
 from .dns_claims import has_irregular_name
 from .guest_routes import route_dependents
+from .host_witnesses import additional_chassis
 from .port_security import uses_port_security
 from .read import network_around, read_nic
 from .resolvers import diverted_servers
@@ -95,6 +96,7 @@ def _affects_network(nics: list[Nic | None], network: str, document: Document, f
         reasons.append(_affects_resolvers(nics, settings, document))
         reasons.append(_affects_trunk(nics, settings))
         reasons.append(len({bool(nic and has_irregular_name(nic, settings)) for nic in nics}) > 1)
+        reasons.append(_affects_witnesses(nics, settings))
         reasons.append(_affects_filters(nics, settings, document, former))
     reasons.append(bool(exposed_nics(network, document)) != bool(exposed_nics(network, former)))
     reasons.append(_affects_publishing(nics, network, document))
@@ -132,6 +134,11 @@ def _affects_exemptions(nics: list[Nic | None], settings: Settings) -> bool:
 def _affects_trunk(nics: list[Nic | None], settings: Settings) -> bool:
     modes = {bool(nic and nic.promiscuous) for nic in nics}
     return bool(settings.provider) and len(modes) > 1
+
+
+def _affects_witnesses(nics: list[Nic | None], settings: Settings) -> bool:
+    chassis = {additional_chassis(nic, settings) for nic in nics}
+    return len(chassis) > 1
 
 
 def _affects_publishing(nics: list[Nic | None], network: str, document: Document) -> bool:

@@ -25,6 +25,7 @@ from .dns_answers import changed_dns_answers
 from .dns_duplicates import ambiguous_dns_names
 from .forged_sources import guarded_sources, overridden_custom_rules
 from .guest_routes import changed_guest_routes
+from .layout import new_cold_standbys, newly_shared_switches
 from .managed_bridges import closed_bridge_paths
 from .translated_routes import newly_translated_routes
 from .update import Update
@@ -46,6 +47,8 @@ CHANGED_DEFAULTS: tuple[Callable[[Update], Iterator[str]], ...] = (
     changed_guest_routes,
     closed_bridge_paths,
     newly_translated_routes,
+    new_cold_standbys,
+    newly_shared_switches,
 )
 
 

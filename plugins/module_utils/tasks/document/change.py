@@ -23,16 +23,16 @@ from ...run import uncollected
 from ..gateway.liveness import require_successors
 from .alone import judge_alone
 from .assumed_resources import assumed_result, only_lacks_references
-from .confirmation import compile_or_postpone, require_confirmation
+from .confirmation import require_confirmation
 from .other_routes import check_other_routes, report_site_peerings
 from .prune_protection import protected_networks
-from .release_warnings import release_warnings
 from .replaced_switches import check_replaced_switches
 from .staging import STAGED, StagingNeeded, can_stage, stage, staging_rows
 from .stale_neighbours import forget_stale
 from .stale_udp import stale_streams
 from .tunnel_types import require_geneve
 from .unprobed_backends import drop_unprobed
+from .uplink_capacity import compile_within_capacity
 
 # Who failed so often looks at everything: marks that somebody took away by hand, say, are no other writers.
 NARROW_ATTEMPTS = 3
@@ -53,7 +53,7 @@ def run_change(
     except Unreachable:
         judge_alone(change)
         raise
-    if doubts := [*_doubts(last), *release_warnings(last)]:
+    if doubts := _doubts(last):
         result["warnings"] = [*result.get("warnings", ()), *doubts]
     if last.format_changes:
         result["format_changes"] = list(last.format_changes)
@@ -88,9 +88,9 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
     attempts = count(1)
 
     def program(database: Database):
-        seen["last"] = compile_or_postpone(database, change, adopt, whole=whole or next(attempts) > NARROW_ATTEMPTS)
+        seen["last"] = compile_within_capacity(database, change, adopt, whole=whole or next(attempts) > NARROW_ATTEMPTS)
         if change.prune and (occupied := protected_networks(database, seen["last"])):
-            seen["last"] = compile_or_postpone(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
+            seen["last"] = compile_within_capacity(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
         # A prediction only lists the format update, and can precede the task that gives the chassis their tunnel types.
         if not (options.check_mode or options.is_simulation):
             require_confirmation(seen["last"])

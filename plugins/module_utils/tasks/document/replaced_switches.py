@@ -50,7 +50,8 @@ def check_replaced_switches(database: Database, change: Compiled) -> None:
                     "shared_switch",
                     (
                         f"this change deletes external switches that contain rows of your own: {first_few(added)}. "
-                        "Remove those rows first, and create them again on the new switch if you still need them."
+                        "Remove those rows first, and create them again on the new switch if you still need them. "
+                        "To keep separate switches, set shared_switch: false on the uplink."
                     ),
                 )
             ]

@@ -9,12 +9,13 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
 
 from ansible_collections.overlay.ovn.plugins.module_utils.finding import Finding
+from ansible_collections.overlay.ovn.plugins.module_utils.network.network.shared_switch import SEPARATE_SWITCHES
 
 from .site import Result, Site
 
 CHECK = "uplink-capacity"
 # The largest numbers of networks without a warning. The sizing guide has the measured limits.
-SEPARATE_SWITCHES, LEARNED_GATEWAY, SHARED_SWITCH = 50, 100, 500
+LEARNED_GATEWAY, SHARED_SWITCH = 100, 500
 
 
 def uplinks(site: Site) -> Iterator[Finding]:

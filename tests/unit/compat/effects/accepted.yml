@@ -47,6 +47,11 @@
       - 'host \S+ \S*lineinfile\[/etc/overlay-ovn/optional-roles\].*\bline=uplink_failover\b'
       - '^update: added \S+ /etc/systemd/system/\S*overlay-ovn-uplink-(monitor|failover)\.service: '
       - '^update: \S+ active units gained overlay-ovn-uplink-(monitor|failover)\.service$'
+  - corrects: Before OVN 24.03.5, an instance on a further host of its list, or on its destination, missed a gateway failover.
+    differences:
+      - 'added row HA_Chassis_Group\[\S+:h1:witness\]'
+      - 'added row HA_Chassis\[1 h1\] in=HA_Chassis_Group\[\S+:h1:witness\]'
+      - 'added row Logical_Switch_Port\[\S+:h1-ls-int-lsp-witness\]'
   - corrects: Default actions let UDP to the DHCP ports of any address pass.
     differences:
       - '(added|removed) row ACL\[\S+ 200 .*udp\.dst == 67\)'

@@ -34,9 +34,9 @@ def site(chassis, gateways, central, **variables):
     [
         ("a a a", {}, []),
         ("ab a a", {}, []),
-        ("ab ab a", {}, ["ovn_max_gateways: 1"]),
-        ("ab ab a", {"ovn_max_gateways": 1}, []),
-        ("ab ab abc", {}, ["c to ovn_chassis"]),
+        ("ab ab a", {}, []),
+        ("ab ab a", {"ovn_uplink_failover": True}, ["ovn_max_gateways: 1"]),
+        ("ab ab abc", {"ovn_max_gateways": 2}, ["c to ovn_chassis"]),
         ("ab a ab", {}, ["ovn_central"]),
         ("abc ab abc", {}, []),
         ("abc abc abc", {}, []),

@@ -81,7 +81,8 @@ def test_each_module_gets_the_name_that_it_needs():
     site = DistinctSite()
     site.plan()
     networks = site.arguments["networks"]
-    assert pick(networks["networks"][0], "network", "chassis", "encap_mtu") == ("UPLINK", ["node-0", "node-1"], 1400)
+    assert pick(networks["networks"][0], "network", "encap_mtu") == ("UPLINK", 1400)
+    assert pick(networks["networks"][0], "chassis", "chassis_standby") == (["node-1"], ["node-0"])  # h1 publishes a port
     assert networks["network_forwards"][0]["host"] == "node-1"
     assert pick(networks["network_nics"][0], "instance", "instance_id", "name", "requested_chassis") == ("web", "4711", "ens3", "node-1")
     assert pick(site.arguments["h1", "chassis"], "system_id", "encap_ip") == ("node-1", ["198.18.9.2"])

@@ -25,7 +25,8 @@ STATIC = {**SHARED, "ipv4_gateway_hwaddr": "02:00:00:00:00:01", "ipv6_gateway_hw
     ("gateways", "networks", "variables", "expected"),
     [
         (3, 50, {}, []),
-        (3, 51, {}, ["shared_switch"]),
+        (3, 51, {}, []),
+        (3, 101, TUNED, ["ipv4_gateway_hwaddr"]),
         (3, 51, {"ovn_uplinks": [SHARED]}, []),
         (3, 51, {"ovn_uplinks": [{**UPLINK, "shared_switch": "false"}]}, ["shared_switch"]),
         (3, 101, {"ovn_uplinks": [SHARED]}, ["ipv4_gateway_hwaddr", "ovn_northd_probe_interval"]),

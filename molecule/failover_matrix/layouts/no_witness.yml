@@ -3,4 +3,4 @@
 ---
 all:
   vars:
-    ovn_max_gateways: 1
+    ovn_max_gateways: 2
