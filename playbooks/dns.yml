@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Serve the DNS zones of the networks (ovn_dns_zones). With ovn_dns_auto_update, site.yml does this too.
+# Serve the DNS zones of the networks (ovn_dns_zones). site.yml does this too, unless ovn_dns_auto_update is false.
 # Use -e ovn_state=absent to stop serving the zones.
 - name: Validate the inventory and command-line options
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"

@@ -25,8 +25,8 @@ options:
     description:
       - When to create backups, as a calendar expression of systemd.time(7) in the host's time zone. Each backup starts after a random
         delay of up to one minute.
+      - If omitted, an installed timer keeps its schedule, and a new one runs V(daily). A failed immediate run then only causes a warning.
     type: str
-    default: daily
   folder:
     description:
       - The directory on the central host that holds the backups. Each backup is a subdirectory.
@@ -34,9 +34,10 @@ options:
     default: /var/backups/ovn
   keep:
     description:
-      - The number of timestamped backups to keep. Older ones are deleted after each successful backup.
+      - The number of scheduled backups to keep. Their names end with C(-scheduled), and the timer deletes no others.
+      - Fewer are kept if they would take more disk space than they leave free.
+      - If omitted, an installed timer keeps its limit, and a new one keeps V(14).
     type: int
-    default: 14
   timeout:
     description:
       - The maximum time to wait for a database server, in seconds.

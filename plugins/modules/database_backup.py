@@ -33,7 +33,7 @@ options:
   keep:
     description:
       - The number of backups to keep. Older backups are deleted. Only backups that are named with a timestamp (the default) are counted or
-        deleted.
+        deleted. Those of M(overlay.ovn.backup_timer) are not.
     type: int
     default: 14
   interconnect:

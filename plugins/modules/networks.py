@@ -240,6 +240,21 @@ options:
         Existing NICs keep their addresses. The blocks are not stored, so they do not affect other tasks.
     type: dict
     version_added: 0.4.0
+  underlay:
+    description:
+      - Defaults to store for the networks that later tasks create. The C(site) playbook derives them from the hosts.
+    type: dict
+    version_added: 2.0.0
+    suboptions:
+      encap_mtu:
+        description: The default of O(overlay.ovn.network#module:encap_mtu).
+        type: int
+      encap_ip:
+        description: The default of O(overlay.ovn.network#module:encap_ip).
+        type: str
+      encap_ipsec:
+        description: The default of O(overlay.ovn.network#module:encap_ipsec). If omitted, the stored default is kept.
+        type: bool
   uplink_addresses:
     description:
       - A dictionary that maps network names to the IP addresses that their routers had on the uplink. A rollback uses it to restore those

@@ -77,6 +77,11 @@ trusted:
       hosts, and the key C(chassis) lists the CAs for chassis.
   returned: success
   type: dict
+issuers:
+  description: For each certificate of the host, by name, those of its configured CAs (PEM) that have signed it.
+  returned: success
+  type: dict
+  version_added: 2.0.0
 retired:
   description: The CA certificates that the OVN database servers and ovn-northd on this host used to trust and no longer do.
   returned: success

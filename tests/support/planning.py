@@ -154,7 +154,9 @@ class SurveyedSite(Inventory):
         results = {"pki_info": PKI, "cluster_info": CLUSTER, "underlay_firewall": firewall}
         return {
             "firewall": host in self.ufw,
-            "optional_roles": [check["type"] for check in arguments["checks"] if check["type"] in ("underlay_firewall", "uplink_failover")],
+            "optional_roles": [
+                check["stage"] for check in arguments["checks"] if check["type"] in ("underlay_firewall", "uplink_failover", "backup_timer")
+            ],
             "checks": [
                 {**check, "converged": check["type"] != self.differing.get(host), "result": results.get(check["type"], CONVERGED)}
                 for check in arguments["checks"]

@@ -106,7 +106,6 @@ def main() -> None:
     features = {
         **with_acl(80),
         "ovn_metrics": True,
-        "ovn_central_backup_schedule": "daily",
         "ovn_bgp_asn": 65000,
         "ovn_uplinks": [{**each, "bgp_peers": peers} for each in variables()["ovn_uplinks"]],
     }

@@ -16,7 +16,7 @@ from test_bgp import INVENTORY, ROUTER, assert_announced, expected, play
 LIMITED = ("--tags", "networks", "--limit", "host3")
 BEFORE = variables(INVENTORY)
 ZONE = {"name": "lab.example", "dns_nameservers": ["ns.example.com"]}
-DNS = {"ovn_dns_group": "ovn_central", "ovn_dns_auto_update": True, "ovn_dns_addresses": ["198.18.0.11"], "ovn_dns_zones": [ZONE]}
+DNS = {"ovn_dns_group": "ovn_central", "ovn_dns_addresses": ["198.18.0.11"], "ovn_dns_zones": [ZONE]}
 RULES = [{"action": "allow", "protocol": "tcp", "destination_port": "80"}, {"action": "allow", "protocol": "udp"}]
 PORTS = [{"protocol": each, "listen_port": 80, "target_address": "10.10.2.10"} for each in ("tcp", "udp")]
 EDITED = {

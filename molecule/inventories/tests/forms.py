@@ -42,6 +42,7 @@ SITE = {
         },
     ],
     "ovn_instances": [instance("a1", "n1", 11), instance("a2", "n2", 12)],
+    "ovn_dns_auto_update": False,  # the dns playbook must find work
     "ovn_dns_zones": [{"name": "lab.example", "dns_nameservers": ["ns.lab.example"]}],
 }
 FROM_FACTS = {

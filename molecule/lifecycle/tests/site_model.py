@@ -144,7 +144,6 @@ class Model:
                     "ovn_bridge_datapath_type": "netdev",
                     "ovn_prune": True,
                     "ovn_bgp_asn": 65000,
-                    "ovn_central_backup_schedule": "daily",
                     "ovn_metrics": True,
                     "ovn_metrics_interval": self.metrics_interval,
                     **{

@@ -15,7 +15,7 @@ from lab import INVENTORY, Run, comes_true, host, run_playbook_command
 HOST, UNIT, FOLDER = "host1", "overlay-ovn-backup.service", "/srv/backups"
 DROP_INS = "/etc/systemd/system/overlay-ovn-backup.service.d"
 SAVED = f"/etc/systemd/system/{UNIT} /etc/systemd/system/overlay-ovn-backup.timer /usr/local/lib/overlay-ovn/backup.json"
-OLD = [f"2020010{day}T000000Z" for day in (1, 2, 3)]
+OLD = [f"2020010{day}T000000Z-scheduled" for day in (1, 2, 3)]
 
 
 def sh(command: str) -> str:

@@ -41,8 +41,9 @@ RESTORE = {
     "force": {"type": "bool", "default": False},
 }
 NAME = re.compile(r"\w[\w.-]*", re.ASCII)
-# Only backups with a timestamp as their name are rotated. Backups named by the user are kept.
-STAMP, STAMPED = "%Y%m%dT%H%M%SZ", re.compile(r"\d{8}T\d{6}Z")
+# Backups named by the user are kept. The others are rotated in two series: those of the timer have a suffix after their timestamp.
+SCHEDULED = "-scheduled"
+STAMP, STAMPED = "%Y%m%dT%H%M%SZ", re.compile(rf"(?P<time>\d{{8}}T\d{{6}}Z)(?P<series>{SCHEDULED}|)")
 NONE_MADE = "No backup was created, and existing backups were kept."
 
 
@@ -119,9 +120,16 @@ def _require_current(place: Places) -> None:
         )
 
 
+def others_in_series(backup: Path) -> list[Path]:
+    """Return the backups that are rotated together with this one, newest first."""
+    if not (own := STAMPED.fullmatch(backup.name)):
+        return []
+    series = [each for each in backup.parent.glob("*") if (found := STAMPED.fullmatch(each.name)) and found["series"] == own["series"]]
+    return sorted((each for each in series if each != backup), reverse=True)
+
+
 def _outdated(backup: Path, keep: int) -> list[Path]:
-    others = sorted((each for each in backup.parent.glob("*") if STAMPED.fullmatch(each.name) and each != backup), reverse=True)
-    return others[keep - 1 :] if STAMPED.fullmatch(backup.name) else []
+    return others_in_series(backup)[keep - 1 :]
 
 
 def _back_up(both: list[Places], backup: Path) -> None:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import calendar
+import json
 import re
 import shutil
 import time
@@ -18,6 +19,7 @@ from ..system.commands import CommandError, run
 
 # A scheduled backup is overdue this long after its scheduled time.
 GRACE_SECONDS = 3600
+TIMER_SETTINGS = Path("/usr/local/lib/overlay-ovn/backup.json")
 
 
 def read_disks(folders: Iterable[str]) -> list[dict[str, Any]]:
@@ -31,10 +33,16 @@ def read_disks(folders: Iterable[str]) -> list[dict[str, Any]]:
 
 def newest_backup(folder: str) -> tuple[float, str] | None:
     """Return the time and name of the newest backup that has both files. A timestamp in the name counts, because it survives copying."""
+    files = Path(folder).glob("[!.]*/ovnnb_db.db")
     return max(
-        ((_created(file), file.parent.name) for file in Path(folder).glob("[!.]*/ovnnb_db.db") if file.with_name("ovnsb_db.db").exists()),
+        ((created(file.parent), file.parent.name) for file in files if file.with_name("ovnsb_db.db").exists()),
         default=None,
     )
+
+
+def installed_schedule() -> str | None:
+    """Return the schedule of this host's backup timer, if it has one."""
+    return json.loads(TIMER_SETTINGS.read_bytes()).get("schedule") if TIMER_SETTINGS.exists() else None
 
 
 def backup_deadline(folder: str, schedule: str) -> float:
@@ -55,6 +63,7 @@ def next_elapse(schedule: str, after: float) -> float:
     return calendar.timegm(time.strptime(found[1], "%Y-%m-%d %H:%M:%S"))
 
 
-def _created(file: Path) -> float:
-    name = file.parent.name
-    return calendar.timegm(time.strptime(name, STAMP)) if STAMPED.fullmatch(name) else file.stat().st_mtime
+def created(backup: Path) -> float:
+    """Return the time at which a backup was created."""
+    stamped = STAMPED.fullmatch(backup.name)
+    return calendar.timegm(time.strptime(stamped["time"], STAMP)) if stamped else (backup / "ovnnb_db.db").stat().st_mtime

@@ -101,6 +101,8 @@ SITE_MARK = "overlay_site_"
 # On NB_Global.
 # The options with which the site connects to the interconnection databases, as JSON.
 MEMBERSHIP_MARK = "overlay_interconnect_databases"
+# The encap_* options of the site, which new networks get by default, as JSON.
+UNDERLAY_MARK = "overlay_underlay"
 
 # Set when all stored resources have USES_MARK, which older rows lack until rewritten. The value is the version of the required keys.
 MARKED = ("overlay_memory", "2")

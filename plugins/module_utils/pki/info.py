@@ -18,7 +18,7 @@ from ..ovsdb.transport import open_socket
 from .authority import in_use
 from .generations import AUTHORITY, CERTIFICATE, CURRENT, KEY, TRUSTED, read_files
 from .identity import DAY, retired
-from .openssl import PEM, TIMEOUT, certificates, own_files, read_certificate, without_keys
+from .openssl import PEM, TIMEOUT, certificates, issuers, own_files, read_certificate, without_keys
 
 ARGUMENTS = {
     **TIMEOUT,
@@ -47,6 +47,7 @@ def run_pki_info(params: dict, _check_mode: bool) -> dict:
         central = certificates(own["central"][AUTHORITY])
         trusted = {"central": central, "chassis": [each for each in certificates(own["central"][TRUSTED]) if each not in central]}
         ends = [*_ends("certificate", {name: [files[CERTIFICATE]] for name, files in own.items()}), *_ends("authority", trusted)]
+        signers = {name: issuers(files[CERTIFICATE], files[AUTHORITY]) for name, files in own.items() if files[CERTIFICATE]}
     for endpoint in params["endpoints"]:
         _await_shown(endpoint, Path(params["folder"], "central", CURRENT), params["wait_timeout"])
     return {
@@ -54,6 +55,7 @@ def run_pki_info(params: dict, _check_mode: bool) -> dict:
         "time": int(time.time()),
         "authorities": kept,
         "trusted": trusted,
+        "issuers": signers,
         "retired": retired(Path(params["folder"], "central")),
         "ends": ends,
         "warnings": [_told(each, ends) for each in ends if each["days"] < (CA_WARNING if each["kind"] == "authority" else WARNING)],

@@ -83,9 +83,12 @@ def without_keys(text: str) -> str:
     return "".join(f"{found}\n" for found in PEM.findall(text)) if "PRIVATE KEY" in text else text
 
 
-def objection(pem: str, authorities: str, purposes: tuple[str, ...] = ("sslclient",), check_dates: bool = False) -> str:
+def objection(
+    pem: str, authorities: str, purposes: tuple[str, ...] = ("sslclient",), check_dates: bool = False, partial_chain: bool = False
+) -> str:
     """Verify a certificate against these CAs. Return the error, or an empty string."""
     options = [] if check_dates else ["-no_check_time"]
+    options += ["-partial_chain"] if partial_chain else []
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as trusted:
         trusted.write(authorities)
         trusted.flush()
@@ -95,6 +98,11 @@ def objection(pem: str, authorities: str, purposes: tuple[str, ...] = ("sslclien
         except Refused as exc:
             return exc.reason
     return ""
+
+
+def issuers(pem: str, authorities: str) -> list[str]:
+    """Return those of these CAs that have signed a certificate."""
+    return [each for each in certificates(authorities) if not objection(pem, each, partial_chain=True)]
 
 
 def spelt(name: str) -> str:

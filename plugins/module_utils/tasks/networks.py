@@ -23,6 +23,7 @@ from ..network.document.kinds import KINDS
 from ..network.document.orphans import DEFAULT_ORIGIN, UNKNOWN_ORIGIN, PruneScope
 from ..network.gateway.member_changes import combine_undo_options
 from ..network.listener.published import published_ports
+from ..network.network.underlay import read_underlay
 from ..network.state.document import Observed
 from ..picture.formats import FORMATS
 from ..run import uncollected
@@ -33,6 +34,7 @@ from .document.staging import can_stage
 from .document.stale_udp import flush_arguments
 from .document.unprobed_backends import drop_unprobed
 from .gateway.bfd_start import BfdStart
+from .gateway.recreated_networks import with_former_gateways
 from .gateway.temporary_rows import remove_pairs
 from .gateway_moves import gateway_moves
 from .mac_bindings import delete_wrong_bindings
@@ -55,6 +57,11 @@ ARGUMENTS = merge(
         NIC_ADDRESSES: {"type": "dict"},
         "host_addresses": {"type": "dict"},
         "reserved_ranges": {"type": "dict"},
+        "underlay": {"type": "dict", "options": {
+            "encap_mtu": {"type": "int"},
+            "encap_ip": {"type": "str"},
+            "encap_ipsec": {"type": "bool"},
+        }},
         "rollback_since": {"type": "bool", "default": False},
         "origin": {"type": "str"},
         "prune": {"type": "dict", "options": {
@@ -91,7 +98,7 @@ def run_networks(params: dict, check_mode: bool) -> dict:
 
 
 def _apply(params: dict, check_mode: bool) -> dict:
-    params = _taking_back(params) if params["rollback"] else params
+    params = _taking_back(params, check_mode) if params["rollback"] else params
     kept: dict = {}
     if params["backup"] and not check_mode:
         require_backup_dir(params)
@@ -158,7 +165,7 @@ def compile_networks(params: dict, _check_mode: bool) -> dict:
     return {"changed": False, nic.KIND: _nics(params, compiled), "warnings": warnings}
 
 
-def _taking_back(params: dict) -> dict:
+def _taking_back(params: dict, check_mode: bool) -> dict:
     """The parameters of the task that takes changes back: each entry becomes what it was before the first of them."""
     kept = rollback_records(params)
     owners = sorted({each["owner"] for each in kept})
@@ -175,6 +182,8 @@ def _taking_back(params: dict) -> dict:
         addresses.setdefault(name, []).extend(some)
     of_nics = {port: address for each in kept for port, address in each["document"].get(NIC_ADDRESSES, {}).items()}
     entries = {kind: _earliest(kind, kept) for kind in ENTRIES}
+    history = [entry for each in kept for entry in each["document"].get("networks", ())]
+    entries["networks"] = with_former_gateways(entries["networks"], history, TaskOptions.of(params, check_mode))
     return {**params, "owner": owners[0], "state": "present", "purge": False, "prune": None, UPLINK_ADDRESSES: addresses,
             NIC_ADDRESSES: of_nics, **entries}
 
@@ -219,6 +228,7 @@ def _change(params: dict) -> DocumentChange:
         prune=_prune_scope(params),
         limits=read_purge_limits(params),
         in_place=bool(params["rollback"]),
+        underlay=read_underlay(params.get("underlay")),
         nic_addresses={port: _nic_address(port, text) for port, text in (params.get(NIC_ADDRESSES) or {}).items()},
         hosts=HostAddresses({name: _addresses(f"host_addresses.{name}", texts) for name, texts in (params.get("host_addresses") or {}).items()}),
         reserved_ranges={name: _blocks(f"reserved_ranges.{name}", texts) for name, texts in (params.get("reserved_ranges") or {}).items()},

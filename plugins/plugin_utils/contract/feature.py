@@ -77,6 +77,8 @@ class Feature(Contributor, ABC):
     name: ClassVar[str]
     # The variable that turns the feature on, if there is one.
     switch: ClassVar[str] = ""
+    # The feature can be on while its switch is unset. The status playbook then checks it only on hosts that have recorded it.
+    on_by_default: ClassVar[bool] = False
     # Names the settings that turn on a feature without a switch, for messages.
     enabled_by: ClassVar[str] = "the settings of an optional feature"
     # The list of the resources that the feature serves. The feature is not removed while that variable is undefined.
@@ -191,7 +193,8 @@ class Feature(Contributor, ABC):
 
     def missing_input(self) -> str:
         """Describe the missing input that turns the feature off on this host. Return an empty string if it was turned off explicitly."""
-        return f"{self.switch} is no longer defined" if self.switch and not self.variables.is_set(self.switch) else ""
+        is_missing = self.switch and not self.on_by_default and not self.variables.is_set(self.switch)
+        return f"{self.switch} is no longer defined" if is_missing else ""
 
     def risk_without_role(self, membership: Mapping[str, Any]) -> str:
         """Describe the harm if a user's playbook omits the role. `membership` is a result of chassis_membership_info, or empty."""

@@ -21,6 +21,7 @@ class BackupSchedule(Feature):
 
     name = "backup_schedule"
     switch = "ovn_central_backup_schedule"
+    on_by_default = True
     while_evacuated = True
     checks_offline = True
     central_keeps_in = ("decommission", "teardown")
@@ -28,6 +29,7 @@ class BackupSchedule(Feature):
 
     @exported
     def schedule(self) -> str | None:
+        """The requested schedule. Without one, the timer keeps its own."""
         given = str(self.variables.value(self.switch)).strip() if self.switched_on else ""
         return "daily" if given.lower() in BOOLEANS_TRUE else given or None
 
@@ -40,7 +42,9 @@ class BackupSchedule(Feature):
         return self.variables.value("ovn_central_backup_keep")
 
     def enabled(self) -> bool:
-        return self.switched_on and self.is_in("ovn_central")
+        if not self.is_in("ovn_central"):
+            return False
+        return self.switched_on if self.variables.is_set(self.switch) else self.site.host.manages_services
 
     def event_hosts(self, event: Event, among: Sequence[str]) -> list[str]:
         """The timer cannot work without databases, whichever inventory or playbook installed it."""

@@ -129,7 +129,7 @@ def _read_timer(module: str, params: dict[str, Any]) -> None:
     if module == "metrics_timer":
         metrics.validate(params)
     elif find_program("systemd-analyze"):
-        backup.validate(params, params["schedule"])
+        backup.validate(backup.completed(params, {}))
 
 
 def _read_managed_bridges(uplinks: list[dict[str, Any]]) -> None:

@@ -15,6 +15,7 @@ from jinja2 import UndefinedError
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
 
 from ..contract.feature import SYNC, Feature
+from ..contract.record import lines_of
 from ..contract.registry import feature
 from ..contract.step import Context, PlanError, Result, StepResult
 from ..reports.health import observations
@@ -66,10 +67,17 @@ def record_checks(site: Site, results: dict[str, Result]) -> dict[str, Result]:
     return {name: result for name, result in results.items() if name not in FEATURES}
 
 
+def _is_expected(each: Feature) -> bool:
+    """Return whether the host should have a feature already. Only the site playbook applies one that is on by default."""
+    if not each.on_by_default or each.variables.is_set(each.switch):
+        return True
+    return bool(lines_of(each.name, observations.load(each.site.host.name).get("recorded_features", ())))
+
+
 def health(context: Context) -> None:
     """Record the health of this host's features. A feature that fails does not hide the others."""
     reports = run_state.load(FAILURES, {})
-    for each in _selected(context.site):
+    for each in filter(_is_expected, _selected(context.site)):
         try:
             report = each.health(context)
         except ERRORS as exc:

@@ -82,7 +82,7 @@ def review(site: Site, names: Collection[str], reports: Sequence[Result]) -> lis
 def report_outdated(context: Context) -> None:
     """Warn about the failures among the `results` of a loop that updates `what` on other hosts. The run's own change has succeeded."""
     options = context.options
-    for each in (each for each in options["results"] if each.get("failed")):
+    for each in (each for each in options["results"] if each.get("failed") or each.get("unreachable")):
         reason = str(each.get("msg", "")).replace(UNTOUCHED, "").replace("Nothing was changed on this host.", "").strip().rstrip(".")
         journal.warn(
             f"The {options['what']} of {each[each['ansible_loop_var']]} may be outdated: {reason}. Fix the cause, and run the site playbook."

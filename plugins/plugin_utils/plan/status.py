@@ -194,7 +194,12 @@ def inspect_host(context: Context) -> Inspection:
         },
     )
     results = {"health": survey} if survey.get("failed") else {each["item"]: each["result"] for each in survey["checks"]}
-    observations.save(host.name, expected=_expected(site) if tests else {}, **feature_inspection.record_checks(site, results))
+    observations.save(
+        host.name,
+        expected=_expected(site) if tests else {},
+        recorded_features=survey.get("optional_roles", []),
+        **feature_inspection.record_checks(site, results),
+    )
     return {"reachable": not survey.get("failed")}
 
 

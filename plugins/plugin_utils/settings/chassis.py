@@ -60,7 +60,8 @@ class Chassis(RoleSettings):
 
     @exported
     def installed(self) -> bool:
-        return not (self.site.run.check_mode and self.site.host.lacks(self.site.host.chassis_packages))
+        needed = [name for name in self.site.host.chassis_packages if name != "logrotate"]
+        return not (self.site.run.check_mode and self.site.host.lacks(needed))
 
     @exported
     def has_ovs_objects(self) -> bool:

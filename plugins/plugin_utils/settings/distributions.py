@@ -29,8 +29,8 @@ class Distribution:
 
 DEBIAN = Distribution(
     package_manager="apt",
-    central_packages=["ovn-central", "python3-ovsdbapp"],
-    chassis_packages=["ovn-host", "openvswitch-switch", *LIBRARIES],
+    central_packages=["ovn-central", "python3-ovsdbapp", "logrotate"],
+    chassis_packages=["ovn-host", "openvswitch-switch", *LIBRARIES, "logrotate"],
     ovs_service="openvswitch-switch",
     controller_service="ovn-host",
     central_units=False,
@@ -55,7 +55,9 @@ REDHAT = Distribution(
 DISTRIBUTIONS = {
     "Debian": DEBIAN,
     "RedHat": REDHAT,
-    "Fedora": replace(REDHAT, central_packages=DEBIAN.central_packages, chassis_packages=["ovn-host", "openvswitch", *LIBRARIES]),
+    "Fedora": replace(
+        REDHAT, central_packages=DEBIAN.central_packages, chassis_packages=["ovn-host", "openvswitch", *LIBRARIES, "logrotate"]
+    ),
     # openSUSE and SLES have no package of ovsdbapp.
     "Suse": replace(
         REDHAT,

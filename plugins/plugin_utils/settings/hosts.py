@@ -75,7 +75,7 @@ class Hosts:
     def updated_dns(self) -> list[str]:
         """The DNS servers that the site playbook manages. With --list-hosts, Ansible provides no host variables."""
         hostvars = self._variables.hostvars
-        return [host for host in self.dns if host in hostvars and is_enabled(hostvars[host].value("ovn_dns_auto_update"))]
+        return [host for host in self.dns if host in hostvars and _updates_zones(hostvars[host])]
 
     @exported
     def certified(self) -> list[str]:
@@ -156,3 +156,10 @@ class Hosts:
     @cached_property
     def identities(self) -> list[dict[str, Any]]:
         return chassis_identities(self._variables.hostvars, self.chassis, self.active)
+
+
+def _updates_zones(variables: Variables) -> bool:
+    """By default, a server is left alone if the inventory lacks its zones, which another playbook may define."""
+    if variables.is_set("ovn_dns_auto_update"):
+        return is_enabled(variables.value("ovn_dns_auto_update"))
+    return variables.is_set("ovn_dns_zones") and "ovn_dns_zones" not in variables.value("__common_empty_variables", ())

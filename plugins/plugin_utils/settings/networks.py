@@ -212,6 +212,8 @@ class Networks(RoleSettings):
             "max_deletes": str(value("ovn_prune_max_deletes")),
             "allow_empty": value("ovn_prune_allow_empty"),
             "force": value("ovn_networks_force"),
+            # The inventory of a user's play may list only some of the chassis.
+            "underlay": self.underlay if self.work.play_name and "encap_mtu" in self.underlay else None,
             # The memberships are known only if the southbound database is available.
             "delete_wrong_mac_bindings": bool(self.work.play_name and self.site.stored.membership),
         }

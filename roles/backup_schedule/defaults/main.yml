@@ -2,6 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The default of ovn_central_backup_dir is in the common role. The other variables stay undefined. Effective defaults:
-# ovn_central_backup_schedule: false  # daily, if you apply the role directly
+# ovn_central_backup_schedule: daily
 # ovn_central_backup_keep: 14
 {}

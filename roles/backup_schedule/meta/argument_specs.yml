@@ -14,15 +14,15 @@ argument_specs:
     examples: |
       - name: Back up the databases every day
         hosts: ovn_central
-        vars:
-          ovn_central_backup_schedule: daily
         roles:
           - overlay.ovn.backup_schedule
     options:
       ovn_central_backup_schedule:
         description:
           - When each central host backs up the databases, as a systemd calendar expression such as V(hourly) or V(*-*-* 02:30). V(true)
-            means V(daily). If the variable is unset or V(false), the C(site) playbook schedules no backups.
+            means V(daily). With V(false), the C(site) playbook removes the timer.
+          - If the variable is unset, an installed timer keeps its schedule. Otherwise, C(site) schedules daily backups on each central host
+            whose services it manages.
         type: raw
       ovn_central_backup_dir:
         description:
@@ -31,7 +31,8 @@ argument_specs:
         default: /var/backups/ovn
       ovn_central_backup_keep:
         description:
-          - Number of timestamped database backups that each central host keeps.
+          - Number of scheduled backups that each central host keeps. Manual backups are counted separately.
+          - Fewer are kept if they would take more disk space than they leave free.
         type: int
         default: 14
       ovn_state:

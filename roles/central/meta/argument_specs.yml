@@ -228,8 +228,7 @@ argument_specs:
         default: /var/backups/ovn
       ovn_central_backup_keep:
         description:
-          - Number of database backups to keep. Backups that were given a name with C(ovn_central_backup_name) do not count towards this
-            limit.
+          - Number of database backups to keep. Scheduled backups are counted separately, and named ones not at all.
         type: int
         default: 14
       ovn_central_backup_name:

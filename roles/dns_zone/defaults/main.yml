@@ -5,6 +5,6 @@
 
 # The variables below stay undefined, so that the defaults of a wrapper role apply. Effective defaults:
 # ovn_dns_addresses: []
-# ovn_dns_auto_update: false
+# ovn_dns_auto_update: true
 # ovn_dns_packages: [nsd]
 # ovn_dns_zones: []

@@ -7,8 +7,7 @@ argument_specs:
     description:
       - Installs the authoritative name server NSD, generates a file for each zone with P(overlay.ovn.network_zone#module), and serves the
         zones.
-      - To publish records for new instances, set O(ovn_dns_auto_update) or run the role again. When a zone file changes, NSD reloads the
-        zone and notifies its secondary servers.
+      - When a zone file changes, NSD reloads the zone and notifies its secondary servers.
       - One DNS host is sufficient. List secondary servers in C(peers) to let them transfer the zones.
       - A zone that you remove from O(ovn_dns_zones) is no longer served. NSD configuration that the role did not create is kept.
     author:
@@ -52,8 +51,8 @@ argument_specs:
           - Whether the C(site) playbook applies this role to a host in the group C(ovn_dns). C(instances), C(undo) and C(central_restore)
             then update its records, C(rotate) replaces its certificate, and C(status) checks its zones.
           - With V(false), only the C(dns) playbook changes the server. Existing zones are still served.
+          - The default is V(true) if the inventory defines O(ovn_dns_zones) for the host.
         type: bool
-        default: false
         version_added: 0.4.0
       ovn_dns_zones:
         description:

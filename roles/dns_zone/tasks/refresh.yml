@@ -10,6 +10,7 @@
   delegate_to: "{{ dns_zone_host | default(inventory_hostname) }}"
   run_once: true
   ignore_errors: true
+  ignore_unreachable: true
   register: __dns_zone_refreshed
 
 - name: Report the hosts whose DNS zones could not be updated

@@ -334,7 +334,7 @@ argument_specs:
               - The MTU of the underlay interfaces that carry the tunnels between chassis, in bytes. If the hosts differ, use the smallest
                 value.
               - The Geneve overhead is 58 bytes over IPv4 and 78 bytes over IPv6.
-              - If omitted, the previously set underlay MTU is kept, or V(1500) is used if none was set.
+              - If omitted, the previous value is kept. A new network gets the value that the C(site) playbook stored, or V(1500).
             type: int
           encap_ip:
             description:
@@ -508,8 +508,8 @@ argument_specs:
                 C(ovn_ingress_mode=l2proxy).
               - V(dnat_and_snat) creates a NAT rule that maps each proxied address to itself. This is the default with C(flavor=lxd), and is
                 recommended for networks with several gateway chassis.
-              - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. This is the default with C(flavor=incus). It requires
-                OVN 23.06 or later.
+              - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. It requires OVN 23.06 or later, where it is the default
+                with C(flavor=incus).
               - On an uplink with C(shared_switch), the router always uses V(dnat_and_snat).
             type: str
             choices: [dnat_and_snat, arp_proxy]
@@ -629,7 +629,7 @@ argument_specs:
             description:
               - Whether the default MTU of the network leaves 40 more bytes for IPsec. The option does not enable encryption; the roles set
                 it from the variable C(ovn_ipsec).
-              - If omitted, the previous value is kept, or V(false) is used if none was set.
+              - If omitted, the previous value is kept. A new network gets the value that the C(site) playbook stored, or V(false).
             type: bool
           port_security:
             description:

@@ -14,7 +14,6 @@ all:
     ansible_become: true
     ovn_host_firewall: true
     ovn_package_holds: true
-    ovn_dns_auto_update: true
     ovn_dns_addresses: [198.18.0.12]
     ovn_dns_zones:
       - {name: lab.example, dns_nameservers: [ns.example.com]}

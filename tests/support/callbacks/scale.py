@@ -103,8 +103,9 @@ def host_survey(checks: list[dict], task_vars: dict) -> dict:
     if "scale_protected" in task_vars:
         ANSWERS["underlay_firewall"] |= {"hosts": task_vars["scale_protected"], "addresses": [task_vars.get("ovn_encap_ip", "198.18.0.1")]}
     converged = task_vars.get("scale_converged", [])
-    # If any host is converged, the site is deployed, and all hosts have the firewall.
+    # If any host is converged, the site is deployed, and all hosts have the features that are on by default.
     installed = [check["type"] for check in checks if converged and check["type"] in ("underlay_firewall", "uplink_failover")]
+    installed += ["backup_schedule" for check in checks if converged and check["type"] == "backup_timer"]
     recorded = installed + task_vars.get("scale_optional_roles", {}).get(task_vars["inventory_hostname"], [])
     return {**survey(checks, task_vars["inventory_hostname"] in converged, installed), "optional_roles": recorded}
 

@@ -7,6 +7,7 @@ core:
   disk-full: The disk has no room to compact a database.
   certificate-expired: A host or CA certificate has expired.
   certificate-missing: A TLS file is missing, so a daemon would fail at its next start.
+  certificate-untrusted: No CA that the database servers trust has issued a host's certificate, so its next connection would fail.
   raft-quorum: No reachable member of a RAFT cluster has a leader.
   host-unreachable:
     when: Ansible cannot connect to a host or run a module on it.
@@ -157,11 +158,11 @@ features:
     when: Incus needs a restart to load new endpoints or certificates.
     remedy: Run the overlay.ovn.site playbook with -e ovn_lxd_restart=true.
   dns-server-down:
-    when: NSD is not running on a DNS server that has ``ovn_dns_auto_update``.
+    when: NSD is not running on a DNS server that ``site`` manages.
     remedy: Run the overlay.ovn.site playbook.
   dns-zone-outdated:
     severity: warning
-    when: A zone file differs from the networks, on a DNS server that has ``ovn_dns_auto_update``.
+    when: A zone file differs from the networks, on a DNS server that ``site`` manages.
     remedy: Run the overlay.ovn.site playbook.
   published-port-drift:
     when: The DNAT rules of published ports are missing or outdated.

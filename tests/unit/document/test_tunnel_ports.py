@@ -18,6 +18,7 @@ def test_the_hosts_attach_the_ports_that_the_network_creates(site):
             "networks": [
                 {
                     "name": "net1",
+                    "ipv6_address": "none",
                     "bridge_external_interfaces": [{"chassis": "id2", "name": "eth2"}],
                     "config": {
                         "tunnel.a.protocol": "vxlan",
@@ -50,7 +51,7 @@ def test_a_tunnel_without_a_host_stays_on_its_gateway(bound, host):
 
 
 def test_a_missing_port_is_drift_unless_an_earlier_release_wrote_the_network(site, database):
-    site.apply({"networks": [{"name": "net1", "tunnels": [{"name": "a", "protocol": "vxlan"}]}]})
+    site.apply({"networks": [{"name": "net1", "ipv6_address": "none", "tunnels": [{"name": "a", "protocol": "vxlan"}]}]})
     database.nbctl("lsp-del", "overlay-net1-tunnel-a")
     assert site.info()["drift"]
     database.nbctl("set", "Logical_Switch", "overlay-net1-ls-int", "external_ids:overlay_format=4")

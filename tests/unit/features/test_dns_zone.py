@@ -27,7 +27,7 @@ ZONE = {"name": "lab.example", "dns_nameservers": ["ns.example"]}
 def with_server(**variables):
     site = SurveyedSite(chassis=2, instances=0)
     site.add_group("ovn_dns", ["h1", "ns"])
-    site.variables.update({"ovn_dns_zones": [ZONE], "ovn_dns_auto_update": True, "ovn_manage_packages": False, **variables})
+    site.variables.update({"ovn_dns_zones": [ZONE], "ovn_manage_packages": False, **variables})
     return site
 
 
@@ -35,9 +35,9 @@ def work(site):
     return [(step.entry, step.hosts) for play in site.plan().plays.values() for step in play.steps if step.role == "dns_zone"]
 
 
-@pytest.mark.parametrize("enabled", [False, True])
-def test_servers_join_the_site_only_on_request_and_run_the_role_only_after_a_change(enabled):
-    site = with_server(ovn_dns_auto_update=enabled)
+@pytest.mark.parametrize(("variables", "enabled"), [({}, True), ({"ovn_dns_auto_update": False}, False), ({"ovn_dns_zones": None}, False)])
+def test_servers_with_zones_join_the_site_and_run_the_role_only_after_a_change(variables, enabled):
+    site = with_server(**variables)
     assert ("ns" in Hooks(site.site()).clients, "ns" in site.site().hosts.certified, work(site)) == (enabled, enabled, [])
     site.change["plan"] = summary([("add", "Logical_Switch_Port", "port")])
     # The server ns is outside the play, as with --limit, so the other hosts delegate to it.

@@ -157,3 +157,20 @@ def test_a_failed_health_check_does_not_hide_the_next_feature() -> None:
     feature_inspection.select_for_status(site, ["h0"], {})
     feature_inspection.health(Context(site, lambda module, _arguments: results[module]))
     assert list(observations.load("h0")["features"].values()) == list(results.values())
+
+
+@pytest.mark.parametrize(
+    ("variables", "hosts"), [({}, ["h0"]), ({"ovn_central_backup_schedule": False}, []), ({"ovn_manage_services": False}, [])]
+)
+def test_managed_databases_are_backed_up_by_default(variables: dict[str, Any], hosts: list[str]) -> None:
+    assert enabled(Inventory({"h0": variables, "h1": {}}).site(), ["ovn_backup_schedule"]) == {"backup_schedule": hosts}
+
+
+@pytest.mark.parametrize("recorded", [[], ["backup_schedule", "dns_zone"]])
+def test_status_checks_a_default_feature_only_after_site_has_applied_it(recorded: list[str]) -> None:
+    inventory = Inventory({"h0": {}}, ovn_dns_zones=[], ovn_underlay_firewall=False)
+    inventory.add_group("ovn_dns", ["h0"])
+    observations.save("h0", recorded_features=recorded)
+    feature_inspection.select_for_status(inventory.site(), ["h0"], {})
+    feature_inspection.health(Context(inventory.site(), lambda _module, _arguments: {"outdated": [], "running": True, "zones": []}))
+    assert sorted(observations.load("h0")["features"].keys() & {"backup_schedule", "dns_zone"}) == recorded

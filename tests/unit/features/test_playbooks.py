@@ -117,7 +117,6 @@ def test_site_and_rotate_include_a_dedicated_dns_server(cloud: Cloud, monkeypatc
     variables = json.dumps(
         {
             "ovn_dns_group": "others",
-            "ovn_dns_auto_update": True,
             "ovn_dns_zones": [],
             "ovn_tls": True,
             "scale_tls": True,

@@ -17,8 +17,11 @@ from typing import Any
 import pytest
 from pyroute2 import netns
 
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.configuration import TLS
 from ansible_collections.overlay.ovn.plugins.module_utils.health.probes import answers_arp, send_pings
 from ansible_collections.overlay.ovn.plugins.module_utils.health.tunnels import probe_paths
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import hosts
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site
 
 from ...support.pki import Pki
 from ...support.servers import Server
@@ -125,6 +128,24 @@ def test_certificate_expiry(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> 
     ):
         monkeypatch.setattr(time, "time", lambda days=days: expiry - 86400 * days)
         assert findings({"certificates": run("pki_info", **folders)}) == expected
+
+
+@pytest.mark.parametrize("replaced", [(), ("cert.pem",), ("cert.pem", "authority.pem")])
+def test_a_certificate_from_another_ca_is_untrusted(tmp_path: Path, replaced: tuple[str, ...]) -> None:
+    own, other = tmp_path / "own", tmp_path / "other"
+    for folder in (own, other):
+        folder.mkdir()
+        for name in ("central", "chassis"):
+            Pki(folder).served(folder=str(folder / name))
+    for file in replaced:
+        (own / "chassis/current" / file).write_bytes((other / "chassis/current" / file).read_bytes())
+    observed = {
+        "certificates": run("pki_info", folder=own, authorities_folder=tmp_path / "none"),
+        "members": {"configuration": {"transport": TLS}},
+        "health": {"switch": {"tls": True}},
+    }
+    found = hosts.untrusted_certificates(Site(EMPTY, {"a": observed}, {"a": "198.18.0.1"}, {"a": "a"}, {}))
+    assert [each.id for each in found] == (["certificate-untrusted"] if replaced else [])
 
 
 def test_address_exhaustion(northbound: Server) -> None:

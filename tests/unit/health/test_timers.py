@@ -17,12 +17,13 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.configuration import RESTORE_MARKER
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
 from ansible_collections.overlay.ovn.plugins.module_utils.features.metrics.exposition import render, sample
 from ansible_collections.overlay.ovn.plugins.module_utils.features.timers import backup, backup_job, metrics
 from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.backup_job import RUNTIME_DIRECTORY, create_backup
 from ansible_collections.overlay.ovn.plugins.module_utils.health.storage import next_elapse
 from ansible_collections.overlay.ovn.plugins.module_utils.services import installer
+from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.rebuild import restoration
 
 from ...support.deployment import Deployment, appctl, metrics_command, program_command
 from ..cluster.conftest import params
@@ -103,15 +104,20 @@ def test_label_values_are_escaped() -> None:
 @pytest.mark.root
 def test_scheduled_backups_rotate_only_after_success(site: Deployment, schema_root: Path) -> None:
     folder, places = site.folder / "backups", {"database_folder": site.folder, "run_folder": site.folder}
-    old = folder / "20200101T000000Z"
-    old.mkdir(parents=True)
+    manual, old = folder / "20190101T000000Z", folder / "20200101T000000Z-scheduled"
+    for each in (manual, old):
+        each.mkdir(parents=True)
     command = program_command(create_backup, params(backup.SETTINGS, {"folder": folder, "keep": 1, **places}), site.folder, schema_root)
     (site.folder / RESTORE_MARKER).touch()
-    assert subprocess.run(command, check=False).returncode == 1 and list(folder.iterdir()) == [old]
+    assert subprocess.run(command, check=False).returncode == 1 and sorted(folder.iterdir()) == [manual, old]
     (site.folder / RESTORE_MARKER).unlink()
     site.nbctl("ls-add saved")
     subprocess.run(command, check=True)
-    (new,) = folder.iterdir()
+    (new,) = set(folder.iterdir()) - {manual}
+    assert manual.exists() and new != old
+    assert run("database_backup", folder=folder, keep=1, **places)["removed"] == [manual.name]
+    files = [{"path": str(each)} for each in folder.glob("*-scheduled/*.db")]
+    assert restoration({"host1": files}, "last")[1][0]["src"] == str(new / "ovnnb_db.db")
     run(
         "database_restore",
         name="OVN_Northbound",
@@ -129,7 +135,7 @@ def test_scheduled_backups_rotate_only_after_success(site: Deployment, schema_ro
 def test_a_failing_unit_creates_one_backup_per_day(site: Deployment, monkeypatch: pytest.MonkeyPatch) -> None:
     folder, runtime = site.folder / "backups", site.folder / RUNTIME_DIRECTORY
     options = {"folder": folder, "keep": 4, "database_folder": site.folder, "run_folder": site.folder}
-    for path in (runtime, *(folder / f"2026010{day}T000000Z" for day in (1, 2, 3, 4))):
+    for path in (runtime, *(folder / f"2026010{day}T000000Z-scheduled" for day in (1, 2, 3, 4))):
         path.mkdir(parents=True)
     monkeypatch.setenv("RUNTIME_DIRECTORY", f"/run/other:{runtime}")
 
@@ -143,12 +149,47 @@ def test_a_failing_unit_creates_one_backup_per_day(site: Deployment, monkeypatch
 
     assert attempt(5, 1) == attempt(5, 2) == attempt(5, 23) == ["02T00", "03T00", "04T00", "05T01"]
     assert attempt(6, 0) == attempt(6, 1) == ["03T00", "04T00", "05T01", "06T00"]
-    (folder / "20260101T000000Z").mkdir()  # as after an interrupted rotation
+    (folder / "20260101T000000Z-scheduled").mkdir()  # as after an interrupted rotation
     assert attempt(6, 2) == ["03T00", "04T00", "05T01", "06T00"]
-    shutil.rmtree(folder / "20260106T000000Z")  # as after a failed backup
+    shutil.rmtree(folder / "20260106T000000Z-scheduled")  # as after a failed backup
     assert attempt(6, 3) == ["03T00", "04T00", "05T01", "06T03"]
     (runtime / "backup").unlink()  # as after a successful run
     assert attempt(6, 4) == ["04T00", "05T01", "06T03", "06T04"]
+
+
+@pytest.mark.once
+@pytest.mark.root
+def test_scheduled_backups_do_not_fill_the_disk(site: Deployment, short_path: Path) -> None:
+    disk = short_path / "disk"
+    disk.mkdir()
+    settings = params(backup.SETTINGS, {"folder": disk / "backups", "database_folder": site.folder, "run_folder": site.folder})
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=10m", "tmpfs", disk], check=True)
+    try:
+        old = [disk / "backups" / f"2020010{day}T000000Z-scheduled" for day in (1, 2, 3, 4)]
+        for each in old:
+            each.mkdir(parents=True)
+            (each / "ovnsb_db.db").write_bytes(bytes(2 << 20))
+        (disk / "filler").write_bytes(bytes(shutil.disk_usage(disk).free - 4096))
+        with pytest.raises(Refused):
+            create_backup(settings)
+        assert sorted((disk / "backups").iterdir()) == old
+        (disk / "filler").unlink()
+        create_backup(settings)
+        assert sorted((disk / "backups").iterdir())[:-1] == old[2:]
+    finally:
+        subprocess.run(["umount", disk], check=True)
+
+
+@needs_systemd
+def test_omitted_options_keep_their_installed_values() -> None:
+    def planned(**options: Any) -> str:
+        return str(backup.run_backup_timer(params(backup.ARGUMENTS, options), True)["diff"])
+
+    assert "OnCalendar=daily" in planned() and '"keep": 14' in planned()
+    installer.PROGRAMS.mkdir()
+    (installer.PROGRAMS / "backup.json").write_text('{"schedule":"hourly","keep":99}')
+    assert "OnCalendar=hourly" in planned() and '"keep": 99' in planned()
+    assert "OnCalendar=weekly" in planned(schedule="weekly")
 
 
 @needs_systemd

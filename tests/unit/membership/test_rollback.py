@@ -27,6 +27,28 @@ def gateways(site):  # noqa: F811
 
 
 @pytest.mark.parametrize("deleted_again", [False, True])
+def test_the_later_gateways_leave(site, change, deleted_again):  # noqa: F811
+    first = change(networks=[DELETED])["backup_file"]
+    change(networks=[{**NETWORK, "chassis": LATER[:1]}])
+    change(networks=[{**NETWORK, "chassis": LATER}])
+    site.cluster.bind(PORT, "host3")
+    if deleted_again:
+        change(networks=[DELETED])
+    change(rollback=first, rollback_since=True)
+    assert gateways(site) == FORMER
+
+
+@pytest.mark.parametrize("defect", ["uplink", "detached"])
+def test_the_later_gateways_stay_if_the_former_ones_lack_the_uplink(site, change, defect):  # noqa: F811
+    first = change(networks=[DELETED])["backup_file"]
+    change(networks=[{**NETWORK, "chassis": LATER}])
+    for name in FORMER:
+        site.damage(name, defect)
+    change(rollback=first, rollback_since=True)
+    assert gateways(site) == FORMER + LATER
+
+
+@pytest.mark.parametrize("deleted_again", [False, True])
 def test_the_later_gateways_stay_if_the_former_ones_are_dead(site, change, deleted_again):  # noqa: F811
     first = change(networks=[DELETED])["backup_file"]
     change(networks=[{**NETWORK, "chassis": LATER}])

@@ -171,7 +171,7 @@ def test_a_verification_cannot_bypass_the_plan_id(cloud):
 
 @pytest.mark.long
 def test_a_verification_ignores_the_stages_that_the_tags_exclude(cloud):
-    installed = ["openvswitch-switch", "ovn-host", "python3-ovsdbapp", "python3-pyroute2", "nftables"]
+    installed = ["openvswitch-switch", "ovn-host", "python3-ovsdbapp", "python3-pyroute2", "logrotate", "nftables"]
     cloud.variables["scale_answers"] = {"overlay.ovn.package_facts": {"h0": {"ansible_facts": {"ovn_installed_packages": installed}}}}
     run = cloud.play("site.yml", "--check", "--tags", "chassis", "--limit", "h0", "-e", "ovn_plan_verify=true")
     assert run.status == 0 and "(tags: chassis; limit: h0)" in run.text and not has_networks(cloud), run.text

@@ -17,7 +17,7 @@ from ..document.conftest import Site
 
 pytest.importorskip("ansible.cli")
 pytestmark = pytest.mark.once
-TAGS = "--tags=networks,nics,ovn_metrics,ovn_backup_schedule"
+TAGS = "--tags=networks,nics,ovn_metrics"
 
 
 @pytest.fixture
@@ -39,7 +39,7 @@ def cloud(tmp_path_factory: pytest.TempPathFactory, schema_root: Path) -> Iterat
         created.variables.update(
             ovn_prune=True,
             ovn_network_address_sets=[],
-            scale_optional_roles={"central": ["backup_schedule", "interconnect"], "h0": ["metrics", "bgp"]},
+            scale_optional_roles={"central": ["interconnect"], "h0": ["metrics", "bgp"]},
         )
         yield created
     finally:
@@ -65,11 +65,9 @@ def test_only_defined_lists_are_pruned_and_features_are_not_removed_silently(clo
     run = cloud.play(
         "site.yml", TAGS, f"--inventory={cloud.folder}/valid/", "-e", json.dumps({"ovn_extra": {"ovn_instances": [instance(5, 1, 1)]}})
     )
-    assert (run.status, stored(cloud), run.on("backup_timer"), run.on("interconnect_daemon")) == (0, {"c0", "c5"}, ["central"], []), (
-        run.text
-    )
+    assert (run.status, stored(cloud), run.on("metrics_timer"), run.on("interconnect_daemon")) == (0, {"c0", "c5"}, ["h0"], []), run.text
     summary, _recap, warnings = run.text.partition("Show the summary")[2].partition("PLAY RECAP")
-    for name in ("ovn_instances", "ovn_central_backup_schedule", "ovn_metrics", "bgp_peers", "ovn_interconnect_site"):
+    for name in ("ovn_instances", "ovn_metrics", "bgp_peers", "ovn_interconnect_site"):
         assert name in summary and name in warnings, run.text
 
 

@@ -45,8 +45,6 @@ def forward(address, ports, **options):
 @pytest.mark.parametrize(
     ("config", "named"),
     [
-        ({"networks": [LAN]}, "ipv6_address"),
-        ({"networks": [{"name": "lan", "tunnels": [{"name": "t", "protocol": "vxlan"}]}]}, "ipv6_address"),
         *(
             ({"networks": [{**LAN, **options}]}, None)
             for options in ({"ipv6_address": "auto"}, {"ipv6_address": "none"}, {"ipv6_ra": False})
@@ -66,7 +64,7 @@ def forward(address, ports, **options):
         ),
         (site() | forward("198.18.1.200", "40000-40009"), None),
         (site() | forward("198.18.1.100", "30000-30009,51820"), None),
-        (site("incus", nat=False) | VPN, "l2proxy"),
+        (site("incus", nat=False, l2proxy="arp_proxy") | VPN, "l2proxy"),
         (site("incus", shared=True, nat=False) | VPN, None),
     ],
 )
@@ -78,6 +76,8 @@ def test_warnings(config, named):
 @pytest.mark.parametrize(
     ("config", "path"),
     [
+        ({"networks": [LAN]}, "networks[0].ipv6_address"),
+        ({"networks": [{"name": "lan", "tunnels": [{"name": "t", "protocol": "vxlan"}]}]}, "networks[0].ipv6_address"),
         *(
             (site(ipv4_dhcp_options={key: value}), f"networks[0].ipv4_dhcp_options.{key}")
             for key, value in (

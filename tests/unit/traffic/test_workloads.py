@@ -259,9 +259,12 @@ def test_the_route_of_an_uplink_host_is_traced(world, flavor, shared):
 
 
 @LONG
-def test_arp_proxy_warns_exactly_if_it_does_not_work(world):
+@pytest.mark.parametrize("l2proxy", [None, "arp_proxy"])
+def test_the_default_proxy_works_and_arp_proxy_warns_if_it_does_not(world, l2proxy):
     result = world.apply(
-        **site("incus", nat=False, ipv6_address="none", ipv6_dhcp_stateful=False), network_nics=[nic("a1", 10, ipv6_address=None)]
+        **site("incus", nat=False, ipv6_address="none", ipv6_dhcp_stateful=False, l2proxy=l2proxy),
+        network_nics=[nic("a1", 10, ipv6_address=None)],
     )
     works, request = "l2proxy" not in str(result.get("warnings")), Request(OUTSIDE, "tcp", "10.0.1.10", 80)
     assert bool(world.send([request], {request} if works else set())[request]) == works
+    assert works or l2proxy

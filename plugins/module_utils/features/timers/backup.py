@@ -9,7 +9,7 @@ import time
 from typing import Any
 
 from ...cluster.backup import BACKUP
-from ...errors import Fault, InvalidInput
+from ...errors import Fault, InvalidInput, Refused
 from ...finding import ERROR, Finding
 from ...health.storage import backup_deadline, next_elapse
 from ...system.host_changes import Host
@@ -19,9 +19,12 @@ from .timer import Timer, folder_faults
 SETTINGS = {name: spec for name, spec in BACKUP.items() if name not in ("name", "compact", "interconnect")}
 ARGUMENTS = {
     **SETTINGS,
-    "schedule": {"type": "str", "default": "daily"},
+    "keep": {"type": "int"},
+    "schedule": {"type": "str"},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
 }
+# The options that keep their installed value if a task omits them, and their values for a new timer.
+INITIAL = {"schedule": "daily", "keep": BACKUP["keep"]["default"]}
 # A server answers no other request while it sends a backup, so the members of a cluster should not all start in the same second.
 SPREAD_SECONDS = 60
 # A failed backup is repeated, because a missed backup runs at boot, when the cluster may not have a leader yet.
@@ -38,8 +41,10 @@ def run_backup_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
     if params["state"] == "absent":
         timer.remove()
     else:
-        schedule = " ".join(params["schedule"].split())
-        validate(params, schedule)
+        is_requested = params["schedule"] is not None
+        params = completed(params, timer.installed_settings())
+        schedule = params["schedule"]
+        validate(params)
         findings += timer.findings()
         if backup_deadline(params["folder"], schedule) < time.time():
             findings.append(
@@ -52,14 +57,31 @@ def run_backup_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
             [f"TimeoutStartSec={run_limit}", *RETRIES],
         )
         if findings:
-            timer.run_now()
+            _run_now(timer, is_requested)
     return {**host.result(), "findings": [each._asdict() for each in findings]}
 
 
-def validate(params: dict[str, Any], schedule: str) -> None:
+def completed(params: dict[str, Any], installed: dict[str, Any]) -> dict[str, Any]:
+    """Return the options with a value for each omitted one. Another inventory or playbook may have installed the timer."""
+    omitted = {name: installed.get(name, value) for name, value in INITIAL.items() if params[name] is None}
+    whole = {**params, **omitted}
+    return {**whole, "schedule": " ".join(whole["schedule"].split())}
+
+
+def _run_now(timer: Timer, is_requested: bool) -> None:
+    """Create a backup. A backup that nobody requested must not stop the repair of a site."""
+    try:
+        timer.run_now()
+    except Refused as exc:
+        if is_requested:
+            raise
+        timer.host.warnings.append(str(exc))
+
+
+def validate(params: dict[str, Any]) -> None:
     faults = folder_faults(params)
     try:
-        next_elapse(schedule, time.time())
+        next_elapse(params["schedule"], time.time())
     except ValueError as exc:
         faults.append(Fault("schedule", f"{exc}. Use a backup schedule such as daily, hourly or '*-*-* 02:30', in quotes."))
     if params["keep"] < 1:

@@ -46,6 +46,7 @@ from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
 from ..network.check import check_nat_options, check_probe_sources, check_router_ranges
 from ..network.options import ISOLATED, PASSING, read_network, uplink_of
+from ..network.underlay import underlay_rows
 from ..nic.allocate import allocate_nics, released_addresses, report_abandoned
 from ..nic.mac_collisions import resolve_mac_collisions
 from ..state.document import Document, Network, Observed
@@ -85,6 +86,7 @@ from .renaming import OPTION as RENAMED_FROM
 from .renaming import default_base, names_to_change, renamed
 from .takeover import take_over
 from .traffic_warnings import traffic_warnings
+from .unintended import check_unintended
 from .users import needs, users_of
 
 # Many networks may depend on these, and are left alone as long as they stay as they are.
@@ -137,6 +139,10 @@ class DocumentChange:
     drain: Drain | None = None
     hosts: HostAddresses = NO_HOSTS
     reserved_ranges: dict[str, list[IPv4Network]] = field(default_factory=dict)
+    # The encap_* options to store as the defaults of new networks.
+    underlay: dict[str, Any] | None = None
+    # Whether the database cannot be read, so that any resource may be deployed already.
+    is_blind: bool = False
 
 
 @dataclass(frozen=True)
@@ -270,10 +276,11 @@ class _Compiler:
             touched = self._judged(document, former, formats)
             format_changes = list_changes(formats.update(self.converted, self.given))
             document.notices += input_warnings(self.given, document)
-            document.notices += traffic_warnings(self.given, self.readings, document)
+            document.notices += traffic_warnings(self.given, document)
             rows, scopes = self._rows(document, former, touched)
             rows += self._told_rows(document, former, touched)
             rows += self._drain_rows(document)
+            rows += underlay_rows(self.change.underlay, self.observed)
             self.looks.require()
         guards = Guards(document, former, self.homes, touched, self.looks).all() + self._pools() + origin_guards(self.orphans, self.homes)
         self.looks.require()
@@ -317,7 +324,9 @@ class _Compiler:
 
     def _gateways_back(self, document: Document, former: Document, name: str) -> dict:
         if ("networks", (name,)) in self.removed:
-            return {"chassis": sorted(former.networks[name].members), **self.observed.reserves(former.networks[name].names).options(Reserves())}
+            network = former.networks[name]
+            away = [each for each, left in self.observed.evacuated.items() if network.names.chassis_group in left.ha_chassis_groups]
+            return {"chassis": sorted({*network.members, *away}), **self.observed.reserves(network.names).options(Reserves())}
         before = document.former_network((name,))
         return undo_options(document.networks[name], before, self.observed) if before else {}
 
@@ -368,6 +377,7 @@ class _Compiler:
         check_nat_options(() if self.change.in_place else self.given, self.readings, document)
         check_probe_sources(() if self.change.in_place else self.given, self.readings, document)
         self._check_dns_names(document, former, touched)
+        check_unintended(self.given, self.readings, document, may_reject=not (self.change.in_place or self.change.is_blind))
         self.new_routes = RouterCheck(document, former, touched, self.readings).run()
         self._raise(touched)
         with self.looks.aside():
@@ -685,7 +695,8 @@ class _Compiler:
 
         for name in mine:
             reading = self.readings["networks", (name,)]
-            settled[name] = allocate(document.networks[name].settings, taken, document.former_network((name,)), self.observed, reading)
+            settled[name] = allocate(document.networks[name].settings, taken, document.former_network((name,)), self.observed, reading,
+                                     is_restored=self.change.in_place)
         gone = [known for kind, identity in self.removed if kind == "networks" and (known := document.former_network(identity))]
         readings = {name: self.readings["networks", (name,)] for name in mine}
         outer = outer_addresses(settled, gone, self.observed, readings, self.looks, self.change.uplink_addresses, document.hosts.names)

@@ -5,18 +5,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator
 
 from ...errors import first_few
 from ...model.vlans import NO_TRUNK, TRUNK_REMEDY, vlan_range
 from ..acl.rows import acls_in_force
 from ..acl.rule import NAMED_SIDE
-from ..base.reading import Reading
 from ..base.uses import Address as Resource
 from ..listener.addresses import listen_address
 from ..listener.health import northd_release
 from ..listener.kinds import LISTENERS
-from ..listener.uplink_use import listeners, provider_networks
+from ..listener.uplink_use import provider_networks
 from ..nic.route_nat import is_translated
 from ..state.document import Document, Network
 from ..state.listener import Listener
@@ -37,17 +36,16 @@ MANY_PROVIDER_NICS = 100
 NICS_PER_NETWORK = 2
 
 
-def traffic_warnings(resources: Collection[Resource], readings: Mapping[Resource, Reading], document: Document) -> list[str]:
+def traffic_warnings(resources: Collection[Resource], document: Document) -> list[str]:
     """Return the warnings for the resources of a task, whose addresses have been allocated."""
     found: list[str] = []
     networks: list[Network] = []
     with_nics: list[Network] = []
     uplinks: list[str] = []
     acls: list[str] = []
-    listening: set[str] = set()
     for kind, identity in resources:
         if kind == "networks":
-            found += _network(document.networks[identity[0]], readings[kind, identity])
+            found += _network(document.networks[identity[0]])
             networks.append(document.networks[identity[0]])
         elif kind == "network_nics":
             found += _nic(document.entries[kind][identity], document)
@@ -58,9 +56,6 @@ def traffic_warnings(resources: Collection[Resource], readings: Mapping[Resource
             acls.append(identity[0])
         elif kind in LISTENERS:
             found += _listener(document.entries[kind][identity], document)
-            listening.add(identity[0])
-    for name in sorted(listening):
-        found += _chained_listeners(name, document)
     for name in _provider_uplinks(with_nics):
         found += _crowded_hosts(name, document)
     # The transaction must not conflict with changes to what only these warnings read.
@@ -75,17 +70,6 @@ def traffic_warnings(resources: Collection[Resource], readings: Mapping[Resource
 
 def _provider_uplinks(networks: Iterable[Network]) -> list[str]:
     return sorted({each.settings.provider.name for each in networks if each.settings.provider})
-
-
-def _chained_listeners(network: str, document: Document) -> Iterator[str]:
-    own = listeners(network, document)
-    by_address = {each.address: each for each in own}
-    for listener in own:
-        for target in (each for each in listener.target_addresses if each in by_address):
-            yield (
-                f"The target {target} of {listener.title} receives no traffic, because it is the address of {by_address[target].title}, and "
-                "OVN translates a connection only once. Use a load balancer that lists the instances themselves. It also accepts the host option."
-            )
 
 
 def _crowded_hosts(uplink: str, document: Document) -> Iterator[str]:
@@ -170,13 +154,8 @@ def _names_in_other_networks(uplink: str, document: Document) -> Iterator[str]:
             )
 
 
-def _network(network: Network, reading: Reading) -> Iterator[str]:
+def _network(network: Network) -> Iterator[str]:
     settings, six = network.settings, network.settings.sides[6]
-    if settings.advertises_externally and not reading.get("ipv6_address"):
-        yield (
-            f"Network {network.name} omits ipv6_address, so it advertises an automatic IPv6 prefix and a default route to the machines on its "
-            "external interfaces and tunnels. Set ipv6_address: none to stop that, or ipv6_address: auto to confirm it."
-        )
     if not (uplink := settings.uplink):
         return
     if six.subnet and six.nat and 6 in network.outer and (source := six.nat_address or network.outer[6].ip).is_link_local:

@@ -19,17 +19,23 @@ from ..base.addresses import Address, Interface, Prefix, eui64, free, free_subne
 from ..base.reading import Reading
 from ..state.document import Document, Network, Observed
 from ..state.looks import Looks
-from ..state.settings import Settings
+from ..state.settings import ARP_PROXY, DNAT_AND_SNAT, Settings
 from ..state.uplink import Gateway, Uplink
 from .options import ISOLATED, read_network
+from .underlay import site_underlay
 
 # What the hosts said of the tunnels counts until they say something else.
 UNDERLAY = ("encap_mtu", "encap_ip")
 
 
-def allocate(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: Settings | None, observed: Observed, reading: Reading) -> Settings:
+def allocate(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: Settings | None, observed: Observed, reading: Reading,
+             is_restored: bool = False) -> Settings:
     """The network with what it left open decided, and the decision among its options. C(taken) gives others' subnets."""
-    decided = {**_subnets(settings, taken, former, observed, reading), **_hwaddr(settings, former, observed), **_underlay(settings, former)}
+    # The instances of a network that is restored or taken over already have an MTU.
+    is_new = not (is_restored or settings.names.internal_router_port in observed.ports)
+    known = former.options if former else site_underlay(observed) if is_new else {}
+    decided = {**_subnets(settings, taken, former, observed, reading), **_hwaddr(settings, former, observed), **_underlay(settings, known),
+               **_l2proxy(settings, observed)}
     if not decided:
         return settings
     uplink = settings.uplink or settings.provider
@@ -85,8 +91,13 @@ def _hwaddr(settings: Settings, former: Settings | None, observed: Observed) -> 
     return {option: kept} if kept and kept != settings.mac and not given else {}
 
 
-def _underlay(settings: Settings, former: Settings | None) -> dict:
-    known = former.options if former else {}
+def _l2proxy(settings: Settings, observed: Observed) -> dict[str, str]:
+    """Replace the default of the flavor incus on a release whose arp_proxy does not answer the uplink."""
+    is_default = settings.proxy == ARP_PROXY and not settings.options.get("l2proxy")
+    return {"l2proxy": DNAT_AND_SNAT} if is_default and ARP_PROXY in observed.unsupported else {}
+
+
+def _underlay(settings: Settings, known: Mapping) -> dict:
     kept = [] if any(settings.options.get(option) for option in UNDERLAY) else list(UNDERLAY)
     if settings.options.get("encap_ipsec") is None:
         kept.append("encap_ipsec")

@@ -27,6 +27,7 @@ from .forged_sources import guarded_sources, overridden_custom_rules
 from .guest_routes import changed_guest_routes
 from .layout import new_cold_standbys, newly_shared_switches
 from .managed_bridges import closed_bridge_paths
+from .proxy_method import replaced_arp_proxy
 from .translated_routes import newly_translated_routes
 from .update import Update
 
@@ -49,6 +50,7 @@ CHANGED_DEFAULTS: tuple[Callable[[Update], Iterator[str]], ...] = (
     newly_translated_routes,
     new_cold_standbys,
     newly_shared_switches,
+    replaced_arp_proxy,
 )
 
 

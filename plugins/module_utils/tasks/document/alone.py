@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from ...errors import InvalidInput
 from ...network.base.uses import Address
 from ...network.document.compiler import DocumentChange, compile_change
@@ -32,7 +34,7 @@ def judge_alone(change: DocumentChange) -> None:
     """Raises InvalidInput with every fault of a change that rests on nothing but itself."""
     known = Given(change)
     try:
-        compile_change(change, [], Observed(), known)
+        compile_change(replace(change, is_blind=True), [], Observed(), known)
     except InvalidInput:
         if not known.elsewhere:
             raise

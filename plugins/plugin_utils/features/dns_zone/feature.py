@@ -24,6 +24,7 @@ class DnsZones(Feature):
 
     name = "dns_zone"
     switch = "ovn_dns_auto_update"
+    on_by_default = True
     tags = ("networks", "nics")
     while_evacuated = True
     depends_on = ("network",)
@@ -34,6 +35,10 @@ class DnsZones(Feature):
 
     def hosts(self, among: Sequence[str]) -> list[str]:
         return [host for host in among if host in self.site.hosts.updated_dns]
+
+    def missing_input(self) -> str:
+        is_missing = not (self.variables.is_set(self.switch) or self.variables.is_set("ovn_dns_zones"))
+        return "ovn_dns_zones is no longer defined" if is_missing else ""
 
     def northbound_clients(self) -> list[str]:
         return self.site.hosts.updated_dns

@@ -60,7 +60,8 @@ class DnsZone(RoleSettings):
         content = json.dumps(
             [{**zone, **tls, "nb_connection": db.northbound} for zone in self.zone_arguments], indent=2, sort_keys=True, default=str
         )
-        return {"path": self.manifest_path, "content": f"{content}\n" if self.variables.flag("ovn_dns_auto_update") else None}
+        is_updated = self.variables.flag("ovn_dns_auto_update", self.site.host.name in self.site.hosts.updated_dns)
+        return {"path": self.manifest_path, "content": f"{content}\n" if is_updated else None}
 
     @property
     def may_delete(self) -> bool:

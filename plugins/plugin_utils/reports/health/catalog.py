@@ -27,6 +27,7 @@ CHECKS = {
     "disk-full": Check(ERROR, "Free disk space, then restart ovn-central on the host."),
     "certificate-expired": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
     "certificate-missing": Check(ERROR, f"Run {SITE} before a daemon restarts."),
+    "certificate-untrusted": Check(ERROR, f"Replace the certificate with {SITE} before a daemon reconnects."),
     "raft-quorum": Check(
         ERROR,
         f"Start or reconnect a majority of the central hosts, and run {SITE}. If they are permanently lost, "

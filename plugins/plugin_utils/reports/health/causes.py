@@ -36,6 +36,7 @@ LOCAL = {
     "disk-full": f"disk-* database-storage metrics-stale {DATABASE}",
     "certificate-expired": OFFLINE,
     "certificate-missing": OFFLINE,
+    "certificate-untrusted": OFFLINE,
     "host-unreachable": "*",
     "database-storage": DATABASE,
     "database-down": f"northd-down {DATABASE}",

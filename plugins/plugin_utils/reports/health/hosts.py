@@ -93,6 +93,22 @@ def certificates(site: Site) -> Iterator[Finding]:
                 yield Finding("certificate-expiring", f"{subject} expires on {each['date']}", ROTATE, WARNING, host)
 
 
+def untrusted_certificates(site: Site) -> Iterator[Finding]:
+    """Yield the certificates that the database servers would reject. An open connection hides that."""
+    results = site.results("certificates")
+    servers = [host for host in results if site.observed[host].get("members", {}).get("configuration", {}).get("transport") == TLS]
+    # A server that has lost its files trusts nothing, which is reported as a missing certificate.
+    trusted = {pem for host in servers for pems in results[host].get("trusted", {}).values() for pem in pems}
+    switches = site.subsets("switch")
+    for host, result in results.items():
+        # A host keeps the certificate of a role that it no longer has.
+        is_client = switches[host]["tls"] if host in switches else bool(servers) and host not in site.central
+        in_use = {"central": host in servers, "chassis": is_client}
+        for name, issuers in result.get("issuers", {}).items():
+            if in_use[name] and (not issuers or trusted and trusted.isdisjoint(issuers)):
+                yield Finding("certificate-untrusted", f"host {host}: the {name} certificate was not issued by a trusted CA", host=host)
+
+
 def is_low(disk: Result) -> bool:
     """Return whether a file system is almost full."""
     return bool(disk["free"] < min(LOW_BYTES, LOW_SHARE * disk["size"]))

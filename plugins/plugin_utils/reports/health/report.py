@@ -39,6 +39,7 @@ EVALUATORS = (
     forwarding.demotions,
     hosts.access,
     hosts.certificates,
+    hosts.untrusted_certificates,
     hosts.disks,
     hosts.features,
     forwarding.conntrack,

@@ -52,6 +52,15 @@
       - 'added row HA_Chassis_Group\[\S+:h1:witness\]'
       - 'added row HA_Chassis\[1 h1\] in=HA_Chassis_Group\[\S+:h1:witness\]'
       - 'added row Logical_Switch_Port\[\S+:h1-ls-int-lsp-witness\]'
+  - corrects: By default, the databases had no backup, logs grew without limit, and modules ignored the MTU of the site.
+    differences:
+      - 'added host \S+ \S*backup_timer\['
+      - 'host \S+ \S*backup_timer\[\S*\] lost (keep=14|schedule=daily)$'
+      - 'host \S+ \S*lineinfile\[/etc/overlay-ovn/optional-roles\].*\bline=backup_schedule\b'
+      - '^update: added \S+ /etc/systemd/system/\S*overlay-ovn-backup\.(service|timer): '
+      - '^update: \S+ active units gained overlay-ovn-backup\.timer$'
+      - 'host \S+ \S*(apt|package)\[.*\blogrotate\b'
+      - 'row NB_Global\S* gained external_ids\.overlay_underlay='
   - corrects: Default actions let UDP to the DHCP ports of any address pass.
     differences:
       - '(added|removed) row ACL\[\S+ 200 .*udp\.dst == 67\)'

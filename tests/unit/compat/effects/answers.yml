@@ -19,4 +19,4 @@ overlay.ovn.interconnect_database_info:
 overlay.ovn.lxd_connection: {server: {product: Incus, fingerprint: f, name: a}, required_members: [a]}
 overlay.ovn.package_facts:
   ansible_facts:
-    ovn_installed_packages: [openvswitch-switch, ovn-host, ovn-central, python3-ovsdbapp, python3-pyroute2, openssl]
+    ovn_installed_packages: [openvswitch-switch, ovn-host, ovn-central, python3-ovsdbapp, python3-pyroute2, logrotate, openssl]

@@ -16,6 +16,7 @@ lab_instances: >-
   {{ document.network_nics | selectattr('requested_chassis', 'equalto', inventory_hostname) | map(attribute='instance') | unique }}
 
 # Names of the network web, served outside; whoever has the key may transfer the zone of names, the outside itself those that lead back.
+ovn_dns_auto_update: false  # This scenario tests the dns playbook.
 ovn_dns_addresses: [198.18.1.1, "fd42:18:1::1"]
 ovn_dns_zones:
   - name: web.example

@@ -1,0 +1,63 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reject new input that cannot work or that disturbs a LAN. What is deployed already only causes a warning, so that it blocks no repair."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass
+
+from ..base.reading import Reading
+from ..base.uses import Address
+from ..listener.kinds import LISTENERS
+from ..listener.uplink_use import listeners
+from ..state.document import Document
+
+
+@dataclass(frozen=True)
+class Problem:
+    resource: Address
+    option: str
+    message: str
+    is_deployed: bool
+
+
+def check_unintended(listed: Collection[Address], readings: Mapping[Address, Reading], document: Document, may_reject: bool) -> None:
+    """Record an error or a warning for each problem of the listed resources."""
+    problems: list[Problem] = []
+    for kind, identity in listed:
+        if kind == "networks" and not readings[kind, identity].get("ipv6_address"):
+            problems += _advertisements(identity[0], document)
+    for network in sorted({identity[0] for kind, identity in listed if kind in LISTENERS}):
+        problems += _chained_listeners(network, listed, document)
+    for each in problems:
+        if may_reject and not each.is_deployed and each.resource in listed:
+            readings[each.resource].fault(each.option, each.message)
+        else:
+            document.notices.append(each.message[0].upper() + each.message[1:])
+
+
+def _advertisements(name: str, document: Document) -> Iterator[Problem]:
+    former = document.former_network((name,))
+    if document.networks[name].settings.advertises_externally:
+        message = (
+            f"network {name} omits ipv6_address, so it advertises an automatic IPv6 prefix and a default route to the machines on its "
+            "external interfaces and tunnels. Set ipv6_address: none to prevent that, or ipv6_address: auto to confirm it."
+        )
+        yield Problem(("networks", (name,)), "ipv6_address", message, bool(former and former.advertises_externally))
+
+
+def _chained_listeners(network: str, listed: Collection[Address], document: Document) -> Iterator[Problem]:
+    own = listeners(network, document)
+    by_address = {each.address: each for each in own}
+    for listener in own:
+        for target in dict.fromkeys(each for each in listener.target_addresses if each in by_address):
+            receiver, former = by_address[target], document.former_listener(listener)
+            is_deployed = bool(former and target in former.target_addresses and document.former_listener(receiver))
+            cause = listener if (listener.kind, listener.identity) in listed else receiver
+            message = (
+                f"the target {target} of {listener.title} receives no traffic, because it is the address of {receiver.title}, and "
+                "OVN translates a connection only once. Use a load balancer that lists the instances themselves. It also accepts the host option."
+            )
+            yield Problem((cause.kind, cause.identity), "listen_address", message, is_deployed)

@@ -1,0 +1,97 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Defaults that depend on the site, and input that only a deployed site may keep."""
+
+from __future__ import annotations
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Unreachable
+from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import FORMAT
+from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import ACCEPT_FORMAT
+from ansible_collections.overlay.ovn.plugins.module_utils.network.document import compiler
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import recollection
+
+from ...support.cloud import UPLINK
+from .test_format_update import make_older
+
+NETWORK = {"name": "net1", "network": "UPLINK", "ipv4_address": "10.10.1.1/24", "ipv4_nat": True}
+LAN = {"networks": [{**NETWORK, "bridge_external_interfaces": [{"chassis": "host1", "name": "eth2"}]}]}
+INNER = {"network": "net1", "listen_address": "10.10.1.200", "target_address": "10.10.1.10"}
+OUTER = {
+    "network": "net1",
+    "listen_address": "10.10.1.201",
+    "ports": [{"protocol": "tcp", "listen_port": "80", "target_address": "10.10.1.200"}],
+}
+CHAIN = {"networks": [NETWORK], "network_forwards": [INNER, OUTER]}
+
+
+def mtu(site, name, **options):
+    return site.apply({"networks": [{"name": name, **options}]})["networks"][0]["mtu"]
+
+
+@pytest.mark.once
+def test_new_networks_get_the_mtu_of_the_site(site, database):
+    database.nbctl("init")
+    assert mtu(site, "old") == 1442
+    assert [site.apply({}, underlay={"encap_mtu": 1400})["changed"] for _run in range(2)] == [True, False]
+    assert [mtu(site, "old"), mtu(site, "new"), mtu(site, "own", encap_mtu=1450)] == [1442, 1342, 1392]
+    assert not site.apply({"networks": [{"name": "new"}]})["changed"]
+    site.apply({}, underlay={"encap_mtu": 1400, "encap_ipsec": True})
+    site.apply({}, underlay={"encap_mtu": 1500, "encap_ip": "fd42::1"})
+    assert [mtu(site, "new"), mtu(site, "encrypted")] == [1342, 1382]
+    site.apply({}, underlay={"encap_ipsec": False})
+    assert mtu(site, "plain") == 1442
+
+
+@pytest.mark.once
+def test_a_rollback_restores_the_former_mtu(site, database, tmp_path):
+    database.nbctl("init")
+    mtu(site, "old")
+    site.apply({"networks": [{"name": "old", "state": "absent"}]}, underlay={"encap_mtu": 1400}, backup=True, backup_dir=str(tmp_path))
+    assert site.apply({}, rollback="last", backup_dir=str(tmp_path))["networks"][0]["mtu"] == 1442
+
+
+@pytest.mark.once
+@pytest.mark.parametrize(("resources", "path"), [(LAN, "networks[0].ipv6_address"), (CHAIN, "network_forwards[1].listen_address")])
+def test_unintended_input_is_rejected_unless_it_is_deployed(site, monkeypatch, tmp_path, resources, path):
+    resources = {"uplinks": [UPLINK], **resources}
+    with pytest.raises(InvalidInput) as error:
+        site.apply(resources)
+    assert [each.path for each in error.value.faults] == [path]
+    with pytest.raises(Unreachable):  # the site playbook goes on to repair the database
+        site.apply(resources, nb_connection=[f"unix:{tmp_path}/none"], timeout=1)
+    with monkeypatch.context() as patch:
+        patch.setattr(compiler, "check_unintended", lambda *_arguments, **_options: None)
+        accepted = site.apply(resources).get("warnings", [])
+    assert len(site.apply(resources)["warnings"]) == len(accepted) + 1
+    site.apply(resources, state="absent", backup=True, backup_dir=str(tmp_path))
+    assert site.apply({}, rollback="last", backup_dir=str(tmp_path))["changed"]
+
+
+@pytest.mark.once
+def test_a_new_listener_must_not_take_the_target_of_another(site):
+    site.apply({"uplinks": [UPLINK], "networks": [NETWORK], "network_forwards": [OUTER]})
+    with pytest.raises(InvalidInput) as error:
+        site.apply({"network_forwards": [INNER]})
+    assert [each.path for each in error.value.faults] == ["network_forwards[0].listen_address"]
+
+
+@pytest.mark.each_release
+def test_the_flavor_incus_uses_arp_proxy_only_where_it_works(site, database, monkeypatch):
+    network = {**NETWORK, "flavor": "incus", "ipv4_address": "198.19.0.1/26", "ipv4_nat": False, "ipv6_address": "none"}
+    uplink = {**UPLINK, "ipv4_routes": ["198.19.0.0/24"]}
+    resources = {"uplinks": [uplink], "networks": [network], "network_nics": [{"network": "net1", "instance": "c1"}]}
+    with monkeypatch.context() as patch:
+        patch.delitem(recollection.OPTIONAL_KEYS, "arp_proxy")
+        site.apply(resources)
+    make_older(database)
+    is_old = "tier" not in database.nbctl("--if-exists", "--format=csv", "list", "ACL")
+    listed = site.apply(resources, check=True).get("format_changes", [])
+    assert any("l2proxy" in line for line in listed) == is_old
+    monkeypatch.setenv(ACCEPT_FORMAT, FORMAT[1])
+    site.apply(resources)
+    assert any(row["options"].get("arp_proxy") for row in database.rows("Logical_Switch_Port")) != is_old
+    assert any(row["type"] == "dnat_and_snat" for row in database.rows("NAT")) == is_old
+    assert not site.apply(resources)["changed"]
