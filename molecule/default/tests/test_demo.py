@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 import subprocess
 
-from lab import PROJECT, STATE, Instance, comes_true, host, rows
+from lab import PROJECT, STATE, Instance, assert_no_warning, comes_true, host, rows
 
 
 def test_an_edit_of_the_inventory_is_applied() -> None:
@@ -29,6 +29,7 @@ def test_an_edit_of_the_inventory_is_applied() -> None:
 
     assert done.returncode == 0, done.stdout[-5000:] + done.stderr
     assert "\nNetworks: " in done.stdout and "PLAY [" not in done.stdout, done.stdout[-5000:]
+    assert_no_warning(done.stdout + done.stderr)
     (port,) = rows("ovn-nbctl", "Logical_Router_Port", "networks", where="name=overlay-net3-lr-lrp-ext")
     router = port["networks"].partition("/")[0]
     assert comes_true(lambda: host("outside").run(f"ping -c 1 -W 2 {router}").rc == 0)

@@ -166,6 +166,12 @@ class Run:
     results: list[dict[str, Any]] = field(default_factory=list)
 
 
+def assert_no_warning(output: str) -> None:
+    """Fail if the output has a warning of Ansible, of the summary or of the status playbook."""
+    warnings = re.findall(r"^.*\b(?:WARNING|Warning:|Warning for ).*$", output, re.MULTILINE)
+    assert not warnings, "\n".join(warnings)
+
+
 def _command(name: str, *options: str) -> list[str]:
     return ["ansible-playbook", "--inventory", str(INVENTORY), "-v", *options, str(PROJECT / "playbooks" / name)]
 

@@ -84,7 +84,8 @@ def test_the_ports_are_opened_only_for_a_second_host() -> None:
 
 
 def test_packaged_libraries_replace_the_private_ones_although_ansible_finds_another_python() -> None:
-    site = QuickStart("host1", ovn_pypi_libraries=False)
+    # With auto, Ansible's warning names the interpreter.
+    site = QuickStart("host1", ovn_pypi_libraries=False, ansible_python_interpreter="auto")
     site.variables["ovn_instances"].append(
         {"name": "c2", "host": "host1", "nics": [{"network": "net1", "netns": "c2", "configure_netns": True}]}
     )

@@ -8,6 +8,7 @@ all:
   vars:
     ansible_become: true
     ansible_pipelining: true          # one SSH call per module; remove it if sudo has requiretty
+    ansible_python_interpreter: auto_silent  # no warning about the discovered Python
     ovn_uplinks:                      # a new bridge that reaches the outside through the host
       - {name: ovnbr0, type: bridge, managed: true, ipv4_address: 10.173.0.1/24, ipv4_nat: true,
          ipv4_ovn_ranges: [10.173.0.100-10.173.0.199]}

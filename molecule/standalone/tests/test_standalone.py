@@ -16,7 +16,7 @@ from typing import Any
 import host_changes
 import pytest
 import yaml
-from lab import LAB, PROJECT, STATE, Instance, Run, comes_true, host, restart, rows, run_playbook_command
+from lab import LAB, PROJECT, STATE, Instance, Run, assert_no_warning, comes_true, host, restart, rows, run_playbook_command
 from published import ASK, FORWARD, SERVE
 
 INVENTORY = Path(__file__).parents[1] / "inventory"
@@ -81,7 +81,6 @@ def quick_start(steps: str) -> str:
         "ansible_ssh_timeout": 30,
         "ansible_ssh_common_args": f"-F none -o UserKnownHostsFile={STATE}/known_hosts -o StrictHostKeyChecking=accept-new "
         f"-o ProxyCommand='podman exec --interactive {LAB}-host1 nc -N 127.0.0.1 22'",
-        "ansible_python_interpreter": "/usr/bin/python3",
         "ovn_bridge_datapath_type": "netdev",
         "ovn_network_forwards": [FORWARD],
     }
@@ -146,7 +145,7 @@ def test_check_mode_on_a_bare_host() -> None:
 
 def test_one_run_gives_an_address_dns_and_outbound_access() -> None:
     BARE_HOST.write_text(json.dumps(host_changes.snapshot("host1")), encoding="utf-8")
-    assert "[WARNING]" not in quick_start("site,packets")
+    assert_no_warning(quick_start("site,packets"))
     assert C1.address("inet") == "10.173.1.2"
     assert comes_true(lambda: source_address(C1)) == "198.18.0.11"
     assert "10.173.1.2" in C1.output("getent ahostsv4 c1.ovn")
@@ -161,6 +160,7 @@ def test_the_manual_lists_exactly_what_changed_on_the_host() -> None:
 
 def test_status_passes_and_a_second_run_changes_nothing() -> None:
     output = quick_start("status,unchanged")
+    assert_no_warning(output)
     assert "Networks: No changes." in output and "Hosts without changes: 1." in output
 
 
@@ -435,8 +435,10 @@ def test_second_host_does_not_join_while_its_tunnel_is_blocked() -> None:
 
 @LONG
 def test_second_host_joins_as_a_standby() -> None:
-    assert not re.search("ufw allow|RETRYING.*Ping", run("site", *TWO_HOSTS).text)
+    joining = run("site", *TWO_HOSTS).text
+    assert not re.search("ufw allow|RETRYING.*Ping", joining)
     again = run("site", *TWO_HOSTS)
+    assert_no_warning(joining + again.text + run("status", *TWO_HOSTS).text)
     assert not any(again.changed.values()) and "test packets" not in again.text
     assert_host1_is_active("host1")
 

@@ -7,6 +7,8 @@
 
 # Run each module with one SSH call instead of six. Remove this if sudo has requiretty.
 ansible_pipelining: true
+# No warning about the discovered Python interpreter.
+ansible_python_interpreter: auto_silent
 
 # ovn-controller settings for all chassis. A host variable replaces the whole dictionary. Omitted settings are not changed.
 # ovn_chassis_settings:

@@ -98,6 +98,7 @@ def quick_start(steps):
         check=False,
     )
     assert done.returncode == 0, done.stdout[-5000:]
+    return done.stdout
 
 
 def wait_for_boot():
@@ -141,7 +142,8 @@ def _machine():
 
 
 def test_quick_start():
-    quick_start("site,packets")
+    warnings = [line for line in quick_start("site,packets").splitlines() if "WARNING" in line]
+    assert not warnings
     assert "system@ovs-system" in sh("ovs-appctl dpctl/dump-dps")
     assert downloads()
 

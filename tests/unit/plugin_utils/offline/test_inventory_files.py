@@ -6,10 +6,13 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
 from datetime import date
 from pathlib import Path
+from typing import Any
 
 import pytest
+import yaml
 
 pytest.importorskip("ansible.cli")
 
@@ -26,6 +29,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import validation
 from ansible_collections.overlay.ovn.plugins.plugin_utils.sources.messages import Messages  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal  # noqa: E402
 
+from ....support.guides import examples  # noqa: E402
 from ....support.planning import Inventory  # noqa: E402
 
 pytestmark = pytest.mark.once
@@ -277,6 +281,29 @@ def test_common_guesses_get_the_right_option(variable, item, option):
 )
 def test_the_examples_have_no_unused_input(source):
     assert run(validation.invocation, ROOT / source, common_playbook="site") == ({}, [])
+
+
+def documented_inventory(name: str) -> dict[str, Any]:
+    """Return a first deployment of the manual, after all of its steps."""
+    if name == "demo":
+        return yaml.safe_load((ROOT / "tests/tools/demo_inventory.yml").read_text().replace("# - {name: net3", "- {name: net3"))
+    if name == "tutorial":
+        site, instances, load_balancers = examples("tutorial")
+        site["all"]["vars"]["ovn_instances"] += instances
+        site["all"]["vars"] |= load_balancers
+        return site
+    (site,) = examples("quick_start")
+    if name == "second host":
+        site["all"]["children"]["ovn_chassis"]["hosts"]["host2"] = {"ansible_host": "198.18.0.12"}
+    return site
+
+
+@pytest.mark.parametrize("name", ["demo", "quick start", "second host", "tutorial"])
+def test_the_first_deployments_cause_no_warning(inventory: Callable[..., Path], name: str) -> None:
+    site = documented_inventory(name)
+    assert run(validate.run, inventory({"hosts": yaml.safe_dump(site)})) == ({}, [])
+    # Without this variable, ansible-core 2.17 and later warn about the interpreter of each host.
+    assert "ansible_python_interpreter" in site["all"]["vars"]
 
 
 @pytest.mark.parametrize(
