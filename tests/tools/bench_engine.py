@@ -8,7 +8,7 @@ from __future__ import annotations
 import importlib
 import sys
 
-SECTIONS = ("nbctl", "sizing", "recomputes", "deletions", "growth")
+SECTIONS = ("nbctl", "sizing", "recomputes", "deletions", "growth", "names")
 
 
 def main(names: list[str]) -> None:

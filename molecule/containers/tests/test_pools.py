@@ -342,6 +342,21 @@ def test_shrink_and_delete() -> None:
     assert not any(play("site", **changed).changed.values())
 
 
+def test_names_in_a_peer() -> None:
+    """The dual-stack net2 has no uplink, and resolves the IPv4 names of net1."""
+    peered = variables(2)
+    peered["ovn_container_pools"][-1]["state"] = "absent"
+    peered["ovn_container_pools"][2]["fixed_addresses"][0]["dns_names"] = ["front"]
+    play("site", **peered, ovn_network_peers=[{"network": "net1", "target_network": "net2"}])
+    sh(f"docker {RUN} --detach --name client --network 0-small --dns 10.173.2.1 app", "host1")
+    try:
+        assert resolve_with_musl("client", "db.net1.ovn", "host1") == "10.173.1.201"
+        assert resolve_with_musl("client", "front.net1.ovn", "host1") == "10.173.1.202"
+    finally:
+        sh("docker rm --force client", "host1")
+    play("site", **peered, ovn_network_peers=[{"network": "net1", "target_network": "net2", "state": "absent"}])
+
+
 def test_teardown() -> None:
     play("teardown", **variables())
     for on in HOSTS:

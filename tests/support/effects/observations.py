@@ -63,7 +63,9 @@ def _label(table: str, row: dict[str, Any]) -> str:
     if row.get("name") and table != "ACL":
         return f"{table}[{row['name']}]"
     words = [str(row[column]) for column in IDENTIFYING_COLUMNS if column in row]
-    return f"{table}[{' '.join(words) or max(row.get('records', ()), default='')}]"
+    # A DNS row keeps its label when it gains a name of the form INSTANCE.NETWORK.ovn.
+    names = [name for name in row.get("records", ()) if not (name.endswith(".ovn") and name.count(".") > 1)]
+    return f"{table}[{' '.join(words) or max(names, default='')}]"
 
 
 def _columns(row: dict[str, Any]) -> Iterator[tuple[str, str]]:

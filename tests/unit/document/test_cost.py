@@ -145,6 +145,19 @@ def test_related_resources_are_read_together_with_a_resource(cloud, monkeypatch,
     assert cloud.apply(document)["changed"] and len(rounds) == 3
 
 
+def test_a_new_nic_reads_neither_the_nics_nor_the_peers_of_a_peer(cloud, monkeypatch):
+    cloud.apply({**networks(range(3, 4)), "network_peers": [{"network": "net1", "target_network": each} for each in ("net2", "net3")]})
+    read, compile_change = set(), recollection.compile_change
+
+    def recording(change, memory, *others):
+        read.update((each.kind, each.options.get("name" if each.kind == "networks" else "network")) for each in memory)
+        return compile_change(change, memory, *others)
+
+    monkeypatch.setattr(recollection, "compile_change", recording)
+    assert cloud.apply({"network_nics": [nic("c2", 12, "net2")]})["changed"]
+    assert ("networks", "net1") in read and read.isdisjoint([("networks", "net3"), ("network_nics", "net1")])
+
+
 def test_more_networks_need_no_more_table_scans(cloud, passes):
     """Two scans per network would take a minute for 100 networks among 2,500."""
     cloud.apply(networks(range(3, 63)))

@@ -57,7 +57,7 @@ def test_another_ethernet_address_has_another_address(tasks):
     done = tasks.nic(hwaddr="00:16:3e:00:00:51")
     assert done["ipv6_address"] == "fd42:10:1:0:216:3eff:fe00:51"
     assert the(tasks, "NAT", "external_ip") == {done["ipv4_address"], done["ipv6_address"]}
-    assert len(tasks.rows("DNS")[0]["records"]) == 3
+    assert len(tasks.rows("DNS")[0]["records"]) == 4
 
 
 def test_another_subnet_moves_its_nics(tasks):
@@ -109,7 +109,7 @@ def test_many_nics_get_distinct_addresses(tasks):
     params = tasks._params(networks.ARGUMENTS, {"network_nics": nics})
     assert networks.run_networks(params, False)["changed"]
     assert len(the(tasks, "NAT", "external_ip")) == 200
-    assert all(len(row["records"]) == 3 for row in tasks.rows("DNS"))
+    assert all(len(row["records"]) == 4 for row in tasks.rows("DNS"))
     assert not networks.run_networks(params, False)["changed"]
 
 

@@ -9,6 +9,7 @@ import hashlib
 import ipaddress
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Union
 
 from ...model import values
@@ -169,3 +170,9 @@ def address_and_port(text: str) -> tuple[Address, int | None]:
     """Parse ADDRESS, ADDRESS:PORT or [ADDRESS]:PORT and return the address and port (ovn-nb(5), Load_Balancer:vips)."""
     address, _colon, port = text.rpartition(":") if text.startswith("[") or text.count(":") == 1 else (text, "", "")
     return ipaddress.ip_address(address.strip("[]")), int(port) if port else None
+
+
+@lru_cache(maxsize=1024)
+def parse_interface(text: str) -> Interface:
+    """Cached, because every step of a compilation parses the router addresses of all peers."""
+    return ipaddress.ip_interface(text)

@@ -18,10 +18,10 @@ INSIDE = tuple(name for name, kind in KINDS.items() if "networks" in kind.refere
 _NAMED = {name: (*kind.references.items(), (PUBLISHED, kind.publishes_on)) for name, kind in KINDS.items()}
 
 
-def place(address: Address) -> Address | None:
-    """The network of which an entry is a part."""
+def places(address: Address) -> list[Address]:
+    """The networks of which an entry is a part."""
     names = KINDS[address[0]].networks(address[1]) if address[0] in KINDS else ()
-    return ("networks", names[:1]) if names else None
+    return [("networks", (name,)) for name in names]
 
 
 def references_of(kind: str, entry: object) -> list[Address]:

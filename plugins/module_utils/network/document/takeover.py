@@ -13,6 +13,7 @@ from ...model import values
 from ...model.edits import Members, Merge
 from ...model.marks import NAME_MARK
 from ...model.rows import Ref, Row
+from ..base.addresses import parse_interface
 
 DAEMONS = ("lxd", "incus")
 NAME_KEY = NAME_MARK.partition(":")[2]
@@ -36,7 +37,7 @@ def adopted(dhcp: list[dict], dns: list[dict]) -> dict[Ref, Ref]:
 
 def is_interface(text: str) -> bool:
     """Whether a text is an address with a prefix length, as it is in rows of OVN's tools; anybody may have written another."""
-    return _is(ipaddress.ip_interface, text)
+    return _is(parse_interface, text)
 
 
 def is_mac(text: str) -> bool:

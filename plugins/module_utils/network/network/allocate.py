@@ -15,7 +15,7 @@ from itertools import product
 from ...errors import never, sure
 from ...model import northbound as nb
 from ...model.rows import Guard
-from ..base.addresses import Address, Interface, Prefix, eui64, free, free_subnet, is_host
+from ..base.addresses import Address, Interface, Prefix, eui64, free, free_subnet, is_host, parse_interface
 from ..base.reading import Reading
 from ..state.document import Document, Network, Observed
 from ..state.looks import Looks
@@ -107,7 +107,7 @@ def _underlay(settings: Settings, known: Mapping) -> dict:
 def present_addresses(settings: Settings, observed: Observed) -> dict[int, Interface]:
     """The addresses that a network's router has on its uplink, without listen addresses (listener/port_addresses.py)."""
     texts = observed.ports.get(settings.names.external_router_port, ()) if settings.uplink else ()
-    return {each.version: each for each in map(ipaddress.ip_interface, texts) if each.network.prefixlen < each.max_prefixlen}
+    return {each.version: each for each in map(parse_interface, texts) if each.network.prefixlen < each.max_prefixlen}
 
 
 def outer_addresses(

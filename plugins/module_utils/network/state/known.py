@@ -33,17 +33,20 @@ class Needs:
 
 @dataclass
 class Known(Needs):
-    """What was read. C(place) says of which network an entry is a part, if it is: it is read with all of its kind in there."""
+    """What was read. C(places) says of which networks an entry is a part: it is read with all of its kind in any of them."""
 
     whole: bool = False
-    place: Callable[[Address], Address | None] = lambda address: None
+    places: Callable[[Address], list[Address]] = lambda address: []
 
     def has_entry(self, address: Address) -> bool:
         kind = address[0]
         if self.whole or kind in self.kinds or address in self.entries:
             return True
-        place = self.place(address)
-        return bool(place and (kind, place) in self.users)
+        return any((kind, place) in self.users for place in self.places(address))
+
+    def place(self, address: Address) -> Address | None:
+        """The network with which an entry is read."""
+        return next(iter(self.places(address)), None)
 
     def has_kind(self, kind: str) -> bool:
         return self.whole or kind in self.kinds

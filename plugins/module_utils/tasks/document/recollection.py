@@ -46,7 +46,7 @@ from ...network.base.names import Names, base_name
 from ...network.base.reading import Reading
 from ...network.base.uses import Address, use_mark
 from ...network.document.compiler import Compiled, DocumentChange, compile_change
-from ...network.document.kinds import KINDS, place
+from ...network.document.kinds import KINDS, places
 from ...network.document.parse_cache import ParseCache
 from ...network.document.takeover import adopted
 from ...network.listener.health import northd_release
@@ -144,7 +144,7 @@ class Recollection:
 
     def __init__(self, database: Database, change: DocumentChange, *, whole: bool = False):
         self.database = database
-        self.known = Known(place=place, whole=whole)
+        self.known = Known(places=places, whole=whole)
         self.questions = Questions(database)
         self.around = Surroundings(self.questions)
         self._custom_tracked: frozenset[str] | None = None
@@ -219,7 +219,7 @@ class Recollection:
         """Read what is needed, and what belongs to it."""
         for kind in needs.kinds:
             self._ask_kind(kind)
-        self._find_switches([*(of for kind, of in needs.users if kind == NICS), *(place(each) for each in needs.entries if each[0] == NICS)])
+        self._find_switches([*(of for kind, of in needs.users if kind == NICS), *(self.known.place(each) for each in needs.entries if each[0] == NICS)])
         for kind, of in needs.users:
             self._ask_users(kind, of)
         for address in needs.entries:
@@ -384,10 +384,10 @@ class Recollection:
             self._ask_users(kind, around)
             return
         self.known.entries.add(address)
-        places = [{"name": identity[0]}, self._given.get(address, {"name": identity[0]})]
-        for ref in dict.fromkeys(map(sure(KINDS[kind].found_at), places)):
+        candidates = [{"name": identity[0]}, self._given.get(address, {"name": identity[0]})]
+        for ref in dict.fromkeys(map(sure(KINDS[kind].found_at), candidates)):
             self._ask_home(address, ref)
-        for options in places if kind == NETWORKS else ():
+        for options in candidates if kind == NETWORKS else ():
             self.around.ask(options)
 
     def _ask_home(self, address: Address, ref: Ref) -> None:

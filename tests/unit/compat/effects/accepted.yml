@@ -73,3 +73,7 @@
   - corrects: Extra DHCP routes removed the default route, and DHCPv4 did not announce dns_search.
     differences:
       - 'row DHCP_Options.* (gained|lost) options\.(classless_static_route|domain_search_list)='
+  - corrects: Instances could not resolve the names of their peers.
+    differences:
+      - 'row DNS\[\S+\] .* gained records\.\S+\.[^.\s]+\.ovn='
+      - 'added row DNS\[(\S+\.arpa)?\] .*: options\.ovn-owned=true, (records\.\S+\.arpa=\S+\.[^.\s]+\.ovn,|created=)'

@@ -427,4 +427,11 @@
       ovn_networks:
         - {name: direct, network: br0, ipv4_address: 10.15.0.1/24, ipv4_nat: true, ipv6_address: none, allow_direct_routing: true}
       ovn_instances:
-        - {name: multihomed, host: h0, nics: [{network: direct, netns: multihomed, other_nics: external}]}
+        - {name: multihomed, host: h0, nics: [{network: direct, netns: multihomed, other_nics: external, dns_names: [shop]}]}
+      ovn_network_forwards:
+        - {network: direct, listen_address: 10.15.0.200, target_instance: multihomed, dns_names: [www]}
+      ovn_network_load_balancers:
+        - {network: direct, listen_address: 10.15.0.201, dns_names: [pg]}
+      ovn_container_pools:
+        - {name: named, host: h0, network: direct, ipv4_range: 10.15.0.64/28, size: 1,
+           fixed_addresses: [{name: store, ipv4_address: 10.15.0.20, dns_names: [redis]}]}
