@@ -153,9 +153,11 @@ def test_the_names_of_a_peer_do_not_open_source_port_53(northbound, fabric: Fabr
     site.document(networks=[network("a1", dns_mode=dns_mode), network("a2")], network_acls=[CLOSED], network_nics=[closed, witness, peer])
     site.document(uplinks=[], network_peers=[{"network": "a1", "target_network": "a2"}])
     fabric.attach([closed, witness, peer])
-    for first in (100, 200, 300):
+    rounds = range(100, 900, 100)
+    for first in rounds:
         for number, each in enumerate([probe(peer, closed, False), probe(peer, witness, True)], first):
             fabric.send(each.sender, each.segment._replace(source_port=53, port=5000 + number, sequence=number))
         assert fabric.wait(lambda first=first: fabric.seen(first + 1, SYN))
     fabric.wait(lambda: False, 0.3)
-    assert not fabric.seen(200, SYN) and not fabric.seen(300, SYN)
+    # A meter passes 125 bytes once, which are up to three of these datagrams.
+    assert [first for first in rounds[3:] if fabric.seen(first, SYN)] == []

@@ -59,3 +59,16 @@ def test_the_dns_answers_of_a_deployed_network_follow_the_inventory(stored, nic_
 
     assert mapped() == mapped(dns_ipv4_mapped=None) == {"docker": True, "tap": None}[nic_type]
     assert (mapped(dns_ipv4_mapped=True), mapped(dns_ipv4_mapped=False)) == (True, False)
+
+
+def test_a_fixed_address_of_a_pool_has_its_dns_names():
+    fixed = [{"name": "db", "ipv4_address": "10.0.0.20", "dns_names": ["pg"]}]
+    site = Inventory(
+        {"h0": {}},
+        ovn_networks=[{"name": "net1", "ipv4_address": "10.0.0.1/24"}],
+        ovn_container_pools=[
+            {"name": "apps", "host": "h0", "network": "net1", "ipv4_range": "10.0.0.128/26", "size": 1, "fixed_addresses": fixed}
+        ],
+    ).site()
+    found = {each["instance"]: each.get("dns_names") for each in Networks(site).resources["network_nics"]}
+    assert found == {"db": ["pg"], "apps-10-0-0-129": None}
