@@ -23,11 +23,12 @@ from .preview import differences
 from .schema import installed_version
 from .status import ask_status
 
+KEEP = 14
 BACKUP = {
     **PLACES,
     "folder": {"type": "path", "default": "/var/backups/ovn"},
     "name": {"type": "str"},
-    "keep": {"type": "int", "default": 14},
+    "keep": {"type": "int", "default": KEEP},
     "interconnect": {"type": "bool", "default": False},
     "compact": {"type": "bool", "default": False},
     "timeout": {"type": "int", "default": 300},

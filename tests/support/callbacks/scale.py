@@ -37,7 +37,7 @@ REMOTES = ["ptcp:6642:198.18.0.1"]
 LISTENERS = {"OVN_Northbound": {"target": "pssl:6641:198.18.0.1", "role": ""},
              "OVN_Southbound": {"target": "pssl:6642:198.18.0.1", "role": "ovn-controller"}}
 AUTHORITIES = {name: f"-----BEGIN CERTIFICATE-----{name}-----END CERTIFICATE-----\n" for name in ("central", "chassis")}
-PACKAGES = ["openvswitch-switch", "ovn-host", "ovn-central", "python3-ovsdbapp", "python3-pyroute2"]
+PACKAGES = ["openvswitch-switch", "ovn-host", "ovn-central", "python3-ovsdbapp", "python3-pyroute2", "logrotate"]
 FACTS = {"os_family": "Debian", "distribution": "Debian", "distribution_version": "13", "default_ipv4": {"address": "198.18.0.1"},
          "all_ipv4_addresses": ["198.18.0.1"]}
 # Those that are the same whatever is asked.

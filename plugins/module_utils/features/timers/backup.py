@@ -8,7 +8,7 @@ from __future__ import annotations
 import time
 from typing import Any
 
-from ...cluster.backup import BACKUP
+from ...cluster.backup import BACKUP, KEEP
 from ...errors import Fault, InvalidInput, Refused
 from ...finding import ERROR, Finding
 from ...health.storage import backup_deadline, next_elapse
@@ -24,7 +24,7 @@ ARGUMENTS = {
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
 }
 # The options that keep their installed value if a task omits them, and their values for a new timer.
-INITIAL = {"schedule": "daily", "keep": BACKUP["keep"]["default"]}
+INITIAL = {"schedule": "daily", "keep": KEEP}
 # A server answers no other request while it sends a backup, so the members of a cluster should not all start in the same second.
 SPREAD_SECONDS = 60
 # A failed backup is repeated, because a missed backup runs at boot, when the cluster may not have a leader yet.
