@@ -84,6 +84,7 @@ def test_each_module_gets_the_name_that_it_needs():
     assert pick(networks["networks"][0], "network", "encap_mtu") == ("UPLINK", 1400)
     assert pick(networks["networks"][0], "chassis", "chassis_standby") == (["node-1"], ["node-0"])  # h1 publishes a port
     assert networks["network_forwards"][0]["host"] == "node-1"
+    assert networks["underlay"]["encap_mtu"] == 1400
     assert pick(networks["network_nics"][0], "instance", "instance_id", "name", "requested_chassis") == ("web", "4711", "ens3", "node-1")
     assert pick(site.arguments["h1", "chassis"], "system_id", "encap_ip") == ("node-1", ["198.18.9.2"])
     assert site.arguments["h0", "uplink"]["parent"] == UPLINK["parent"]

@@ -1,0 +1,44 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the playbooks do without a variable. The databases are real, and the hosts are simulated."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from ...support.cloud import Cloud
+from ..document.conftest import Site
+
+pytestmark = [pytest.mark.long, pytest.mark.once]
+
+
+@pytest.fixture
+def cloud(short_path: Path, schema_root: Path) -> Iterator[Cloud]:
+    created = Cloud(short_path, schema_root, hosts=3, instances=1, networks=1)
+    created.register_chassis()
+    created.variables["scale_converged"] = ["central", *created.hosts]
+    yield created
+    created.stop()
+
+
+def test_a_site_without_networks_stores_its_mtu_once(cloud: Cloud) -> None:
+    cloud.variables.update(ovn_networks=[], ovn_instances=[], ovn_network_acls=[], scale_facts={})
+    for number, host in enumerate(cloud.hosts):
+        address = f"198.18.4.{number + 1}"
+        facts = {"all_ipv4_addresses": [address], "interfaces": ["eth0"], "eth0": {"ipv4": {"address": address}, "mtu": 1400}}
+        cloud.variables["scale_facts"][host] = facts
+    first, second = cloud.play("site.yml"), cloud.play("site.yml")
+    assert (first.status, second.status) == (0, 0) and "Networks: No changes." in second.text, first.text + second.text
+    assert Site(cloud.northbound).apply({"networks": [{"name": "own"}]})["networks"][0]["mtu"] == 1342
+
+
+def test_an_unreachable_dns_server_does_not_stop_an_undo(cloud: Cloud) -> None:
+    assert cloud.play("site.yml").status == 0
+    cloud.strangers = ["ns"]
+    cloud.variables.update(ovn_dns_group="others", ovn_dns_zones=[], scale_lost={"ns": ""})
+    run = cloud.play("undo.yml", "-e", "ovn_undo=last", "-e", "ovn_undo_confirm=true")
+    assert run.status == 0 and "DNS zones of ns may be outdated" in run.text, run.text
