@@ -221,8 +221,8 @@ options:
     description:
       - The maximum interval between gratuitous ARP announcements on physical networks, in seconds. With a nonzero value, OVN repeats the
         announcements indefinitely.
-      - OVN's default is V(0), which sends only a few initial announcements. A value such as V(30) helps if physical switches age out the
-        addresses.
+      - OVN's default is V(0), which sends only a few initial announcements. Keep it on gateways, because one that has lost the databases
+        would continue to attract traffic after its evacuation.
       - Requires OVN 23.09 or later.
     type: int
   arp_nd_max_timeout_sec:
@@ -356,7 +356,6 @@ EXAMPLES = r"""
       - 198.18.64.21
     encap_ip_default: 198.18.0.21
     monitor_all: true
-    garp_max_timeout_sec: 30
 
 - name: Replace all bridge mappings
   overlay.ovn.chassis:

@@ -33,7 +33,7 @@ IGNORED = {
 EDITED_CONFFILES = r"dpkg-query -Wf '${Conffiles}\n' | awk 'NF { print $2, $1 }' | md5sum --check --quiet | cut -d : -f 1"
 UNIT_FILE = re.compile(r"/etc/systemd/system/.*\.(service|socket|timer|path)")
 # The sections that apply to the first host of both the quick start and the tutorial.
-FIRST_HOST = ("Central host", "CA host", "Chassis", "Underlay firewall", "Uplink", "Instance NIC")
+FIRST_HOST = ("Central host", "CA host", "Scheduled backups", "Chassis", "Underlay firewall", "Uplink", "Instance NIC")
 
 
 def snapshot(name):

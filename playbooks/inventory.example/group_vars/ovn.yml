@@ -13,7 +13,6 @@ ansible_python_interpreter: auto_silent
 # ovn-controller settings for all chassis. A host variable replaces the whole dictionary. Omitted settings are not changed.
 # ovn_chassis_settings:
 #   monitor_all: true
-#   garp_max_timeout_sec: 30
 #   hw_offload: true
 # Additional Open vSwitch bridges and bonds, which are created before the uplinks.
 # ovn_ovs_bridges: [{name: br-ex}]

@@ -220,8 +220,8 @@ argument_specs:
           garp_max_timeout_sec:
             description:
               - Maximum interval in seconds between gratuitous ARP announcements on physical networks. With V(0), the OVN default, only a
-                few initial announcements are sent. With a value such as V(30) the announcements repeat indefinitely, which keeps the
-                addresses from expiring in physical switches.
+                few initial announcements are sent. With another value they repeat indefinitely, so a gateway that has lost the databases
+                continues to attract traffic after its evacuation.
               - Requires OVN 23.09 or later.
             type: int
           arp_nd_max_timeout_sec:
