@@ -13,11 +13,6 @@ bugfixes:
   - >-
     networks - enlarging a subnet no longer takes all backends with health checks out of service on OVN 24.03.3 to 25.09.2. The checks keep
     their source address, which stays reserved.
-breaking_changes:
-  - >-
-    networks - on OVN 24.03.3 to 24.03.7, 24.09, 25.03.0 to 25.03.2 (Debian 13) and 25.09.0 to 25.09.2, a subnet cannot shrink so that it
-    loses the source address of running health checks, because that took the backends out of service. Set ``healthcheck: false`` on the
-    network's load balancers and pools in the run that shrinks it, and enable the checks again in the next run.
 known_issues:
   - >-
     Before OVN 24.03.7 and 25.03.2, including on Debian 12 and 13, a quiet network can lose its inbound traffic after two gateways have

@@ -1,10 +1,6 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-breaking_changes:
-  - >-
-    upgrade playbook - if another controller or an AWX job was killed during a host's maintenance, the next run fails until you add the
-    ``-e ovn_upgrade_take_over=ID`` that its error shows.
 minor_changes:
   - upgrade playbook - handlers of ``ovn_upgrade_tasks`` run before the host's health check and return, instead of after them.
   - Errors about options that the installed OVN lacks no longer advise an upgrade, for which Debian may have no package.

@@ -19,7 +19,7 @@ import yaml
 
 ROOT = Path(__file__).parents[2]
 INTERNAL = "(internal)"
-PORTING_SECTIONS = ("security_fixes", "breaking_changes", "major_changes", "deprecated_features", "removed_features", "known_issues")
+PORTING_SECTIONS = ("breaking_changes", "removed_features", "deprecated_features", "major_changes", "security_fixes", "known_issues")
 
 
 @cache
