@@ -104,3 +104,14 @@ def test_a_working_network_moves_only_to_an_attached_uplink(site, cluster):
     attach(cluster, "DMZ:br1", "host2")
     apply_role(site, {**NETWORK, "network": "DMZ"}, in_site=True)
     assert site.group()["members"] == ["host2"]
+
+
+def test_the_role_names_the_gateway_that_becomes_a_cold_standby(site, cluster, monkeypatch):
+    notices = []
+    monkeypatch.setattr(journal, "notice", notices.append)
+    cluster.bind("cr-overlay-web-lr-lrp-ext", "host2")
+    del site.chassis["host3"]
+    assert apply_role(site, NETWORK, NEW)["changed"] and not apply_role(site, NETWORK, NEW)["changed"]
+    assert [site.group(name)["members"] for name in ("web", "new")] == [["host2"], ["host1"]]
+    (notice,) = notices
+    assert notice.startswith("host1 ") and "ovn_max_gateways: 2" in notice

@@ -49,9 +49,9 @@
       - '^update: \S+ active units gained overlay-ovn-uplink-(monitor|failover)\.service$'
   - corrects: Before OVN 24.03.5, an instance on a further host of its list, or on its destination, missed a gateway failover.
     differences:
-      - 'added row HA_Chassis_Group\[\S+:h1:witness\]'
-      - 'added row HA_Chassis\[1 h1\] in=HA_Chassis_Group\[\S+:h1:witness\]'
-      - 'added row Logical_Switch_Port\[\S+:h1-ls-int-lsp-witness\]'
+      - 'added row HA_Chassis_Group\[\S+:second:witness\]'
+      - 'added row HA_Chassis\[1 second\] in=HA_Chassis_Group\[\S+:second:witness\]'
+      - 'added row Logical_Switch_Port\[\S+:second-ls-int-lsp-witness\]'
   - corrects: By default, the databases had no backup, logs grew without limit, and modules ignored the MTU of the site.
     differences:
       - 'added host \S+ \S*backup_timer\['
