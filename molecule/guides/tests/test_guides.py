@@ -8,7 +8,6 @@ from __future__ import annotations
 import json
 import os
 import re
-import shutil
 import subprocess
 import sys
 import textwrap
@@ -20,7 +19,7 @@ import pytest
 from connections import background
 from guides import GUIDES, blocks
 from hardware import powered_off
-from lab import CHASSIS, INVENTORY, PROJECT, STATE, comes_true, host
+from lab import CHASSIS, INVENTORY, PROJECT, STATE, assert_no_warning, comes_true, host
 
 # The tutorial's steps, by their numbers.
 STEPS = re.split(r"^\d+\. .*\n-+$", (GUIDES / "guide_tutorial.rst").read_text(), flags=re.MULTILINE)
@@ -109,7 +108,9 @@ class Reader:
         return said
 
     def follows(self, step: str) -> None:
-        assert_printed(step, "".join(map(self.types, commands(step))))
+        output = "".join(map(self.types, commands(step)))
+        assert_printed(step, output)
+        assert_no_warning(output)
 
 
 @pytest.fixture(name="reader", scope="module")
@@ -124,7 +125,9 @@ def _reader(tmp_path_factory: pytest.TempPathFactory) -> Reader:
         f"$ ansible-galaxy collection build {source} && rm -r {source} && ansible-galaxy collection install --offline overlay-ovn-*.tar.gz"
     )
     (reader.folder / "group_vars").mkdir()
-    shutil.copy(INVENTORY / "group_vars" / "lab.yml", reader.folder / "group_vars" / "all.yml")
+    # The lab's interpreter would override that of the tutorial's inventory.
+    connection = re.sub(r"ansible_python_interpreter: .*", "", (INVENTORY / "group_vars" / "lab.yml").read_text())
+    (reader.folder / "group_vars" / "all.yml").write_text(connection)
     (reader.folder / "ansible.cfg").write_text(*blocks((GUIDES / "guide_installation.rst").read_text(), "ini"))
     (reader.folder / "inventory.yml").write_text(*blocks(STEPS[2], "yaml"))
     return reader
