@@ -52,7 +52,11 @@ def test_applying_the_same_input_performs_only_the_format_updates(release, site,
     before, updates = site.rows(*tables), site.info(owner="ansible")["format_updates"]
     result = site.apply(release.facts["document"], strict=True)
     assert sorted(each["after_header"] for each in result["diff"]) == sorted(each["after_header"] for each in updates)
-    assert all(before[table].keys() == rows.keys() for table, rows in site.rows(*tables).items())
+    after = site.rows(*tables)
+    assert all(before[table].keys() <= rows.keys() for table, rows in after.items())
+    # The destination of the recorded migration gets a witness port.
+    added = [row for table, rows in after.items() for uuid, row in rows.items() if uuid not in before[table]]
+    assert all(row.get("chassis_name") == "host2" or row["name"].endswith(":host2-ls-int-lsp-witness") for row in added)
     assert not site.apply(release.facts["document"])["changed"]
     assert not run("topology", topology=release.facts["topology"], owner="topology")["changed"]
     info = site.info()
