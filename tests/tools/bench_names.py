@@ -17,7 +17,7 @@ from ..support.servers import Server, schema_roots
 from . import bench_cloud as cloud
 from . import bench_kit as kit
 
-PEERS, ROUNDS = 50, 5
+PEERS, ROUNDS = 50, 7
 HUB = {**cloud.network(0, ()), "ipv4_address": "10.200.0.1/22"}
 CASES = {
     "hub, allocated address": lambda number: {"network": "n0", "instance": f"a{number}"},

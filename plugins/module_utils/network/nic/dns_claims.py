@@ -84,7 +84,8 @@ def claims(network: str, document: Document) -> dict[str, list[Claim]]:
     for nic in nics:
         found.append(Claim(qualified_name(nic.instance, network), (KIND, nic.identity), "instance", True))
         found.append(Claim(dns_name(nic, settings), (KIND, nic.identity), "instance", False))
-    for entry in (*nics, *listeners(network, document)):
+    entries: list[Nic | Listener] = [*nics, *listeners(network, document)]
+    for entry in entries:
         if entry.options.get("dns_names"):
             found += extra_claims(entry, settings)
     return grouped((claim.name, claim) for claim in found)
