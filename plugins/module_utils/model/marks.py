@@ -87,6 +87,8 @@ TRUNK_MARK = "overlay_trunk"
 SOURCE_GUARD_MARK = "overlay_source_guard"
 # On a network with DNS names that can equal those of another network (network/nic/dns_claims.py): "true".
 IRREGULAR_NAMES_MARK = "overlay_irregular_names"
+# On a network none of whose peers has that key: the kinds of peers that get its names, or "none" (network/document/dns_rows.py).
+AUDIENCES_MARK = "overlay_name_audiences"
 # On a network of an older format whose NAT does not cover the routes of NICs by default (network/update/translated_routes.py).
 UNTRANSLATED_MARK = "overlay_untranslated_routes"
 # The keys that the format update deletes.

@@ -96,7 +96,7 @@ argument_specs:
       ovn_to:
         description:
           - Destination of the connection to trace. Give an IP address or the name of an instance, network, ACL, port group or port.
-            V(outside) stands for an external host.
+            V(outside) stands for an external host. DNS names such as V(pg.db.ovn) also work.
         type: raw
         default: ""
       ovn_port:

@@ -277,6 +277,7 @@ def test_the_format_update_adds_the_names_and_lists_duplicates(peered, database,
         is_shared = "overlay_derived" in row["external_ids"]
         database.nbctl(*(("destroy", "DNS", key) if is_shared else ("remove", "DNS", key, "records", "db1.net2.ovn", "app1.net1.ovn")))
     database.nbctl("remove", "Logical_Switch", "overlay-net1-ls-int", "external_ids", "overlay_irregular_names")
+    database.nbctl("remove", "Logical_Switch", "overlay-net3-ls-int", "external_ids", "overlay_name_audiences")
     make_older(database)
     add_custom_row(peered, "net3", "db1.net2.ovn")
     assert peered.info()["drift"] == []

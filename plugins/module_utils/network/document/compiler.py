@@ -17,6 +17,7 @@ from typing import Any
 from ...errors import Fault, InvalidInput, first_few, sure
 from ...model.edits import Default, Merge
 from ...model.marks import (
+    AUDIENCES_MARK,
     CONFIG_MARK,
     FORMAT,
     FORMAT_KINDS,
@@ -48,6 +49,7 @@ from ..network.check import check_nat_options, check_probe_sources, check_router
 from ..network.options import ISOLATED, PASSING, read_network, uplink_of
 from ..network.underlay import underlay_rows
 from ..nic.allocate import allocate_nics, released_addresses, report_abandoned
+from ..nic.dns_claims import has_irregular_names
 from ..nic.mac_collisions import resolve_mac_collisions
 from ..state.document import Document, Network, Observed
 from ..state.known import Known, Missing
@@ -387,9 +389,16 @@ class _Compiler:
         return touched
 
     def _check_dns_names(self, document: Document, former: Document, touched: list[Address]) -> None:
-        irregular = {identity[0] for (_kind, identity), homes in self.homes.items() if IRREGULAR_NAMES_MARK in homes[0].marks}
+        self._recall_dns_marks(document, touched)
         old_names = {new: old for (kind, old), new in self.renames.items() if kind == "networks"}
-        DnsCheck(document, former, self.readings, self.given, irregular, old_names, self.change.in_place).run(touched)
+        DnsCheck(document, former, self.readings, self.given, old_names, self.change.in_place).run(touched)
+
+    def _recall_dns_marks(self, document: Document, touched: list[Address]) -> None:
+        marks = {identity[0]: homes[0].marks for (kind, identity), homes in self.homes.items() if kind == "networks"}
+        document.audiences = {name: each[AUDIENCES_MARK] for name, each in marks.items() if AUDIENCES_MARK in each}
+        rewritten = {identity[0] for kind, identity in touched if kind == "networks"}
+        irregular = {name for name, each in marks.items() if IRREGULAR_NAMES_MARK in each} - rewritten
+        document.irregular = frozenset(irregular | {name for name in rewritten if has_irregular_names(document.networks[name].settings, document)})
 
     def _restored_addresses(self, document: Document) -> dict[str, IpAddress | None]:
         """Return the addresses that a rollback gives to NICs, by port name. None releases a static address.
@@ -418,6 +427,7 @@ class _Compiler:
         self._allocate(document, sound)
         self._check(document, sound)
         sound = self._sound(sound, document)
+        self._recall_dns_marks(document, sound)
         rows, scopes = self._rows(document, former, sound)
         findings = tuple(dict.fromkeys(fault for reading in self.readings.values() for fault in reading.faults))
         return Compiled(Want(self._adopted(rows), scopes, closed=True), document, tuple(sound), findings=findings,

@@ -16,7 +16,7 @@ from ..base.dns_names import extra_labels, qualified_name
 from ..base.reading import Reading
 from ..base.uses import Address as Resource
 from ..listener.kinds import LISTENERS
-from ..nic.dns_claims import Claim, extra_claims, has_irregular_names, local_duplicates, name_sources, peer_duplicates
+from ..nic.dns_claims import Claim, extra_claims, local_duplicates, name_sources, peer_duplicates
 from ..state.document import Document
 from .kinds import KINDS
 
@@ -46,8 +46,6 @@ class DnsCheck:
     former: Document
     readings: Mapping[Resource, Reading]
     listed: Collection[Resource]
-    # The networks that had irregular names when the task began (nic/dns_claims.py).
-    irregular: Collection[str]
     # The old name of each renamed network, by its new name. In C(former), it already has the new one.
     renamed: Mapping[str, str]
     is_rollback: bool
@@ -60,7 +58,7 @@ class DnsCheck:
         networks = {identity[0] for kind, identity in self.listed if kind == NETWORKS or self._has_names((kind, identity))}
         networks = {name for name in networks if name in self.document.networks}
         reported: set[tuple[Resource, Resource]] = set()
-        for client, pair, is_stored in self._duplicates(networks, self._irregular(touched)):
+        for client, pair, is_stored in self._duplicates(networks):
             resources = pair[0].resource, pair[1].resource
             if resources not in reported:
                 reported.add(resources)
@@ -106,21 +104,17 @@ class DnsCheck:
             else:
                 reading.fault("dns_names", problem)
 
-    def _irregular(self, touched: Collection[Resource]) -> set[str]:
-        """Return the networks that have irregular names after the change."""
-        rewritten = {identity[0] for kind, identity in touched if kind == NETWORKS}
-        found = {name for name in rewritten if has_irregular_names(self.document.networks[name].settings, self.document)}
-        return found | (set(self.irregular) - rewritten)
-
-    def _duplicates(self, networks: set[str], irregular: set[str]) -> Iterator[tuple[str, Pair, bool]]:
+    def _duplicates(self, networks: set[str]) -> Iterator[tuple[str, Pair, bool]]:
         """Yield each duplicate that may involve these networks, with a network in which it resolves, and whether it existed before."""
-        document, former = self.document, self.former
+        document, former, irregular = self.document, self.former, self.document.irregular
         clients = {name for kind, identity in self.listed if kind == PEERS for name in identity}
         for name in sorted(networks):
             pairs = local_duplicates(name, document)
             yield from self._compared(name, pairs, local_duplicates(name, former) if pairs else [])
-            concerns_all = name in irregular or self._has_new_namespace(name)
-            clients.update(each for each in name_sources(name, document) if concerns_all or each in irregular)
+            if name in irregular or self._has_new_namespace(name):
+                clients.update(name_sources(name, document))
+            elif name not in document.audiences:
+                clients.update(irregular.intersection(name_sources(name, document)))
         for name in sorted(clients):
             pairs = peer_duplicates(name, irregular, document)
             yield from self._compared(name, pairs, peer_duplicates(name, irregular, former) if pairs else [])

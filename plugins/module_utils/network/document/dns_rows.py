@@ -5,6 +5,9 @@
 
 OVN takes an arbitrary row if two have the same name, so a peer never gets the rows of NICs, which have short names. It gets a row with
 only the qualified names. Peers that need the same answers share one row.
+
+A network stores these audiences, so that the task of a NIC need not read the peers. Every change to a peer rewrites the peering, and with
+it that list.
 """
 
 from __future__ import annotations
@@ -14,7 +17,8 @@ from dataclasses import dataclass
 from itertools import product
 
 from ...model import northbound as nb
-from ...model.edits import Members
+from ...model.edits import Members, Merge
+from ...model.marks import AUDIENCES_MARK
 from ...model.rows import Ref, Row
 from ..base.addresses import Address
 from ..base.dns_names import extra_labels, qualified_name
@@ -24,7 +28,7 @@ from ..base.uses import Address as Resource
 from ..listener.addresses import is_internal, listen_address
 from ..listener.kinds import LISTENERS
 from ..listener.uplink_use import listeners
-from ..nic.dns import answer, answers_with_mapped_address, has_no_server, pointer, record_columns
+from ..nic.dns import OWNED_KEY, answer, answers_with_mapped_address, has_no_server, pointer, record_columns
 from ..state.document import Document, Network
 from ..state.nic_addressing import addressing
 from ..state.settings import Settings
@@ -41,10 +45,14 @@ class Audience:
     mapping: str
     has_uplink: bool
 
+    @property
+    def name(self) -> str:
+        words = [*(f"ip{version}" for version in self.versions), self.mapping, "uplink" if self.has_uplink else ""]
+        return "-".join(filter(None, words))
+
     def ref(self, names: Names) -> Ref:
         """Return the row in which a network has its names for such peers."""
-        words = [*(f"ip{version}" for version in self.versions), self.mapping, "uplink" if self.has_uplink else ""]
-        return Ref(nb.DNS, (f"{names.base}:peer-names-{'-'.join(filter(None, words))}",))
+        return Ref(nb.DNS, (f"{names.base}:peer-names-{self.name}",))
 
 
 AUDIENCES = [Audience(*each) for each in product([(4,), (6,), (4, 6)], [ALWAYS, BY_RELEASE, NEVER], [False, True])]
@@ -86,9 +94,14 @@ def shared_dns_rows(changed: Collection[Resource], document: Document, former: D
     for name in sorted({*with_listeners, *with_nics, *clients}):
         if name in document.networks:
             network = document.networks[name]
-            own = _listener_rows(network, document, former) if name in with_listeners else []
             has_news = name in with_listeners or name in with_nics
-            yield name, [*own, *_peer_rows(network, clients.get(name, []), document, former, all_audiences=has_news)]
+            if name in with_listeners or name in clients or name not in document.audiences:
+                rows = _listener_rows(network, document, former) if name in with_listeners else []
+                rows += _peer_rows(network, clients.get(name, []), document, former, all_audiences=has_news)
+            else:
+                stored = document.audiences[name].split()
+                rows = [_peer_row(network, each, document) for each in AUDIENCES if each.name in stored]
+            yield name, rows
 
 
 def _has_names(kind: str, identity: tuple[str, ...], sides: tuple[Document, Document]) -> bool:
@@ -125,15 +138,16 @@ def _listener_rows(network: Network, document: Document, former: Document) -> li
 def _peer_rows(network: Network, clients: list[str], document: Document, former: Document, *, all_audiences: bool) -> list[Row]:
     """Return a network's rows for its peers. `clients` are the networks whose peering with it is written or deleted."""
     audiences = _audiences(network.name, document)
-    peers = {audience: peer for peer, audience in audiences.items()}
-    written = peers if all_audiences else dict.fromkeys(audiences[name] for name in clients if name in audiences)
-    rows = [
-        _row(each.ref(network.names), _peer_records(network, each, document.networks[peers[each]].settings, document), network, document)
-        for each in written
-    ]
+    used = dict.fromkeys(audiences.values())
+    written = used if all_audiences else dict.fromkeys(audiences[name] for name in clients if name in audiences)
+    rows = [_peer_row(network, each, document) for each in written]
+    # Beside a peer with irregular names, a new NIC must be compared with them.
+    stored = " ".join(sorted(each.name for each in used)) or "none"
+    marks = Merge({AUDIENCES_MARK: stored if document.irregular.isdisjoint(audiences) else None})
+    rows.append(Row(refs_of(network.names).internal_switch, {"external_ids": marks}))
     if not clients:
         return rows
-    unused = [each for each in dict.fromkeys(_audiences(network.name, former).values()) if each not in peers]
+    unused = [each for each in dict.fromkeys(_audiences(network.name, former).values()) if each not in used]
     rows += [Row(each.ref(network.names), state="absent") for each in unused]
     # UUIDs, unlike references, can be removed from a column without the rows existing.
     uuids = frozenset(each.ref(network.names).uuid for each in AUDIENCES)
@@ -145,9 +159,9 @@ def _peer_rows(network: Network, clients: list[str], document: Document, former:
     return rows
 
 
-def _peer_records(network: Network, audience: Audience, client: Settings, document: Document) -> dict[str, str]:
-    """Return the names of a network as an audience gets them. `client` is one of its members."""
-    is_mapped = answers_with_mapped_address(client, document.observed)
+def _peer_row(network: Network, audience: Audience, document: Document) -> Row:
+    """Return the row with the names of a network as an audience gets them."""
+    is_mapped = audience.mapping == ALWAYS or (audience.mapping == BY_RELEASE and OWNED_KEY in document.observed.unsupported)
     records: dict[str, str] = {}
     for nic in sorted(document.nics_of(network.name), key=lambda each: each.identity):
         addresses = [each for each in addressing(nic, document).known if each.version in audience.versions]
@@ -165,7 +179,7 @@ def _peer_records(network: Network, audience: Audience, client: Settings, docume
         ]
         if reachable:
             records[qualified_name(label, network.name)] = answer(reachable, is_mapped=is_mapped)
-    return records
+    return _row(audience.ref(network.names), records, network, document)
 
 
 def _row(ref: Ref, records: dict[str, str], network: Network, document: Document) -> Row:

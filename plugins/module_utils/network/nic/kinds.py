@@ -60,9 +60,10 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
         found += [own_network, *usage_dependents(changed_acls, network, document)]
         found += changed_trust_dependents([network], document, former)
     found += member_dependents(identity, document)
-    if _affects_network(nics, network, document, former):
+    changes_regularity = _changes_regularity(nics, network, document)
+    if _affects_network(nics, network, document, former) or changes_regularity:
         found.append(own_network)
-    if changed_acls or any(nic and nic.has_prefixes for nic in nics):
+    if changed_acls or changes_regularity or any(nic and nic.has_prefixes for nic in nics):
         found += [("network_peers", each.identity) for each, _other in document.peers_of(network)]
     found += _route_dependents(nics, identity, document)
     # These are the same for all NICs of the network.
@@ -95,12 +96,18 @@ def _affects_network(nics: list[Nic | None], network: str, document: Document, f
         reasons.append(_affects_exemptions(nics, settings))
         reasons.append(_affects_resolvers(nics, settings, document))
         reasons.append(_affects_trunk(nics, settings))
-        reasons.append(len({bool(nic and has_irregular_name(nic, settings)) for nic in nics}) > 1)
         reasons.append(_affects_witnesses(nics, settings))
         reasons.append(_affects_filters(nics, settings, document, former))
     reasons.append(bool(exposed_nics(network, document)) != bool(exposed_nics(network, former)))
     reasons.append(_affects_publishing(nics, network, document))
     return any(reasons)
+
+
+def _changes_regularity(nics: list[Nic | None], network: str, document: Document) -> bool:
+    """Return whether a NIC gets or loses a DNS name that can equal one of a peer."""
+    if network not in document.networks:
+        return False
+    return len({bool(nic and has_irregular_name(nic, document.networks[network].settings)) for nic in nics}) > 1
 
 
 def _may_be_unreadable(nics: list[Nic | None], document: Document) -> bool:
@@ -190,7 +197,7 @@ NICS = Kind(
     absent=nic_absent,
     followers=_of_nic,
     networks=its_network,
-    neighbours=(*LISTENERS, "network_peers"),
+    neighbours=tuple(LISTENERS),
     publishes_on=_published_by_nic,
     as_user="NIC {1} {2} of network {0}".format,
     references={"networks": network_of, "network_acls": acls_of, "network_nics": _nic_around, "uplinks": _dhcp_uplink},

@@ -204,6 +204,10 @@ class Document:
     drained: frozenset[tuple] = frozenset()
     # The networks with a source guard that the task does not rewrite, so that each NIC changes its own part (nic/source_guard.py).
     guarded: frozenset[str] = frozenset()
+    # The networks that have irregular DNS names after the change (nic/dns_claims.py).
+    irregular: frozenset[str] = frozenset()
+    # By network, the stored list of the kinds of peers that get its DNS names (document/dns_rows.py).
+    audiences: dict[str, str] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         self._users: dict[str, dict[Address, list[tuple]]] = {}
