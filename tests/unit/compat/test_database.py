@@ -54,9 +54,10 @@ def test_applying_the_same_input_performs_only_the_format_updates(release, site,
     assert sorted(each["after_header"] for each in result["diff"]) == sorted(each["after_header"] for each in updates)
     after = site.rows(*tables)
     assert all(before[table].keys() <= rows.keys() for table, rows in after.items())
-    # The destination of the recorded migration gets a witness port.
+    # Each additional chassis of a NIC gets a witness port.
     added = [row for table, rows in after.items() for uuid, row in rows.items() if uuid not in before[table]]
-    assert all(row.get("chassis_name") == "host2" or row["name"].endswith(":host2-ls-int-lsp-witness") for row in added)
+    ports = sorted(row["name"].partition(":")[2] for row in added if "name" in row)
+    assert ports == sorted(f"{row['chassis_name']}-ls-int-lsp-witness" for row in added if "chassis_name" in row)
     assert not site.apply(release.facts["document"])["changed"]
     assert not run("topology", topology=release.facts["topology"], owner="topology")["changed"]
     info = site.info()
