@@ -29,6 +29,7 @@ from ..picture.formats import FORMATS
 from ..run import uncollected
 from . import backup, network, nic
 from .backup import is_wanted, record_rollback, require_backup_dir, rollback_records
+from .document.alone import judge_alone
 from .document.change import run_change
 from .document.staging import can_stage
 from .document.stale_udp import flush_arguments
@@ -163,6 +164,13 @@ def compile_networks(params: dict, _check_mode: bool) -> dict:
     compiled = compile_change(_change(params), [], Observed())
     warnings = [*map(str, compiled.want.warnings), *compiled.document.notices]
     return {"changed": False, nic.KIND: _nics(params, compiled), "warnings": warnings}
+
+
+def judge_new_networks(params: dict, _check_mode: bool) -> dict:
+    """Raise InvalidInput for the faults of a site that has no database yet, including those that a deployed site may keep."""
+    params = {**params, **normalize(DOCUMENT, {kind: params[kind] for kind in DOCUMENT})}
+    judge_alone(_change(params), is_new=True)
+    return {"changed": False}
 
 
 def _taking_back(params: dict, check_mode: bool) -> dict:

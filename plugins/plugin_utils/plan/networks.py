@@ -90,7 +90,8 @@ def validate(context: Context) -> None:
     site = context.site
     site.db = site.db.current
     is_new = site.db.detected.get("reachable") and not site.db.detected["host"] and not site.variables.is_set("ovn_northbound_connection")
-    read = {} if is_new and has_no_databases(site) else stored.read_all(context, timeout=2 if is_new else 5)
+    is_empty = is_new and has_no_databases(site)
+    read = {} if is_empty else stored.read_all(context, timeout=2 if is_new else 5)
     networks, available = Networks(site), "document" in read
     if available:
         deployment.inspect_databases(context)
@@ -113,6 +114,8 @@ def validate(context: Context) -> None:
             "report_rows": -1 if approval.is_wanted(site) else 0,
         },
     )
+    if is_empty and "faults" not in result:
+        result = {**result, **_judge_new_site(arguments)}
     # Errors of a database that is missing or busy are reported when the networks are applied.
     if "faults" in result or simulates and site.run.simulation == "required":
         succeeded(with_inventory_paths(site, "networks", {**networks.resources, **simulation}, result))
@@ -163,6 +166,19 @@ def _has_unprobed_backends(context: Context, networks: Networks) -> bool:
     if site.run.verifies_plan or not (networks.work.play_name and site.stored.membership and networks.has_health_checks):
         return False
     return bool(context.try_module("_drop_backends", {"chassis": [], **site.db.connections}).get("changed"))
+
+
+def _judge_new_site(arguments: dict[str, Any]) -> Result:
+    """Return a failure for input that only a deployed site may keep. The module cannot tell a new site from one whose database is down."""
+    from ansible_collections.overlay.ovn.plugins.module_utils.run import Task, failure
+    from ansible_collections.overlay.ovn.plugins.module_utils.runtime.nested import perform_nested
+    from ansible_collections.overlay.ovn.plugins.module_utils.tasks.networks import ARGUMENTS, judge_new_networks
+
+    try:
+        perform_nested(Task(ARGUMENTS, judge_new_networks), without_nulls(arguments), True)
+    except OvnError as exc:
+        return {**failure(exc), "failed": True}
+    return {}
 
 
 def _offline_warnings(networks: Networks) -> list[str]:

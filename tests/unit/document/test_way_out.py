@@ -10,8 +10,12 @@ from ipaddress import ip_interface
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Unreachable
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import CONFIG_MARK
+from ansible_collections.overlay.ovn.plugins.module_utils.run import Task
+from ansible_collections.overlay.ovn.plugins.module_utils.runtime.nested import perform_nested
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.networks import ARGUMENTS, run_networks
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.networks import _judge_new_site
 
 from ..network.networks import compiled
 
@@ -52,6 +56,14 @@ def test_naming_an_automatic_subnet_does_not_end_its_nat(site):
     (facts,) = site.apply({"uplinks": [UPLINK], "networks": [{"name": "n", "network": "UP"}]})["networks"]
     named = {"name": "n", "network": "UP", "ipv4_address": facts["ipv4_address"]}
     assert rejected(site.apply, {"networks": [named]}) == ["networks[0].ipv4_nat"]
+
+
+def test_a_missing_option_stops_a_new_site_but_not_the_repair_of_a_database():
+    arguments = {"uplinks": [UPLINK], "networks": [{**ROUTED, "ipv4_nat": None}], "nb_connection": ["unix:/nonexistent"], "timeout": 1}
+    assert [fault["path"] for fault in _judge_new_site(arguments)["faults"]] == ["networks[0].ipv4_nat"]
+    assert _judge_new_site({**arguments, "networks": [ROUTED]}) == {}
+    with pytest.raises(Unreachable):
+        perform_nested(Task(ARGUMENTS, run_networks), arguments, True)
 
 
 def test_a_stored_network_blocks_nothing(site, database, tmp_path):

@@ -376,10 +376,11 @@ class _Compiler:
             look_at_names(touched, document, former)
             self.looks.require()
         self._check(document, touched)
-        check_nat_options(() if self.change.in_place else self.given, self.readings, document)
+        may_reject = not (self.change.in_place or self.change.is_blind)
+        check_nat_options(self.given if may_reject else (), self.readings, document)
         check_probe_sources(() if self.change.in_place else self.given, self.readings, document)
         self._check_dns_names(document, former, touched)
-        check_unintended(self.given, self.readings, document, may_reject=not (self.change.in_place or self.change.is_blind))
+        check_unintended(self.given, self.readings, document, may_reject=may_reject)
         self.new_routes = RouterCheck(document, former, touched, self.readings).run()
         self._raise(touched)
         with self.looks.aside():

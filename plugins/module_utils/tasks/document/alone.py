@@ -30,11 +30,11 @@ class Given(Known):
         return True
 
 
-def judge_alone(change: DocumentChange) -> None:
-    """Raises InvalidInput with every fault of a change that rests on nothing but itself."""
+def judge_alone(change: DocumentChange, *, is_new: bool = False) -> None:
+    """Raises InvalidInput with every fault of a change that rests on nothing but itself. With `is_new`, none of it is deployed yet."""
     known = Given(change)
     try:
-        compile_change(replace(change, is_blind=True), [], Observed(), known)
+        compile_change(replace(change, is_blind=not is_new), [], Observed(), known)
     except InvalidInput:
         if not known.elsewhere:
             raise
