@@ -15,6 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format im
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.session import Session
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import network_zone
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import recollection
 
 from ...support.steps import four_steps
 from .conftest import UPLINK, Site, network, nic
@@ -286,6 +287,19 @@ def test_the_format_update_adds_the_names_and_lists_duplicates(peered, database,
     monkeypatch.setenv(ACCEPT_FORMAT, "8")
     peered.apply({}, refresh=True)
     assert {key: row for key, row in peered.rows("DNS")["DNS"].items() if key in expected} == expected
+
+
+def test_the_shared_rows_follow_an_upgrade_of_ovn(peered, monkeypatch):
+    unsupported_keys = recollection.unsupported_keys
+    if "ovn-owned" in unsupported_keys(peered.server.session()):
+        pytest.skip("requires OVN 24.03")
+    with monkeypatch.context() as earlier:
+        earlier.setattr(recollection, "unsupported_keys", lambda database: unsupported_keys(database) | {"ovn-owned"})
+        peered.apply(PG)
+    assert names(peered, "net3")["pg.net2.ovn"] == "10.10.2.200 ::ffff:10.10.2.200" and peered.info()["drift"] == []
+    assert not peered.apply({}, refresh=True).get("warnings")
+    assert names(peered, "net3")["pg.net2.ovn"] == "10.10.2.200"
+    assert all(row["options"] == {"ovn-owned": "true"} for row in peered.rows("DNS")["DNS"].values() if "pg.net2.ovn" in row["records"])
 
 
 def test_a_changed_or_detached_row_is_drift(peered, database):

@@ -82,7 +82,7 @@ def test_names_lead_to_addresses_and_back():
     records = row(make_world(nic(instance="C1"), dynamic={"overlay-net1-instance-C1-eth0": ASSIGNED[PORT]}), "DNS", instance="C1")["records"]
     assert records["c1.ovn"] == f"10.10.1.2 {EUI}"
     assert records["2.1.10.10.in-addr.arpa"] == "c1.ovn"
-    assert len(records) == 3
+    assert len(records) == 4
 
 
 @pytest.mark.parametrize(("options", "network", "name"), [
