@@ -133,6 +133,11 @@ gateways:
       type: list
       elements: str
       version_added: 0.4.0
+    last:
+      description: The chassis that are the last choice as the network's gateway.
+      type: list
+      elements: str
+      version_added: 2.0.0
 ipsec:
   description: Whether the last run of the C(ipsec) role C(requested) tunnel encryption, and whether it is C(enabled) in the database.
   returned: if the C(ipsec) role has configured the site

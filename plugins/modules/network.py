@@ -24,8 +24,8 @@ notes:
   - A rollback uses O(chassis_absent) to remove newly added gateways from the network's HA chassis group. A network without gateways cannot
     reach its uplink.
   - The gateways form an HA chassis group, in which the available chassis with the highest priority is active. Priorities are derived from
-    the network and chassis names, unless O(chassis_order) lists the chassis. On a managed bridge, existing gateways keep their ranking, and
-    a new gateway comes last.
+    the network and chassis names, unless O(chassis_order) or O(chassis_last) lists the chassis. On a managed bridge, existing gateways keep
+    their ranking, and a new gateway comes last.
   - A chassis that M(overlay.ovn.chassis_membership) has evacuated for maintenance is not added as a gateway. Use that module to remove a
     chassis from all networks.
   - Unlike O(flavor=lxd), O(flavor=incus) reserves the last address of the IPv4 subnet and enables multicast snooping. It also sends the DNS
@@ -417,6 +417,14 @@ options:
     type: list
     elements: str
     version_added: 0.4.0
+  chassis_last:
+    description:
+      - The system IDs of the chassis that get the lowest priorities, unless O(chassis_order) lists them. The roles list the only central
+        host, because a failover needs its databases.
+      - If you omit this option, the current list stays. An empty list removes it.
+    type: list
+    elements: str
+    version_added: 2.0.0
   bridge_hwaddr:
     description:
       - The MAC address of the network's router. By default it is generated from the name prefix of the network's OVN objects

@@ -19,6 +19,7 @@ class GatewaySite:
     def __init__(self, northbound, southbound, chassis, gateways):
         self.connections = {"nb_connection": [northbound.endpoint], "sb_connection": [southbound.endpoint]}
         self.chassis, self.gateways = {name: {} for name in chassis}, list(gateways)
+        self.further_central = []
         self.variables = {"ovn_uplinks": [UPLINK], "ovn_networks": [NETWORK]}
 
     def run(self, module, **options):
@@ -27,6 +28,7 @@ class GatewaySite:
     def layout(self):
         inventory = Inventory(self.chassis, **self.variables)
         inventory.add_group("ovn_gateways", self.gateways)
+        inventory.add_group("ovn_central", self.further_central)
         site = inventory.site()
         site.stored.save_membership(self.run("chassis_membership_info"))
         return GatewayLayout(site)

@@ -30,7 +30,7 @@ KEYS = ("type", "elements", "required", "choices", "default")
 ROLES_SAY_MORE = {"type", "parent", "mtu", "vlan", "chassis_order"}
 # Options that roles derive themselves.
 ROLES_GIVE = {
-    "ovn_networks": {"chassis", "chassis_absent", "chassis_standby", "chassis_witnesses"},
+    "ovn_networks": {"chassis", "chassis_absent", "chassis_standby", "chassis_witnesses", "chassis_last"},
     "ovn_instances": {"base_name", "instance", "instance_id", "requested_chassis", "migrate_to"},
 }
 

@@ -63,9 +63,10 @@ NIC_NETWORK_MARK = "overlay_nic_network"
 ACL_NETWORK_MARK = "overlay_acl_network"
 # The uplink or network on which a listen address is allocated, followed by the address.
 LISTENER_MARK = "overlay_listener"
-# On a network's HA chassis group: its cold standbys and the candidates for its witness, each as a JSON list.
+# On a network's HA chassis group: its cold standbys, the candidates for its witness and its last choices of gateway, each as a JSON list.
 STANDBY_MARK = "overlay_standby"
 WITNESSES_MARK = "overlay_witnesses"
+LAST_MARK = "overlay_last"
 
 # On the row that stores a resource's configuration.
 

@@ -26,6 +26,8 @@ class GatewayLimit:
     membership: Resource
     # With a limit of 1, these chassis come first for networks without a gateway.
     preferred: Collection[str] = ()
+    # With a higher limit, these chassis join only if the others are too few.
+    last: tuple[str, ...] = ()
 
     def apply(self, network: Resource, publishers: Collection[str]) -> dict[str, Any]:
         """Return a network's options with fewer `chassis`. `publishers` are the hosts that publish its ports."""
@@ -47,7 +49,7 @@ class GatewayLimit:
         """Return the gateways. The hosts that publish ports and those in chassis_order always stay."""
         groups = self._groups
         evacuated = [name for name in groups.away(network) if name in eligible]
-        joining = ranked(priorities(groups.name(network), sorted(eligible.intersection(network.get("chassis", ()))), {}))
+        joining = ranked(priorities(groups.name(network), sorted(eligible.intersection(network.get("chassis", ()))), {}, last=self.last))
         required = eligible & {
             *(members or joining)[:1],
             groups.of(network).get("active_chassis"),

@@ -99,7 +99,9 @@ def _ranked_gateways(layout: GatewayLayout, entry: Resource, given: Resource) ->
     gateways, order = layout.gateways(entry, given), tuple(listed(entry, "chassis_order"))
     members = {name: number for name, number in layout.groups.members(entry).items() if name in gateways}
     managed = any(each.get("managed") for each in layout.site.resources.uplinks if each["name"] == entry.get("network"))
-    numbers = (standby_priorities if managed else priorities)(layout.groups.name(entry), sorted(gateways - set(members)), members, order)
+    last = tuple(listed(entry, "chassis_last") or listed(layout.groups.of(entry), "last"))
+    assign = standby_priorities if managed else priorities
+    numbers = assign(layout.groups.name(entry), sorted(gateways - set(members)), members, order, last)
     publishers = () if order else layout.scale.publishers.get(entry["name"], ())
     return sorted(ranked(numbers), key=lambda name: name not in publishers)
 

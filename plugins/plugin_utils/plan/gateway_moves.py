@@ -70,7 +70,7 @@ class Prediction:
             ]
             # A cold standby leaves when a regular gateway returns.
             regular = {name: priority for name, priority in _members(group).items() if name not in group["standby"]}
-            ranks = priorities(group["group"], joining, regular, self._orders.get(network, ()))
+            ranks = priorities(group["group"], joining, regular, self._orders.get(network, ()), tuple(group.get("last", ())))
             better = [name for name in _ranked(ranks) if name in joining and ranks[name] > regular.get(active, -1)]
             if usable := self._unreported(better, group["uplink"]):
                 yield _move(group, usable, [], [])

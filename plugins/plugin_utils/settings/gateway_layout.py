@@ -86,7 +86,15 @@ class GatewayLayout(RoleSettings):
         witnesses = self._witnesses(entry, gateways) if self.uses_witness and len(gateways) == 2 else []
         if witnesses or group.get("witness_candidates"):
             options["chassis_witnesses"] = witnesses
+        if last := self._new_last(entry, gateways):
+            options["chassis_last"] = [*group.get("last", ()), *last]
         return {**options, **entry}
+
+    def _new_last(self, entry: Resource, gateways: Collection[str]) -> list[str]:
+        """Return the only central host if it becomes one of several gateways. An existing ranking stays, so that no network moves."""
+        current = {*self.groups.members(entry), *self.groups.away(entry)}
+        settled = {*self.groups.of(entry).get("last", ()), *(current if len(current) > 1 else ())}
+        return [name for name in self.scale.last_gateways if name in gateways and name not in settled] if len(gateways) > 1 else []
 
     def _waiting(self, entry: Resource, given: Resource, gateways: Collection[str]) -> list[str]:
         """Return the cold standbys that remain because they become gateways only in a run that includes them."""

@@ -12,6 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import host_uplinks
 
 from ..inventory.booleans import is_enabled
+from ..inventory.distributions import manages
 from ..inventory.gateway_limit import GatewayLimit
 from ..inventory.lists import host_listeners
 from .exports import exported
@@ -45,6 +46,14 @@ class Scale(RoleSettings):
             return False
         scopes = [self.variables, *(self.site.hostvars[host] for host in hosts.gateways)]
         return not any(is_enabled(each.optional("ovn_uplink_failover")) for each in scopes)
+
+    @cached_property
+    def last_gateways(self) -> tuple[str, ...]:
+        """The system ID of the only central host, if there is one. Its crash also stops the databases, which a failover needs."""
+        site, central = self.site, self.site.hosts.central
+        if len(central) != 1 or central[0] not in site.hosts.system_ids or not manages(site.hostvars[central[0]], "services"):
+            return ()
+        return (site.hosts.system_ids[central[0]],)
 
     @exported
     def northd_options(self) -> dict[str, str]:
@@ -90,7 +99,7 @@ class Scale(RoleSettings):
         # An evacuation needs the central host anyway, so as the gateway it is the only host whose crash stops external traffic.
         central = site.hosts.central if self.defaults_to_standby else []
         preferred = [site.hosts.system_ids.get(host, host) for host in central]
-        limit = GatewayLimit(self.max_gateways, self.gateways, site.stored.membership, preferred)
+        limit = GatewayLimit(self.max_gateways, self.gateways, site.stored.membership, preferred, self.last_gateways)
         return [
             entry if "chassis" in given else limit.apply(entry, self.publishers.get(entry["name"], ()))
             for given, entry in zip(site.resources.networks, entries)

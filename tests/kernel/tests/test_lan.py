@@ -557,16 +557,16 @@ def test_firewalls_share_a_virtual_mac():
 
 @contextmanager
 def remote_gateway():
-    def activate(host, number):
-        sh("host1", f"ovn-nbctl --wait=hv set HA_Chassis {member} priority={number}")
+    def activate(host, number, other_number):
+        sh("host1", f"ovn-nbctl --wait=hv set HA_Chassis {member} priority={number} -- set HA_Chassis {other} priority={other_number}")
         chassis = sh("host1", f"ovn-sbctl get Chassis {host} _uuid")
         sh("host1", f"ovn-sbctl --timeout=60 wait-until Port_Binding cr-overlay-nat-lr-lrp-ext chassis={chassis}")
 
-    member = sh("host1", "ovn-nbctl --bare --columns=_uuid find HA_Chassis chassis_name=host2")
-    priority = sh("host1", f"ovn-nbctl get HA_Chassis {member} priority")
-    activate("host1", 0)
+    member, other = (sh("host1", f"ovn-nbctl --bare --columns=_uuid find HA_Chassis chassis_name={name}") for name in ("host2", "host1"))
+    high, low = (sh("host1", f"ovn-nbctl get HA_Chassis {each} priority") for each in (member, other))
+    activate("host1", low, high)
     yield
-    activate("host2", priority)
+    activate("host2", high, low)
 
 
 @contextmanager

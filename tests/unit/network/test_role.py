@@ -34,7 +34,7 @@ def plain(options: dict) -> dict:
 
 @pytest.mark.parametrize("role", ["network", "preflight"])
 def test_networks_have_the_modules_options(role):
-    mine = {name: each for name, each in OPTIONS.items() if name not in ("chassis", "chassis_absent", "chassis_standby", "chassis_witnesses")}
+    mine = {name: each for name, each in OPTIONS.items() if name not in ("chassis", "chassis_absent", "chassis_standby", "chassis_witnesses", "chassis_last")}
     theirs = documented(role, "ovn_networks")
     assert theirs.pop("state")["choices"] == ["present", "absent"]
     assert plain(theirs) == plain(mine)

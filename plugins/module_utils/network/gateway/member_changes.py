@@ -36,6 +36,7 @@ def desired_reserves(settings: Settings, former: Settings | None, observed: Obse
     return Reserves(
         standby if settings.chassis_standby is None else settings.chassis_standby,
         stored.witnesses if settings.chassis_witnesses is None else settings.chassis_witnesses,
+        stored.last if settings.chassis_last is None else settings.chassis_last,
     )
 
 

@@ -155,8 +155,9 @@ class Leaving:
         substitutes = {place.ref: name for place in left if (name := self._substitute(place, gateways))}
         faults = [] if self.force else [fault for place in left if place.ref not in substitutes and (fault := self._last(place, gateways))]
         rows = [place.left_by(self.name) for place in left]
-        rows += [place.member(name, priorities(place.name, [name], {}, place.order)[name]) for place in left if (name := substitutes.get(place.ref))]
-        backed = [place for place in gateways.places if (place.reserve_chassis or place.network in self.witnesses) and self.is_meant(place)]
+        rows += [place.member(name, priorities(place.name, [name], {}, place.order, place.reserves.last)[name])
+                 for place in left if (name := substitutes.get(place.ref))]
+        backed = [place for place in gateways.places if self._affects_reserves(place) and self.is_meant(place)]
         evacuated = {*gateways.evacuated, self.name} if self.noted else gateways.evacuated
         for place in backed:
             rows += place.reserve_rows(self._reserves(place, gateways, substitutes.get(place.ref)), evacuated)
@@ -173,6 +174,9 @@ class Leaving:
         available = gateways.registered - {self.name, *gateways.evacuated}
         return [name for name in place.reserves.standby if name in available] if available.isdisjoint(place.members) else []
 
+    def _affects_reserves(self, place: GatewayGroup) -> bool:
+        return bool(place.reserve_chassis) or place.network in self.witnesses or self.name in place.reserves.last
+
     def _substitute(self, place: GatewayGroup, gateways: Gateways) -> str | None:
         return min(self.standbys(place, gateways), key=lambda name: name in place.defective, default=None)
 
@@ -185,7 +189,8 @@ class Leaving:
         promoted = {*place.members, substitute} if was_member and self.name not in stored.standby else set()
         stays = self.keep_witness or self.networks is not None
         return Reserves(tuple(name for name in stored.standby if name != self.name and name not in promoted),
-                        tuple(name for name in self.witnesses.get(place.network or "", stored.witnesses) if name != self.name or stays))
+                        tuple(name for name in self.witnesses.get(place.network or "", stored.witnesses) if name != self.name or stays),
+                        tuple(name for name in stored.last if name != self.name or stays))
 
     def _rest(self, before: Left, gateways: Gateways) -> str | None:
         """The note of a chassis that stays evacuated, and will not come back to these networks."""
@@ -274,10 +279,10 @@ class Joining:
         """Return the priority of this chassis, and of the members that must make room for it."""
         previous = {self.name: left.of(place.is_group)[place.name]} if left.has(place.is_group, place.name) else {}
         if place.on_managed_bridge:
-            numbers = standby_priorities(place.name, [self.name], {**place.members, **previous}, place.order)
+            numbers = standby_priorities(place.name, [self.name], {**place.members, **previous}, place.order, place.reserves.last)
             return {name: number for name, number in numbers.items() if number != place.members.get(name)}
         if place.network:
-            return {self.name: priorities(place.name, [self.name], place.members, place.order)[self.name]}
+            return {self.name: priorities(place.name, [self.name], place.members, place.order, place.reserves.last)[self.name]}
         return previous
 
 

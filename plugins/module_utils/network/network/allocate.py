@@ -41,7 +41,7 @@ def allocate(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: 
     uplink = settings.uplink or settings.provider
     whole = read_network(Reading({**settings.options, **decided}), {"uplinks": {uplink.identity: uplink} if uplink else {}})
     return replace(whole, chassis=settings.chassis, chassis_absent=settings.chassis_absent, may_have_no_chassis=settings.may_have_no_chassis,
-                   chassis_standby=settings.chassis_standby, chassis_witnesses=settings.chassis_witnesses)
+                   chassis_standby=settings.chassis_standby, chassis_witnesses=settings.chassis_witnesses, chassis_last=settings.chassis_last)
 
 
 def _subnets(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: Settings | None, observed: Observed, reading: Reading) -> dict:

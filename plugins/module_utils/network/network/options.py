@@ -84,6 +84,7 @@ class _NetworkReader:
             may_have_no_chassis=self.get("chassis") == [],
             chassis_standby=None if self.get("chassis_standby") is None else self._chassis("chassis_standby"),
             chassis_witnesses=None if self.get("chassis_witnesses") is None else self._chassis("chassis_witnesses"),
+            chassis_last=None if self.get("chassis_last") is None else self._chassis("chassis_last"),
             chassis_order=self._chassis("chassis_order"),
             nameservers=tuple(self._list("dns_nameservers", forms.address)),
             dns_mode=self.get("dns_mode", "managed"),

@@ -147,11 +147,12 @@ def _chassis_group(network: Network, refs: Refs, former: Settings | None, observ
     joining, leaving = member_changes(network, former, observed.evacuated)
     staying = {name: number for name, number in network.members.items() if name not in leaving}
     assign = standby_priorities if settings.uplink and settings.uplink.bridge else priorities
-    numbers = assign(settings.names.chassis_group, joining, staying, settings.chassis_order)
+    last = desired_reserves(settings, former, observed).last
+    numbers = assign(settings.names.chassis_group, joining, staying, settings.chassis_order, last)
     # Published ports work only on the active gateway.
     ranked = sorted(numbers, key=numbers.__getitem__, reverse=True)
     if not settings.chassis_order and (best := next((name for name in ranked if name in publishers), None)) and best != ranked[0]:
-        numbers = assign(settings.names.chassis_group, joining, staying, (best,))
+        numbers = assign(settings.names.chassis_group, joining, staying, (best,), last)
     overrides = observed.priority_overrides.get(settings.names.chassis_group, {})
     return [
         _group(settings, refs),

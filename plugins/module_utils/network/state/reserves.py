@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The chassis that back up a network's gateways without being members of its HA chassis group."""
+"""The chassis that back up a network's gateways: cold standbys, witnesses, and the members that are the last choice."""
 
 from __future__ import annotations
 
@@ -9,32 +9,32 @@ import json
 from collections.abc import Container, Mapping
 from dataclasses import dataclass
 
-from ...model.marks import STANDBY_MARK, WITNESSES_MARK
+from ...model.marks import LAST_MARK, STANDBY_MARK, WITNESSES_MARK
 
-RESERVE_OPTIONS = ("chassis_standby", "chassis_witnesses")
+RESERVE_OPTIONS = ("chassis_standby", "chassis_witnesses", "chassis_last")
 
 
 @dataclass(frozen=True)
 class Reserves:
-    """Both lists are in order of preference. Like the members, they are stored with the group and not in the network's configuration."""
+    """All lists are in order of preference. Like the members, they are stored with the group and not in the network's configuration."""
 
     # A cold standby stays in this list while it substitutes for an evacuated gateway.
     standby: tuple[str, ...] = ()
     witnesses: tuple[str, ...] = ()
+    last: tuple[str, ...] = ()
 
     @classmethod
     def stored(cls, marks: Mapping[str, str]) -> Reserves:
         """Return the lists in a group's external_ids."""
-        return cls(_names(marks.get(STANDBY_MARK)), _names(marks.get(WITNESSES_MARK)))
+        return cls(_names(marks.get(STANDBY_MARK)), _names(marks.get(WITNESSES_MARK)), _names(marks.get(LAST_MARK)))
 
     def marks(self) -> dict[str, str | None]:
-        return {
-            key: json.dumps(names) if names else None for key, names in ((STANDBY_MARK, self.standby), (WITNESSES_MARK, self.witnesses))
-        }
+        lists = {STANDBY_MARK: self.standby, WITNESSES_MARK: self.witnesses, LAST_MARK: self.last}
+        return {key: json.dumps(names) if names else None for key, names in lists.items()}
 
     def options(self, other: Reserves) -> dict[str, list[str]]:
         """Return the network options that turn C(other) into these lists."""
-        pairs = (self.standby, other.standby), (self.witnesses, other.witnesses)
+        pairs = (self.standby, other.standby), (self.witnesses, other.witnesses), (self.last, other.last)
         return {option: list(own) for option, (own, theirs) in zip(RESERVE_OPTIONS, pairs) if own != theirs}
 
     def witness(self, evacuated: Container[str]) -> str | None:

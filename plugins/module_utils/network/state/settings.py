@@ -103,6 +103,7 @@ class Settings:
     # None keeps the stored list.
     chassis_standby: tuple[str, ...] | None = None
     chassis_witnesses: tuple[str, ...] | None = None
+    chassis_last: tuple[str, ...] | None = None
     # Those that shall be the gateway before all others, the first of them first.
     chassis_order: tuple[str, ...] = ()
     nameservers: tuple[Address, ...] = ()

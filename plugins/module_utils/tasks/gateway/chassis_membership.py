@@ -224,4 +224,5 @@ def _gateway(place, port: str, active: dict) -> dict:
         "standby": list(place.reserves.standby),
         "witness": min(place.witnessed_by, default=None),
         "witness_candidates": list(place.reserves.witnesses),
+        "last": list(place.reserves.last),
     }

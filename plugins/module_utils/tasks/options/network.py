@@ -38,6 +38,7 @@ OPTIONS = {
     "chassis_order": TEXTS,
     "chassis_standby": TEXTS,
     "chassis_witnesses": TEXTS,
+    "chassis_last": TEXTS,
     "bridge_hwaddr": TEXT,
     "bridge_mtu": NUMBER,
     "encap_mtu": NUMBER,
