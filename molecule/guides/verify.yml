@@ -5,3 +5,8 @@
   ansible.builtin.import_playbook: ../lab/pytest.yml
   vars:
     lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/test_guides.py"
+
+- name: Follow the three-tier guide on the demo
+  ansible.builtin.import_playbook: ../lab/pytest.yml
+  vars:
+    lab_tests: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/tests/test_application.py"

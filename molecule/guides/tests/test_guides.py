@@ -17,7 +17,7 @@ from pathlib import Path
 import host_changes
 import pytest
 from connections import background
-from guides import GUIDES, blocks
+from guides import GUIDES, blocks, commands
 from hardware import powered_off
 from lab import CHASSIS, INVENTORY, PROJECT, STATE, assert_no_warning, comes_true, host
 
@@ -67,12 +67,10 @@ LONG = pytest.mark.skipif(not os.environ.get("OVN_TEST_LONG"), reason="some twen
 PLAY = "$ ansible-playbook -i inventory.yml overlay.ovn."
 
 
-def commands(text: str) -> list[str]:
-    return [re.sub(r"  +#.*", "", line) for block in blocks(text, "console") for line in block.splitlines()]
-
-
 def commands_of_all() -> list[str]:
-    return [each for guide in sorted(GUIDES.glob("*.rst")) for each in commands(guide.read_text())]
+    """The three-tier guide needs the demo, and has its own test."""
+    pages = sorted(set(GUIDES.glob("*.rst")) - {GUIDES / "guide_application.rst"})
+    return [each for page in pages for each in commands(page.read_text())]
 
 
 def assert_printed(step: str, output: str) -> None:

@@ -16,3 +16,8 @@ GUIDES = PROJECT / "docs" / "docsite" / "rst"
 def blocks(text: str, kind: str) -> list[str]:
     """The code of one language in a part of a guide."""
     return [textwrap.dedent(each).strip() for each in re.findall(rf"^\.\. code-block:: {kind}\n((?:\n| {{4}}.*\n)+)", text, re.MULTILINE)]
+
+
+def commands(text: str) -> list[str]:
+    """The commands in a part of a guide, with their prompts."""
+    return [re.sub(r"  +#.*", "", line) for block in blocks(text, "console") for line in block.splitlines()]
