@@ -45,7 +45,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.summary.recorder impor
 # The key with which an action such as debug asks for its result to be printed.
 PRINTED = "_ansible_verbose_always"
 # These keys of a failure repeat its message, or mean nothing to an operator.
-REDUNDANT = ("exception", "faults", "assertion", "evaluated_to", "failed_when_result", "not_started", "ansible_facts")
+REDUNDANT = ("exception", "faults", "expectations", "assertion", "evaluated_to", "failed_when_result", "not_started", "ansible_facts")
 
 
 def _data(result: Any) -> MutableMapping[str, Any]:

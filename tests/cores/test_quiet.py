@@ -126,6 +126,9 @@ def test_the_reports_of_the_playbooks_are_short_and_plain(cloud: Cloud) -> None:
     left = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({"ovn_networks": []}))
     assert left.status == 0 and "[WARNING]: Resources still active but not in the inventory (1): network net0" in left.text, left.text
 
+    unmet = cloud.play("site.yml", "--tags", "networks", "-e", json.dumps({"ovn_expectations": [{"from": "net0", "to": "outside"}]}))
+    assert unmet.status == 2 and "\n1 of 1 expectations are not met" in unmet.text and '"connections"' not in unmet.text, unmet.text
+
     invalid = cloud.play("validate.yml", "-e", json.dumps({"ovn_networks": [{"name": "net0", "ipv4_address": "bad\x1b"}]}))
     assert invalid.status == 2 and "\nErrors in the inventory: 1.\n" in invalid.text and "ipv4_address" in invalid.text, invalid.text
     assert not [each for each in ('"msg"', '"report"', "\x1b") if each in invalid.text], invalid.text
