@@ -155,7 +155,9 @@ class SurveyedSite(Inventory):
         return {
             "firewall": host in self.ufw,
             "optional_roles": [
-                check["stage"] for check in arguments["checks"] if check["type"] in ("underlay_firewall", "uplink_failover", "backup_timer")
+                check["stage"]
+                for check in arguments["checks"]
+                if "stage" in check and check["type"] in ("underlay_firewall", "uplink_failover", "backup_timer")
             ],
             "checks": [
                 {**check, "converged": check["type"] != self.differing.get(host), "result": results.get(check["type"], CONVERGED)}

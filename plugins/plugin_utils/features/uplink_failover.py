@@ -56,6 +56,9 @@ class UplinkFailover(Feature):
             return False
         return self._is_willing and (self.switched_on or not self._missing_part())
 
+    def needs_standby_gateways(self) -> bool:
+        return self.switched_on
+
     def missing_input(self) -> str:
         return ""
 

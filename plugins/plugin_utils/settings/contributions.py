@@ -30,6 +30,10 @@ class Contributor(RoleSettings):
         """Return options for the runs of the networks module in check mode."""
         return {}
 
+    def needs_standby_gateways(self) -> bool:
+        """Return whether this host asks for gateways that take over by themselves, unlike a cold standby."""
+        return False
+
     def certificates(self) -> list[dict[str, Any]]:
         """Return the additional identities for which this host needs a certificate."""
         return []
@@ -61,6 +65,10 @@ def network_defaults(site: Site) -> dict[str, Any]:
 
 def network_options(site: Site) -> dict[str, Any]:
     return {key: value for each in _contributors(site) for key, value in each.network_options().items()}
+
+
+def needs_standby_gateways(site: Site) -> bool:
+    return any(each.needs_standby_gateways() for each in _contributors(site))
 
 
 def certificates(site: Site) -> list[dict[str, Any]]:

@@ -11,13 +11,13 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, I
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import host_uplinks
 
-from ..inventory.booleans import is_enabled
 from ..inventory.distributions import manages
 from ..inventory.gateway_limit import GatewayLimit
 from ..inventory.lists import host_listeners
+from . import contributions
 from .exports import exported
 from .resources import Resource
-from .site import RoleSettings
+from .site import RoleSettings, Site
 from .variables import require_resolved
 
 # The key in NB_Global and the smallest value of each variable.
@@ -44,8 +44,8 @@ class Scale(RoleSettings):
         hosts = self.site.hosts
         if self.requested_limit or not len(hosts.chassis) == len(hosts.gateways) == 2:
             return False
-        scopes = [self.variables, *(self.site.hostvars[host] for host in hosts.gateways)]
-        return not any(is_enabled(each.optional("ovn_uplink_failover")) for each in scopes)
+        sites = [self.site, *(Site(self.site.hostvars[host]) for host in hosts.gateways)]
+        return not any(map(contributions.needs_standby_gateways, sites))
 
     @cached_property
     def last_gateways(self) -> tuple[str, ...]:

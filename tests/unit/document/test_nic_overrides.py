@@ -43,7 +43,10 @@ def test_own_dhcp_options_follow_the_uplink_and_are_deleted(site, four_steps):
 def test_only_a_disconnected_nic_keeps_its_dns_record(site):
     site.apply({**SITE, "network_nics": [nic("c1", 11, connected=False), nic("c2", 12, attached=False)]})
     assert [site.row("Logical_Switch_Port", f"overlay-net1-instance-{name}-eth0")["enabled"] for name in ("c1", "c2")] == [False, False]
-    assert [name for row in site.rows("DNS")["DNS"].values() for name in sorted(row["records"]) if name.endswith(".ovn")] == ["c1.net1.ovn", "c1.ovn"]
+    assert [name for row in site.rows("DNS")["DNS"].values() for name in sorted(row["records"]) if name.endswith(".ovn")] == [
+        "c1.net1.ovn",
+        "c1.ovn",
+    ]
 
 
 def test_invalid_overrides_are_rejected(site):

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+
 from ...support.tasks import as_module
 from .test_dead_backends import control
 from .test_drain import POOL
@@ -32,9 +34,9 @@ def test_plain_names_equal_dictionaries(tasks, capsys, instances):
         assert not result.get("failed") and not result["changed"], result
 
 
-def test_a_forward_to_a_load_balancer_gets_a_warning(tasks):
+def test_a_forward_to_a_load_balancer_is_rejected(tasks):
     internal = {**POOL, "listen_address": "10.10.1.50"}
-    forward = {"network": "net1", "listen_address": "198.18.2.2", "target_address": "10.10.1.50", "strict": True}
+    forward = {"network": "net1", "listen_address": "198.18.2.2", "target_address": "10.10.1.50"}
     assert "warnings" not in tasks.balancer(**internal)
-    for result in (tasks.forward(**forward), tasks.balancer(**internal)):
-        assert any("10.10.1.50" in each and "198.18.2.2" in each for each in result["warnings"])
+    with pytest.raises(InvalidInput, match=r"the target 10\.10\.1\.50 of forward 198\.18\.2\.2 "):
+        tasks.forward(**forward)

@@ -22,7 +22,7 @@ def cloud(short_path, schema_root):
             {"uplinks": [UPLINK], "networks": [{**network(0), "chassis": cloud.hosts}], "network_acls": [ACL]}, origin="inventory"
         )
         cloud.register_chassis()
-        cloud.variables["scale_converged"] = ["central", *cloud.hosts]
+        cloud.variables.update(scale_converged=["central", *cloud.hosts], ovn_max_gateways=2)
         yield cloud
     finally:
         cloud.stop()
