@@ -289,6 +289,23 @@ def test_the_format_update_adds_the_names_and_lists_duplicates(peered, database,
     assert {key: row for key, row in peered.rows("DNS")["DNS"].items() if key in expected} == expected
 
 
+def test_a_reverse_zone_keeps_answering_in_the_peers(peered):
+    change(peered, networks=[network("net2", 2, dns_zone_reverse_ipv4="2.10.10.in-addr.arpa")])
+    assert [name.split(".")[-2] for name in records(peered, "net3") if name.endswith(".arpa")] == ["ip6"]
+    assert "11.2.10.10.in-addr.arpa" not in records(peered, "net1") and names(peered, "net1")["db1.net2.ovn"] == DB1
+
+
+def test_the_format_update_lists_hidden_pointer_records(peered, database):
+    def listed(*networks: dict) -> list[str]:
+        return [line for line in peered.apply({"networks": list(networks)}, check=True)["format_changes"] if "PTR" in line]
+
+    make_older(database)
+    (line,) = listed(network("net1", 1))
+    assert "peers of net1, net2," in line
+    zones = {"dns_zone_reverse_ipv4": "10.in-addr.arpa", "dns_zone_reverse_ipv6": "2.4.d.f.ip6.arpa"}
+    assert listed(network("net1", 1, **zones), network("net2", 2, **zones)) == []
+
+
 def test_the_shared_rows_follow_an_upgrade_of_ovn(peered, monkeypatch):
     unsupported_keys = recollection.unsupported_keys
     if "ovn-owned" in unsupported_keys(peered.server.session()):

@@ -28,7 +28,7 @@ from ..base.uses import Address as Resource
 from ..listener.addresses import is_internal, listen_address
 from ..listener.kinds import LISTENERS
 from ..listener.uplink_use import listeners
-from ..nic.dns import OWNED_KEY, answer, answers_with_mapped_address, has_no_server, pointer, record_columns
+from ..nic.dns import OWNED_KEY, answer, answers_with_mapped_address, has_no_server, pointer, pointer_versions, record_columns
 from ..state.document import Document, Network
 from ..state.nic_addressing import addressing
 from ..state.settings import Settings
@@ -162,6 +162,7 @@ def _peer_rows(network: Network, clients: list[str], document: Document, former:
 def _peer_row(network: Network, audience: Audience, document: Document) -> Row:
     """Return the row with the names of a network as an audience gets them."""
     is_mapped = audience.mapping == ALWAYS or (audience.mapping == BY_RELEASE and OWNED_KEY in document.observed.unsupported)
+    reverse = pointer_versions(network.settings)
     records: dict[str, str] = {}
     for nic in sorted(document.nics_of(network.name), key=lambda each: each.identity):
         addresses = [each for each in addressing(nic, document).known if each.version in audience.versions]
@@ -172,7 +173,7 @@ def _peer_row(network: Network, audience: Audience, document: Document) -> Row:
         if not nic.nested:
             name = qualified_name(nic.instance, network.name)
             records[name] = text
-            records.update({pointer(each): name for each in addresses})
+            records.update({pointer(each): name for each in addresses if each.version in reverse})
     for label, addresses in listener_addresses(network.name, document).items():
         reachable = [
             each for each in addresses if each.version in audience.versions and (audience.has_uplink or is_internal(each, network))

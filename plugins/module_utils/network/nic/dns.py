@@ -74,6 +74,11 @@ def _records(nic: Nic, settings: Settings, addresses: list[Address], observed: O
     return {**dict.fromkeys(names, text), **{pointer(each): name for each in addresses}}
 
 
+def pointer_versions(source: Settings) -> set[int]:
+    """Return the IP versions for which a network's peers get its PTR records. They would hide those of a reverse zone."""
+    return {version for version in (4, 6) if not source.options.get(f"dns_zone_reverse_ipv{version}")}
+
+
 def pointer(address: Address) -> str:
     """Its name under arpa, in a tenth of the time that ipaddress takes."""
     if address.version == 4:

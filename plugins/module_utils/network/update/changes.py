@@ -21,7 +21,7 @@ from .acl_evaluation import (
 from .acl_exceptions import closed_dhcp_ports, closed_source_port
 from .closed_receivers import closed_receivers
 from .direct_routing import closed_direct_routes
-from .dns_answers import changed_dns_answers
+from .dns_answers import changed_dns_answers, changed_reverse_lookups
 from .dns_duplicates import ambiguous_dns_names
 from .forged_sources import guarded_sources, overridden_custom_rules
 from .guest_routes import changed_guest_routes
@@ -44,6 +44,7 @@ CHANGED_DEFAULTS: tuple[Callable[[Update], Iterator[str]], ...] = (
     closed_dhcp_ports,
     closed_source_port,
     changed_dns_answers,
+    changed_reverse_lookups,
     ambiguous_dns_names,
     changed_guest_routes,
     closed_bridge_paths,
