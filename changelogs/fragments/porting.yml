@@ -30,19 +30,21 @@ breaking_changes:
     and ``drift`` does not report their rows. Afterwards, earlier releases refuse to change the site.
   - >-
     Effect on ACLs - a NIC with an ACL receives only what its own ingress rules allow, even from a sender whose egress rule allows it. Add
-    the ingress rule that the list names. Log blocked packets at the receiver. Give ``allow-stateless`` rules to both ends. With
-    ``flavor: incus``, narrow a blocking rule for broadcasts instead of allowing an exception. Give your low-level rules a priority above 150.
+    the ingress rule that the list names. To log blocked packets, set ``security_acls_default_ingress_logged`` on the receiver. Give
+    ``allow-stateless`` rules to both ends. With ``flavor: incus``, narrow a blocking rule for broadcasts instead of allowing an exception.
+    Give your low-level rules a priority above 150.
   - >-
     Effect on default actions - those of a network also apply to NICs without an ACL, so move them to the other NICs to keep these open.
     A pool with a blocking default needs ``allow_published_ports: true`` for Docker's ``-p``. Allow a DHCP server in another subnet explicitly.
   - >-
-    Effect on gateways - of two chassis, one becomes a cold standby. Evacuate the gateway before a reboot, or set ``ovn_max_gateways: 2``.
-    Above 50 networks on a gateway, an uplink gets the shared switch. With ``shared_switch: false``, the 58th network is rejected.
+    Effect on gateways - with two chassis, each network's second gateway becomes a cold standby. Evacuate a gateway before a reboot, or set
+    ``ovn_max_gateways: 2``. Above 50 networks on a gateway, an uplink gets the shared switch. With ``shared_switch: false``, the 58th
+    network is rejected.
   - >-
     Effect on guests - a NIC without an uplink no longer takes the default route or DNS server from another (keep that with
     ``other_nics: none``). ``ipv4_dhcp_routes`` no longer suppresses the default route (``ipv4_dhcp_gateway: none``). DHCPv4 announces
     ``dns_search``, so add ``dns_domain`` to it. Existing networks get today's defaults of ``dns_ipv4_mapped``, ``ipv4_nat_routes`` and
-    ``ipv6_nat_routes``, unless you set them.
+    ``ipv6_nat_routes``, unless you set them. OVN answers reverse lookups for a peer, unless that has a reverse zone.
   - >-
     Effect on source addresses - a NIC can no longer match an allow rule with another's address. Give an instance that forwards packets
     ``port_security: false``, or list its prefixes in its routes. On Debian 12, NICs with ACLs cannot use the UDP source port 53 for
