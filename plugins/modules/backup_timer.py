@@ -30,8 +30,8 @@ options:
   folder:
     description:
       - The directory on the central host that holds the backups. Each backup is a subdirectory.
+      - The default is V(/var/backups/ovn). If O(schedule) is omitted too, an installed timer keeps its directory.
     type: path
-    default: /var/backups/ovn
   keep:
     description:
       - The number of scheduled backups to keep. Their names end with C(-scheduled), and the timer deletes no others.

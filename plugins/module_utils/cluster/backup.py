@@ -23,10 +23,10 @@ from .preview import differences
 from .schema import installed_version
 from .status import ask_status
 
-KEEP = 14
+FOLDER, KEEP = "/var/backups/ovn", 14
 BACKUP = {
     **PLACES,
-    "folder": {"type": "path", "default": "/var/backups/ovn"},
+    "folder": {"type": "path", "default": FOLDER},
     "name": {"type": "str"},
     "keep": {"type": "int", "default": KEEP},
     "interconnect": {"type": "bool", "default": False},

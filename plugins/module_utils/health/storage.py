@@ -40,9 +40,9 @@ def newest_backup(folder: str) -> tuple[float, str] | None:
     )
 
 
-def installed_schedule() -> str | None:
-    """Return the schedule of this host's backup timer, if it has one."""
-    return json.loads(TIMER_SETTINGS.read_bytes()).get("schedule") if TIMER_SETTINGS.exists() else None
+def installed_timer() -> dict[str, Any]:
+    """Return the settings of this host's backup timer, or an empty dictionary."""
+    return json.loads(TIMER_SETTINGS.read_bytes()) if TIMER_SETTINGS.exists() else {}
 
 
 def backup_deadline(folder: str, schedule: str) -> float:

@@ -34,8 +34,9 @@ class BackupSchedule(Feature):
         return "daily" if given.lower() in BOOLEANS_TRUE else given or None
 
     @exported
-    def folder(self) -> str:
-        return self.site.run.backup_dir
+    def folder(self) -> str | None:
+        """The requested directory. By default, a timer that another playbook installed keeps its own."""
+        return self.site.run.backup_dir if self.schedule or self.variables.is_set("ovn_central_backup_dir") else None
 
     @exported
     def keep(self) -> Any:

@@ -9,7 +9,7 @@
 - name: Configure the backup timer
   overlay.ovn.backup_timer:
     schedule: "{{ __backup_schedule_settings.schedule or omit }}"
-    folder: "{{ __backup_schedule_settings.folder }}"
+    folder: "{{ __backup_schedule_settings.folder or omit }}"
     keep: "{{ ovn_central_backup_keep | default(omit) }}"
     state: "{{ ovn_state | default('present') }}"
   # The task may create a backup, which keeps the database servers of the host busy.

@@ -24,8 +24,10 @@ from ansible_collections.overlay.ovn.plugins.module_utils.features.timers.backup
 from ansible_collections.overlay.ovn.plugins.module_utils.health.storage import next_elapse
 from ansible_collections.overlay.ovn.plugins.module_utils.services import installer
 from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.rebuild import restoration
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.backup_schedule import BackupSchedule
 
 from ...support.deployment import Deployment, appctl, metrics_command, program_command
+from ...support.planning import Inventory
 from ..cluster.conftest import params
 from .conftest import run
 
@@ -190,6 +192,20 @@ def test_omitted_options_keep_their_installed_values() -> None:
     (installer.PROGRAMS / "backup.json").write_text('{"schedule":"hourly","keep":99}')
     assert "OnCalendar=hourly" in planned() and '"keep": 99' in planned()
     assert "OnCalendar=weekly" in planned(schedule="weekly")
+
+
+@needs_systemd
+@pytest.mark.parametrize(
+    "variables, folder",
+    [({}, "/srv/own"), ({"ovn_central_backup_dir": "/srv/new"}, "/srv/new"), ({"ovn_central_backup_schedule": True}, "/var/backups/ovn")],
+)
+def test_the_default_schedule_does_not_redirect_an_installed_timer(variables: dict[str, Any], folder: str) -> None:
+    installer.PROGRAMS.mkdir()
+    (installer.PROGRAMS / "backup.json").write_text('{"schedule":"hourly","folder":"/srv/own"}')
+    (check,) = BackupSchedule(Inventory({"h0": {}}, **variables).site()).checks()
+    result = backup.run_backup_timer(params(backup.ARGUMENTS, check["args"]), True)
+    assert f'"folder": "{folder}"' in str([each.get("after") for each in result["diff"]])
+    assert ("warnings" in result) == (not variables)
 
 
 @needs_systemd

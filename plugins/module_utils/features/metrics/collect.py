@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from ...errors import OvnError
-from ...health.storage import backup_deadline, installed_schedule, newest_backup, read_disks
+from ...health.storage import backup_deadline, installed_timer, newest_backup, read_disks
 from ...ovsdb.transport import RpcError
 from ...pki.generations import AUTHORITY, CERTIFICATE, CURRENT, TRUSTED
 from ...pki.openssl import certificates, own_files, read_certificate
@@ -49,11 +49,13 @@ def _storage(settings: dict[str, Any]) -> Iterator[Sample]:
         yield sample("disk_size_bytes", "Size of a file system that holds databases or backups.", disk["size"], path=disk["path"])
     if newest := newest_backup(settings["backup_folder"]):
         yield sample("backup_timestamp_seconds", "Unix time at which the newest backup was created.", newest[0])
-    if schedule := settings["backup_schedule"] or installed_schedule():
+    requested = {"folder": settings["backup_folder"], "schedule": settings["backup_schedule"]}
+    timer = requested if requested["schedule"] else installed_timer()
+    if timer.get("schedule"):
         yield sample(
             "backup_deadline_timestamp_seconds",
             "Unix time at which the next scheduled backup becomes overdue.",
-            backup_deadline(settings["backup_folder"], schedule),
+            backup_deadline(timer["folder"], timer["schedule"]),
         )
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 import time
 from typing import Any
 
-from ...cluster.backup import BACKUP, KEEP
+from ...cluster.backup import BACKUP, FOLDER, KEEP
 from ...errors import Fault, InvalidInput, Refused
 from ...finding import ERROR, Finding
 from ...health.storage import backup_deadline, next_elapse
@@ -19,12 +19,13 @@ from .timer import Timer, folder_faults
 SETTINGS = {name: spec for name, spec in BACKUP.items() if name not in ("name", "compact", "interconnect")}
 ARGUMENTS = {
     **SETTINGS,
+    "folder": {"type": "path"},
     "keep": {"type": "int"},
     "schedule": {"type": "str"},
     "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
 }
 # The options that keep their installed value if a task omits them, and their values for a new timer.
-INITIAL = {"schedule": "daily", "keep": KEEP}
+INITIAL = {"schedule": "daily", "keep": KEEP, "folder": FOLDER}
 # A server answers no other request while it sends a backup, so the members of a cluster should not all start in the same second.
 SPREAD_SECONDS = 60
 # A failed backup is repeated, because a missed backup runs at boot, when the cluster may not have a leader yet.
@@ -42,7 +43,13 @@ def run_backup_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
         timer.remove()
     else:
         is_requested = params["schedule"] is not None
+        has_folder = params["folder"] is not None
         params = completed(params, timer.installed_settings())
+        if not has_folder and params["folder"] != FOLDER:
+            host.warnings.append(
+                f"The backup timer keeps writing to {params['folder']}, but the playbooks look for backups in {FOLDER}. "
+                "Set ovn_central_backup_dir, or the module's option folder, to the directory that you want."
+            )
         schedule = params["schedule"]
         validate(params)
         findings += timer.findings()
@@ -63,6 +70,8 @@ def run_backup_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
 
 def completed(params: dict[str, Any], installed: dict[str, Any]) -> dict[str, Any]:
     """Return the options with a value for each omitted one. Another inventory or playbook may have installed the timer."""
+    if params["schedule"] is not None:
+        installed = {**installed, "folder": FOLDER}
     omitted = {name: installed.get(name, value) for name, value in INITIAL.items() if params[name] is None}
     whole = {**params, **omitted}
     return {**whole, "schedule": " ".join(whole["schedule"].split())}

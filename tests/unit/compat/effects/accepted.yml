@@ -55,7 +55,7 @@
   - corrects: By default, the databases had no backup, logs grew without limit, and modules ignored the MTU of the site.
     differences:
       - 'added host \S+ \S*backup_timer\['
-      - 'host \S+ \S*backup_timer\[\S*\] lost (keep=14|schedule=daily)$'
+      - 'host \S+ \S*backup_timer\[\S*\] lost (folder=/var/backups/ovn|keep=14|schedule=daily)$'
       - 'host \S+ \S*lineinfile\[/etc/overlay-ovn/optional-roles\].*\bline=backup_schedule\b'
       - '^update: added \S+ /etc/systemd/system/\S*overlay-ovn-backup\.(service|timer): '
       - '^update: \S+ active units gained overlay-ovn-backup\.timer$'
