@@ -38,11 +38,16 @@ class ActionModule(ActionBase):
         if subsets and set(subsets) <= set(run_state.load(run_state.GATHERED.of(recorder.host), [])):
             return {"changed": False, "ansible_facts": {}}
         task = subtask(self, f"ansible.builtin.{options['module']}", dict(options.get("args") or {}))
-        run = self._run_apt if options["module"] == "apt" else partial(run_subtask, self)
+        run = {"apt": self._run_apt, "lineinfile": self._run_with_directory}.get(options["module"], partial(run_subtask, self))
         result = recorder.run(lambda: run(task, task_vars or {}))
         recorder.builtin_finished(result, options.get("change", ""))
         display_long_result(self._task, recorder.host, result)
         return result
+
+    def _run_with_directory(self, task: Any, task_vars: dict[str, Any]) -> Result:
+        """With pipelining, a module that needs a temporary directory would create remote_tmp itself, and warn about that."""
+        self._make_tmp_path()
+        return run_subtask(self, task, task_vars)
 
     def _run_apt(self, task: Any, task_vars: dict[str, Any]) -> Result:
         def attempt(**arguments: Any) -> Result:

@@ -24,7 +24,7 @@ def _deployment():
 
 
 def test_the_playbook_prints_no_warning(deployment):
-    assert not re.findall(r"\[WARNING\]: (?!Module remote_tmp).*", deployment.text)
+    assert not re.findall(r"\[WARNING\]: .*", deployment.text)
 
 
 @pytest.mark.parametrize(("source", "target"), [AGENTS, AGENTS[::-1]])
