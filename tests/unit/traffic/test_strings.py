@@ -114,7 +114,6 @@ def resources(word):
         "base_name": word("base"),
         "network": uplink,
         "ipv4_nat": True,
-        "ipv6_address": "auto",
         "dns_domain": word("domain"),
         "dns_search": [word("search")],
         "ipv4_dhcp_options": dict.fromkeys([*CODES, "bootfile_name_alt"], word("dhcp4")),
