@@ -111,6 +111,22 @@ def test_playbooks_accept_a_demotion():
     loss.require_below(5)
 
 
+def test_a_new_gateway_without_carrier_is_not_added():
+    stages = ("site.yml", "--tags", "uplinks,networks")
+    host("host1").check_output(
+        "ovn-nbctl --no-leader-only remove ha_chassis_group overlay-net1 ha_chassis"
+        " $(ovn-nbctl --no-leader-only --bare --columns=_uuid find ha_chassis chassis_name=host2)"
+    )
+    assert serves("host1")
+    before = claims()
+    with unplugged("host2"):
+        assert "net1 to host2 would cut off" in play(*stages, "-e", "ovn_wait_timeout=2", succeeds=False).text
+        (group,) = rows("ovn-nbctl", "ha_chassis_group", "ha_chassis", where="name=overlay-net1")
+        assert len(group["ha_chassis"].split()) == 2 and claims() == before and serves("host1")
+    play(*stages)
+    assert serves("host2")
+
+
 def test_killed_services_restart():
     systemctl(f"kill --signal=KILL {MONITOR} {CENTRAL}")
     with unplugged("host2"):

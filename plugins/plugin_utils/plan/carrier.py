@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Keep maintenance from moving a working network to a gateway whose uplink has no carrier.
+"""Keep the playbooks from moving a working network to a gateway whose uplink has no carrier.
 
 Only a definite failure of the new gateway counts, and only while the current one has a carrier. Whatever cannot be read is unknown.
 """
@@ -24,6 +24,7 @@ from ..summary import journal
 from . import handover
 from .deployment import forget_unreachable
 from .gateway_moves import Move, Prediction
+from .gateways import new_gateways
 from .status import attempt, uplink_test, without_daemons
 
 STATE: run_state.Key[dict[str, Any]] = run_state.Key("run/carrier")
@@ -34,7 +35,7 @@ DAEMONS = ["controller", "vswitchd", "ovsdb"]
 FLAP = 2
 # The seconds between two reads of the reports of uplink failover.
 POLL = 3
-RETURNING = ("rejoin", "return")
+RETURNING = ("join", "rejoin", "return")
 FORCE = "To accept the outage, add -e ovn_evacuate_force=true."
 
 
@@ -127,19 +128,21 @@ def plan(context: Context) -> Probes:
 
     * leave: all of them leave their groups.
     * leave_in_turn: each one leaves, and is back before the next one does.
+    * join: the site playbook adds them to groups. They count as returning, but that playbook plans its own handover.
     * rejoin: they join the groups that they left.
     * return: likewise, but with the result of plan.gateways.plan_return that each host has registered.
     """
     site, check, planned = context.site, Check(), {}
     chassis = [*_take_announced(site, context.options["change"]), *context.options["chassis"]]
     is_forced = bool(chassis) and site.variables.flag("ovn_evacuate_force")
-    if chassis and (not is_forced or handover.is_enabled(site)):
+    hands_over = context.options["change"] != "join"
+    if chassis and (not is_forced or hands_over and handover.is_enabled(site)):
         waits = context.options["change"] in RETURNING and not (is_forced or site.run.check_mode)
         info = _read_networks(context, chassis if waits else [])
         # The task that changes the groups reports unavailable databases.
         if "membership" in info:
             check = _predict(site, info, chassis, context.options["change"])
-            planned = handover.plan(site, check.moves, info["membership"], check.returning)
+            planned = handover.plan(site, check.moves, info["membership"], check.returning) if hands_over else {}
     check = Check() if is_forced else check
     check.save(site)
     involved = {name for move in check.moves for name in (move.source, *move.targets, *move.leaving)}
@@ -171,6 +174,8 @@ def _predict(site: Site, info: Result, chassis: list[Any], change: str) -> Check
         moves = list(prediction.leaving(chosen))
     elif change == "leave_in_turn":
         moves = [move for name in chosen for move in prediction.leaving([name])]
+    elif change == "join":
+        moves = list(prediction.joining(new_gateways(site)))
     elif change == "rejoin":
         moves = list(prediction.returning(dict.fromkeys(chosen, ()), {}))
     else:

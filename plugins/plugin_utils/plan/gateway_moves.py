@@ -32,7 +32,7 @@ class Move:
 class Prediction:
     """Works on a result of networks_info with `membership`.
 
-    A chassis that reports a failed uplink is never a target, because uplink failover ranks it last.
+    A chassis that reports a failed uplink is no target of an evacuation or a return, because uplink failover ranks it last.
     """
 
     def __init__(self, info: Result) -> None:
@@ -74,6 +74,12 @@ class Prediction:
             better = [name for name in _ranked(ranks) if name in joining and ranks[name] > regular.get(active, -1)]
             if usable := self._unreported(better, group["uplink"]):
                 yield _move(group, usable, [], [])
+
+    def joining(self, gateways: Mapping[str, Collection[str]]) -> Iterator[Move]:
+        """Yield a move to each of the new `gateways` of each network. Whatever its rank, it takes over when the others leave or fail."""
+        for group in self._groups:
+            for name in gateways.get(group["network"], ()):
+                yield _move(group, [name], [], [])
 
     def _left(self, name: str) -> Collection[str]:
         return self._chassis[name]["left"] if name in self._chassis else ()

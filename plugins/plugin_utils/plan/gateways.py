@@ -12,8 +12,9 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks imp
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import detached_gateways
 
 from ..contract.step import Context, PlanError, StepResult
+from ..inventory.gateway_groups import GatewayGroups, listed
 from ..runtime import run_state
-from ..settings.networks import REJECTED_GATEWAYS, Networks
+from ..settings.networks import REJECTED_GATEWAYS, WITHOUT_CARRIER, Networks
 from ..settings.scale import Scale
 from ..settings.site import Site
 from ..settings.work import Work
@@ -31,6 +32,7 @@ def plan_tunnel_test(context: Context) -> TunnelTest:
     """Return the tunnel `test` for hosts that become gateways of working networks. It is empty if there are none."""
     site = context.site
     run_state.save(REJECTED_GATEWAYS, [])
+    run_state.save(WITHOUT_CARRIER, [])
     if not site.variables.flag("ovn_gateway_tunnel_test"):
         return {"test": {}}
     state: dict[str, Any] = {
@@ -46,7 +48,8 @@ def plan_tunnel_test(context: Context) -> TunnelTest:
 
 def _with_gateways(site: Site) -> list[dict[str, Any]]:
     """Return the networks with the chassis that this run adds to them."""
-    return Scale(site).limited(network_entries(site.resources.networks, Networks(site).attached_gateways, {}))
+    rejected = run_state.load(REJECTED_GATEWAYS, [])
+    return Scale(site).limited(network_entries(site.resources.networks, Networks(site).attached_gateways, {}, rejected))
 
 
 class Admission(StepResult):
@@ -60,6 +63,34 @@ def evaluate_tunnel_test(context: Context) -> Admission:
     for line in verdict["lines"]:
         journal.notice(line)
     return {"rejected": verdict["rejected"]}
+
+
+def new_gateways(site: Site) -> dict[str, list[str]]:
+    """Return the chassis that join each network that has an active gateway and keeps its uplink. A cold standby has not joined yet."""
+    groups = GatewayGroups(site.stored.membership)
+    eligible = set(site.hosts.system_ids.values()).difference(groups.evacuated)
+    if site.run.check_mode:
+        eligible &= {each["name"] for each in site.stored.membership.get("chassis", ()) if each["registered"]}
+    found = {}
+    for entry in _with_gateways(site):
+        group = groups.of(entry)
+        if entry.get("state") != "absent" and group.get("active_chassis") and group["uplink"] == entry.get("network"):
+            found[group["network"]] = sorted(eligible.intersection(listed(entry, "chassis")).difference(groups.members(entry)))
+    return found
+
+
+class CarrierCheck(StepResult):
+    joining: list[str]
+
+
+def plan_carrier_check(context: Context) -> CarrierCheck:
+    """Return the chassis that are `joining` networks with an active gateway."""
+    return {"joining": sorted({name for names in new_gateways(context.site).values() for name in names})}
+
+
+def reject_without_carrier(context: Context) -> None:
+    """Keep the option `chassis` out of all networks."""
+    run_state.save(WITHOUT_CARRIER, [str(name) for name in context.options["chassis"]])
 
 
 def leaving(networks: Networks) -> list[dict[str, Any]]:

@@ -223,8 +223,11 @@ def _report_new_standbys(site: Site, entries: list[Resource]) -> None:
         gateways = {*groups.members(entry), *groups.away(entry)}.difference(groups.of(entry).get("standby", ()))
         for name in gateways.intersection(entry.get("chassis_standby", ())):
             leaving.setdefault(name, []).append(entry["name"])
+    # A dry run also prints the list of the format update.
+    shown = Validation.load().format_changes if site.run.check_mode else []
     for name, networks in sorted(leaving.items()):
-        journal.notice(cold_standby_effect(name, networks))
+        if (effect := cold_standby_effect(name, networks)) not in shown:
+            journal.notice(effect)
 
 
 def _review_gateways(networks: Networks, entries: list[Resource]) -> None:

@@ -29,7 +29,9 @@ APPLIED = "__network_made"
 VALIDATION: run_state.Key[dict[str, Any]] = run_state.Key("run/validation")
 # The labels of the resources that the run planned to prune.
 DELETIONS: run_state.Key[list[str]] = run_state.Key("run/deletions")
+# The chassis that join no network, because they failed the tunnel test or the carrier check. Only the latter can be witnesses.
 REJECTED_GATEWAYS: run_state.Key[list[str]] = run_state.Key("run/rejected-gateways")
+WITHOUT_CARRIER: run_state.Key[list[str]] = run_state.Key("run/gateways-without-carrier")
 # Pairs of a chassis and the uplinks that a dry run cannot attach on it, because their parent is a new bridge.
 PREDICTED_UPLINKS: run_state.Log[tuple[str, list[str]]] = run_state.Log("run/predicted-uplinks")
 
@@ -125,7 +127,7 @@ class Networks(RoleSettings):
                 with_dns_defaults(site.resources.networks, site.resources.instances, listeners, peerings),
                 gateways,
                 self.underlay,
-                run_state.load(REJECTED_GATEWAYS, []),
+                [*run_state.load(REJECTED_GATEWAYS, []), *run_state.load(WITHOUT_CARRIER, [])],
             ),
             **{kind: site.resources.given(VARIABLES[kind]) or [] for kind in UNMODIFIED},
             **{kind: self._listeners(VARIABLES[kind]) for kind in LISTENERS},

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The site playbook adds only those gateways that pass the tunnel test. The databases are real, and the hosts' answers are simulated."""
+"""The site playbook adds only those gateways that have tunnels and a carrier. The databases are real, and the hosts' answers are simulated."""
 
 from __future__ import annotations
 
@@ -47,6 +47,43 @@ def test_a_blocked_host_fails_and_another_one_joins(short_path: Path, schema_roo
         ["ovn-nbctl", f"--db={cloud.northbound.endpoint}", "--bare", "--columns=chassis_name", "list", "HA_Chassis"], text=True
     )
     assert sorted(members.split()) == ["h0", "h2"]
+
+
+@pytest.mark.integration
+@pytest.mark.parametrize(
+    ("failed", "gateways", "witness"),
+    [
+        pytest.param("h2", ["h0", "h1"], "h2", id="new host"),
+        pytest.param("h1", ["h0", "h2"], "h1", id="cold standby", marks=pytest.mark.long),
+        pytest.param("h0 h2", ["h0", "h1", "h2"], None, id="repair", marks=pytest.mark.long),
+    ],
+)
+def test_a_third_chassis_and_a_missing_carrier(
+    short_path: Path, schema_root: Path, request: pytest.FixtureRequest, failed: str, gateways: list[str], witness: str | None
+) -> None:
+    cloud = Cloud(short_path, schema_root, hosts=3, instances=0, networks=1)
+    request.addfinalizer(cloud.stop)
+    cloud.register_chassis()
+    connections = {"nb_connection": [cloud.northbound.endpoint], "sb_connection": [cloud.northd.southbound.endpoint]}
+    deployed = {**network(0), "security_acls": [], "chassis": ["h0"], "chassis_standby": ["h1"]}
+    run_module("networks", uplinks=[UPLINK], networks=[deployed], wait="sb", **connections)
+    subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", "lsp-bind", "cr-overlay-net0-lr-lrp-ext", "h0"], check=True)
+    up, down = {"state": "up", "interfaces": []}, {"state": "failed", "interfaces": [{"name": "eth1", "state": "no carrier"}]}
+    cloud.variables["scale_health"] = {
+        host: {"carrier": {"system_id": host, "uplinks": {"UPLINK": down if host in failed else up}}} for host in cloud.hosts
+    }
+    cloud.variables["ovn_gateway_tunnel_test"] = False
+
+    run = cloud.play("site.yml", "--tags", "uplinks,networks")
+
+    summary = run.text.partition("Show the summary")[2]
+    assert run.status == (2 if witness else 0), run.text
+    assert (f"net0 to {failed} would cut off" in summary) == bool(witness) and f"from h0 to {failed}" not in summary, run.text
+    (group,) = (each for each in run_module("chassis_membership_info", **connections)["gateways"] if each["network"])
+    assert sorted(each["name"] for each in group["chassis"]) == gateways
+    assert group.get("witness_candidates", []) == ([witness] if witness else [])
+    waits = [each["args"]["wait_timeout"] for each in run.modules if each["module"].endswith("health_info")]
+    assert list(map(int, waits)) == [60, 60, 2]
 
 
 @pytest.mark.integration
