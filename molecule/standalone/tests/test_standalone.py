@@ -364,7 +364,9 @@ def test_quick_start_survives_a_reboot() -> None:
 def test_teardown_restores_the_host() -> None:
     quick_start("teardown")
     assert settings() == ORIGINAL.read_text(encoding="utf-8")
-    assert not re.search("ovnbr|overlay.ovn|dnsmasq", sh("ip link; nft list ruleset; ps -e; systemctl list-units 'overlay-ovn-*'"))
+    assert not re.search("ovnbr|overlay.ovn|dnsmasq", sh("ip link; nft list ruleset; ps -e"))
+    units = sh("systemctl list-units --plain --no-legend 'overlay-ovn-*' | cut -d ' ' -f 1")
+    assert units.split() == ["overlay-ovn-backup.timer"], "the databases keep running, and so do their backups"
     assert not sh("find /etc/systemd /etc/sysctl.d /var/lib/misc -regex '.*overlay-ovn-\\(bridge\\|dnsmasq\\|forwarding\\).*'")
     assert not any(host("host1").file(path).exists for path in ("/etc/netns/c1", "/etc/overlay-ovn/bridges", "/etc/overlay-ovn/netns"))
     assert not host("host1").file("/etc/dnsmasq.d-available").exists

@@ -15,7 +15,8 @@ def test_no_row_interface_or_unit_is_left(host):
     rows = output(host, "ovsdb-client dump unix:/run/openvswitch/db.sock Open_vSwitch").splitlines()
     assert not [row for row in rows if "overlay_" in row and "br-bond" not in row]
     assert "overlay.ovn" not in output(host, "ip -json -details link show")
-    assert "overlay-ovn-" not in output(host, "ls -R /etc/systemd/system")
+    # The databases keep running, and so do their backups.
+    assert "overlay-ovn-" not in output(host, "ls -R /etc/systemd/system | grep -v ^overlay-ovn-backup")
     assert "ovn-localnet-port" not in output(host, "ovs-vsctl --bare --columns=external_ids list port")
     assert not output(host, "ovs-vsctl --if-exists get Open_vSwitch . external_ids:ovn-bridge-mappings").strip('"\n')
 
