@@ -14,7 +14,9 @@ from lab import PROJECT, STATE, Instance, assert_no_warning, comes_true, host, r
 def test_an_edit_of_the_inventory_is_applied() -> None:
     instructions = subprocess.check_output([PROJECT / "tests/tools/demo", "inventory"], text=True)
     inventory = STATE / "inventory.yml"
-    inventory.write_text(inventory.read_text().replace("# - {name: net3", "- {name: net3"))
+    # Unlike a new demo, these central hosts still have the scenario's metrics.
+    text = re.sub(r"(?m)^( *)ovn_networks:", r"\1ovn_metrics: false\n\g<0>", inventory.read_text())
+    inventory.write_text(text.replace("# - {name: net3", "- {name: net3"))
     (enter,) = re.findall(r"^  cd .*", instructions, re.MULTILINE)
     (apply,) = re.findall(r"^  .*# apply$", instructions, re.MULTILINE)
 
