@@ -49,7 +49,8 @@ def test_evacuate_drops_it_without_the_services(follower):
     options = (*VARIABLES, "-e", f"ovn_hosts={follower}")
     activate_northd(*leaders("sb"))
     with stopped("overlay-ovn-uplink-failover", set(CHASSIS) - {follower}), powered_off(follower):
-        assert DROPPED.format(follower) in play("evacuate.yml", *options, "--check").text
+        preview = play("evacuate.yml", *options, "--check").text
+        assert DROPPED.format(follower) in preview, preview[-12000:]
         assert "timed" in answers()
         assert DROPPED.format(follower) in play("evacuate.yml", *options).text
         assert served_by(set(CHASSIS) - {follower})
