@@ -144,6 +144,7 @@ class Model:
                     "ovn_bridge_datapath_type": "netdev",
                     "ovn_prune": True,
                     "ovn_bgp_asn": 65000,
+                    "ovn_central_backup_schedule": "daily",  # the update starts from a release in which this is no default
                     "ovn_metrics": True,
                     "ovn_metrics_interval": self.metrics_interval,
                     **{

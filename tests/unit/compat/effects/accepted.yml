@@ -59,7 +59,6 @@
       - 'host \S+ \S*lineinfile\[/etc/overlay-ovn/optional-roles\].*\bline=backup_schedule\b'
       - '^update: added \S+ /etc/systemd/system/\S*overlay-ovn-backup\.(service|timer): '
       - '^update: \S+ active units gained overlay-ovn-backup\.timer$'
-      - '^update: (sandboxed-)?backup: exit status 5 became 0$'
       - 'host \S+ \S*(apt|package)\[.*\blogrotate\b'
       - 'row NB_Global\S* gained external_ids\.overlay_underlay='
   - corrects: Default actions let UDP to the DHCP ports of any address pass.
