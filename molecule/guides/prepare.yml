@@ -20,3 +20,6 @@
 
 - name: Start them anew
   ansible.builtin.import_playbook: ../lab/create.yml
+
+- name: Give the upstream router a DNS server
+  ansible.builtin.import_playbook: ../lab/resolver.yml

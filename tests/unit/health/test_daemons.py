@@ -11,6 +11,8 @@ from contextlib import ExitStack
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.control_plane import _rejections
+
 from ...support.chassis import Vswitchd
 from ...support.deployment import Deployment, appctl
 from ...support.servers import Server
@@ -155,3 +157,11 @@ def test_cut_underlay_takes_bfd_down(site: Deployment) -> None:
 def test_unfinished_upgrade_is_a_warning(site: Deployment) -> None:
     (site.chassis[0].folder / "upgrade.json").write_text('{"active": true}')
     expect(site, "warning upgrade-unfinished")
+
+
+@pytest.mark.once
+@pytest.mark.parametrize(("is_rejected", "expected"), [(True, ["rbac-rejected"]), (False, [])])
+def test_a_denied_registration_is_reported_only_while_it_lasts(is_rejected: bool, expected: list[str]) -> None:
+    error = 'RBAC rules for client "hv0" role "ovn-controller" prohibit row insertion into table "Chassis_Private".'
+    findings = _rejections("hv0", "ovn-controller", {"rejected": is_rejected, "last_error": error}, [])
+    assert [each.id for each in findings] == expected

@@ -21,6 +21,9 @@ HUNG = {
     for database, short in (("OVN_Northbound", "nb"), ("OVN_Southbound", "sb"))
 }
 DAEMONS = {"northd": "ovn-northd", "controller": "ovn-controller", "vswitchd": "ovs-vswitchd", "ovsdb": "the ovsdb-server of Open vSwitch"}
+# When a pool member starts, its chassis may report the status before ovn-northd has assigned the health check to it. A new chassis can be
+# denied its first registration. It then retries without a pause, so that error matters only while it lasts.
+TRANSIENT_REJECTIONS = ('"Service_Monitor"', 'row insertion into table "Chassis_Private"')
 PORTS = {"northd": "ports 6641, 6642 and 16642", "controller": "port 6642"}
 
 
@@ -103,8 +106,7 @@ def _moved_members(site: Site, host: str) -> list[str]:
 
 def _rejections(host: str, subject: str, daemon: Result, moved: list[str]) -> Iterator[Finding]:
     error = daemon["last_error"]
-    # When a pool member starts, its chassis may report the status before ovn-northd has assigned the health check to it.
-    is_harmless = not daemon["rejected"] and '"Service_Monitor"' in (error or "")
+    is_harmless = not daemon["rejected"] and any(text in (error or "") for text in TRANSIENT_REJECTIONS)
     if moved:
         yield Finding(
             "rbac-rejected",
