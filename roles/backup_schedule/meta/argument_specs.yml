@@ -21,8 +21,8 @@ argument_specs:
         description:
           - When each central host backs up the databases, as a systemd calendar expression such as V(hourly) or V(*-*-* 02:30). V(true)
             means V(daily). With V(false), the C(site) playbook removes the timer.
-          - If the variable is unset, an installed timer keeps its schedule and directory. Otherwise, C(site) schedules daily backups on each
-            central host whose services it manages.
+          - If the variable is unset, an installed timer keeps its schedule and directory. Otherwise, C(site) schedules daily backups on
+            each central host whose services it manages.
         type: raw
       ovn_central_backup_dir:
         description:
