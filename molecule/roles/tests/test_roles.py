@@ -34,13 +34,16 @@ def test_the_agents_reach_their_configured_addresses_and_the_router(source, targ
     assert comes_true(lambda: source.pings(address)) and comes_true(lambda: source.pings("198.18.1.1"))
 
 
-def test_site_plans_only_the_change_of_origin_and_the_backup_timer():
+def test_site_plans_only_the_origin_the_mtu_and_the_backup_timer():
     run = play("- import_playbook: overlay.ovn.site", "--check", "-e", "ovn_prune=true")
     assert run.changed == {"host1": 3, "host2": 0} and "turn on the feature backup_schedule" in run.text, run.text[-4000:]
     (result,) = [each for each in run.results if "networks" in each]
     assert (result["plan"]["add"], result["plan"]["destroy"]) == (0, 0)
     settings = re.findall(r"-- (\w+) \w+ \S+ (.*)", "\n".join(result["commands"]))
-    assert {(verb, re.sub(r"[\"'\\ ]", "", value)) for verb, value in settings} == {("set", "external_ids:overlay_origin=inventory")}
+    assert {(verb, re.sub(r"[\"'\\ ]", "", value)) for verb, value in settings} == {
+        ("set", "external_ids:overlay_origin=inventory"),
+        ("set", "external_ids:overlay_underlay={encap_mtu:1500}"),
+    }
 
 
 def test_the_readme_plays_keep_the_agents_and_add_switches():
