@@ -16,10 +16,10 @@
 - name: Find the new gateways that need a carrier
   overlay.ovn._plan:
     step: plan.gateways.plan_carrier_check
-  register: __network_planned
+  register: __network_admitted
   run_once: true
   when: network_returning is not defined
 
 - name: Check the uplinks of new gateways
   ansible.builtin.include_tasks: test_carrier.yml
-  when: __network_planned.joining | default([]) | length > 0
+  when: __network_admitted.joining | default([]) | length > 0

@@ -7,7 +7,7 @@
     tasks_from: check_carrier
   vars:
     common_change: join
-    common_chassis: "{{ __network_planned.joining }}"
+    common_chassis: "{{ __network_admitted.joining }}"
     common_timeout: "{{ ovn_wait_timeout | default(60) }}"
 
 - name: Keep the hosts without carrier out of the networks

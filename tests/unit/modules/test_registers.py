@@ -63,7 +63,7 @@ OVERWRITTEN = {"__network_made", "__network_moves", "__common_entered"}
 # The interconnect role tests these results for having been skipped.
 OVERWRITTEN |= {"__interconnect_applied", "__interconnect_info"}
 OVERWRITTEN |= {"__bgp_database", "__bgp_refreshed"}
-OVERWRITTEN |= {"__lxd_prepared", "__network_diagram"}
+OVERWRITTEN |= {"__lxd_prepared", "__network_diagram", "__network_admitted"}
 REGISTERED = [each for path in FILES for each in tasks(path, TRUNKS[path])]
 
 
