@@ -77,3 +77,4 @@
     differences:
       - 'row DNS\[\S+\] .* gained records\.\S+\.[^.\s]+\.ovn='
       - 'added row DNS\[(\S+\.arpa)?\] .*: options\.ovn-owned=true, (records\.\S+\.arpa=\S+\.[^.\s]+\.ovn,|created=)'
+      - 'added row DNS\[\] .*: options\.ovn-owned=true, records\.\S+\.[^.\s]+\.ovn='
