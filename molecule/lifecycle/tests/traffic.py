@@ -19,8 +19,6 @@ from site_model import FORWARD, MTU, ROUTER, Flow, Model
 PACE = 0.25
 # The longest gap, in seconds, that does not count as an interruption.
 GAP = 1.0
-# With a second gateway, OVN starts to use BFD, and sends no external traffic through a tunnel until its session is up.
-BFD_GAP = 5.0
 
 
 def _arrives(flow: Flow) -> bool:
@@ -81,6 +79,5 @@ def _without_gaps(before: Model, after: Model) -> Iterator[None]:
             for name in [f"{flow.netns}-{flow.address}"]
         ]
         yield
-    starts_bfd = len(before.gateways) == 1 < len(after.gateways)
-    for flow, loss in zip(flows, losses):
-        loss.require_below(BFD_GAP if starts_bfd and flow.address == ROUTER else GAP)
+    for loss in losses:
+        loss.require_below(GAP)
