@@ -223,6 +223,14 @@ options:
       - A range, subnet, external route, NAT address or listen address that contains one causes a warning.
     type: dict
     version_added: 0.4.0
+  protected_addresses:
+    description:
+      - Like O(host_addresses), but the task fails if a resource would newly take one of these addresses on its uplink. A resource that
+        already has the address, and a rollback, only cause a warning.
+      - The roles set it to the hosts' connection, tunnel and database addresses, and to the gateways' addresses in the subnets of their
+        uplinks.
+    type: dict
+    version_added: 2.0.0
   refresh:
     description:
       - Whether to adapt the existing resources of O(owner) to the running release of OVN, as the C(upgrade) playbook does. The release

@@ -57,6 +57,7 @@ ARGUMENTS = merge(
         UPLINK_ADDRESSES: {"type": "dict"},
         NIC_ADDRESSES: {"type": "dict"},
         "host_addresses": {"type": "dict"},
+        "protected_addresses": {"type": "dict"},
         "reserved_ranges": {"type": "dict"},
         "underlay": {"type": "dict", "options": {
             "encap_mtu": {"type": "int"},
@@ -238,7 +239,7 @@ def _change(params: dict) -> DocumentChange:
         in_place=bool(params["rollback"]),
         underlay=read_underlay(params.get("underlay")),
         nic_addresses={port: _nic_address(port, text) for port, text in (params.get(NIC_ADDRESSES) or {}).items()},
-        hosts=HostAddresses({name: _addresses(f"host_addresses.{name}", texts) for name, texts in (params.get("host_addresses") or {}).items()}),
+        hosts=HostAddresses(_by_host(params, "host_addresses"), _by_host(params, "protected_addresses")),
         reserved_ranges={name: _blocks(f"reserved_ranges.{name}", texts) for name, texts in (params.get("reserved_ranges") or {}).items()},
         uplink_addresses={name: _addresses(f"{UPLINK_ADDRESSES}.{name}", texts) for name, texts in (params.get(UPLINK_ADDRESSES) or {}).items()},
     )
@@ -260,6 +261,10 @@ def _prune_scope(params: dict) -> PruneScope | None:
             f"resources it created are pruned. The names {DEFAULT_ORIGIN} and {UNKNOWN_ORIGIN} are reserved."
         ))])
     return PruneScope(params["owner"], params["origin"], allow_empty=params["allow_empty"], **params["prune"])
+
+
+def _by_host(params: dict, option: str) -> dict[str, list]:
+    return {name: _addresses(f"{option}.{name}", texts) for name, texts in (params.get(option) or {}).items()}
 
 
 def _addresses(path: str, texts: list) -> list:

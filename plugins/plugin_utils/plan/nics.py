@@ -99,6 +99,9 @@ def prepare(context: Context) -> NicWork:
         context.lines.append("The northbound database is not set up yet, so this run skips the affected NICs.")
     ports = networks.nics.ports(site.hosts.in_service) if writes else []
     arguments = networks.arguments({**predicted_dependencies(site, ports), "network_nics": ports})
+    # The return_to_service playbook must not fail for a conflict with a host's address.
+    protects = ports and (networks.work.play_name or context.user_play)
+    arguments["protected_addresses"] = networks.own_addresses.protected if protects else None
     if ports:
         validate_added_hosts(context, networks.nics, arguments, site.hosts.in_service)
     shares = networks.nics.distribute(networks.applied["network_nics"] if has_ports else (), site.run.check_mode)

@@ -11,10 +11,12 @@ from functools import cached_property
 from ipaddress import ip_address, ip_interface
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, facts_of, reached_by, system_id, told
-from ansible_collections.overlay.ovn.plugins.module_utils.network.base.addresses import Address
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.addresses import Address, Prefix
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.host_addresses import HostAddresses
 
 from ..inventory import resolver
+from ..inventory.addresses import tunnel_addresses
+from ..inventory.uplinks import host_uplinks
 from ..runtime import run_state
 from .resources import Resource
 from .site import RoleSettings
@@ -59,6 +61,23 @@ class OwnAddresses(RoleSettings):
         """The option host_addresses of the networks module."""
         return {host: sorted(map(str, own | self.gathered[host])) for host, own in self.declared.items()}
 
+    @property
+    def protected(self) -> dict[str, list[str]]:
+        """The option protected_addresses of the networks module. It omits addresses that a host may have on an unrelated link."""
+        site = self.site
+        if site.run.removing or self.variables.flag("ovn_networks_force"):
+            return {}
+        # Any other host may be an instance that Ansible reaches through a forward.
+        found = {host: declared & self.gathered[host] for host, declared in self.declared.items()}
+        for host in (*site.hosts.central, *site.hosts.chassis):
+            found[host] = self.declared[host] | _usable(tunnel_addresses(host, site.hostvars[host]))
+        subnets = {each["name"]: list(_subnets(each)) for each in site.resources.uplinks}
+        for host in (host for host in site.hosts.gateways if host in found):
+            attached = host_uplinks(site.resources.uplinks, told(site.hostvars[host], "ovn_uplink_parents"), all_go=False)
+            links = [subnet for uplink in attached for subnet in subnets[uplink["name"]]]
+            found[host] |= {each for each in self.gathered[host] if any(each in link for link in links)}
+        return {host: sorted(map(str, own)) for host, own in found.items() if own}
+
     def bridge_warnings(self, uplinks: Iterable[Resource]) -> Iterator[str]:
         """Yield a warning for each prefix of a managed bridge that contains a host. A bridge exists even if no network uses it."""
         for uplink in (each for each in uplinks if each.get("managed") and each.get("state") != "absent"):
@@ -73,6 +92,12 @@ class OwnAddresses(RoleSettings):
                             f"Uplink {uplink['name']}: {option} {text} contains a host's own address ({hosts.describe(found)}), which the "
                             "gateways would route to the managed bridge. Choose a subnet that the hosts do not use."
                         )
+
+
+def _subnets(uplink: Resource) -> Iterator[Prefix]:
+    for option in ("ipv4_gateway", "ipv6_gateway", "ipv4_subnet", "ipv6_subnet", "ipv4_address", "ipv6_address"):
+        with suppress(ValueError):  # unset, none, or an error that the uplink's own validation reports
+            yield ip_interface(str(uplink.get(option))).network
 
 
 def _usable(values: Iterable[object]) -> set[Address]:

@@ -209,6 +209,7 @@ class Networks(RoleSettings):
             prune = {**prune, "only": planned}
         return {
             **self.arguments(self.resources),
+            "protected_addresses": self.own_addresses.protected,
             "prune": prune,
             "ignore": self.prune_scope.get("ignore"),
             "max_deletes": str(value("ovn_prune_max_deletes")),

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Host addresses are not allocated, and input that takes one causes a warning."""
+"""Host addresses are not allocated, and input that takes one causes a warning or an error."""
 
 from __future__ import annotations
 
@@ -88,6 +88,57 @@ def test_explicit_values_are_applied_and_reported(site, document, address, optio
     for changed in (True, False):
         result, warnings = apply(site, {**ONE, **document}, [address])
         assert result["changed"] == changed and any(option in each and address in each for each in warnings), warnings
+
+
+def forward(address, **options):
+    return {"network": "net1", "listen_address": address, "target_address": "10.10.1.9", **options}
+
+
+ROUTED = {"uplinks": [{**UPLINK, "ovn_ingress_mode": "routed"}]}
+WITHOUT_NAT = {"networks": [network(ipv4_nat=False)]}
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "address", "option"),
+    [
+        ({}, {"network_forwards": [forward("198.18.2.10")]}, "198.18.2.10", "listen_address"),
+        ({}, {"network_forwards": [forward("0.0.0.0", volatile_listen_address="198.18.2.10")]}, "198.18.2.10", "volatile_listen_address"),
+        ({}, {"network_load_balancers": [{"network": "net1", "listen_address": "fd42:2::1"}]}, "fd42:2::1", "listen_address"),
+        ({}, {"networks": [network(volatile_network_ipv4_address="198.18.1.150")]}, "198.18.1.150", "volatile_network_ipv4_address"),
+        (ROUTED, {"networks": [network(ipv4_nat_address="198.18.2.5")]}, "198.18.2.5", "ipv4_nat_address"),
+        ({}, WITHOUT_NAT, "10.10.1.77", "ipv4_address"),
+        (WITHOUT_NAT, {"network_nics": [nic("c1", 11)]}, "10.10.1.11", "ipv4_address"),
+        ({}, {"network_nics": [nic("c1", 11, ipv4_routes_external=["198.18.2.64/30"])]}, "198.18.2.66", "ipv4_routes_external"),
+    ],
+)
+def test_a_protected_address_is_rejected_unless_it_is_deployed(site, before, after, address, option):
+    protected, document = {"protected_addresses": {"host2": [address]}}, {**ONE, **before, **after}
+    site.apply({**ONE, **before})
+    with pytest.raises(InvalidInput, match=f"{address} of host2") as error:
+        site.apply(document, **protected)
+    assert [each.path for each in error.value.faults] == [f"{next(iter(after))}[0].{option}"]
+    assert site.apply(document)["changed"]
+    assert not site.apply(document, **protected)["changed"]
+
+
+def test_a_deployed_conflict_can_be_changed_and_restored(site, tmp_path):
+    protected = {"protected_addresses": {"host2": ["198.18.2.10", FIRST[0]]}}
+    site.apply({**ONE, "network_forwards": [forward("198.18.2.10")]})
+    balancer = {"network": "net1", "listen_address": "198.18.2.10"}
+    changed = {
+        "networks": [network(volatile_network_ipv4_address=FIRST[0])],
+        "network_forwards": [forward("198.18.2.10", state="absent")],
+        "network_load_balancers": [balancer],
+    }
+    assert any("host2" in each for each in site.apply(changed, **protected)["warnings"])
+    history = {"backup_dir": str(tmp_path / "undo"), **protected}
+    deleted = site.apply({"network_load_balancers": [{**balancer, "state": "absent"}]}, backup=True, **history)
+    assert site.apply({}, rollback=deleted["backup_file"], **history)["changed"]
+
+
+def test_addresses_that_stay_inside_a_network_are_not_rejected(site):
+    document = {**ONE, "network_nics": [nic("c1", 11)], "network_forwards": [forward("10.10.1.200")]}
+    assert site.apply(document, protected_addresses={"host2": ["10.10.1.11", "10.10.1.200"]})["changed"]
 
 
 def test_a_host_may_be_the_gateway_a_neighbor_or_a_nic(site):

@@ -14,10 +14,11 @@ from .addresses import Address, Prefix, Range
 
 
 class HostAddresses:
-    """An index of addresses. `names` maps each to the name of a host that has it."""
+    """An index of addresses. `names` maps each to the name of a host that has it. No new resource may take a `protected` one."""
 
-    def __init__(self, by_host: Mapping[str, Iterable[Address]]) -> None:
-        self.names = {address: host for host in sorted(by_host, reverse=True) for address in by_host[host]}
+    def __init__(self, by_host: Mapping[str, Iterable[Address]], protected: Mapping[str, Iterable[Address]] | None = None) -> None:
+        self.protected = _names(protected or {})
+        self.names = _names(by_host) | self.protected
         self._sorted = sorted(self.names, key=_key)
         self._keys = list(map(_key, self._sorted))
 
@@ -31,6 +32,10 @@ class HostAddresses:
     def describe(self, addresses: Iterable[Address]) -> str:
         """Return some of the addresses with their hosts, for a message."""
         return first_few(f"{each} of {self.names[each]}" for each in addresses)
+
+
+def _names(by_host: Mapping[str, Iterable[Address]]) -> dict[Address, str]:
+    return {address: host for host in sorted(by_host, reverse=True) for address in by_host[host]}
 
 
 def _key(address: Address) -> tuple[int, int]:

@@ -66,6 +66,7 @@ from .destinations import NewRoute, RouterCheck
 from .dns_check import DnsCheck
 from .dns_rows import shared_dns_rows
 from .guards import Guards
+from .host_conflicts import check_host_conflicts
 from .input_warnings import input_warnings
 from .kinds import INSIDE, KINDS, marked_for, references_of
 from .older_formats import OlderFormats, UpdateNeeded
@@ -378,6 +379,7 @@ class _Compiler:
         self._check(document, touched)
         may_reject = not (self.change.in_place or self.change.is_blind)
         check_nat_options(self.given if may_reject else (), self.readings, document)
+        check_host_conflicts(self.given if may_reject else (), self.readings, document)
         check_probe_sources(() if self.change.in_place else self.given, self.readings, document)
         self._check_dns_names(document, former, touched)
         check_unintended(self.given, self.readings, document, may_reject=may_reject)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Warn about input that takes a host's address. That is no error, because a host may have the same address on an unrelated link."""
+"""Warn about input that takes a host's address. The host may have it on an unrelated link; host_conflicts.py rejects the certain cases."""
 
 from __future__ import annotations
 

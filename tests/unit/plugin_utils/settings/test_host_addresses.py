@@ -10,6 +10,7 @@ import pytest
 pytest.importorskip("ansible.cli")
 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory import resolver  # noqa: E402
+from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.networks import _judge_new_site  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.runtime import run_state  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.host_addresses import OwnAddresses  # noqa: E402
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal  # noqa: E402
@@ -94,3 +95,40 @@ def test_site_warns_before_it_has_a_database():
     site.manager.set_host_facts("h3", {"all_ipv4_addresses": [IN_RANGE, "198.18.0.9"]})
     site.plan()
     assert warned("ipv4_ovn_ranges", f"{IN_RANGE} of h3") and warned("nat", "198.18.0.9 of h3")
+
+
+def faults_of_a_new_site(forward, **variables):
+    """Return the paths of the errors for the arguments that the site playbook validates. h1 is a gateway, and h3 is not."""
+    site, calls = SurveyedSite(), []
+    site.manager.set_host_facts("h1", {"all_ipv4_addresses": ["198.18.4.2", "198.18.1.11", "198.18.2.11"]})
+    site.manager.set_host_facts("h3", {"all_ipv4_addresses": ["198.18.4.4", "198.18.1.13"]})
+    site.variables["ovn_uplinks"] = [{**UPLINK, "ipv4_routes": ["198.18.0.0/16"]}]
+    site.variables["ovn_prune_max_deletes"] = 20
+    site.variables.update(variables, ovn_network_forwards=[{"network": site.variables["ovn_networks"][0]["name"], **forward}])
+    module = site._networks
+    site._networks = lambda host, arguments: calls.append(arguments) or module(host, arguments)
+    site.plan()
+    return [each["path"] for each in _judge_new_site(calls[0]).get("faults", ())]
+
+
+@pytest.mark.parametrize("address", ["198.18.1.11", "198.18.4.3", "198.18.4.4"])
+def test_site_rejects_a_certain_conflict(address):
+    assert faults_of_a_new_site({"listen_address": address}) == ["network_forwards[0].listen_address"]
+    assert faults_of_a_new_site({"listen_address": address}, ovn_networks_force=True) == []
+
+
+@pytest.mark.parametrize("address", ["198.18.2.11", "198.18.1.13"])
+def test_site_accepts_an_address_that_may_be_on_another_link(address):
+    assert faults_of_a_new_site({"listen_address": address}) == []
+
+
+def test_site_accepts_published_ports():
+    ports = [{"protocol": "tcp", "listen_port": "80", "target_address": "10.10.0.9"}]
+    bridge = {**BRIDGE, "name": UPLINK["name"]}
+    assert faults_of_a_new_site({"listen_address": "198.18.4.2", "host": "h1", "ports": ports}, ovn_uplinks=[bridge]) == []
+
+
+def test_a_dns_server_may_be_reached_through_a_forward():
+    inventory = Inventory({"h": {"ansible_host": "198.18.0.1"}})
+    inventory.add_group("ovn_dns", ["198.18.1.53"])
+    assert OwnAddresses(inventory.site()).protected == {"h": ["198.18.0.1"]}
