@@ -109,11 +109,11 @@ class UplinkFailover(Feature):
         return options
 
     def _upstream_routers(self) -> dict[str, list[str]]:
-        """Return the gateway addresses of each physical uplink. The uplink role reports an invalid list."""
+        """Return the router's addresses for each uplink but the managed bridges. The uplink role reports an invalid list."""
         routers = {}
         with suppress(InvalidInput, UndefinedError):
             for uplink in (each for each in self.site.resources.uplinks if not each.get("managed")):
-                subnets = [str(uplink.get(key)) for key in ("ipv4_gateway", "ipv6_gateway")]
+                subnets = [str(uplink.get(key)) for key in ("ipv4_gateway", "ipv6_gateway", "ipv4_address", "ipv6_address")]
                 routers[uplink["name"]] = [each.partition("/")[0] for each in subnets if "/" in each]
         return routers
 

@@ -9,11 +9,11 @@ The report is in ovn-cms-options, which ovn-controller copies to the southbound 
 from __future__ import annotations
 
 import time
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import closing
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, Optional
 
 from ...connect import Connection
 from ...host.links.names import uplink_pair
@@ -24,6 +24,7 @@ from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 from .daemon import TICK, Watch, log, report_working, run_forever
 from .damping import Damper
+from .linux_bridges import LinuxBridges
 from .peers import LostPeers, encoded, lost_chassis, read_peers
 
 COLUMNS = {
@@ -34,11 +35,13 @@ COLUMNS = {
 }
 # The types of Open vSwitch interfaces that have a carrier. The dummy datapath simulates one.
 PHYSICAL = ("", "system", "dpdk", "afxdp", "afxdp-nonpmd", "dummy")
+# Whether each interface has a carrier, or None until ovs-vswitchd has reported it.
+Carriers = Mapping[str, Optional[bool]]
 
 
 def serve(settings: dict[str, Any]) -> None:
     """Run the service."""
-    run_forever(partial(_watch, Connection.of(settings), settings["hold_time"], settings.get("routed", ()), {}))
+    run_forever(partial(_watch, Connection.of(settings), settings["hold_time"], settings.get("routed", ()), LinuxBridges(), {}))
 
 
 def withdraw(settings: dict[str, Any]) -> None:
@@ -47,13 +50,13 @@ def withdraw(settings: dict[str, Any]) -> None:
         _report(session, frozenset(), frozenset())
 
 
-def watched_interfaces(watch: Watch, routed: Collection[str]) -> dict[str, list[Any]]:
-    """Return the Interface rows that connect each uplink to its network. The list is empty if their carrier does not show a failure.
+def watched_interfaces(watch: Watch, linux: LinuxBridges, routed: Collection[str]) -> dict[str, Carriers]:
+    """Return the interfaces that connect each uplink to its network. There are none if their carrier does not show a failure.
 
     This host is the upstream router of the `routed` uplinks, so their networks need no cable here.
     """
     bridges = {bridge.name: bridge for bridge in watch.rows("Bridge")}
-    found = {}
+    found: dict[str, Carriers] = {}
     for mapping in _external_ids(watch).get("ovn-bridge-mappings", "").split(","):
         uplink, _colon, bridge = mapping.strip().partition(":")
         if bridge in bridges:
@@ -64,10 +67,9 @@ def watched_interfaces(watch: Watch, routed: Collection[str]) -> dict[str, list[
                 for each in port.interfaces
                 if each.type != "internal"
             ]
-            hidden = any(
-                each.type not in PHYSICAL or each.name in uplink_pair(uplink) or _is_vlan_of(each.name, bridges) for each in interfaces
-            )
-            found[uplink] = [] if hidden or uplink in routed else interfaces
+            hidden = any(each.type not in PHYSICAL or _is_vlan_of(each.name, bridges) for each in interfaces)
+            cables = [] if hidden or uplink in routed else [_cables(linux, uplink, each) for each in interfaces]
+            found[uplink] = {name: carrier for each in cables for name, carrier in each.items()} if all(cables) else {}
     return found
 
 
@@ -75,23 +77,37 @@ def _is_vlan_of(interface: str, bridges: Iterable[str]) -> bool:
     return any(Path("/sys/class/net", interface, f"lower_{bridge}").exists() for bridge in bridges)
 
 
-def _carrier(interfaces: Sequence[Any]) -> bool | None:
-    """Return whether any interface has a carrier, or None until ovs-vswitchd has reported it. A missing device has only an error."""
-    if any(each.link_state == ["up"] for each in interfaces):
+def _cables(linux: LinuxBridges, uplink: str, interface: Any) -> Carriers:
+    """Return the cables of the Linux bridge that an Interface row leads to, or else the interface itself."""
+    inner, outer = uplink_pair(uplink)
+    if interface.name == outer:
+        bridge = linux.master(inner)
+        return linux.carriers(bridge) if bridge else {}
+    # A missing device has only an error.
+    carrier = interface.link_state == ["up"] if interface.link_state or interface.error else None
+    lower = next(Path("/sys/class/net", interface.name).glob("lower_*/bridge"), None)
+    cables = linux.carriers(lower.parent.name.removeprefix("lower_")) if lower else {}
+    return cables if carrier and cables else {interface.name: carrier}
+
+
+def _carrier(interfaces: Carriers) -> bool | None:
+    """Return whether any interface has a carrier, or None if that is not known yet."""
+    if any(interfaces.values()):
         return True
-    return False if all(each.link_state or each.error for each in interfaces) else None
+    return None if None in interfaces.values() else False
 
 
 def _external_ids(watch: Watch) -> dict[str, str]:
     return next((row.external_ids for row in watch.rows("Open_vSwitch")), {})
 
 
-def _watch(connection: Connection, hold_time: int, routed: Collection[str], dampers: dict[str, Damper]) -> None:
+def _watch(connection: Connection, hold_time: int, routed: Collection[str], linux: LinuxBridges, dampers: dict[str, Damper]) -> None:
     with connection.open_vswitch() as session, closing(Watch(session, COLUMNS)) as watch:
         lost_peers, peers = LostPeers(lost_chassis(_external_ids(watch))), read_peers(watch.rows("Port"))
         while True:
+            watched = watched_interfaces(watch, linux, routed)
             reported, now = failed_uplinks(_external_ids(watch)), time.monotonic()
-            carriers = {uplink: _carrier(interfaces) for uplink, interfaces in watched_interfaces(watch, routed).items() if interfaces}
+            carriers = {uplink: _carrier(interfaces) for uplink, interfaces in watched.items() if interfaces}
             for uplink in dampers.keys() - carriers.keys():
                 del dampers[uplink]
             for uplink, carrier in carriers.items():

@@ -25,6 +25,7 @@ from ...system.units import systemctl_command
 from . import central, monitor
 from .daemon import Watch
 from .damping import HOLD_TIMES
+from .linux_bridges import LinuxBridges
 
 ARGUMENTS = {
     **CONNECTION,
@@ -114,7 +115,7 @@ def run_uplink_failover(params: dict[str, Any], check_mode: bool) -> dict[str, A
     uplinks = _watched(Connection.of(params), routed) if params["gateway"] else {}
     host.warnings += [
         f"The uplink {name} does not fail over when it loses its carrier, because its parent hides the physical interface. "
-        "Use an interface, a bond or a VLAN as the parent, or carry the tunnels on the same cable."
+        "Use an interface, a bond, a VLAN or a Linux bridge with such ports as the parent, or carry the tunnels on the same cable."
         for name, interfaces in uplinks.items()
         if host.diff and not (interfaces or optional or name in routed)
     ]
@@ -152,7 +153,7 @@ def _watched(connection: Connection, routed: list[str]) -> dict[str, list[str]]:
     """Return the names of the watched interfaces by uplink, or nothing on a host whose Open vSwitch is not running."""
     with suppress(OvnError):
         require_library()
-        with connection.open_vswitch() as session, closing(Watch(session, monitor.COLUMNS)) as watch:
-            watched = monitor.watched_interfaces(watch, routed)
-            return {uplink: sorted(each.name for each in interfaces) for uplink, interfaces in sorted(watched.items())}
+        with connection.open_vswitch() as session, closing(Watch(session, monitor.COLUMNS)) as watch, closing(LinuxBridges()) as linux:
+            watched = monitor.watched_interfaces(watch, linux, routed)
+            return {uplink: sorted(interfaces) for uplink, interfaces in sorted(watched.items())}
     return {}

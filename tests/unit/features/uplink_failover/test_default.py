@@ -78,10 +78,11 @@ def test_the_role_runs_on_a_host_that_still_gets_its_libraries() -> None:
     assert UplinkFailover(site.site("h1")).checks() is None
 
 
-def test_a_gateway_learns_the_routers_of_its_physical_uplinks() -> None:
+def test_a_gateway_learns_the_routers_of_its_uplinks() -> None:
     uplinks = [{**UPLINK, "ipv6_gateway": "fd42:18:1::1/64"}, {"name": "ovnbr0", "type": "bridge", "managed": True}]
+    uplinks.append({"name": "HOSTNAT", "type": "bridge", "parent": "br-nat", "ipv4_address": "198.18.4.1/24"})
     routers = UplinkFailover(inventory(ovn_uplinks=uplinks).site("h1")).arguments["upstream_routers"]
-    assert routers == {"UPLINK": ["198.18.1.1", "fd42:18:1::1"]}
+    assert routers == {"UPLINK": ["198.18.1.1", "fd42:18:1::1"], "HOSTNAT": ["198.18.4.1"]}
 
 
 @pytest.fixture
