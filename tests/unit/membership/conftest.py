@@ -48,7 +48,7 @@ class Cluster:
     def network(self, name: str, *chassis: str, **options) -> dict:
         subnet = f"10.{sum(name.encode()) % 250}.1.1/24"
         options = {"ipv4_address": subnet, "ipv4_nat": False, "ipv6_address": "none", "network": "UPLINK", **options}
-        return self.run("network", name=name, chassis=list(chassis), uplinks=[UPLINK], wait="none", **options)
+        return self.run("network", name=name, chassis=list(chassis), wait="none", **{"uplinks": [UPLINK], **options})
 
     def register(self, *names: str) -> None:
         """Their ovn-controllers have started."""

@@ -87,6 +87,30 @@ def test_a_third_chassis_and_a_missing_carrier(
 
 
 @pytest.mark.integration
+@pytest.mark.long
+def test_a_new_order_does_not_activate_a_cold_standby_without_carrier(
+    short_path: Path, schema_root: Path, request: pytest.FixtureRequest
+) -> None:
+    cloud = Cloud(short_path, schema_root, hosts=2, instances=0, networks=1)
+    request.addfinalizer(cloud.stop)
+    cloud.register_chassis()
+    connections = {"nb_connection": [cloud.northbound.endpoint], "sb_connection": [cloud.northd.southbound.endpoint]}
+    deployed = {**network(0), "security_acls": [], "chassis": ["h0"], "chassis_standby": ["h1"]}
+    run_module("networks", uplinks=[UPLINK], networks=[deployed], wait="sb", **connections)
+    subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", "lsp-bind", "cr-overlay-net0-lr-lrp-ext", "h0"], check=True)
+    states = {"h0": {"state": "up", "interfaces": []}, "h1": {"state": "failed", "interfaces": [{"name": "eth1", "state": "no carrier"}]}}
+    cloud.variables["scale_health"] = {host: {"carrier": {"system_id": host, "uplinks": {"UPLINK": states[host]}}} for host in states}
+    cloud.variables["ovn_networks"] = [{**network(0), "chassis_order": ["h1"]}]
+    cloud.variables["ovn_gateway_tunnel_test"] = False
+
+    run = cloud.play("site.yml", "--tags", "uplinks,networks")
+
+    assert run.status == 2 and "net0 to h1 would cut off" in run.text, run.text
+    (group,) = (each for each in run_module("chassis_membership_info", **connections)["gateways"] if each["network"])
+    assert [each["name"] for each in group["chassis"]] == ["h0"]
+
+
+@pytest.mark.integration
 def test_a_returning_gateway_visits_each_chassis_twice(short_path: Path, schema_root: Path, request: pytest.FixtureRequest) -> None:
     """The returning host delegates to the chassis in turn, so every module run is a round."""
     cloud = Cloud(short_path, schema_root, hosts=3, instances=0, networks=1)
