@@ -28,9 +28,9 @@ notes:
     their ranking, and a new gateway comes last.
   - A chassis that M(overlay.ovn.chassis_membership) has evacuated for maintenance is not added as a gateway. Use that module to remove a
     chassis from all networks.
-  - Unlike O(flavor=lxd), O(flavor=incus) reserves the last address of the IPv4 subnet and enables multicast snooping. It also sends the DNS
-    search list through DHCPv4 and marks DHCPv6 as stateful or stateless. If the uplink has no DNS server for an address family, it
-    advertises the router as the DNS server.
+  - Unlike O(flavor=lxd), O(flavor=incus) reserves the last address of the IPv4 subnet and enables multicast snooping. It also marks
+    DHCPv6 as stateful or stateless, and DHCPv4 sends even the default O(dns_search). If the uplink has no DNS server for an address family,
+    it advertises the router as the DNS server.
   - With O(l2proxy=arp_proxy), standby gateways also answer ARP and neighbor discovery requests. A physical switch may then send traffic to
     the wrong chassis until the router next sends a packet.
   - A router that you take over from LXD or Incus keeps its MAC address, even without O(volatile_bridge_hwaddr).
@@ -269,6 +269,7 @@ options:
       ipv4_nat:
         description:
           - Whether the host applies source NAT to IPv4 traffic that leaves the subnet of a managed bridge. Disabled by default.
+          - Without it, replies arrive only if the upstream router has a route to that subnet.
         type: bool
       ipv4_nat_address:
         description:
@@ -290,6 +291,7 @@ options:
       ipv6_nat:
         description:
           - Whether the host applies source NAT to IPv6 traffic that leaves the subnet of a managed bridge. Disabled by default.
+          - Without it, replies arrive only if the upstream router has a route to that subnet.
         type: bool
       ipv6_nat_address:
         description:
@@ -452,7 +454,8 @@ options:
     description:
       - The tunnel endpoint address of one of your hosts. It is used only to tell whether the tunnels run over IPv4 or IPv6, which
         determines the default MTU.
-      - Set this option if the tunnels run over IPv6. If omitted, IPv4 is assumed.
+      - If both this option and O(encap_mtu) are omitted, the previous value is kept, and a new network gets the value that the C(site)
+        playbook stored. Without a value, IPv4 is assumed.
     type: str
   bridge_external_interfaces:
     description:
@@ -598,6 +601,7 @@ options:
       - The router's IPv6 address and the network's subnet in CIDR notation, such as V(fd42:10:1::1/64). V(none) disables IPv6.
       - The default, V(auto), picks an unused subnet for a new network and keeps the subnet of an existing network.
       - If the subnet is not a /64, NICs need static IPv6 addresses.
+      - Required for a network that gets external interfaces or tunnels, because their machines receive its router advertisements.
     type: str
   ipv6_dhcp:
     description:

@@ -99,6 +99,7 @@ argument_specs:
               - Inactivity probe interval of the southbound database connection, in milliseconds. Use at least V(1000), or V(0) to disable
                 probes.
               - The OVN default is V(5000). Use a higher value, such as V(60000), with busy servers or many chassis.
+              - If a gateway crashes together with a database server, the failover can take twice this interval.
             type: int
           openflow_probe_interval:
             description:
@@ -244,7 +245,7 @@ argument_specs:
             type: dict
           cleanup_on_exit:
             description:
-              - Whether ovn-controller deletes its chassis from the southbound database when it exits. The OVN default is V(false).
+              - Whether ovn-controller deletes its chassis from the southbound database when it exits. The OVN default is V(true).
               - Requires OVN 25.09 or later.
             type: bool
           evpn_vxlan_ports:

@@ -83,8 +83,8 @@ argument_specs:
           host:
             description:
               - Inventory name of the chassis host on which the instance runs.
-              - Since version 0.4.0, a virtual machine can have a list of hosts, on any of which it can start or arrive without a playbook
-                run. Its NICs need C(type=link) and C(hwaddr), and cannot be nested. A list cannot be combined with C(migrate_to).
+              - A virtual machine can have a list of hosts, on any of which it can start or arrive without a playbook run.
+                Its NICs need C(type=link) and C(hwaddr), and cannot be nested. A list cannot be combined with C(migrate_to).
             type: raw
             required: true
           migrate_to:

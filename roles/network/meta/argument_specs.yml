@@ -181,7 +181,7 @@ argument_specs:
       ovn_origin:
         description:
           - Name that identifies this inventory as the owner of the networks and other resources that it creates. The name is stored with
-            each resource, and other inventories cannot change, delete or prune it.
+            each resource, and inventories with another name cannot change, delete or prune it.
           - If several inventories or variable files manage one OVN deployment, give each a different name.
         type: str
         default: inventory
@@ -204,7 +204,7 @@ argument_specs:
       ovn_expectations:
         description:
           - Reachability tests for the networks. Each item, called an expectation, describes a connection that must be allowed or blocked.
-          - The C(site) playbook warns before applying a change that would violate an expectation, and fails at the end of the run if one is
+          - By default, the C(site) playbook rejects a change that would break a met expectation. It fails at the end of the run if one is
             not met. The C(status) playbook also verifies the expectations.
         type: raw
         default: []
@@ -340,7 +340,8 @@ argument_specs:
             description:
               - The tunnel endpoint address of one of your hosts. It is used only to tell whether the tunnels run over IPv4 or IPv6, which
                 determines the default MTU.
-              - Set this option if the tunnels run over IPv6. If omitted, IPv4 is assumed.
+              - If both this option and C(encap_mtu) are omitted, the previous value is kept, and a new network gets the value that the
+                C(site) playbook stored. Without a value, IPv4 is assumed.
             type: str
           bridge_external_interfaces:
             description:
@@ -467,6 +468,7 @@ argument_specs:
               - The router's IPv6 address and the network's subnet in CIDR notation, such as V(fd42:10:1::1/64). V(none) disables IPv6.
               - The default, V(auto), picks an unused subnet for a new network and keeps the subnet of an existing network.
               - If the subnet is not a /64, NICs need static IPv6 addresses.
+              - Required for a network that gets external interfaces or tunnels, because their machines receive its router advertisements.
             type: str
           ipv6_dhcp:
             description:
@@ -910,6 +912,7 @@ argument_specs:
           ipv4_nat:
             description:
               - Whether the host applies source NAT to IPv4 traffic that leaves the subnet of a managed bridge. Disabled by default.
+              - Without it, replies arrive only if the upstream router has a route to that subnet.
             type: bool
           ipv4_nat_address:
             description:
@@ -931,6 +934,7 @@ argument_specs:
           ipv6_nat:
             description:
               - Whether the host applies source NAT to IPv6 traffic that leaves the subnet of a managed bridge. Disabled by default.
+              - Without it, replies arrive only if the upstream router has a route to that subnet.
             type: bool
           ipv6_nat_address:
             description:

@@ -202,6 +202,7 @@ argument_specs:
           ipv4_nat:
             description:
               - Whether the host applies source NAT to IPv4 traffic that leaves the subnet of a managed bridge. Disabled by default.
+              - Without it, replies arrive only if the upstream router has a route to that subnet.
             type: bool
           ipv4_nat_address:
             description:
@@ -223,6 +224,7 @@ argument_specs:
           ipv6_nat:
             description:
               - Whether the host applies source NAT to IPv6 traffic that leaves the subnet of a managed bridge. Disabled by default.
+              - Without it, replies arrive only if the upstream router has a route to that subnet.
             type: bool
           ipv6_nat_address:
             description:
@@ -380,7 +382,8 @@ argument_specs:
             description:
               - The tunnel endpoint address of one of your hosts. It is used only to tell whether the tunnels run over IPv4 or IPv6, which
                 determines the default MTU.
-              - Set this option if the tunnels run over IPv6. If omitted, IPv4 is assumed.
+              - If both this option and C(encap_mtu) are omitted, the previous value is kept, and a new network gets the value that the
+                C(site) playbook stored. Without a value, IPv4 is assumed.
             type: str
           bridge_external_interfaces:
             description:
@@ -507,6 +510,7 @@ argument_specs:
               - The router's IPv6 address and the network's subnet in CIDR notation, such as V(fd42:10:1::1/64). V(none) disables IPv6.
               - The default, V(auto), picks an unused subnet for a new network and keeps the subnet of an existing network.
               - If the subnet is not a /64, NICs need static IPv6 addresses.
+              - Required for a network that gets external interfaces or tunnels, because their machines receive its router advertisements.
             type: str
           ipv6_dhcp:
             description:

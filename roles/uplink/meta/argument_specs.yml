@@ -217,6 +217,7 @@ argument_specs:
           ipv4_nat:
             description:
               - Whether the host applies source NAT to IPv4 traffic that leaves the subnet of a managed bridge. Disabled by default.
+              - Without it, replies arrive only if the upstream router has a route to that subnet.
             type: bool
           ipv4_nat_address:
             description:
@@ -238,6 +239,7 @@ argument_specs:
           ipv6_nat:
             description:
               - Whether the host applies source NAT to IPv6 traffic that leaves the subnet of a managed bridge. Disabled by default.
+              - Without it, replies arrive only if the upstream router has a route to that subnet.
             type: bool
           ipv6_nat_address:
             description:

@@ -19,13 +19,14 @@ class Check(NamedTuple):
 
 
 SITE = "the overlay.ovn.site playbook"
+RENEWAL = f"Renew the certificate with {SITE}, or with overlay.ovn.dns on a DNS server with ovn_dns_auto_update: false."
 RESPONDER = "The ovn-controller of that host should answer. Read /var/log/ovn/ovn-controller.log there, and restart the daemon."
 # The findings of roles such as bgp have their own IDs, and are listed at the position of this check.
 FEATURE = "feature-status"
 # Findings are reported in this order, so list each check before the checks whose failure it can cause.
 CHECKS = {
     "disk-full": Check(ERROR, "Free disk space, then restart ovn-central on the host."),
-    "certificate-expired": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
+    "certificate-expired": Check(ERROR, RENEWAL),
     "certificate-missing": Check(ERROR, f"Run {SITE} before a daemon restarts."),
     "certificate-untrusted": Check(ERROR, f"Replace the certificate with {SITE} before a daemon reconnects."),
     "raft-quorum": Check(
@@ -140,7 +141,7 @@ CHECKS = {
     "ping-failed": Check(ERROR, "Check the addresses and routes in the instance."),
     "firewall-missing": Check(ERROR, f"Run {SITE}, and make sure that no other tool flushes the nftables rules of the host."),
     "underlay-firewall": Check(ERROR, f"Run {SITE} without --limit."),
-    "certificate-expiring": Check(ERROR, f"Renew the certificate with {SITE} (on a DNS server, with overlay.ovn.dns)."),
+    "certificate-expiring": Check(ERROR, RENEWAL),
     "backup-age": Check(ERROR, "Run the overlay.ovn.backup playbook, and check the job that should create the backups."),
     "router-path-unconfirmed": Check(WARNING, "Test the connection from an instance."),
     "resolver-unconfirmed": Check(
