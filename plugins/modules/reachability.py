@@ -32,12 +32,13 @@ options:
   ignore_down:
     description:
       - Whether to ignore the current state of ports and hosts, and evaluate only the logical network configuration. With V(true), a port
-        counts as up even if no interface is attached to it.
+        counts as up even if no interface is attached to it, and a load balancer backend even if its service does not answer.
     type: bool
     default: false
   fail_on_advisory:
     description:
       - Whether the task also fails for an unmet expectation that is marked RV(expectations[].advisory). With V(false), it only warns.
+      - V(false) also marks an expectation that is unmet only because load balancer backends fail their health checks.
     type: bool
     default: true
     version_added: 0.5.0
@@ -55,7 +56,7 @@ options:
     default: [unix:/var/run/ovn/ovnsb_db.sock]
 notes:
   - The host that runs the task needs C(ovn-trace), and for ports with port security C(ovsdb-client) and C(ovsdb-server).
-    They are installed on every central host.
+    To disregard failed health checks, it also needs C(ovn-northd). They are installed on every central host.
   - The databases do not show whether a host is running or whether its tunnels carry traffic. The C(explain) playbook also checks the hosts.
   - The module does not check the physical network beyond the uplinks, or firewalls on hosts and in instances. It assumes that the physical
     network routes all addresses that are not behind NAT, and delivers replies to NAT addresses. It does not check BGP announcements.
@@ -92,7 +93,7 @@ expectations:
       description:
         - Whether the expectation fails only because UDP from source port 53 passes a low-level or stateless rule (CVE-2025-0650),
           or because a forbidden connection
-          depends on something that OVN does not know, such as a router behind an external interface.
+          depends on something that OVN does not know, such as a router behind an external interface. See also O(fail_on_advisory).
       returned: if true
       type: bool
       version_added: 0.5.0

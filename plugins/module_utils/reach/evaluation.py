@@ -56,6 +56,8 @@ class Finding:
     warning: str
     # The expectation is not met, but every verdict that contradicts it is advisory.
     is_advisory: bool = False
+    # A verdict contradicts the expectation because a load balancer backend is out of service.
+    has_offline_backend: bool = False
 
     @property
     def is_met(self) -> bool:
@@ -112,6 +114,7 @@ class Evaluation:
             self._outcomes(),
             "" if broken else " ".join(self._warnings()),
             bool(unmet or self.expectation.gap) and not is_refuted,
+            any(each.obstacle.is_offline for each in unmet if each.obstacle),
         )
 
     @cached_property

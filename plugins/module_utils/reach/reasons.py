@@ -75,6 +75,8 @@ class Obstacle(NamedTuple):
     flow: Flow | None = None
     # The result depends on a machine outside OVN.
     is_advisory: bool = False
+    # A load balancer backend is out of service, so the logical flows do not show the way to it.
+    is_offline: bool = False
 
 
 OTHER_SITE = Obstacle(

@@ -8,11 +8,13 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 from functools import partial
 from threading import Lock
 
 from ..connect import Connection, current_endpoints
+from ..errors import OvnError
 from ..model.marks import DERIVED_MARK
 from ..ovsdb import operations as op
 from ..ovsdb.session import Session
@@ -22,6 +24,7 @@ from .equivalence import COLUMNS as FLOWS
 from .equivalence import Equivalence
 from .evaluation import Evaluation, Finding
 from .expectations import Expectation, read_expectations
+from .health_checks import without_health_checks
 from .placement import COLUMNS as SOUTHBOUND
 from .placement import Placement, placement
 from .reasons import Reasons
@@ -69,9 +72,26 @@ class Survey:
     ) -> list[Finding]:
         """Resolve and evaluate expectations. C(before) has earlier results to compare with.
 
-        Equivalent ports share their traces. If the traces depend on something that the classes ignored, the classes are divided further.
+        C(ignore_down) assumes that all ports are up, and that the services of all load balancer backends run.
         """
-        expectations, log = self.resolve(given, partly=partly), TraceLog()
+        findings = self._findings(self.resolve(given, partly=partly), ignore_down, before)
+        return self.with_healthy_backends(findings, ignore_down=True, before=before) if ignore_down else findings
+
+    def with_healthy_backends(self, findings: list[Finding], *, ignore_down: bool, before: Sequence[Finding] = ()) -> list[Finding]:
+        """Return the findings as they would be if the services of all backends ran. They stay as they are if that cannot be simulated."""
+        chosen = [index for index, each in enumerate(findings) if each.has_offline_backend]
+        if not chosen:
+            return findings
+        expectations = [findings[index].expectation for index in chosen]
+        earlier = [before[index] for index in chosen] if before else []
+        healthy: dict[int, Finding] = {}
+        with suppress(OvnError, OSError), without_health_checks(self.connection) as copies:
+            healthy.update(zip(chosen, replace(self, connection=copies)._findings(expectations, ignore_down, earlier)))
+        return [healthy.get(index, each) for index, each in enumerate(findings)]
+
+    def _findings(self, expectations: list[Expectation], ignore_down: bool, before: Sequence[Finding]) -> list[Finding]:
+        """Equivalent ports share their traces. If these depend on something that the classes ignored, the classes are divided further."""
+        log = TraceLog()
         equivalence, scope = self._equivalence(expectations)
         classes = equivalence.classes(scope) if equivalence else {}
         verdicts: dict[Pair, Verdict] = {}

@@ -332,6 +332,7 @@ class VerdictEvaluator:
                             f"backend {address} of {each.kind} {each.address} fails its health check",
                             "Start the service on the backend.",
                             caveat=UNDECIDED,
+                            is_offline=True,
                         )
         return None
 

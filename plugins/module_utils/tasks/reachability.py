@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import json
-from dataclasses import asdict
+from dataclasses import asdict, replace
 
 from ..arguments import CONNECTION, endpoints, merge
 from ..connect import Connection, read_only
@@ -47,6 +47,8 @@ def run_reachability(params: dict, connection: Connection) -> dict:
     """Evaluate the expectations and return the module result."""
     survey = Survey.of(connection)
     findings = survey.evaluate(params["expectations"], ignore_down=params["ignore_down"])
+    if not (params["fail_on_advisory"] or params["ignore_down"]):
+        findings = list(map(_tolerating_offline_backends, findings, survey.with_healthy_backends(findings, ignore_down=False)))
     results = [told(each, survey, details=params["details"]) for each in findings]
     warnings = [each.warning for each in findings if each.warning]
     unmet = []
@@ -59,11 +61,16 @@ def run_reachability(params: dict, connection: Connection) -> dict:
     return {"changed": False, "expectations": results, **failed, **({"warnings": warnings} if warnings else {})}
 
 
+def _tolerating_offline_backends(found: Finding, healthy: Finding) -> Finding:
+    """Return an advisory finding if only health checks keep an expectation from being met, and otherwise the one with the other causes."""
+    return replace(found, is_advisory=True) if healthy.is_met and not found.is_met else healthy
+
+
 def advisory_warning(found: Finding) -> str:
     """Describe an unmet expectation that does not fail the task."""
     obstacle = found.broken[0].obstacle if found.broken else None
     examples = "; ".join(sentences(found.broken[:1], found.broken_count)) or found.expectation.gap
-    remedy = f" {obstacle.remedy}" if obstacle and obstacle.is_advisory else ""
+    remedy = f" {obstacle.remedy}" if obstacle and (obstacle.is_advisory or obstacle.is_offline) else ""
     return f"The expectation '{found.expectation.text}' is not met: {examples}.{remedy}"
 
 

@@ -12,8 +12,8 @@ from ..errors import Fault, InvalidInput, first_few
 from ..model.marks import PROBE_SOURCE_MARKS
 from ..model.northbound import TABLES
 from ..model.rows import Want
+from ..network.base.names import PROBE_MATCH
 from ..network.document.compiler import DocumentChange
-from ..network.listener.shared_rows import PROBE_MATCH
 from ..network.network.standby_filter import ON_STANDBY
 from ..network.nic.dns import MAPPED_PREFIX
 from ..network.nic.provider import TUNNEL_ERROR

@@ -115,7 +115,9 @@ def test_an_outage_is_no_isolation(site: Site) -> None:
     monitor = subprocess.check_output([*sbctl, "--bare", "--columns=_uuid", "list", "Service_Monitor"], text=True).strip()
     subprocess.run([*sbctl, "set", "Service_Monitor", monitor, "status=offline"], check=True)
     nbctl(site, "sync")
-    assert all(UNDECIDED in each for each in failures(site, forbid("outside", "lonely", 80), forbid("outside", "203.0.113.30", 80)))
+    forbidden = forbid("outside", "lonely", 80), forbid("outside", "203.0.113.30", 80)
+    assert all(UNDECIDED in each for each in failures(site, *forbidden, ignore_down=False))
+    assert all(" reaches " in each for each in failures(site, *forbidden))
 
 
 def test_a_lost_reply_meets_no_expectation(site: Site) -> None:

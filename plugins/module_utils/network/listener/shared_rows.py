@@ -11,6 +11,7 @@ from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.rows import Ref, Row, row
 from ..base.addresses import Address
+from ..base.names import PROBE_MATCH
 from ..base.refs import derived_marks, refs_of
 from ..state.document import Document, Network
 from ..state.listener import Listener
@@ -22,7 +23,6 @@ from .uplink_use import listeners
 
 # Above every ACL rule of a user.
 SHARED_PRIORITY = 700
-PROBE_MATCH = 'inport == "none"'
 
 
 def shared_rows(network: Network, document: Document) -> list[Row]:
