@@ -55,7 +55,8 @@ breaking_changes:
   - >-
     New refusals - runs stop before a change that breaks a met expectation (override with ``-e ovn_simulate=warn``), changes a resource
     of another origin (``-e ovn_networks_force=true``), overlaps another controller's ``upgrade`` (``-e ovn_upgrade_take_over=ID``), or
-    shrinks a subnet under running health checks (``healthcheck: false`` for that run). Roles reject ``ovn_plan_id`` and
+    shrinks a subnet under running health checks (``healthcheck: false`` for that run). A new pool that mixes instances with one and
+    several hosts needs ``healthcheck: false``. Roles reject ``ovn_plan_id`` and
     ``ovn_plan_verify`` unless ``site`` ran first. Recreating an ACL or a listener needs a running ovn-northd.
   - >-
     Stricter checks - an expectation is unmet if a guest lacks a route, and ``strict`` and ``ovn_validate_strict`` fail on more warnings.

@@ -10,7 +10,9 @@ from dataclasses import dataclass
 
 from ..base.reading import Reading
 from ..base.uses import Address
+from ..listener.host_lists import newly_excluded
 from ..listener.kinds import LISTENERS
+from ..listener.load_balancer import LoadBalancer
 from ..listener.uplink_use import listeners
 from ..state.document import Document
 
@@ -31,6 +33,9 @@ def check_unintended(listed: Collection[Address], readings: Mapping[Address, Rea
             problems += _advertisements(identity[0], document)
     for network in sorted({identity[0] for kind, identity in listed if kind in LISTENERS}):
         problems += _chained_listeners(network, listed, document)
+    # The rows of a load balancer have their own warning about a backend that is deployed already.
+    for network in _networks_to_check(listed, document) if may_reject else ():
+        problems += _excluded_backends(network, listed, document)
     for each in problems:
         if may_reject and not each.is_deployed and each.resource in listed:
             readings[each.resource].fault(each.option, each.message)
@@ -46,6 +51,29 @@ def _advertisements(name: str, document: Document) -> Iterator[Problem]:
             "external interfaces and tunnels. Set ipv6_address: none to prevent that, or ipv6_address: auto to confirm it."
         )
         yield Problem(("networks", (name,)), "ipv6_address", message, bool(former and former.advertises_externally))
+
+
+def _networks_to_check(listed: Collection[Address], document: Document) -> list[str]:
+    """Return the networks of the listed load balancers, and of the listed NICs with a host list."""
+    nics = [document.entries[kind][identity] for kind, identity in listed if kind == "network_nics"]
+    balanced = {identity[0] for kind, identity in listed if kind == "network_load_balancers"}
+    return sorted(balanced | {nic.network for nic in nics if nic.has_chassis_list})
+
+
+def _excluded_backends(network: str, listed: Collection[Address], document: Document) -> Iterator[Problem]:
+    for balancer in document.load_balancers_of(network):
+        if not (isinstance(balancer, LoadBalancer) and balancer.is_probed):
+            continue
+        resource = balancer.kind, balancer.identity
+        for nic in newly_excluded(balancer, document):
+            message = (
+                f"instance {nic.instance} has the hosts {nic.chassis}, but OVN's health checks reach only the first. On the others, it "
+                f"would get no traffic from {balancer.title}. Set healthcheck: false for these backends, or give the instance one host."
+            )
+            if resource in listed:
+                yield Problem(resource, "pools" if balancer.pools else "healthcheck", message, is_deployed=False)
+            else:
+                yield Problem(("network_nics", nic.identity), "requested_chassis", message, is_deployed=False)
 
 
 def _chained_listeners(network: str, listed: Collection[Address], document: Document) -> Iterator[Problem]:
