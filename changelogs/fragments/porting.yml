@@ -37,9 +37,9 @@ breaking_changes:
     Effect on default actions - those of a network also apply to NICs without an ACL, so move them to the other NICs to keep these open.
     A pool with a blocking default needs ``allow_published_ports: true`` for Docker's ``-p``. Allow a DHCP server in another subnet explicitly.
   - >-
-    Effect on gateways - with two chassis, each network's second gateway becomes a cold standby. Evacuate a gateway before a reboot, or set
-    ``ovn_max_gateways: 2``. Above 50 networks on a gateway, an uplink gets the shared switch. With ``shared_switch: false``, the 58th
-    network is rejected.
+    Effect on gateways - with two chassis, the second gateway of each network and of each peering between sites becomes a cold standby.
+    Evacuate a gateway before a reboot, or set ``ovn_max_gateways: 2``. Above 50 networks on a gateway, an uplink gets the shared switch.
+    With ``shared_switch: false``, the 58th network is rejected.
   - >-
     Effect on guests - a NIC without an uplink no longer takes the default route or DNS server from another (keep that with
     ``other_nics: none``). ``ipv4_dhcp_routes`` no longer suppresses the default route (``ipv4_dhcp_gateway: none``). DHCPv4 announces

@@ -69,6 +69,26 @@ options:
         peering keeps its current gateways.
     type: list
     elements: str
+  witnesses:
+    description:
+      - The chassis that can be the witness of a peering with several gateways, in order of preference. Without a witness, the crash of
+        one of two gateways can stop the peering.
+      - Gateways and unregistered chassis are skipped. V([]) removes the witnesses. If omitted, they stay.
+    type: list
+    elements: str
+    version_added: 2.0.0
+  cold_standby:
+    description:
+      - Whether one of exactly two gateways takes over only when the other is evacuated. Use it if no chassis can be the witness.
+      - If omitted, a peering keeps its setting, and a new one uses both gateways.
+    type: bool
+    version_added: 2.0.0
+  central_chassis:
+    description:
+      - The chassis on the site's only central host, without which nothing fails over. For a new peering, it is the last choice among
+        several gateways, and the first with O(cold_standby=true).
+    type: str
+    version_added: 2.0.0
   origin:
     description:
       - A label that records which inventory or task defines the listed peerings. See O(prune).

@@ -11,12 +11,14 @@ from __future__ import annotations
 
 import errno
 import json
+import os
+import signal
 import socket
 import struct
 import subprocess
 import time
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, contextmanager
 from itertools import count
 from pathlib import Path
 from uuid import uuid4
@@ -84,6 +86,18 @@ class DummyChassis:
             if probe.connect_ex(str(self.folder / "vswitchd.ctl")) == errno.ECONNREFUSED:
                 lines = (self.folder / "vswitchd.log").read_text(errors="replace").splitlines()
                 print(f"ovs-vswitchd of {self.name} has died. Its log ends with:", *lines[-LOG_LINES:], sep="\n")
+
+    @contextmanager
+    def crashed(self) -> Iterator[None]:
+        """Freeze the daemons, so that the chassis stays registered."""
+        processes = self.controller.process.pid, int((self.folder / "vswitchd.pid").read_text())
+        for pid in processes:
+            os.kill(pid, signal.SIGSTOP)
+        try:
+            yield
+        finally:
+            for pid in processes:
+                os.kill(pid, signal.SIGCONT)
 
     def vsctl(self, *commands: str) -> None:
         """Run ovs-vsctl commands in one transaction."""

@@ -10,6 +10,7 @@ from functools import cached_property
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.priorities import priorities
+from ansible_collections.overlay.ovn.plugins.module_utils.network.state.reserves import WITNESS_CANDIDATES
 
 from ..inventory.gateway_groups import GatewayGroups, listed, ranked
 from ..inventory.lists import names
@@ -19,9 +20,6 @@ from .resources import Resource
 from .scale import Scale
 from .site import RoleSettings
 from .work import Work
-
-# The witness, and one that replaces it during its evacuation.
-WITNESS_CANDIDATES = 2
 
 
 class GatewayLayout(RoleSettings):

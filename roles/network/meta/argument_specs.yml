@@ -47,6 +47,7 @@ argument_specs:
         description:
           - Maximum number of gateways for each network that does not set C(chassis). The default is V(1) if the site has only two chassis
             and does not set C(ovn_uplink_failover) to V(true). Otherwise, there is no limit.
+          - In a site with two chassis, the limit also applies to peerings between sites.
           - The standby gateways with the lowest priorities leave. The active gateway, the hosts in C(chassis_order) and hosts that publish
             ports of the network always stay. If you raise or remove the limit, a joining host can become the active gateway.
           - With V(1), only one host stays, and the others are cold standbys for evacuations. The gateway is the first host
@@ -65,7 +66,7 @@ argument_specs:
       ovn_gateway_witness:
         description:
           - Whether a third chassis becomes the witness of each network that has exactly two gateways. Without a witness, the crash of
-            either gateway can take the network offline. V(false) removes existing witnesses.
+            either gateway can take the network offline. This also applies to peerings between sites. V(false) removes existing witnesses.
         type: bool
         default: true
         version_added: 0.4.0

@@ -5,11 +5,9 @@
 
 from __future__ import annotations
 
-import os
-import signal
 import subprocess
 import time
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack
 from itertools import count, permutations
 
 import pytest
@@ -104,18 +102,8 @@ class Hosts(GatewaySite):
             == "up"
         )
 
-    @contextmanager
     def crashed(self, number):
-        """Freeze a gateway's daemons, so that it stays registered."""
-        host = self.hosts[number]
-        processes = host.controller.process.pid, int((host.folder / "vswitchd.pid").read_text())
-        for pid in processes:
-            os.kill(pid, signal.SIGSTOP)
-        try:
-            yield
-        finally:
-            for pid in processes:
-                os.kill(pid, signal.SIGCONT)
+        return self.hosts[number].crashed()
 
 
 @pytest.fixture

@@ -16,13 +16,13 @@ from ...model.marks import INTERCONNECT_MARK, MEMBERSHIP_MARK, SITE_MARK
 from ...model.rows import Guard, Ref, Row, Want, row
 from ...model.southbound import CHASSIS
 from ...model.table import Table
-from ...network.gateway.priorities import priorities
 from ...network.state.evacuation import evacuated
 from ...ovsdb.session import Session
 from . import rows
 from .client import GATEWAY, PORT_BINDING, ROUTE, TRANSIT_SWITCH, ZONE
+from .layout import Choice, Layout, Selection
 from .peering import Peering, Switches, overlap_faults
-from .state import Network, Record, Site, read_chassis, read_networks, select
+from .state import Network, Record, Site, read_chassis, read_layouts, read_networks, select
 
 OWNER = "ansible"
 ROUTE_OPTIONS = ("ic-route-adv", "ic-route-learn")
@@ -30,15 +30,17 @@ ROUTE_OPTIONS = ("ic-route-adv", "ic-route-learn")
 
 @dataclass
 class Change:
-    """The peerings to write and to delete. Without C(gateways), all chassis that are enabled for interconnection are used."""
+    """The peerings to write and to delete."""
 
     site: Site
     present: Sequence[Peering] = ()
     absent: Sequence[Peering] = ()
     networks: Mapping[str, Network] = field(default_factory=dict)
-    gateways: Sequence[str] | None = None
+    choice: Choice = Choice()
     # The transit switches against which the subnets were last validated.
     switches: Switches = field(default_factory=dict)
+    # The gateways that the last result of northbound() turns into cold standbys.
+    new_standbys: set[str] = field(default_factory=set)
 
     def __post_init__(self) -> None:
         self.present = [replace(each, subnets=self.networks[each.network].routing.subnets) for each in self.present]
@@ -73,17 +75,18 @@ class Change:
             return want
         want.guards += self._validate_routers(session)
         switches = {each["name"] for each in select(session, "Logical_Switch", "name")}
-        chassis, members = read_chassis(self.site.sb), _group_members(session)
         marks = {each["_uuid"]: each["external_ids"] for each in select(session, "NB_Global", "external_ids")}
-        away = {name for each in marks.values() for name in evacuated(each)}
+        away = {name: left for each in marks.values() for name, left in evacuated(each).items()}
         want.guards.append(Guard("NB_Global", (), frozenset(marks), marks))
+        zones = {each["name"]: each["transport_zones"] for each in select(self.site.sb, CHASSIS.name, "name", "transport_zones")}
+        selection, layouts = Selection(self.choice, read_chassis(self.site.sb), zones, away), read_layouts(session)
+        self.new_standbys = set()
         for peering in self.present:
-            before = members.get(peering.base, {})
-            # A stopped chassis is not registered, but stays a member. The last gateways stay until a replacement is enabled.
-            listed = {*chassis, *before} if self.gateways is None else set(self.gateways)
-            names = [name for name in listed - away if chassis.get(name, name in before)] or list(before)
-            numbers = priorities(peering.base, names, {name: before[name] for name in names if name in before})
-            want.rows += rows.peering_rows(peering, self.networks[peering.network], peering.remote_subnets(self.switches), numbers)
+            current = layouts.get(peering.base, Layout())
+            layout = selection.layout(peering.base, current)
+            former = {*current.members, *selection.away(peering.base)}.difference(current.reserves.standby)
+            self.new_standbys |= former.intersection(layout.reserves.standby)
+            want.rows += rows.peering_rows(peering, self.networks[peering.network], peering.remote_subnets(self.switches), layout)
             want.rows += [rows.switch_port(peering)] if peering.switch in switches else []
         return want
 
@@ -97,16 +100,6 @@ class Change:
     def stored_overlaps(self) -> list[Fault]:
         """Return the overlaps between routes that existed before this change."""
         return list(overlap_faults(self.present, {name: each.routing for name, each in self.networks.items()}, self.switches, stored=True))
-
-
-def _group_members(session: Session) -> dict[str, dict[str, int]]:
-    members = {
-        each["_uuid"]: (each["chassis_name"], each["priority"]) for each in select(session, "HA_Chassis", "chassis_name", "priority")
-    }
-    return {
-        group["name"]: dict(members[uuid] for uuid in group["ha_chassis"] if uuid in members)
-        for group in select(session, "HA_Chassis_Group", "name", "ha_chassis")
-    }
 
 
 def membership(site: Site, joined: bool) -> Want:

@@ -16,6 +16,7 @@ from ...ovsdb import operations as op
 from ...reconcile.engine import reconcile
 from . import state
 from .changes import OWNER, Change
+from .layout import Choice
 from .peering import Peering, Switches, chassis_faults, intersection, prefixes
 from .state import Site, select
 
@@ -121,7 +122,7 @@ def _outdated(site: Site, peerings: list[Peering]) -> Iterator[str]:
     yield from (
         f"the local network of the {each} no longer exists: run the site playbook" for each in peerings if each.network not in networks
     )
-    change = Change(site, [each for each in peerings if each.network in networks], networks=networks, gateways=[])
+    change = Change(site, [each for each in peerings if each.network in networks], networks=networks, choice=Choice(gateways=[]))
     try:
         change.transit_switches(site.ic_nb)
         outcome = reconcile(site.nb, nb.TABLES, change.northbound, owner=OWNER, check_mode=True)

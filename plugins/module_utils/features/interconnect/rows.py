@@ -11,7 +11,7 @@ make its NAT rules ambiguous, and ovn-ic would advertise its uplink and its loca
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
 from ...model import northbound as nb
 from ...model import values
@@ -19,6 +19,9 @@ from ...model.edits import Merge
 from ...model.marks import INTERCONNECT_MARK, SITE_MARK
 from ...model.rows import Ref, Row, Scope, row
 from ...network.base.addresses import Prefix
+from ...network.base.names import Names
+from ...network.gateway.witness import group_and_port, witness_member_rows
+from .layout import Layout
 from .peering import TRANSIT_ADDRESSES, Peering
 from .state import Network
 
@@ -27,10 +30,11 @@ LINK_MAC, LINK_ADDRESSES = "02:00:00:1c:00:03", {4: "169.254.100.5", 6: "fe80::f
 ALLOW_PRIORITY, DROP_PRIORITY = 600, 500
 
 
-def peering_rows(peering: Peering, network: Network, remote: Sequence[Prefix], priorities: Mapping[str, int]) -> list[Row]:
-    """Return all rows except the port on the transit switch. C(priorities) lists the gateway chassis."""
+def peering_rows(peering: Peering, network: Network, remote: Sequence[Prefix], layout: Layout) -> list[Row]:
+    """Return all rows except the port on the transit switch."""
     rows = [
-        *_transit_router(peering, network, priorities),
+        *_transit_router(peering, network, layout),
+        *_witness(peering, network, layout),
         *_network_router(peering, network, [prefix for prefix in remote if prefix.version in network.addresses]),
     ]
     for each in rows:
@@ -55,23 +59,31 @@ def switch_port(peering: Peering) -> Row:
 
 def absent_rows(peering: Peering) -> list[Row]:
     """Return the deletions that the scopes do not cover. The learned routes are deleted with the transit router."""
-    return [row(nb.LOGICAL_ROUTER, (f"{peering.base}-lr",), state="absent"), row(nb.HA_CHASSIS_GROUP, (peering.base,), state="absent")]
+    return [row(nb.LOGICAL_ROUTER, (f"{peering.base}-lr",), state="absent")]
 
 
 def scopes(peering: Peering) -> list[Scope]:
     """Return the scopes in which the peering's obsolete rows are deleted."""
-    tables = (nb.LOGICAL_SWITCH_PORT, nb.LOGICAL_ROUTER_PORT, nb.STATIC_ROUTE, nb.ROUTER_POLICY, nb.HA_CHASSIS)
+    tables = (nb.LOGICAL_SWITCH_PORT, nb.LOGICAL_ROUTER_PORT, nb.STATIC_ROUTE, nb.ROUTER_POLICY, nb.HA_CHASSIS, nb.HA_CHASSIS_GROUP)
     return [Scope(table, ((INTERCONNECT_MARK, peering.switch),)) for table in tables]
 
 
-def _transit_router(peering: Peering, network: Network, priorities: Mapping[str, int]) -> Iterator[Row]:
+def _witness(peering: Peering, network: Network, layout: Layout) -> Iterator[Row]:
+    """The port is on the network's switch, because ovn-ic assigns the tunnel keys of the transit switch."""
+    if layout.witnessed_by is not None:
+        names, marks = Names(peering.base), Merge({INTERCONNECT_MARK: peering.switch})
+        yield from group_and_port(network.names, names, marks)
+        yield from witness_member_rows(names, min(layout.witnessed_by, default=None), (), marks)
+
+
+def _transit_router(peering: Peering, network: Network, layout: Layout) -> Iterator[Row]:
     marks = {INTERCONNECT_MARK: peering.switch, SITE_MARK + peering.site: peering.stored()}
     router, group = (
         row(nb.LOGICAL_ROUTER, (f"{peering.base}-lr",), {"external_ids": Merge(marks)}),
-        row(nb.HA_CHASSIS_GROUP, (peering.base,)),
+        row(nb.HA_CHASSIS_GROUP, (peering.base,), {"external_ids": Merge({INTERCONNECT_MARK: peering.switch, **layout.reserves.marks()})}),
     )
     yield from (router, group)
-    for name, priority in sorted(priorities.items()):
+    for name, priority in sorted(layout.members.items()):
         yield row(nb.HA_CHASSIS, (name,), {"priority": priority}, parent=group.ref)
     yield row(
         nb.LOGICAL_ROUTER_PORT,

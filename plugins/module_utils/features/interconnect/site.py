@@ -24,6 +24,7 @@ from ...reconcile.engine import reconcile
 from ...reconcile.summary import together
 from . import changes, client, state
 from .changes import Change
+from .layout import Choice
 from .peering import OPTIONS, Peering, chassis_faults, intersection, parse_peerings, site_name_faults
 from .state import Site
 
@@ -32,6 +33,9 @@ ARGUMENTS = merge(
         "site": {"type": "str"},
         "peers": {"type": "list", "elements": "dict", "options": OPTIONS, "default": []},
         "gateways": {"type": "list", "elements": "str"},
+        "witnesses": {"type": "list", "elements": "str"},
+        "cold_standby": {"type": "bool"},
+        "central_chassis": {"type": "str"},
         "origin": {"type": "str", "default": "task"},
         "prune": {"type": "bool", "default": False},
         "force": {"type": "bool", "default": False},
@@ -152,7 +156,8 @@ def _plan(site: Site, present: list[Peering], absent: list[Peering], params: dic
     for each in missing:
         writer.warnings.append(f"Network {each.network} does not exist yet. Check mode assumes that an earlier task creates it.")
         writer.results.append({"plan": together(), "diff": [{"prepared": f"Create the {each}.\n"}], "commands": []})
-    return Change(site, [each for each in present if each not in missing], absent + obsolete, networks, params["gateways"])
+    choice = Choice(params["gateways"], params["witnesses"], params["cold_standby"], params["central_chassis"])
+    return Change(site, [each for each in present if each not in missing], absent + obsolete, networks, choice)
 
 
 def _apply(change: Change, writer: Writer, timeout: int) -> None:
@@ -167,6 +172,12 @@ def _apply(change: Change, writer: Writer, timeout: int) -> None:
         # The other site may have published its subnets during the wait.
         writer.write(site.ic_nb, change.transit_switches)
     writer.write(site.nb, change.northbound, adopt=True)
+    writer.warnings += [
+        f"{name} is no longer a gateway to other sites, but a cold standby. Its crash does not stop the peerings, but it takes over only "
+        "when you evacuate the gateway, even before a clean reboot. To keep both gateways, set cold_standby: false (in playbooks, "
+        "ovn_max_gateways: 2)."
+        for name in sorted(change.new_standbys)
+    ]
     left = [name for name, marks in change.switches.items() if INTERCONNECT_MARK in marks and SITE_MARK + site.name not in marks]
     if left and not writer.check_mode:
         _await(

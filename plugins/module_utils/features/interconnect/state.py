@@ -18,9 +18,11 @@ from ...model.rows import Guard
 from ...network.base.addresses import Prefix
 from ...network.base.memory import recalled
 from ...network.base.names import Names
+from ...network.state.reserves import Reserves
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 from . import client
+from .layout import Layout
 from .peering import Peering, Routing, Switches, load, prefixes
 
 ARGUMENTS = merge(CONNECTION, client.CONNECTION, {"sb_connection": endpoints("OVN_SB_DB", "unix:/var/run/ovn/ovnsb_db.sock")})
@@ -93,6 +95,24 @@ def read_chassis(sb: Session) -> dict[str, bool]:
         for row in select(sb, "Chassis", "name", "other_config")
         if row["other_config"].get("is-remote") != "true"
     }
+
+
+def read_layouts(nb: Session) -> dict[str, Layout]:
+    """Return the chassis of each peering by the name of its HA chassis group."""
+    groups, chassis = nb.read(
+        [
+            op.select("HA_Chassis_Group", [], ["name", "ha_chassis", "external_ids"]),
+            op.select("HA_Chassis", [], ["_uuid", "chassis_name", "priority"]),
+        ]
+    )
+    by_uuid = {row["_uuid"]: (row["chassis_name"], row["priority"]) for row in chassis}
+    members = {group["name"]: dict(by_uuid[uuid] for uuid in group["ha_chassis"]) for group in groups}
+    layouts = {}
+    for group in (each for each in groups if INTERCONNECT_MARK in each["external_ids"]):
+        witnesses = members.get(Names(group["name"]).witness_group)
+        reserves = Reserves.stored(group["external_ids"])
+        layouts[group["name"]] = Layout(members[group["name"]], reserves, None if witnesses is None else tuple(witnesses))
+    return layouts
 
 
 def read_peerings(site: Site, switches: Switches) -> dict[str, Peering]:

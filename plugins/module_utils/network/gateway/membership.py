@@ -18,7 +18,7 @@ from ..state.document import Notes
 from ..state.evacuation import Left, mark
 from ..state.reserves import Reserves
 from .priorities import priorities, standby_priorities
-from .witness import witness_rows
+from .witness import witness_member_rows, witness_rows
 
 
 @dataclass(frozen=True)
@@ -42,7 +42,7 @@ class GatewayGroup:
     on_managed_bridge: bool = False
     # The members whose uplink has failed. C(members) has their normal priorities.
     demoted: frozenset[str] = frozenset()
-    # Only for a network's group: its external_ids, and the members of its witness group.
+    # Only for the group of a network or of a peering between sites: its external_ids, and the members of its witness group.
     external_ids: dict[str, str] = field(default_factory=dict)
     witnessed_by: tuple[str, ...] = ()
     uplink: str | None = None
@@ -61,6 +61,10 @@ class GatewayGroup:
         """Return the rows that store new lists and select the witness from them."""
         stored = [Row(self.ref, {"external_ids": Merge(reserves.marks())})] if reserves != self.reserves else []
         witness = reserves.witness(evacuated)
+        if not self.network:
+            # The port belongs to the interconnect module. Its network may have been deleted, which must not block an evacuation.
+            members = witness_member_rows(Names(self.name), witness, self.witnessed_by, Merge(self.marks)) if self.witnessed_by else []
+            return [*stored, *members]
         return stored if (witness,) == self.witnessed_by else [*stored, *witness_rows(Names(self.name), witness, self.witnessed_by)]
 
     @property
@@ -281,7 +285,7 @@ class Joining:
         if place.on_managed_bridge:
             numbers = standby_priorities(place.name, [self.name], {**place.members, **previous}, place.order, place.reserves.last)
             return {name: number for name, number in numbers.items() if number != place.members.get(name)}
-        if place.network:
+        if place.network or not previous:
             return {self.name: priorities(place.name, [self.name], place.members, place.order, place.reserves.last)[self.name]}
         return previous
 

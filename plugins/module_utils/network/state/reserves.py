@@ -12,6 +12,8 @@ from dataclasses import dataclass
 from ...model.marks import LAST_MARK, STANDBY_MARK, WITNESSES_MARK
 
 RESERVE_OPTIONS = ("chassis_standby", "chassis_witnesses", "chassis_last")
+# The witness, and one that replaces it during its evacuation.
+WITNESS_CANDIDATES = 2
 
 
 @dataclass(frozen=True)

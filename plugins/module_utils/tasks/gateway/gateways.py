@@ -10,7 +10,7 @@ from contextlib import suppress
 from ...connect import Connection
 from ...errors import Fault, InvalidInput, NotReached
 from ...model import northbound as nb
-from ...model.marks import ENTRY_MARKS, KIND_MARK, NETWORK_MARK, OWNER_MARK, TEMPORARY_OWNERS
+from ...model.marks import ENTRY_MARKS, INTERCONNECT_MARK, KIND_MARK, NETWORK_MARK, OWNER_MARK, TEMPORARY_OWNERS
 from ...model.rows import Ref
 from ...network.base.memory import recalled
 from ...network.base.names import WITNESS_GROUP, WITNESS_PORT, Names, base_name
@@ -51,7 +51,7 @@ def read_gateways(database: Database, registered: frozenset[str]) -> Gateways:
     for port in external:
         users.setdefault(port["ha_chassis_group"], []).append(port["name"])
     witnesses = {each["name"]: tuple(sorted(_members(each["ha_chassis"], standing))) for each in groups
-                 if each["name"].endswith(WITNESS_GROUP) and NETWORK_MARK in each["external_ids"]}
+                 if each["name"].endswith(WITNESS_GROUP) and each["external_ids"].keys() & {NETWORK_MARK, INTERCONNECT_MARK}}
     temporary = {each["name"] for each in groups if each["external_ids"].get(OWNER_MARK) in TEMPORARY_OWNERS}
     places = [_group(each, standing, users, networks, witnesses) for each in groups if each["name"] not in witnesses and each["name"] not in temporary]
     places += [_router_port(each, standing) for each in ports]
@@ -98,7 +98,8 @@ def _group(each: dict, standing: dict, users: dict, networks: dict, witnesses: d
         name, order, _is_ours(each["external_ids"]), each["_uuid"], tuple(sorted(each["ha_chassis"])),
         _network_marks(each["external_ids"]), on_managed_bridge,
         demoted=demoted(members, current_overrides(standing[uuid] for uuid in each["ha_chassis"] if uuid in standing)),
-        external_ids=each["external_ids"] if name else {}, witnessed_by=witnesses.get(each["name"] + WITNESS_GROUP, ()), uplink=uplink,
+        external_ids=each["external_ids"] if name or INTERCONNECT_MARK in each["external_ids"] else {},
+        witnessed_by=witnesses.get(each["name"] + WITNESS_GROUP, ()), uplink=uplink,
     )
 
 

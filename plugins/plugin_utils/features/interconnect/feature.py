@@ -19,6 +19,7 @@ from ...contract.step import Context, PlanError, Result
 from ...runtime.survey import Check, checks
 from ...settings.exports import exported
 from ...settings.pki import Pki
+from ...settings.scale import Scale
 from ...settings.site import Site
 from ...summary import journal
 from ...summary.recorder import with_unreachable
@@ -110,7 +111,23 @@ class Interconnect(Feature):
 
     @property
     def _current_gateways(self) -> set[str]:
-        return {each["name"] for port in self.site.stored.membership.get("gateways", ()) if not port["network"] for each in port["chassis"]}
+        ports = [port for port in self.site.stored.membership.get("gateways", ()) if not port["network"]]
+        members = {each["name"] for port in ports for each in port["chassis"]}
+        return members.union(*(port.get("standby", ()) for port in ports))
+
+    def _failover_arguments(self) -> dict[str, Any]:
+        """Return the module's options for the witness and the cold standby. An inventory with one chassis may be incomplete, and sets none."""
+        hosts, scale = self.site.hosts, Scale(self.site)
+        if len(hosts.chassis) < 2:
+            return {}
+        lost = set(hosts.lost)
+        witnesses = [hosts.system_ids[host] for host in sorted(hosts.chassis, key=lambda host: host in lost)]
+        wants_both = scale.max_gateways != 1 and (len(hosts.gateways) == 2 or bool(scale.requested_limit))
+        return {
+            "witnesses": witnesses if self.variables.flag("ovn_gateway_witness", True) else [],
+            "cold_standby": len(hosts.chassis) == len(self.gateways) == 2 and not wants_both,
+            **({"central_chassis": scale.last_gateways[0]} if scale.last_gateways else {}),
+        }
 
     def _require_gateways(self) -> None:
         """Raise InvalidInput if the site's gateways would take over only because all interconnection gateways left the inventory."""
@@ -229,6 +246,7 @@ class Interconnect(Feature):
             "site": self.site_name,
             "peers": site.resources.given(PEERS) or [],
             "gateways": self.gateway_chassis,
+            **self._failover_arguments(),
             "origin": site.run.origin,
             "prune": self.prune,
             "force": self.force,

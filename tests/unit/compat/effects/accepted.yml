@@ -78,3 +78,6 @@
       - 'row DNS\[\S+\] .* gained records\.\S+\.[^.\s]+\.ovn='
       - 'added row DNS\[(\S+\.arpa)?\] .*: options\.ovn-owned=true, (records\.\S+\.arpa=\S+\.[^.\s]+\.ovn,|created=)'
       - 'added row DNS\[\] .*: options\.ovn-owned=true, records\.\S+\.[^.\s]+\.ovn='
+  - corrects: The crash of either of two gateways, even the standby, stopped the traffic to other sites.
+    differences:
+      - 'host \S+ \S*interconnect\[\S*\] gained (central_chassis|cold_standby|witnesses)\b'

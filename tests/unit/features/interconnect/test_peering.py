@@ -21,6 +21,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.reach.reasons import O
 
 from ....support.fabric import OUTSIDE, DummyChassis, wait_for_chassis
 from ....support.frames import Segment
+from ....support.servers import Server
 from ....support.steps import four_steps
 from .conftest import Site, column, eventually
 
@@ -329,3 +330,23 @@ def test_a_transit_switch_appears_in_another_site(sites: list[Site]) -> None:
     assert column(east.ic_nb, "Transit_Switch", "external_ids") == [{"b": "2", "overlay_owner": "ansible"}]
     four_steps(partial(east.run, "transit_switch"), name="backbone", state="absent")
     eventually(lambda: "backbone" not in column(west.nb, "Logical_Switch"))
+
+
+@pytest.mark.each_release
+def test_the_sites_refill_empty_interconnection_databases(peered: list[Site], schema_root: Path) -> None:
+    east = peered[0]
+
+    def contents() -> list[object]:
+        ports = sorted(column(east.ic_sb, "Port_Binding", "logical_port")), sorted(column(east.ic_sb, "Gateway"))
+        return [column(east.ic_nb, "Transit_Switch", "external_ids"), ports, *(site.learned() for site in peered)]
+
+    eventually(lambda: len(column(east.ic_sb, "Gateway")) == 4)
+    before = contents()
+    for server in (east.ic_nb, east.ic_sb):
+        server.stop()
+        Server(server.folder, schema_root, server.database)
+    eventually(lambda: not any("overlay-ts" in str(column(site.nb, "Logical_Switch")) for site in peered))
+    for site in (*peered, east):
+        site.peer()
+    eventually(lambda: contents() == before)
+    assert not any(site.peer()["changed"] for site in peered)
