@@ -35,11 +35,10 @@ class ManagedBridges(Feature):
         return self._checks()
 
     def _checks(self, **options: bool) -> list[Check]:
-        host = self.site.host
-        bridges = Uplinks(self.site).managed
+        uplinks = Uplinks(self.site)
         return [
-            *checks([{"uplinks": bridges}], "managed_bridges", **options),
-            *checks(bridges, "uplink", datapath_type=host.datapath_type or None, ovs_connection=host.ovs_connection),
+            *checks([{"uplinks": uplinks.managed}], "managed_bridges", **options),
+            *checks((each for each in uplinks.arguments if "managed_bridge" in each), "uplink"),
         ]
 
     def health(self, context: Context) -> Result:

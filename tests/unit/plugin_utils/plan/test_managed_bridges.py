@@ -10,6 +10,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import FORMAT
 from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import LATER
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
+from ansible_collections.overlay.ovn.plugins.plugin_utils.features.managed_bridges import ManagedBridges
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import networks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.settings.uplinks import Uplinks
 
@@ -42,6 +43,12 @@ def test_a_bridge_gets_the_addresses_of_all_bgp_peers_of_its_host(site):
     assert bridge["bgp_peer_addresses"] == ["198.18.1.1", "198.18.2.1", "fd42:18::1"]
     assert "bgp_peer_addresses" not in physical and "secret" not in str(bridge)
     assert Uplinks(site.site("h2")).arguments[0]["bgp_peer_addresses"] == ["198.18.2.1"]
+
+
+def test_status_compares_a_bridge_with_what_site_applies(site):
+    site.variables["ovn_uplinks"] = [{**UPLINK, "bgp_peers": [{"address": "198.18.1.1", "asn": 65001}]}, BRIDGE]
+    _physical, bridge = Uplinks(site.site("h1")).arguments
+    assert [each["args"] for each in ManagedBridges(site.site("h1")).checks() if each["type"] == "uplink"] == [bridge]
 
 
 def test_a_bridge_gets_its_options(site):
