@@ -22,8 +22,8 @@ breaking_changes:
   - >-
     Check the inventory with ``validate`` and ``site --check``, whose errors give the remedy. Quote values that YAML converts, such as
     ``010`` and ``20:21``. Omit empty addresses and ports of ACL rules. Correct misspelt boolean variables and malformed zone records.
-    Set ``ovn_tls: false`` to keep plain TCP, ``ipv4_nat`` or ``ipv6_nat`` for your own subnets, and ``ipv6_address`` for new external
-    interfaces. ACLs need ``geneve`` in ``ovn_encap_type``. A new target cannot be another forward or load balancer.
+    Set ``ovn_tls: false`` to keep plain TCP, ``ipv4_nat`` or ``ipv6_nat`` for your own subnets and managed bridges, and ``ipv6_address``
+    for new external interfaces. ACLs need ``geneve`` in ``ovn_encap_type``. A new target cannot be another forward or load balancer.
   - >-
     Confirm the update with ``site -e ovn_accept_format=8``, or ``OVN_ACCEPT_FORMAT=8`` in the environment of module tasks. First,
     ``site --check`` **lists which of the following effects apply to your site.** Until you confirm, other changes to the networks ask too,

@@ -7,7 +7,14 @@ from __future__ import annotations
 
 from typing import Any
 
-BRIDGE = {"name": "br0", "type": "bridge", "managed": True, "ipv4_address": "10.9.0.1/24", "ipv4_ovn_ranges": ["10.9.0.100-10.9.0.199"]}
+BRIDGE = {
+    "name": "br0",
+    "type": "bridge",
+    "managed": True,
+    "ipv4_nat": False,
+    "ipv4_address": "10.9.0.1/24",
+    "ipv4_ovn_ranges": ["10.9.0.100-10.9.0.199"],
+}
 SITE = {
     "uplinks": [BRIDGE],
     "networks": [

@@ -201,8 +201,8 @@ argument_specs:
             type: int
           ipv4_nat:
             description:
-              - Whether the host applies source NAT to IPv4 traffic that leaves the subnet of a managed bridge. Disabled by default.
-              - Without it, replies arrive only if the upstream router has a route to that subnet.
+              - Whether the host applies source NAT to IPv4 traffic that leaves the subnet of a managed bridge.
+              - Required for a private subnet. Without NAT, replies arrive only if the upstream router has a route to the subnet.
             type: bool
           ipv4_nat_address:
             description:
@@ -223,8 +223,8 @@ argument_specs:
             type: str
           ipv6_nat:
             description:
-              - Whether the host applies source NAT to IPv6 traffic that leaves the subnet of a managed bridge. Disabled by default.
-              - Without it, replies arrive only if the upstream router has a route to that subnet.
+              - Whether the host applies source NAT to IPv6 traffic that leaves the subnet of a managed bridge.
+              - Required for a private subnet. Without NAT, replies arrive only if the upstream router has a route to the subnet.
             type: bool
           ipv6_nat_address:
             description:

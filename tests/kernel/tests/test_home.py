@@ -39,6 +39,7 @@ MANAGED = {
     "ipv4_nat": True,
     "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"],
     "ipv6_address": "fd42:173::1/64",
+    "ipv6_nat": False,
 }
 VARIABLES = {
     "ovn_docker_firewall": True,

@@ -19,11 +19,11 @@ from .test_format_update import BRIDGE, SITE, make_older
         ({"host_metadata": True}, ["host_routing"]),
         ({"host_routing": True}, ["host_metadata"]),
         ({"ipv4_routing": False}, []),
-        ({"managed": False}, []),
+        ({"managed": False, "ipv4_nat": None}, []),
     ],
 )
 def test_each_closed_path_is_listed_once_with_its_remedy(site, database, options, remedies):
-    site.apply({**SITE, "uplinks": [{**BRIDGE, "managed": options.get("managed", True)}]})
+    site.apply({**SITE, "uplinks": [BRIDGE if options.get("managed", True) else {**BRIDGE, **options}]})
     make_older(database)
     changes = site.apply({**SITE, "uplinks": [{**BRIDGE, **options}]}, check=True).get("format_changes", [])
     assert re.findall(r"bridge br0 .* set (host_\w+): true", "\n".join(changes)) == remedies

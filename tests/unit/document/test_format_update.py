@@ -18,6 +18,7 @@ BRIDGE = {
     "name": "br0",
     "type": "bridge",
     "managed": True,
+    "ipv4_nat": False,
     "ipv4_address": "198.18.1.1/24",
     "ipv6_address": "none",
     "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.199"],

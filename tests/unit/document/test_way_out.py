@@ -12,6 +12,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Unreachable
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import CONFIG_MARK
+from ansible_collections.overlay.ovn.plugins.module_utils.network.document import compiler
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task
 from ansible_collections.overlay.ovn.plugins.module_utils.runtime.nested import perform_nested
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.networks import ARGUMENTS, run_networks
@@ -20,6 +21,16 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.networks import _
 from ..network.networks import compiled
 
 UPLINK = {"name": "UP", "ipv4_gateway": "198.18.1.1/24", "ipv4_ovn_ranges": ["198.18.1.100-198.18.1.199"], "ipv6_gateway": "fd42:18::1/64"}
+BRIDGE = {
+    "name": "UP",
+    "type": "bridge",
+    "managed": True,
+    "ipv4_address": "10.173.0.1/24",
+    "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"],
+    "ipv4_nat": True,
+    "ipv6_address": "fd42:173::1/64",
+    "ipv6_nat": True,
+}
 NETWORK = {"name": "n", "network": "UP", "ipv4_address": "10.1.0.1/24", "ipv6_address": "fd42:1::1/64"}
 ROUTED = {**NETWORK, "ipv4_nat": False, "ipv6_nat": False}
 AUTOMATIC = {"ipv4_address": None, "ipv6_address": None, "ipv4_nat": None, "ipv6_nat": None}
@@ -76,6 +87,23 @@ def test_a_stored_network_blocks_nothing(site, database, tmp_path):
     site.apply({"networks": [{**NETWORK, "ipv4_nat": True, "ipv6_nat": True}]}, backup=True, backup_dir=str(tmp_path))
     assert site.apply({}, rollback="last", backup_dir=str(tmp_path))["changed"]
     assert not [row for row in database.rows("NAT") if row["type"] == "snat"]
+
+
+@pytest.mark.parametrize("version", [4, 6])
+def test_a_private_managed_bridge_needs_a_nat_option(site, version):
+    bridge = {**BRIDGE, f"ipv{version}_nat": None}
+    assert rejected(site.apply, {"uplinks": [bridge]}) == [f"uplinks[0].ipv{version}_nat"]
+    assert not site.apply({"uplinks": [{**bridge, f"ipv{version}_routing": False}]}).get("warnings")
+    assert not site.apply({"uplinks": [{**bridge, f"ipv{version}_nat": False}]}).get("warnings")
+
+
+def test_a_stored_managed_bridge_blocks_nothing(site, monkeypatch):
+    document = {"uplinks": [{**BRIDGE, "ipv4_nat": None}], "networks": [{"name": "n", "network": "UP"}]}
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(compiler, "check_nat_options", lambda *_arguments: None)
+        site.apply(document)
+    assert any("ipv4_nat" in each for each in site.apply(document)["warnings"])
+    assert site.apply({"networks": [{"name": "m", "network": "UP"}]})["changed"]
 
 
 def subnet(version, network=None, **uplink):

@@ -87,6 +87,7 @@ def test_a_rollback_publishes_the_stored_ports_although_a_gateway_is_down(cloud:
         "name": "br0",
         "type": "bridge",
         "managed": True,
+        "ipv4_nat": False,
         "ipv4_address": "10.173.0.1/24",
         "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"],
     }

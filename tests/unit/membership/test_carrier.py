@@ -152,7 +152,14 @@ def test_a_cable_that_no_moved_network_uses(site):
 
 def test_a_managed_bridge_is_not_read(site):
     site.run("networks", networks=[{"name": "web"}], state="absent", wait="none")
-    bridge = {"name": "ovnbr0", "type": "bridge", "managed": True, "ipv4_address": "10.173.0.1/24", "ipv6_address": "none"}
+    bridge = {
+        "name": "ovnbr0",
+        "type": "bridge",
+        "managed": True,
+        "ipv4_nat": False,
+        "ipv4_address": "10.173.0.1/24",
+        "ipv6_address": "none",
+    }
     site.network("nat", *HOSTS, uplink={**bridge, "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.120"]}, chassis_order=list(HOSTS))
     assert site.fail_over() == {"nat": "host1"}
     assert site.accepts("leave", "host1", host2="failed") and not site.contacted

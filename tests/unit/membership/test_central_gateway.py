@@ -17,7 +17,14 @@ from ...support.gateways import NETWORK, GatewaySite
 
 HOSTS = ["host1", "host2", "host3"]
 NETWORKS = [{**NETWORK, "name": f"web{index}", "ipv4_address": f"10.10.{index}.1/24"} for index in range(6)]
-BRIDGE = {"name": "UPLINK", "type": "bridge", "managed": True, "ipv4_address": "10.99.0.1/24", "ipv4_ovn_ranges": ["10.99.0.10-10.99.0.99"]}
+BRIDGE = {
+    "name": "UPLINK",
+    "type": "bridge",
+    "managed": True,
+    "ipv4_nat": False,
+    "ipv4_address": "10.99.0.1/24",
+    "ipv4_ovn_ranges": ["10.99.0.10-10.99.0.99"],
+}
 # The names alone make the central host the gateway of the first network.
 CENTRAL = ranked(priorities("overlay-web0", HOSTS, {}))[0]
 OTHERS = [name for name in HOSTS if name != CENTRAL]

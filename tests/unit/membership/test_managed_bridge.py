@@ -17,6 +17,7 @@ BRIDGE = {
     "name": "ovnbr0",
     "type": "bridge",
     "managed": True,
+    "ipv4_nat": False,
     "ipv4_address": "10.173.0.1/24",
     "ipv4_ovn_ranges": ["10.173.0.100-10.173.0.199"],
 }

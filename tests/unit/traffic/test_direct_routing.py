@@ -109,7 +109,7 @@ def test_a_managed_bridge_exempts_its_host_and_closes_a_family_that_it_lacks(sit
     networks = [network("a1", **{**uplinked(nat=True), "ipv6_nat": False})]
     apply(site, fabric, uplinks=[BRIDGE], networks=networks, network_nics=[nic("a1", 10), nic("a1", 11, ipv6_routes=VPN["ipv6_routes"])])
     assert not delivered(fabric, SUBNET, (), sources=GATEWAY)
-    apply(site, fabric, uplinks=[{**BRIDGE, "managed": True}])
+    apply(site, fabric, uplinks=[{**BRIDGE, "managed": True, "ipv4_nat": False}])
     assert_only(fabric, SUBNET[:1], [SUBNET[1], ROUTED[1]], sources=GATEWAY)
     assert not delivered(fabric, SUBNET, ())
     apply(site, fabric, uplinks=[], networks=[{**networks[0], "allow_direct_routing": True}])

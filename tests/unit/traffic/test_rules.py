@@ -92,6 +92,8 @@ def test_ranges_may_overlap_unless_dhcp_assigns_from_them():
         "name": "br0",
         "type": "bridge",
         "managed": True,
+        "ipv4_nat": False,
+        "ipv6_nat": False,
         "ipv6_address": "fd42:32::1/64",
         "ipv6_ovn_ranges": ["fd42:32::100-fd42:32::200"],
         "ipv6_dhcp_ranges": ["fd42:32::2-fd42:32::ffff"],

@@ -20,6 +20,7 @@ BRIDGE = {
     "name": "UPLINK",
     "type": "bridge",
     "managed": True,
+    "ipv4_nat": False,
     "ipv4_address": "198.18.1.1/24",
     "ipv4_ovn_ranges": UPLINK["ipv4_ovn_ranges"],
 }

@@ -24,6 +24,7 @@ BRIDGE = {
     "name": "nat",
     "type": "bridge",
     "managed": True,
+    "ipv4_nat": False,
     "parent": "nat0",
     "ipv4_address": "198.18.0.1/24",
     "ipv4_ovn_ranges": ["198.18.0.50-198.18.0.60"],

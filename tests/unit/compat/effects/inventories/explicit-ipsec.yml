@@ -36,4 +36,4 @@
     vars:
       ovn_uplinks:
         - {name: br1, type: bridge, managed: true, ipv4_address: 10.174.0.1/24, ipv4_ovn_ranges: [10.174.0.100-10.174.0.199],
-           host_metadata: true, host_routing: true}
+           ipv4_nat: true, host_metadata: true, host_routing: true}
