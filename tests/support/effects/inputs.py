@@ -72,4 +72,13 @@ def merged(base: Any, addition: Any) -> Any:
     """Merge dictionaries recursively, and concatenate lists."""
     if isinstance(base, dict) and isinstance(addition, dict):
         return {**base, **{key: merged(base.get(key), value) for key, value in addition.items()}}
-    return base + addition if isinstance(base, list) else addition
+    return reduce(_extended, addition, base) if isinstance(base, list) else addition
+
+
+def _extended(items: list[Any], item: Any) -> list[Any]:
+    """Append an item. One with the key `amends` instead adds its options to the earlier item of that name, as a porting note requires."""
+    if not (isinstance(item, dict) and "amends" in item):
+        return [*items, item]
+    options = dict(item)
+    index = [each["name"] for each in items].index(options.pop("amends"))
+    return [*items[:index], merged(items[index], options), *items[index + 1 :]]

@@ -85,3 +85,9 @@
       ovn_host_firewall: true
       ovn_package_holds: true
       ovn_uplink_failover: true
+
+2.0.0:
+  all:
+    vars:
+      # A new network with external interfaces or tunnels must set this option.
+      ovn_networks: [{amends: extended, ipv6_address: auto}]

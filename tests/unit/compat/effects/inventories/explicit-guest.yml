@@ -29,3 +29,9 @@
       ovn_networks:
         - {name: net1, network: UPLINK, chassis: [h0], chassis_absent: [h1]}
         - {name: extended, tunnels: [{name: far, protocol: gre, local: 198.18.0.1, remote: [198.18.9.1]}]}
+
+2.0.0:
+  all:
+    vars:
+      # A new network with external interfaces or tunnels must set this option.
+      ovn_networks: [{amends: extended, ipv6_address: auto}]
