@@ -48,10 +48,11 @@ class Lifecycle:
     def update(self) -> None:
         """Take over a site that an earlier release deployed."""
         with traffic.undisturbed(self.model, self.model):
-            refused = controller.run("site", may_fail=True)
-            print(*(line for line in refused.text.splitlines() if line.lstrip(' "').startswith("- ")), sep="\n")
-            assert refused.rc == 2 and "ovn_accept_format" in refused.text and "changed: [" not in refused.text, refused.text[-5000:]
-            planned, done = _plan_and_apply("-e", f"ovn_accept_format={FORMAT[1]}")
+            if _has_current_format():
+                planned, done = _plan_and_apply()
+            else:
+                _require_format_question()
+                planned, done = _plan_and_apply("-e", f"ovn_accept_format={FORMAT[1]}")
         print(*done["lines"], sep="\n")
         _require_converged()
         assert _changes(planned) == _changes(done), f"The dry run planned\n{planned}\nbut the run did\n{done}"
@@ -228,6 +229,19 @@ def _require_no_false_errors() -> None:
     controller.run("return_to_service", "-e", "ovn_hosts=host2")
     with ThreadPoolExecutor() as pool:
         list(pool.map(controller.run, ["status"] * 2))
+
+
+def _has_current_format() -> bool:
+    key, version = FORMAT
+    return bool(
+        host("host1").check_output(f"ovn-nbctl --no-leader-only --bare --columns=name find Logical_Switch external_ids:{key}={version}")
+    )
+
+
+def _require_format_question() -> None:
+    refused = controller.run("site", may_fail=True)
+    print(*(line for line in refused.text.splitlines() if line.lstrip(' "').startswith("- ")), sep="\n")
+    assert refused.rc == 2 and "ovn_accept_format" in refused.text and "changed: [" not in refused.text, refused.text[-5000:]
 
 
 def _plan_and_apply(*confirmation: str) -> tuple[dict[str, Any], dict[str, Any]]:

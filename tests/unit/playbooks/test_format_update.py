@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which playbooks ask for the confirmation of the format update, on the databases that the previous release deployed."""
+"""Which playbooks ask for the confirmation of the format update, on the databases that release 1.1.0 deployed."""
 
 import json
 import re
@@ -12,19 +12,21 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 
 from ...support.cloud import PLACE
 from ...support.effects import inputs
-from ...support.effects.comparison import SUITE, Baseline
+from ...support.effects.comparison import RECORDING, SUITE, Baseline
 from ...support.effects.observations import read_rows
 from ...support.effects.site import Site
 
 pytestmark = [pytest.mark.integration, pytest.mark.each_release]
 QUESTION = "To confirm, add -e ovn_accept_format=8"
+# The inventory "small" from that release's recording of effects. It stays when a later release replaces the recording.
+OLDER_SITE = RECORDING.with_name("small-1.1.0.json.xz")
 
 
 @pytest.fixture
 def site(short_path, schema_root):
     if schema_root.name != SUITE:
         pytest.skip(f"recorded with the OVN of {SUITE}")
-    created = Site(short_path, PLACE, Baseline.load().deployments["small"], inputs.Case("update", accepts_format=False))
+    created = Site(short_path, PLACE, Baseline.load(OLDER_SITE).deployments["small"], inputs.Case("update", accepts_format=False))
     yield created
     created.stop()
 
