@@ -23,9 +23,11 @@ from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp
 
 import yaml
+from packaging.version import Version
 from pyroute2 import netns
 
 from ..support.chassis import Vswitchd
+from ..support.effects.inputs import version_of
 from ..support.northd import Northd
 from ..support.servers import Server
 from ..unit.compat.conftest import WITHOUT_DATABASE
@@ -122,6 +124,9 @@ class Recorder:
         self.has_format_9 = (self.source / "plugins/modules/network_backend.py").exists()
         if self.has_format_9:
             self._add_resources(self.facts["format_9"]["document"])
+        self.has_format_11 = Version(version_of(self.source)).major >= 2
+        if self.has_format_11:
+            self._add_format_11(self.facts["format_11"])
 
     def _add_resources(self, document: dict) -> None:
         for kind, resources in document.items():
@@ -132,6 +137,12 @@ class Recorder:
             {**added["pool_nic"], "instance": f"apps-10-10-0-{number}", "ipv4_address": f"10.10.0.{number}"} for number in range(65, 115)
         ]
         self._add_resources({**added["document"], "network_nics": nics})
+        dict(self.format_4["host_tasks"])["uplink"].update(added["uplink_options"])
+        self.format_4["host_tasks"] += added["host_tasks"]
+
+    def _add_format_11(self, added: dict) -> None:
+        self._add_resources(added["document"])
+        self.facts["changes"] += added["changes"]
         dict(self.format_4["host_tasks"])["uplink"].update(added["uplink_options"])
         self.format_4["host_tasks"] += added["host_tasks"]
 
@@ -158,7 +169,13 @@ class Recorder:
         northd = Northd(server, self.work, OVN)
         stack.callback(northd.stop)
         os.environ.update(OVN_NB_DB=server.endpoint, OVN_SB_DB=northd.southbound.endpoint)
+        for short, each in (("nb", server), ("sb", northd.southbound)):
+            for suffix in (".db", ".ctl", ".sock"):
+                (self.work / f"ovn{short}_db{suffix}").symlink_to(each.file.with_suffix(suffix))
         has_origins = any((self.source / "plugins/plugin_utils").rglob("prune.py"))
+        if self.has_format_11:
+            self._record_timers()
+            self._deploy_smaller_subnets()
         self.run("networks", **self.facts["document"], **({"origin": "inventory"} if has_origins else {}))
         self.run("topology", topology=self.facts["topology"], owner="topology", wait="sb")
         if self.has_format_9:
@@ -175,9 +192,6 @@ class Recorder:
             self.run("networks", **self.facts["questionable"])
             self.save(server, "questionable.db")
             return
-        for short, each in (("nb", server), ("sb", northd.southbound)):
-            for suffix in (".db", ".ctl", ".sock"):
-                (self.work / f"ovn{short}_db{suffix}").symlink_to(each.file.with_suffix(suffix))
         self.run("database_backup", database_folder=self.work, run_folder=self.work, folder=self.output, name="backup")
         for module, change in self.facts["changes"]:
             self.run(
@@ -196,6 +210,11 @@ class Recorder:
         if (self.source / "plugins/module_utils/tasks/gateway/temporary_rows.py").exists():
             self._record_format_10(server)
 
+    def _deploy_smaller_subnets(self) -> None:
+        document, added = self.facts["document"], self.facts["format_11"]
+        networks = [{**each, **added["earlier_subnets"]} if each["name"] == "grown" else each for each in document["networks"]]
+        self.run("networks", **{**document, "networks": networks}, origin="inventory", underlay=added["underlay"])
+
     def _record_format_10(self, server: Server) -> None:
         """These NICs have a file of their own, because their rows depend on the release of OVN."""
         facts = self.facts["format_10"]
@@ -206,6 +225,13 @@ class Recorder:
         environment = {**os.environ, "PYTHONPATH": str(self.work)}
         subprocess.run([sys.executable, "-c", INTERRUPTED_HANDOVER, server.endpoint], env=environment, check=True)
         self.save(server, "interrupted.db")
+
+    def _record_timers(self) -> None:
+        """Record the default services, and a backup of each series. Empty databases keep the archive small."""
+        command = [sys.executable, ROOT / "tests/tools/record_timers.py", self.output, self.work]
+        subprocess.run(command, env={**os.environ, "PYTHONPATH": str(self.work)}, check=True)
+        make_relocatable(self.output / "timers", "@ROOT@")
+        self.run("database_backup", database_folder=self.work, run_folder=self.work, folder=self.output / "backups")
 
     def _start_host(self, stack: ExitStack, setup: list[str]) -> Server:
         """Enter a new network namespace, and start Open vSwitch in it."""
@@ -272,6 +298,10 @@ class Recorder:
             script = FEATURES if (self.source / "plugins/plugin_utils/features").exists() else OPTIONAL_ROLES
             lines = subprocess.check_output([sys.executable, "-c", script], env={**os.environ, "PYTHONPATH": str(self.work)})
             (self.output / "optional-roles").write_bytes(lines)
+        if self.has_format_11:
+            run = {"progress_file": self.output / "upgrade.json", "run_id": self.facts["format_11"]["run_id"]}
+            self.run("upgrade_step", step="claim", **run)
+            self.run("upgrade_step", step="begin_maintenance", user_tasks=True, **run)
 
     def pki(self) -> None:
         """Record both CAs and a certificate of each."""

@@ -11,7 +11,7 @@ from __future__ import annotations
 import os
 import sys
 from pathlib import Path
-from unittest.mock import Mock
+from unittest.mock import MagicMock, Mock
 
 from ansible_collections.overlay.ovn.plugins.module_utils.connect import Connection
 from ansible_collections.overlay.ovn.plugins.module_utils.features.containers import restorer
@@ -36,7 +36,7 @@ def main(output: Path) -> None:
     sources = dict.fromkeys(firewalld_config._rich_rules("198.18.0.12", ["6081/udp"]), "198.18.0.12")
     firewalld_config._record(firewalld_config._wanted(zones, sources, ["br1"]))
 
-    site = Mock(db=Mock(credentials={}, northbound=["@NORTHBOUND@"]), resources=Mock(given=lambda _name: [ZONE]))
+    site = MagicMock(db=Mock(credentials={}, northbound=["@NORTHBOUND@"]), resources=Mock(given=lambda _name: [ZONE]))
     (output / "zones.json").write_text(DnsZone(site).manifest["content"], encoding="utf-8")
 
     restorer.SYSTEMD = restorer.UNITS = restorer.PROGRAMS = output

@@ -35,6 +35,10 @@ WITH_POOLS = LATER[3:]
 WITH_RESERVES = LATER[4:]
 # The releases that have the gateway handover, and promiscuous or migrating NICs on provider networks.
 WITH_HANDOVER = LATER[9:]
+# The releases that have DNS names, isolated managed bridges, claims of upgrade runs and default services.
+WITH_NAMES = LATER[10:]
+# The releases whose networks need the format update.
+OLDER_FORMAT = [FIRST, *LATER[:10]]
 # The recorded host modules that have no option ovs_connection.
 WITHOUT_DATABASE = ("published_ports", "_underlay_firewall")
 

@@ -268,6 +268,58 @@ format_10:
       - {network: lan-old, instance: settler, requested_chassis: host2}
   earlier_nic: {network: lan-old, instance: settler, requested_chassis: host1, migrate_to: host2}
 
+# Since 2.0.0: DNS names, last choices of gateway, direct routing, guest routes, the site's underlay, options of managed bridges, and a
+# run that has a host in maintenance. tests/tools/record_timers.py adds the default services and their backups.
+format_11:
+  underlay: {encap_mtu: 9000, encap_ip: 198.18.0.11, encap_ipsec: true}
+  # The recorder first creates the network "grown" with these subnets, so its health checks keep their source addresses.
+  earlier_subnets: {ipv4_address: 10.18.0.1/25, ipv6_address: "fd42:19::1/120", ipv6_dhcp: false}
+  document:
+    uplinks:
+      - {name: br2, type: bridge, managed: true, ipv4_address: 10.19.0.1/24, ipv4_ovn_ranges: [10.19.0.100-10.19.0.199],
+         host_metadata: true, host_routing: true}
+    networks:
+      - &shop {name: shop, network: UPLINK, chassis: [host1, host2, host3], chassis_last: [host1], allow_direct_routing: true,
+               ipv4_address: 10.15.0.1/24, ipv4_nat: true, ipv6_address: none}
+      - {<<: *shared, name: stock, network: UPLINK, ipv4_address: 10.16.0.1/24}
+      - {<<: *shared, name: dotted, network: UPLINK, ipv4_address: 10.17.0.1/24}
+      - {name: backend, ipv4_address: 10.23.0.1/24, ipv6_address: none}
+      - {<<: *red, name: grown, flavor: incus, ipv4_address: 10.18.0.1/24, ipv6_address: "fd42:19::1/64", ipv6_dhcp_stateful: true,
+         security_acls: []}
+    network_acls:
+      - {name: stock, ingress: [{action: allow, protocol: tcp, destination_port: "5432", source: 10.15.0.11}]}
+    network_peers:
+      - {network: shop, target_network: stock}
+      - {network: stock, target_network: dotted}
+    network_nics:
+      - {network: shop, instance: web, ipv4_address: 10.15.0.11, other_nics: isolated, dns_names: [front]}
+      - {network: backend, instance: web, name: eth1, ipv4_address: 10.23.0.11, other_nics: external}
+      - {network: stock, instance: db, ipv4_address: 10.16.0.11, security_acls: [stock], dns_names: [pg]}
+      - {network: dotted, instance: db1.db, ipv4_address: 10.17.0.11}
+      - {network: grown, instance: k1, ipv4_address: 10.18.0.11, ipv6_address: "fd42:19::11"}
+    network_forwards:
+      - {network: shop, listen_address: 10.15.0.200, target_address: 10.15.0.11, dns_names: [www]}
+    network_load_balancers:
+      - {network: grown, listen_address: 10.18.0.100, dns_names: [app], healthcheck: true,
+         backends: [{name: k1, target_address: 10.18.0.11}], ports: [{protocol: tcp, listen_port: "80", target_backend: [k1]}]}
+      - {network: grown, listen_address: "fd42:19::80", dns_names: [app], healthcheck: true,
+         backends: [{name: k1, target_address: "fd42:19::11"}], ports: [{protocol: tcp, listen_port: "80", target_backend: [k1]}]}
+  changes:
+    - - networks
+      - networks: [{<<: *shop, chassis_last: [host3], allow_direct_routing: false}]
+        network_nics: [{network: shop, instance: web, ipv4_address: 10.15.0.11, other_nics: none, dns_names: [back]}]
+        network_forwards: [{network: shop, listen_address: 10.15.0.200, state: absent}]
+  # Added to the options of the first managed bridge's uplink.
+  uplink_options: {bgp_peer_addresses: [198.18.0.1]}
+  host_tasks:
+    - - uplink
+      - name: br2
+        parent: br2
+        datapath_type: netdev
+        managed_bridge: {ipv4_address: 10.19.0.1/24, ipv4_ovn_ranges: [10.19.0.100-10.19.0.199], ipv4_nat: true,
+                         dns_nameservers: [198.18.0.1], host_metadata: true, host_routing: true}
+  run_id: 7@controller-12345678
+
 # Only 7779d40 accepted all of these.
 questionable:
   uplinks:

@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.databases impo
 
 from ...support.northd import Northd
 from ..document.conftest import Site
-from .conftest import FIRST, LATER, WITH_HANDOVER, WITH_RESERVES
+from .conftest import FIRST, LATER, OLDER_FORMAT, WITH_HANDOVER, WITH_RESERVES
 
 
 @pytest.fixture
@@ -65,6 +65,7 @@ def test_applying_the_same_input_performs_only_the_format_updates(release, site,
     assert_as_recorded(release, run)
 
 
+@pytest.mark.parametrize("release", OLDER_FORMAT, indirect=True)
 def test_one_task_converts_all_networks_from_their_stored_configuration(release, site, run, monkeypatch):
     before = site.rows()
     assert site.info()["older_networks"] == sorted(each["name"] for each in release.facts["networks_info"]["networks"])

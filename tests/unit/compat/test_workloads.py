@@ -12,10 +12,11 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.containers import docker_driver, podman_plugin
 from ansible_collections.overlay.ovn.plugins.module_utils.host.containers.records import find_nic
+from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import ACCEPT_FORMAT, LATER
 
 from ...support.chassis import Vswitchd
 from ...support.host_system import forwarding, sh, start
-from .conftest import WITH_CONTAINERS, WITH_HANDOVER, WITH_POOLS, WITH_RESERVES, WITHOUT_DATABASE
+from .conftest import WITH_CONTAINERS, WITH_HANDOVER, WITH_NAMES, WITH_POOLS, WITH_RESERVES, WITHOUT_DATABASE
 from .test_host import interfaces
 
 pytestmark = pytest.mark.once
@@ -109,7 +110,7 @@ def tasks(release, host, monkeypatch):
 
 
 @pytest.mark.parametrize("release", WITH_CONTAINERS, indirect=True)
-def test_a_recorded_host_serves_containers_and_can_be_cleaned_up(release, host, tasks, namespaces, run):
+def test_a_recorded_host_serves_containers_and_can_be_cleaned_up(release, host, tasks, namespaces, run, monkeypatch):
     container = namespaces.add()
     request = {"container_name": "s2", "network": {"name": "secure"}, "network_options": {"interface_name": "eth0"}}
     assert podman_plugin.setup(request, f"/run/netns/{container}")["dns_server_ips"] == ["10.8.0.1"]
@@ -129,6 +130,9 @@ def test_a_recorded_host_serves_containers_and_can_be_cleaned_up(release, host, 
             "198.18.0.11",
             "198.18.0.12",
         ]
+    if release.name in WITH_NAMES:
+        # A bridge that is already isolated stays so, even if the format update is postponed.
+        monkeypatch.setenv(ACCEPT_FORMAT, LATER)
 
     links = interfaces()
     for module, options in tasks:
@@ -136,6 +140,9 @@ def test_a_recorded_host_serves_containers_and_can_be_cleaned_up(release, host, 
         assert module != "published_ports" or result["changes"] == []
         assert not run(module, **options)["changed"]
     assert links.items() <= interfaces().items() and "dnat ip to 10.8.0.100" in sh("nft list ruleset")
+    if release.name in WITH_NAMES:
+        rules = sh("nft list ruleset")
+        assert rules.count("169.254.0.0/16") == rules.count("chain physical") == rules.count("tcp dport 179") == 1, "only br1 has these"
     assert json.loads(sh(f"ip -j -n {container} route show default"))[0]["gateway"] == "10.7.0.1"
 
     podman_plugin.teardown(request, f"/run/netns/{container}")
