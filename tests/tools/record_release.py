@@ -142,6 +142,7 @@ class Recorder:
 
     def _add_format_11(self, added: dict) -> None:
         self._add_resources(added["document"])
+        next(each for each in self.facts["document"]["uplinks"] if each["name"] == "br1").update(added["bridge_options"])
         self.facts["changes"] += added["changes"]
         dict(self.format_4["host_tasks"])["uplink"].update(added["uplink_options"])
         self.format_4["host_tasks"] += added["host_tasks"]
@@ -290,6 +291,12 @@ class Recorder:
         eventually(lambda: all(site.learned() for site in sites))
         for name, server in {**shared, **{site.name: site.nb for site in sites}}.items():
             self.save(server, f"{name}.db")
+        for site in sites if self.has_format_11 else ():
+            site.add_gateway(2)
+            site.add_gateway(3)
+            options = self.facts["format_11"]["peering_options"][site.name]
+            self.run("interconnect", site=site.name, peers=[site.entry], origin="inventory", **options, **site.connections())
+            self.save(site.nb, f"{site.name}-reserves.db")
 
     def host_records(self) -> None:
         """Record the progress of an unfinished upgrade and the list of optional features."""

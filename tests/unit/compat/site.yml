@@ -268,8 +268,9 @@ format_10:
       - {network: lan-old, instance: settler, requested_chassis: host2}
   earlier_nic: {network: lan-old, instance: settler, requested_chassis: host1, migrate_to: host2}
 
-# Since 2.0.0: DNS names, last choices of gateway, direct routing, guest routes, the site's underlay, options of managed bridges, and a
-# run that has a host in maintenance. tests/tools/record_timers.py adds the default services and their backups.
+# Since 2.0.0: DNS names, last choices of gateway, direct routing, guest routes, the site's underlay, options of managed bridges, the
+# witnesses and cold standbys of peerings between sites, and a run that has a host in maintenance. tests/tools/record_timers.py adds the
+# default services and their backups.
 format_11:
   underlay: {encap_mtu: 9000, encap_ip: 198.18.0.11, encap_ipsec: true}
   # The recorder first creates the network "grown" with these subnets, so its health checks keep their source addresses.
@@ -277,7 +278,7 @@ format_11:
   document:
     uplinks:
       - {name: br2, type: bridge, managed: true, ipv4_address: 10.19.0.1/24, ipv4_ovn_ranges: [10.19.0.100-10.19.0.199],
-         host_metadata: true, host_routing: true}
+         ipv4_nat: true, host_metadata: true, host_routing: true}
     networks:
       - &shop {name: shop, network: UPLINK, chassis: [host1, host2, host3], chassis_last: [host1], allow_direct_routing: true,
                ipv4_address: 10.15.0.1/24, ipv4_nat: true, ipv6_address: none}
@@ -309,7 +310,8 @@ format_11:
       - networks: [{<<: *shop, chassis_last: [host3], allow_direct_routing: false}]
         network_nics: [{network: shop, instance: web, ipv4_address: 10.15.0.11, other_nics: none, dns_names: [back]}]
         network_forwards: [{network: shop, listen_address: 10.15.0.200, state: absent}]
-  # Added to the options of the first managed bridge's uplink.
+  # Added to the first managed bridge: to its resource, which now requires this option, and to its task on the host.
+  bridge_options: {ipv4_nat: true}
   uplink_options: {bgp_peer_addresses: [198.18.0.1]}
   host_tasks:
     - - uplink
@@ -318,6 +320,10 @@ format_11:
         datapath_type: netdev
         managed_bridge: {ipv4_address: 10.19.0.1/24, ipv4_ovn_ranges: [10.19.0.100-10.19.0.199], ipv4_nat: true,
                          dns_nameservers: [198.18.0.1], host_metadata: true, host_routing: true}
+  # The options of the interconnect module by site, after each site has got two more chassis.
+  peering_options:
+    east: {gateways: [east1, east2], witnesses: [east3], central_chassis: east1}
+    west: {gateways: [west1, west2], cold_standby: true}
   run_id: 7@controller-12345678
 
 # Only 7779d40 accepted all of these.

@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.databases impo
 
 from ...support.northd import Northd
 from ..document.conftest import Site
-from .conftest import FIRST, LATER, OLDER_FORMAT, WITH_HANDOVER, WITH_RESERVES
+from .conftest import FIRST, LATER, OLDER_FORMAT, WITH_CONTAINERS, WITH_HANDOVER, WITH_RESERVES
 
 
 @pytest.fixture
@@ -50,7 +50,13 @@ def test_an_untouched_database_is_read_completely_and_has_no_drift(release, site
 def test_applying_the_same_input_performs_only_the_format_updates(release, site, run):
     tables = ("Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port", "HA_Chassis")
     before, updates = site.rows(*tables), site.info(owner="ansible")["format_updates"]
-    result = site.apply(release.facts["document"], strict=True)
+    # Before 2.0.0, a managed bridge could omit ipv4_nat. That is now a warning.
+    omits_nat = release.name in OLDER_FORMAT and release.name in WITH_CONTAINERS
+    if omits_nat:
+        with pytest.raises(InvalidInput) as caught:
+            site.apply(release.facts["document"], strict=True)
+        assert [fault.path for fault in caught.value.faults] == ["uplinks[1].ipv4_nat"]
+    result = site.apply(release.facts["document"], strict=not omits_nat)
     assert sorted(each["after_header"] for each in result["diff"]) == sorted(each["after_header"] for each in updates)
     after = site.rows(*tables)
     assert all(before[table].keys() <= rows.keys() for table, rows in after.items())

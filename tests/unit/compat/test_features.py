@@ -35,18 +35,23 @@ def test_recorded_addresses_stay_allocated_and_origins_allow_pruning(release: Re
     assert {each["name"] for each in orphans if each["status"] != "deleted"} == {"UPLINK", "routed"}
 
 
+def start_sites(release: Release, directory: Path, stack: ExitStack, suffix: str = "") -> list[Site]:
+    """Start the two recorded sites and the databases that they share. The suffix selects their northbound databases."""
+    shared = [
+        Server(directory, release.schemas, database, release.converted(file, database))
+        for file, database in (("ic_nb.db", "OVN_IC_Northbound"), ("ic_sb.db", "OVN_IC_Southbound"))
+    ]
+    for server in shared:
+        stack.callback(server.stop)
+    return [
+        Site(number, directory, release.schemas, shared, stack, release.converted(f"{name}{suffix}.db", "OVN_Northbound"))
+        for number, name in ((1, "east"), (2, "west"))
+    ]
+
+
 def test_a_recorded_peering_is_kept_and_can_be_pruned(release: Release, short_path: Path) -> None:
     with ExitStack() as stack:
-        shared = [
-            Server(short_path, release.schemas, database, release.converted(file, database))
-            for file, database in (("ic_nb.db", "OVN_IC_Northbound"), ("ic_sb.db", "OVN_IC_Southbound"))
-        ]
-        for server in shared:
-            stack.callback(server.stop)
-        sites = [
-            Site(number, short_path, release.schemas, shared, stack, release.converted(file, "OVN_Northbound"))
-            for number, file in ((1, "east.db"), (2, "west.db"))
-        ]
+        sites = start_sites(release, short_path, stack)
         for site in sites:
             site.add_gateway(1)
             result = site.run("interconnect", site=site.name, peers=[site.entry], origin="inventory")
@@ -56,7 +61,7 @@ def test_a_recorded_peering_is_kept_and_can_be_pruned(release: Release, short_pa
         eventually(lambda: sites[0].learned() == ["10.2.1.0/24", "fd42:2:1::/64"])
         for site in sites:
             site.run("interconnect", site=site.name, origin="inventory", prune=True)
-        assert not column(shared[0], "Transit_Switch") and not any(site.learned() for site in sites)
+        assert not column(sites[0].ic_nb, "Transit_Switch") and not any(site.learned() for site in sites)
 
 
 def test_a_recorded_upgrade_can_be_resumed_or_rolled_back(release: Release, run: Run) -> None:

@@ -89,5 +89,6 @@
 2.0.0:
   all:
     vars:
-      # A new network with external interfaces or tunnels must set this option.
+      # A new managed bridge with a private subnet, and a new network with external interfaces or tunnels, must set these options.
+      ovn_uplinks: [{amends: br0, ipv4_nat: true}]
       ovn_networks: [{amends: extended, ipv6_address: auto}]
