@@ -60,7 +60,11 @@
       - '^update: added \S+ /etc/systemd/system/\S*overlay-ovn-backup\.(service|timer): '
       - '^update: \S+ active units gained overlay-ovn-backup\.timer$'
       - 'host \S+ \S*(apt|package)\[.*\blogrotate\b'
+      - 'host \S+ apt\[\] lost name=\["ovn-central", "python3-ovsdbapp", "nftables"\]$'
       - 'row NB_Global\S* gained external_ids\.overlay_underlay='
+  - corrects: The explain playbook ran a module for each recent change.
+    differences:
+      - '^when-explain: host \S+ undo_history\[\S+\] gained export=true$'
   - corrects: Default actions let UDP to the DHCP ports of any address pass.
     differences:
       - '(added|removed) row ACL\[\S+ 200 .*udp\.dst == 67\)'
