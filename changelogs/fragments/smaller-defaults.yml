@@ -9,7 +9,9 @@ minor_changes:
   - pki_info - return ``issuers``.
 bugfixes:
   - network, networks - a new network gets the MTU of the site, which ``site`` stores with the new option ``underlay``, instead of 1442.
-  - "network - before OVN 23.06, ``flavor: incus`` defaults to ``l2proxy: dnat_and_snat``, because ``arp_proxy`` cannot work there."
+  - >-
+    network - ``flavor: incus`` defaults to ``l2proxy: dnat_and_snat``. With ``arp_proxy``, standby gateways attracted inbound traffic, and
+    nothing answered before OVN 23.06. Set ``l2proxy: arp_proxy`` to keep it.
   - undo playbook - with ``ovn_undo_since``, a deleted and recreated network loses its later gateways if a former one works.
   - status playbook - report a host certificate from an untrusted CA as ``certificate-untrusted``.
   - An unreachable DNS server no longer stops a playbook that only updates its records.

@@ -653,10 +653,9 @@ options:
     description:
       - How the network's router implements proxy ARP and proxy NDP on the uplink. Applies only if the uplink has
         C(ovn_ingress_mode=l2proxy).
-      - V(dnat_and_snat) creates a NAT rule that maps each proxied address to itself. This is the default with O(flavor=lxd), and is
-        recommended for networks with several gateway chassis.
-      - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port. It requires OVN 23.06 or later, where it is the default
-        with O(flavor=incus).
+      - V(dnat_and_snat), the default, creates a NAT rule that maps each proxied address to itself.
+      - V(arp_proxy) uses the C(arp_proxy) option of a logical switch port, as Incus does. It requires OVN 23.06 or later, and suits only
+        networks with one gateway chassis.
       - On an uplink with C(shared_switch), the router always uses V(dnat_and_snat).
     type: str
     choices: [dnat_and_snat, arp_proxy]

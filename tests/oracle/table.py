@@ -52,6 +52,8 @@ HUSHED = ("ACL, Logical_Switch", "With `ovn_ingress_mode: l2proxy`, `dnat_and_sn
           "detection fails. The collection adds an ACL that keeps ARP requests for these addresses from reaching the router.")
 # What is chosen, allowed or refused: no row of a recording shows it, or all of them do.
 BESIDE = [
+    ("NAT, Logical_Switch_Port", "`l2proxy` defaults to `dnat_and_snat` for both flavors. Incus uses `arp_proxy`, with which standby "
+     "gateways attract inbound traffic."),
     ("Port_Group, ACL", "Egress rules, stateless rules and rules that name an ACL have a copy for each network, in the port group "
      "`GROUP__NETWORK`. A copy matches only the addresses of NICs in its own network and its peers, and the fallback rule at priority 0 "
      "matches logical ports. Incus matches the addresses of all NICs that use the ACL, which can select the wrong NIC if unrelated "

@@ -89,6 +89,27 @@ def test_taking_over_changes_only_what_is_meant_to_differ(daemon, case, northbou
     assert not run_change(TaskOptions.of(params, True), change, adopt=True)[0]["changed"]
 
 
+def test_taking_over_from_incus_replaces_arp_proxy_by_default(northbound, monkeypatch):
+    monkeypatch.setenv("OVN_ACCEPT_FORMAT", "8")
+    phases = next(case for case in cases("incus") if case.path.stem == "51-nic-static").document["phases"]
+    replay, theirs = replay_of("incus"), phases["b-started"]["northbound"]
+    for name in list(phases)[: list(phases).index("b-started") + 1]:
+        for command in phases[name]["commands"]:
+            replay.run(command)
+    del replay.get("networks", "net1")["l2proxy"]
+    northbound.session().commit(insertions(northbound.session().schema, _with_real_eui64(theirs)))
+    proxied = _proxied(rows(northbound))
+    options = TaskOptions.of({**parameters(northbound), "wait": "none"}, False)
+    done, _compiled = run_change(options, taken_over(replay, "incus", theirs).change(), adopt=True)
+    after = rows(northbound)
+    assert proxied and {row["external_ip"] for row in after["NAT"] if row["type"] == "dnat_and_snat"} == proxied
+    assert not _proxied(after) and "l2proxy" not in str(done.get("format_changes"))
+
+
+def _proxied(tables: dict) -> set[str]:
+    return {word.partition("/")[0] for row in tables["Logical_Switch_Port"] for word in row["options"].get("arp_proxy", "").split()}
+
+
 def _with_real_eui64(tables: dict) -> dict:
     """Replace the placeholder in each dynamic IPv6 address with the interface identifier of the port's MAC address."""
     text = json.dumps(tables)

@@ -8,13 +8,9 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Unreachable
-from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import FORMAT
-from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import ACCEPT_FORMAT
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document import compiler
-from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import recollection
 
 from ...support.cloud import UPLINK
-from .test_format_update import make_older
 
 NETWORK = {"name": "net1", "network": "UPLINK", "ipv4_address": "10.10.1.1/24", "ipv4_nat": True}
 LAN = {"networks": [{**NETWORK, "bridge_external_interfaces": [{"chassis": "host1", "name": "eth2"}]}]}
@@ -76,22 +72,3 @@ def test_a_new_listener_must_not_take_the_target_of_another(site):
     with pytest.raises(InvalidInput) as error:
         site.apply({"network_forwards": [INNER]})
     assert [each.path for each in error.value.faults] == ["network_forwards[0].listen_address"]
-
-
-@pytest.mark.each_release
-def test_the_flavor_incus_uses_arp_proxy_only_where_it_works(site, database, monkeypatch):
-    network = {**NETWORK, "flavor": "incus", "ipv4_address": "198.19.0.1/26", "ipv4_nat": False, "ipv6_address": "none"}
-    uplink = {**UPLINK, "ipv4_routes": ["198.19.0.0/24"]}
-    resources = {"uplinks": [uplink], "networks": [network], "network_nics": [{"network": "net1", "instance": "c1"}]}
-    with monkeypatch.context() as patch:
-        patch.delitem(recollection.OPTIONAL_KEYS, "arp_proxy")
-        site.apply(resources)
-    make_older(database)
-    is_old = "tier" not in database.nbctl("--if-exists", "--format=csv", "list", "ACL")
-    listed = site.apply(resources, check=True).get("format_changes", [])
-    assert any("l2proxy" in line for line in listed) == is_old
-    monkeypatch.setenv(ACCEPT_FORMAT, FORMAT[1])
-    site.apply(resources)
-    assert any(row["options"].get("arp_proxy") for row in database.rows("Logical_Switch_Port")) != is_old
-    assert any(row["type"] == "dnat_and_snat" for row in database.rows("NAT")) == is_old
-    assert not site.apply(resources)["changed"]

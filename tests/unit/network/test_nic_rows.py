@@ -138,7 +138,7 @@ def test_each_address_of_an_external_route_is_answered_for_even_when_the_network
     assert [key[1] for key in keys(world, "NAT")] == ["198.18.2.8", "198.18.2.9", "198.18.2.10", "198.18.2.11"]
 
 
-@pytest.mark.parametrize("network", [PROXY, {"flavor": "incus"}])
+@pytest.mark.parametrize("network", [PROXY, {**PROXY, "flavor": "incus"}])
 def test_or_one_list_at_the_routers_port_has_them_all(network):
     world = make_world(nic(**FIXED, ipv4_routes_external=["198.18.2.8/30"]), network=network)
     assert proxied(world) == f"10.10.1.50/32 198.18.2.8/30 {EUI}/128"

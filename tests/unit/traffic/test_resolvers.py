@@ -65,7 +65,7 @@ def assert_traffic(world, allowed, blocked=()):
 @EACH_FLAVOR
 def test_an_earlier_site_gains_its_resolvers_under_open_connections(world, database, flavor):
     servers, acl = [*INSIDE, *REMOTE.values()], {"name": "closed", "flavor": flavor}
-    config = site(flavor, nat=False, dns_nameservers=servers, dns_mode="none", l2proxy="dnat_and_snat")
+    config = site(flavor, nat=False, dns_nameservers=servers, dns_mode="none")
     config |= {"network_acls": [acl], "network_nics": [*NICS, nic("a1", 12), nic("a1", 13)]}
     world.apply(**config)
     added = [row["_uuid"] for row in database.rows("ACL") if row["priority"] == RESOLVER_PRIORITY]

@@ -65,7 +65,7 @@ def test_only_supported_options_are_written(unsupported):
     site = {**SITE, "networks": [network("a1", network="UPLINK", ipv4_nat=False, ipv6_address="none", ipv6_dhcp_stateful=False)]}
     rows = compiled(site, {"network_nics": [nic("a1", 10, ipv6_address=None)]}, balancer(10), unsupported=frozenset(unsupported)).want.rows
     missing = {key for key in OPTIONAL_KEYS if key not in str([row.columns.get("options") for row in rows])}
-    of_other_features = {"northd-backoff-interval-ms", "fdb_age_threshold", "disable_garp_rarp", "lsp_learn_fdb", "arp_proxy"}
+    of_other_features = {"northd-backoff-interval-ms", "fdb_age_threshold", "disable_garp_rarp", "lsp_learn_fdb"}
     assert missing == {*unsupported, *of_other_features}
 
 

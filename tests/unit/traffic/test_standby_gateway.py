@@ -23,8 +23,8 @@ AGING = 4
 
 
 class TwoGateways:
-    def __init__(self, world, versions, shared):
-        self.world, self.versions = world, versions
+    def __init__(self, world, versions, shared, **options):
+        self.world, self.versions, self.options = world, versions, options
         self.hosts = {each.name: each for each in world.fabric._cabling[0]}
         self.uplink = {key: value for key, value in UPLINK.items() if not key.startswith("ipv") or int(key[3]) in versions}
         world.fabric.extend_uplink()
@@ -42,7 +42,7 @@ class TwoGateways:
         self.inbound = [Request(OUTSIDE, "tcp", ADDRESSES[each][0], 80) for each in versions]
 
     def _network(self, *order):
-        return network("a1", **{**uplinked(nat=True), "chassis": sorted(order), "chassis_order": list(order)})
+        return network("a1", **{**uplinked(nat=True), **self.options, "chassis": sorted(order), "chassis_order": list(order)})
 
     def _wait_until_active(self, active, standby):
         for one, other in ((active, standby), (standby, active)):
@@ -89,3 +89,10 @@ def test_only_the_active_gateway_sends_as_the_router(world, versions, shared):
     site.use_bindings("a1h10", AGING)
     assert site.sent_as_router("hv1") > before
     assert all(world.send(site.inbound).values())
+
+
+def test_only_the_active_gateway_answers_for_the_instances_of_an_incus_network(world):
+    site = TwoGateways(world, (4, 6), False, flavor="incus", ipv4_nat=False, ipv6_nat=False)
+    before = site.sent_as_router("hv1")
+    assert all(world.send([Request(OUTSIDE, "tcp", each, 80) for each in ("10.0.1.10", "fd42:10:1::10")]).values())
+    assert site.sent_as_router("hv1") == before

@@ -16,6 +16,7 @@ from ...support.long import rounds
 from ...support.tenants import network, nic, uplinked
 from ..acl.comparison import snapshot
 from ..document.conftest import Site
+from ..document.test_proxy_method import store_as_earlier_default
 from .model import REMOTE, Request
 from .random_sites import UPLINK
 from .test_cases import LONG
@@ -268,3 +269,27 @@ def test_the_default_proxy_works_and_arp_proxy_warns_if_it_does_not(world, l2pro
     works, request = "l2proxy" not in str(result.get("warnings")), Request(OUTSIDE, "tcp", "10.0.1.10", 80)
     assert bool(world.send([request], {request} if works else set())[request]) == works
     assert works or l2proxy
+
+
+@pytest.mark.each_release
+def test_inbound_traffic_continues_when_the_update_replaces_arp_proxy(world, database):
+    routed = "198.18.7.8"
+    uplink = {**UPLINK, "ipv4_routes": [*UPLINK["ipv4_routes"], f"{routed}/30"]}
+    resources = {
+        "network_nics": [nic("a1", 10), nic("a1", 11, ipv4_routes_external=[f"{routed}/30"])],
+        "network_forwards": [{"network": "a1", "listen_address": "198.18.1.200", "target_address": "10.0.1.11"}],
+    }
+    result = world.apply(**site("incus", uplink=uplink, nat=False, l2proxy="arp_proxy"), **resources)
+    if "l2proxy" in str(result.get("warnings")):
+        pytest.skip("requires OVN 23.06")
+    hold(world.machines["a1h11"], [routed])
+    store_as_earlier_default(database)
+    inbound = [Request(OUTSIDE, "tcp", each, 80) for each in ("10.0.1.10", "fd42:10:1::10", "10.0.1.11", routed, "198.18.1.200")]
+    streams = [Request(*each[:4], f"stream{number}") for number, each in enumerate(inbound)]
+    before = world.send(streams)
+
+    assert world.apply(**site("incus", uplink=uplink, nat=False), **resources)["changed"]
+    assert all(before.values()) and world.send(streams) == before
+    world.tell_all("close")
+    world.machines[OUTSIDE].run("ip neighbor flush dev eth0")
+    assert all(world.send(inbound).values())

@@ -19,7 +19,7 @@ from ..base.addresses import Address, Interface, Prefix, eui64, free, free_subne
 from ..base.reading import Reading
 from ..state.document import Document, Network, Observed
 from ..state.looks import Looks
-from ..state.settings import ARP_PROXY, DNAT_AND_SNAT, Settings
+from ..state.settings import Settings
 from ..state.uplink import Gateway, Uplink
 from .options import ISOLATED, read_network
 from .underlay import site_underlay
@@ -34,8 +34,7 @@ def allocate(settings: Settings, taken: Callable[[], Iterable[Prefix]], former: 
     # The instances of a network that is restored or taken over already have an MTU.
     is_new = not (is_restored or settings.names.internal_router_port in observed.ports)
     known = former.options if former else site_underlay(observed) if is_new else {}
-    decided = {**_subnets(settings, taken, former, observed, reading), **_hwaddr(settings, former, observed), **_underlay(settings, known),
-               **_l2proxy(settings, observed)}
+    decided = {**_subnets(settings, taken, former, observed, reading), **_hwaddr(settings, former, observed), **_underlay(settings, known)}
     if not decided:
         return settings
     uplink = settings.uplink or settings.provider
@@ -89,12 +88,6 @@ def _hwaddr(settings: Settings, former: Settings | None, observed: Observed) -> 
     kept = former.options.get(option) if former else observed.macs.get(settings.names.internal_router_port)
     given = settings.options.get(option) or (former is None and settings.options.get("bridge_hwaddr"))
     return {option: kept} if kept and kept != settings.mac and not given else {}
-
-
-def _l2proxy(settings: Settings, observed: Observed) -> dict[str, str]:
-    """Replace the default of the flavor incus on a release whose arp_proxy does not answer the uplink."""
-    is_default = settings.proxy == ARP_PROXY and not settings.options.get("l2proxy")
-    return {"l2proxy": DNAT_AND_SNAT} if is_default and ARP_PROXY in observed.unsupported else {}
 
 
 def _underlay(settings: Settings, known: Mapping) -> dict:

@@ -18,9 +18,7 @@ from ..base.reading import Reading
 from ..nic.dhcp import read_dhcp_options
 from ..state.reserves import RESERVE_OPTIONS
 from ..state.settings import (
-    ARP_PROXY,
     DNAT_AND_SNAT,
-    INCUS,
     IPV6_MIN_MTU,
     LXD,
     MTU_RANGE,
@@ -94,7 +92,7 @@ class _NetworkReader:
             dhcp_options={version: read_dhcp_options(self.reading, version) for version in (4, 6)},
             snooping=self.get("bridge_multicast_snooping"),
             relay=self.get("bridge_multicast_relay"),
-            l2proxy=self.get("l2proxy") or (ARP_PROXY if self.get("flavor") == INCUS else DNAT_AND_SNAT),
+            l2proxy=self.get("l2proxy") or DNAT_AND_SNAT,
             allows_direct_routing=bool(self.get("allow_direct_routing")),
             external_ports=self._external_ports(),
             tunnel_ports=tuple(dict.fromkeys(port for each in self.get("tunnels", ()) for port in names.tunnel_ports(each))),

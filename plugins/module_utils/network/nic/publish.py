@@ -23,7 +23,7 @@ def publication_rows(here: Addressing, before: Addressing | None, refs: Refs) ->
 
 def withdrawal_rows(before: Addressing, settings: Settings) -> list[Row]:
     """What a NIC that goes leaves in the list of all NICs."""
-    return _list(settings, Words(remove=_words(before)))
+    return _list(settings, Words(remove=_possible_words(before)))
 
 
 def may_be_translated(here: Addressing) -> bool:
@@ -58,11 +58,17 @@ def _nat(here: Addressing, refs: Refs, kind: str, outer: str, inner: str, *, sta
 
 def _proxied(here: Addressing, before: Addressing | None) -> list[Row]:
     add = _words(here)
-    return _list(here.settings, Words(add, (_words(before) if before else frozenset()) - add))
+    possible = _possible_words(here) | (_possible_words(before) if before else frozenset())
+    return _list(here.settings, Words(add, possible - add))
 
 
 def _words(here: Addressing) -> frozenset[str]:
     return frozenset(map(str, here.published)) if here.settings.proxy == ARP_PROXY else frozenset()
+
+
+def _possible_words(here: Addressing) -> frozenset[str]:
+    """Return what the list may hold for the NIC. Incus, and earlier releases with that flavor, use arp_proxy by default."""
+    return frozenset(map(str, here.published)) if here.settings.is_incus and here.settings.proxy else _words(here)
 
 
 def _list(settings: Settings, words: Words) -> list[Row]:

@@ -170,7 +170,6 @@ class Converter(Mapper):
             "name": self._name("network", *key_of(network)),
             "base_name": self.source.base_name(network),
             "flavor": product,
-            "l2proxy": "dnat_and_snat" if product == "incus" and self.source.version <= (7, 0, 0) else None,
             "description": network["description"],
             "bridge.hwaddr": network["hwaddr"],
             "dns.domain": product,

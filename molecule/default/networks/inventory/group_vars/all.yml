@@ -96,6 +96,7 @@ document:
     # The same as Incus does it: one list of addresses instead of a translation of each to itself.
     - name: proxied
       flavor: incus
+      l2proxy: arp_proxy
       network: UPLINK
       chassis: [host1, host2]
       ipv4_address: 10.50.2.1/24
