@@ -35,9 +35,10 @@ def site(nics: list[dict[str, Any]], balancer: dict[str, Any]) -> dict[str, Any]
     return {**SITE, "network_nics": nics, "network_load_balancers": [{"network": "net1", "listen_address": "198.18.3.20", **balancer}]}
 
 
-@pytest.mark.parametrize(("balancer", "option"), [(pool(), "pools"), (BACKENDS, "healthcheck")])
-def test_a_new_mixed_health_check_is_rejected(balancer: dict[str, Any], option: str) -> None:
-    assert list(faults(site(MIXED, balancer))) == [f"network_load_balancers[0].{option}"]
+@pytest.mark.parametrize(("balancer", "option", "place"), [(pool(), "pools", "in the pool"), (BACKENDS, "healthcheck", "on the load")])
+def test_a_new_mixed_health_check_is_rejected(balancer: dict[str, Any], option: str, place: str) -> None:
+    ((path, message),) = faults(site(MIXED, balancer)).items()
+    assert path == f"network_load_balancers[0].{option}" and place in message
 
 
 @pytest.mark.parametrize(

@@ -65,10 +65,11 @@ def _excluded_backends(network: str, listed: Collection[Address], document: Docu
         if not (isinstance(balancer, LoadBalancer) and balancer.is_probed):
             continue
         resource = balancer.kind, balancer.identity
+        place = "in the pool" if balancer.pools else "on the load balancer"
         for nic in newly_excluded(balancer, document):
             message = (
                 f"instance {nic.instance} has the hosts {nic.chassis}, but OVN's health checks reach only the first. On the others, it "
-                f"would get no traffic from {balancer.title}. Set healthcheck: false for these backends, or give the instance one host."
+                f"would get no traffic from {balancer.title}. Set healthcheck: false {place}, or give the instance one host."
             )
             if resource in listed:
                 yield Problem(resource, "pools" if balancer.pools else "healthcheck", message, is_deployed=False)
