@@ -95,6 +95,16 @@ def test_only_a_common_acl_opened_a_nic_in_a_peer_network() -> None:
     assert any("a1h10" in line and named(line)[-1] == "a2h12" for line in lines(closed_receivers, config))
 
 
+def test_a_remedy_that_also_admits_peers_is_marked() -> None:
+    def is_marked(config: dict[str, list[dict]]) -> bool:
+        (line,) = lines(closed_receivers, config)
+        return "peers" in line
+
+    assert is_marked(site_with(ALLOW)) and is_marked(site_with(**LENIENT))
+    assert not is_marked({**site_with(ALLOW), "network_peers": []})
+    assert not is_marked(site_with({**ALLOW, "source": ["10.0.1.10"]}))
+
+
 def test_rules_with_the_same_path_share_a_line_that_names_the_acls_to_change() -> None:
     (line,) = lines(closed_receivers, site_with({**ALLOW, **HTTP}, {**ALLOW, "protocol": "udp"}))
     assert [yaml.safe_load(each)["protocol"] for each in re.findall("{.*?}", line)] == ["tcp", "udp"]
@@ -155,7 +165,9 @@ def test_reversed_rules_are_listed_if_they_can_conflict() -> None:
 
 
 def test_stateless_rules_are_listed() -> None:
-    assert [len(lines(tracked_stateless_rules, site_with({"action": action}))) for action in ("allow", "allow-stateless")] == [0, 1]
+    assert lines(tracked_stateless_rules, site_with(ALLOW)) == []
+    (line,) = lines(tracked_stateless_rules, site_with({"action": "allow-stateless"}))
+    assert "open now" in line
 
 
 def test_the_update_stops_for_a_closed_path_and_for_custom_rules_that_change_rank(database, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -73,8 +73,8 @@ def tracked_stateless_rules(update: Update) -> Iterator[str]:
             if any(rule.is_stateless for rule in acl.enabled_rules):
                 yield (
                     f"In network {network.name}, the allow-stateless rules of ACL {acl.name} no longer disable connection tracking at the "
-                    "NIC at the other end, which then drops TCP of which it sees only one direction. To keep such connections, give that "
-                    "NIC allow-stateless rules too."
+                    "NIC at the other end, which then drops TCP of which it sees only one direction, and can break connections that are "
+                    "open now. To keep them, give that NIC allow-stateless rules too."
                 )
 
 

@@ -81,7 +81,10 @@ class Receivers:
                 yield self._line("the default egress action allow", self._path(senders, closed), [wanted])
 
     def _line(self, cause: str, path: str, wanted: list[Rule]) -> str:
-        return f"In network {self.network.name}, {cause} no longer lets {path}: {', '.join(dict.fromkeys(map(_as_yaml, wanted)))}."
+        line = f"In network {self.network.name}, {cause} no longer lets {path}: {', '.join(dict.fromkeys(map(_as_yaml, wanted)))}."
+        if any(rule.named_acls for rule in wanted) and any(peer_networks(self.network, self.document)):
+            line += " An ACL name can also open new paths between peers, so use addresses to avoid that."
+        return line
 
     def _path(self, senders: list[Nic], receivers: list[Nic]) -> str:
         """Describe the connections that close. A long list of NICs is cut short, so the remedy names the narrowest ACL of each receiver."""
