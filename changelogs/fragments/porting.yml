@@ -20,19 +20,22 @@ breaking_changes:
     (``ovn_uplink_failover: false``), daily backups (``ovn_central_backup_schedule: false``), and the zones of hosts in ``ovn_dns``
     (``ovn_dns_auto_update: false``). Removing the schedule, or ``shared_switch: true``, now keeps the deployed value.
   - >-
-    Check the inventory with ``validate`` and ``site --check``, whose errors give the remedy. Quote values that YAML converts, such as
-    ``010`` and ``20:21``. Omit empty addresses and ports of ACL rules. Correct misspelt boolean variables and malformed zone records.
+    Check the inventory with ``validate`` and ``site --check``, whose errors give the remedy. ``validate`` treats every resource as new,
+    so it also rejects some that ``site`` keeps with a warning. Quote values that YAML converts, such as ``010`` and ``20:21``.
+    Omit empty addresses and ports of ACL rules. Correct misspelt boolean variables and malformed zone records.
     Set ``ovn_tls: false`` to keep plain TCP, ``ipv4_nat`` or ``ipv6_nat`` for your own subnets and managed bridges, and ``ipv6_address``
     for new external interfaces. ACLs need ``geneve`` in ``ovn_encap_type``. A new target cannot be another forward or load balancer.
   - >-
     Confirm the update with ``site -e ovn_accept_format=8``, or ``OVN_ACCEPT_FORMAT=8`` in the environment of module tasks. First,
     ``site --check`` **lists which of the following effects apply to your site.** Until you confirm, other changes to the networks ask too,
-    and ``drift`` does not report their rows. Afterwards, earlier releases refuse to change the site.
+    and ``drift`` does not report their rows. Afterwards, earlier releases refuse to change the site. Restoring an earlier backup
+    reopens the closed paths until you confirm again.
   - >-
     Effect on ACLs - a NIC with an ACL receives only what its own ingress rules allow, even from a sender whose egress rule allows it. Add
-    the ingress rule that the list names. To log blocked packets, set ``security_acls_default_ingress_logged`` on the receiver. Give
-    ``allow-stateless`` rules to both ends. With ``flavor: incus``, narrow a blocking rule for broadcasts instead of allowing an exception.
-    Give your low-level rules a priority above 150.
+    the ingress rule that the list names, with addresses as its source if peers must stay blocked. To log blocked packets, set
+    ``security_acls_default_ingress_logged`` on the receiver. Give ``allow-stateless`` rules to both ends, or their open connections can
+    break. With ``flavor: incus``, narrow a blocking rule for broadcasts instead of allowing an exception. Give your low-level rules a
+    priority above 150.
   - >-
     Effect on default actions - those of a network also apply to NICs without an ACL, so move them to the other NICs to keep these open.
     A pool with a blocking default needs ``allow_published_ports: true`` for Docker's ``-p``. Allow a DHCP server in another subnet explicitly.
