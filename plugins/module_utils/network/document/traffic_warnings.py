@@ -22,14 +22,12 @@ from ..state.listener import Listener
 from ..state.nic import Nic
 from ..state.nic_addresses import has_port_security
 from ..state.nic_addressing import addressing
-from ..state.settings import ARP_PROXY
+from ..state.settings import ARP_PROXY, UPLINK_ARP_PROXY
 
 # Linux chooses source ports from 32768, and other systems from 49152.
 FIRST_EPHEMERAL_PORT = 32768
 # A single port, such as WireGuard's, affects about one connection in 28,000.
 MANY_PORTS = 10
-# The first release that applies arp_proxy to requests from a localnet port.
-UPLINK_ARP_PROXY = (23, 6)
 # Half of what a broadcast reaches within the 4,096 resubmits of Open vSwitch. The rest is left for the uplink's routers.
 MANY_PROVIDER_NICS = 100
 # Each further provider network of the uplink takes as many resubmits as this number of NICs.

@@ -13,6 +13,8 @@ from .uplink import Uplink
 
 LXD, INCUS = "lxd", "incus"
 DNAT_AND_SNAT, ARP_PROXY = "dnat_and_snat", "arp_proxy"
+# The first release that applies arp_proxy to requests from a localnet port.
+UPLINK_ARP_PROXY = (23, 6)
 ETHERNET_MTU = 1500
 IPV6_MIN_MTU = 1280
 MTU_RANGE = range(68, 16385)

@@ -7,10 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ..document.traffic_warnings import UPLINK_ARP_PROXY
 from ..listener.health import northd_release
 from ..state.document import Network
-from ..state.settings import ARP_PROXY, DNAT_AND_SNAT
+from ..state.settings import ARP_PROXY, DNAT_AND_SNAT, UPLINK_ARP_PROXY
 from .nic_names import nic_names
 from .update import Update
 
