@@ -42,6 +42,7 @@ DHCP = {
     "dns_domain": "lan",
     "dns_search": ["lan", "example.com"],
     "ipv6_address": "fd42:173::1/64",
+    "ipv6_nat": False,
     "ipv6_dhcp_stateful": True,
     "ipv6_dhcp_ranges": ["fd42:173::10-fd42:173::10"],
     "raw_dnsmasq": "host-record=raw.lan,10.1.2.3",
