@@ -11,7 +11,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, OvnError
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links import executor
-from ansible_collections.overlay.ovn.plugins.module_utils.host.links.actions import SetLink
+from ansible_collections.overlay.ovn.plugins.module_utils.host.links.actions import DeleteLink, SetLink
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.links import HostError
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import nic_link, uplink_pair
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
@@ -124,6 +124,34 @@ def test_one_that_is_killed_before_its_link_is_marked_is_known(ready, namespaces
         monkeypatch.setitem(executor.VERBS, SetLink, real)
         ready.run("nic", **{"iface_id": "a", "netns": space, "name": "n0", **end})
     assert links() == before | {"n0"} and list(guests(space).values()) == ["eth0"]
+
+
+@pytest.mark.parametrize(("kind", "state"), [("veth", "absent"), ("veth", "present"), ("tap", "absent")])
+def test_an_unmarked_link_is_deleted_after_its_replacement_was_interrupted(ready, namespaces, monkeypatch, kind, state):
+    """The first task stops before it marks its link. The second one renames that link and stops before it deletes it."""
+    first, second = namespaces.add(), namespaces.add()
+    before = links()
+
+    def killed(found, action):
+        raise KeyboardInterrupt
+
+    for action, space in ((SetLink, first), (DeleteLink, second)):
+        with monkeypatch.context() as patch, pytest.raises(KeyboardInterrupt):
+            patch.setitem(executor.VERBS, action, killed)
+            ready.run("nic", iface_id="a", type=kind, netns=space, name="n0")
+    assert len(links() - before) == 2
+    ready.four_steps("nic", iface_id="a", type=kind, netns=second, name="n0", state=state)
+    assert links() - before == ({"n0"} if state == "present" else set())
+    assert not guests(first)
+
+
+def test_a_rollback_leaves_an_unmarked_link_unmarked(ready):
+    name = second_name(ready)
+    ip("tuntap", "add", "mode", "tap", "name", nic_link("a"))
+    before = link(nic_link("a"))
+    with pytest.raises(OvnError, match="were rolled back"):
+        ready.run("nic", iface_id="a", type="tap", name=name)
+    assert link(nic_link("a")) == before
 
 
 def test_settings_of_others_survive_a_link_that_is_made_anew(ready, namespaces):

@@ -11,7 +11,7 @@ from dataclasses import replace
 from ...errors import sure
 from ..links.actions import Netns, SetLink, Step
 from ..links.links import Link
-from ..links.names import aside_name, nic_link
+from ..links.names import aside_name, nic_link, read_nic_alias
 from .spec import Nic
 from .state import Namespace, State
 
@@ -33,7 +33,7 @@ def _hosts(nics: Nics) -> tuple[Nics, Steps]:
     wanted = {name for nic, state in coming if state.host in (None, *state.leaving) for name in (nic.name, nic_link(nic.iface_id))}
     wanted |= {nic.name for nic, _state in coming}
     moved = {link.index: _moved(link) for _nic, state in nics for link in state.leaving if link.name in wanted}
-    steps = [(nic, _step(link, None)) for nic, state in nics for link in state.leaving if link.index in moved]
+    steps = [(nic, _host_step(nic, link)) for nic, state in nics for link in state.leaving if link.index in moved]
     return [(nic, _without(state, moved)) for nic, state in nics], steps
 
 
@@ -69,6 +69,16 @@ def _beside(state: State, namespace: Namespace, moved: dict[int, Link]) -> State
 
 def _moved(link: Link) -> Link:
     return replace(link, name=aside_name(link.index), up=False)
+
+
+def _host_step(nic: Nic, link: Link) -> Step:
+    """Mark an unmarked link before renaming it. Otherwise, no later task would recognize it if this one is interrupted."""
+    step = _step(link, None)
+    if read_nic_alias(link.alias):
+        return step
+    actions = (SetLink(link.name, alias=nic.alias), *step.actions)
+    undo = (*step.undo, SetLink(link.name, alias=link.alias or ""))
+    return Step(step.label, {**step.before, "alias": link.alias}, {**step.after, "alias": nic.alias}, actions, undo)
 
 
 def _step(link: Link, netns: Netns | None) -> Step:
