@@ -251,10 +251,10 @@ def _plan_and_apply(*confirmation: str) -> tuple[dict[str, Any], dict[str, Any]]
 
 
 def _changes(plan: dict[str, Any]) -> dict[str, Any]:
-    """Return the counts, and the lines that name the changes of networks, gateways and hosts."""
+    """Return the counts, and the lines that name the changes of networks, gateways and hosts. Hosts finish a step in any order."""
     return {
         **{key: plan[key] for key in ("changed", "add", "change", "destroy")},
-        "lines": [line for line in plan["lines"] if re.match(r"Networks|Gateways|host\d", line)],
+        "lines": sorted(line for line in plan["lines"] if re.match(r"Networks|Gateways|host\d", line)),
     }
 
 
