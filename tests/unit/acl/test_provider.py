@@ -73,6 +73,29 @@ def test_random_sites_follow_the_model(site, fabric, monkeypatch, seed):
         assert not found, "\n".join([*found, json.dumps(config)])
 
 
+@pytest.mark.parametrize("states", [("enabled", "logged"), ("logged", "enabled"), ("logged", "logged")], ids="+".join)
+@pytest.mark.parametrize(("direction", "side"), [("ingress", "source"), ("egress", "destination")])
+def test_rules_that_name_acls_with_the_same_nics_share_a_row(site, direction, side, states):
+    rules = [{**ALLOW, side: [name], "state": state} for name, state in zip(("one", "two"), states)]
+    acls = [{"name": "web", direction: rules, "log_rate_limit": 5}, {"name": "one"}, {"name": "two"}]
+    member = nic("a1", 11, "one", "two")
+    config = {"uplinks": [LAN], "networks": [NETWORK], "network_acls": acls, "network_nics": [nic("a1", 10, "web"), member]}
+    logs = [(True, f"overlay_acl_web-{direction}-{index}", "overlay-log-acl-overlay_acl_web") for index in (0, 1)]
+    separate = [log if state == "logged" else (False, None, None) for log, state in zip(logs, states)]
+
+    def rows():
+        found = [row for row in site.rows("ACL") if row["action"] == "allow-related" and member["hwaddr"] in row["match"]]
+        return [(row["log"], row["name"], row["meter"]) for row in sorted(found, key=lambda row: -len(row["match"]))]
+
+    site.document(**config)
+    assert rows() == [logs[states.index("logged")]]
+    site.document(network_nics=[nic("a1", 12, "one")])
+    assert rows() == separate
+    site.document(network_nics=[nic("a1", 12)], state="absent")
+    assert rows() == [logs[states.index("logged")]]
+    assert not site.document(check=True, **config)["changed"]
+
+
 @pytest.mark.each_release
 def test_ovn_answers_neither_broadcasts_nor_neighbor_requests(site, fabric):
     nics = [nic("a1", 10, "web"), nic("a1", 11, "web"), nic("a1", 12, "rude"), nic("a1", 13, "rude"), nic("a1", 15)]

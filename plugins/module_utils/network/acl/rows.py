@@ -124,7 +124,18 @@ def acl_network_scopes(network: Network, document: Document) -> list[Scope]:
 
 def _rule_rows(acl: Acl, document: Document, marks: Merge, network: Network | None) -> list[Row]:
     """The rules that mean the same everywhere, or those that do not as they are in one network."""
-    return [each for rule in acl.enabled_rules if rule.is_per_network == bool(network) for each in rule_rows(acl, rule, document, marks, network)]
+    rows = [each for rule in acl.enabled_rules if rule.is_per_network == bool(network) for each in rule_rows(acl, rule, document, marks, network)]
+    return _distinct(rows)
+
+
+def _distinct(rows: list[Row]) -> list[Row]:
+    """Keep one row for rules that have the same match, as when they name ACLs with the same NICs. The first logged rule wins."""
+    kept: dict[tuple[Ref, str], Row] = {}
+    for each in rows:
+        key = each.ref, each.columns["action"]
+        if key not in kept or (each.columns.get("log") and not kept[key].columns.get("log")):
+            kept[key] = each
+    return list(kept.values())
 
 
 def nic_group_rows(nic: Nic, port: Ref, wanted: list[Acl], document: Document) -> list[Row]:
