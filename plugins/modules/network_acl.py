@@ -51,7 +51,8 @@ notes:
     another NIC's address, or with an outside address that the rule lists, unless that NIC sets C(port_security) to V(false).
     These C(from-lport) rows have the priorities 2 to 7, so give your own C(from-lport) rules higher ones.
   - B(Stateless rules.) A NIC's port does not track a packet if the packet, or a reply to it, matches one of the NIC's V(allow-stateless)
-    rules. Allow both directions. The port at the other end still tracks the connection and admits its replies.
+    rules. Allow both directions. The port at the other end still tracks the connection and admits its replies. If both NICs are on one
+    chassis, OVN also passes that port's direct replies regardless of the rules, so the result can change when an instance moves.
   - With O(flavor=lxd), OVN stores the ACL as one port group that holds all NICs that use the ACL. With O(flavor=incus), the ACL also has
     two port groups for ingress rules and two for egress rules.
   - When you take over an ACL from LXD or Incus, take over all networks and NICs that use the ACL in the same task. A NIC that is left out

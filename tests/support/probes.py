@@ -45,3 +45,11 @@ def misdelivered(fabric: Fabric, probes: list[Probe]) -> list[Probe]:
     fabric.wait(lambda: not wrong())
     fabric.wait(wrong, 0.2)  # a packet that should have been dropped may still be under way
     return wrong()
+
+
+def as_reply(fabric: Fabric, forged: Probe, next_hop: str) -> Probe:
+    """Let the sender open a connection of which the forged datagram is the reply, and return that datagram."""
+    request = forged.segment.accepted()._replace(source_mac=forged.segment.source_mac, destination_mac=next_hop)
+    # misdelivered() gives the datagram the next source port.
+    fabric.send(forged.sender, request._replace(port=fabric.connect(forged.sender, forged.segment) + 1))
+    return forged

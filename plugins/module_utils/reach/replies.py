@@ -8,13 +8,13 @@ ovn-trace(8) keeps no connections. The request's trace shows which ports committ
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 
 from .endpoints import Spot
 from .packet import ICMP, Packet, Service, packet
 from .reasons import UNDECIDED, Obstacle, Reasons
-from .topology import NORMAL, Topology, address_and_port
+from .topology import NORMAL, Port, Topology, address_and_port
 from .trace import Trace
 from .tracer import ANSWER, FIRST
 from .tracers import Tracers
@@ -30,6 +30,7 @@ class ReplyCheck:
     topology: Topology
     reasons: Reasons
     tracers: Tracers
+    share_chassis: Callable[[Port, Port], bool]
 
     def obstacle(self, source: Spot, target: Spot, service: Service) -> Obstacle | None:
         """Return what stops the reply. The arguments describe the request as it was sent."""
@@ -75,7 +76,7 @@ class ReplyCheck:
 
     def _check(self, reply: Packet, source: Spot) -> Obstacle | None:
         """Return what stops the reply in the first switch. ACLs treat an untracked packet like the first packet of a connection."""
-        # A chassis clears the conntrack state before the egress pipeline of a NIC. ovn-trace does not, and may then commit without a lookup.
+        # A pipeline that does not track keeps the state of the previous one, and may then commit without a lookup.
         committed = {each.port for each in self.request.pipelines if each.is_tracked and each.is_committed}
         unknown = self.tracers.follow(reply, FIRST)[0]
         is_blocked = unknown.is_metered or bool(not unknown.outputs and unknown.last and "_acl" in unknown.last.stage)
@@ -94,8 +95,10 @@ class ReplyCheck:
                 return Obstacle(
                     f"it bypasses connection tracking at {port}, so the listen address is not restored", USE_ALLOW, is_policy=True
                 )
-            elif source.port == port and not (source.port and source.port.is_unfiltered):
-                is_established = False
+            elif is_established and is_blocked and source.port and source.port == port and not source.port.is_unfiltered:
+                # The state of the server's port does not cross a tunnel.
+                server = self.topology.ports.get(reply.inport)
+                is_established = bool(server and self.share_chassis(server, source.port))
             if not is_established and blocked_at == index:
                 return self.reasons.of(unknown, source)._replace(remedy=USE_ALLOW)
             if not is_established and blocked_at == 0:

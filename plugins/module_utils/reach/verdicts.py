@@ -286,8 +286,15 @@ class VerdictEvaluator:
         if verdict.obstacle or verdict.pair.is_bypass or (verdict.to_be_answered and not self.has_stateless_acls):
             return verdict
         sent = verdict.pair.as_sent
-        obstacle = ReplyCheck(trace, self.topology, self.reasons, tracer).obstacle(sent.source, sent.target, sent.service)
+        check = ReplyCheck(trace, self.topology, self.reasons, tracer, self._share_chassis)
+        obstacle = check.obstacle(sent.source, sent.target, sent.service)
         return replace(verdict, obstacle=_lost_reply(obstacle), to_be_answered=False) if obstacle else verdict
+
+    def _share_chassis(self, one: Port, other: Port) -> bool:
+        """Return whether two ports are known to be on one chassis, and record that the verdict depends on it."""
+        self.log.located.update((one.name, other.name))
+        place = self.placement.place(one)
+        return bool(place) and place == self.placement.place(other)
 
     def _remote_sender(self, pair: Pair, trace: Trace) -> Obstacle | None:
         """Detect an ACL that matches only in ovn-trace. The receiver's chassis knows only its own members of a port group."""

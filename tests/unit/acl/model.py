@@ -99,7 +99,7 @@ class Model:
     def is_traceable(self, probe: Probe) -> bool:
         """Return whether ovn-trace can follow the reply. It cannot if only the server's tracking saves it from a reversed rule."""
         reply = self._checks(probe.reversed())[0]
-        return not (self._at_sender(reply) and self._is_tracked(reply, reply.entry) and not self._is_tracked(reply, reply.exit))
+        return not (self._at_sender(reply) and self._is_tracked(reply, reply.entry) and not self._arrives_tracked(reply))
 
     def may_lose_reset(self, probe: Probe) -> bool:
         """Return whether an explicit rule can block the TCP reset of a rejection, so that the sender sees a drop."""
@@ -213,7 +213,14 @@ class Model:
 
     def _passes_as_reply(self, check: Check) -> bool:
         leaves = self._is_tracked(check, check.entry) or not self._at_sender(check)
-        return leaves and (self._is_tracked(check, check.exit or check.entry) or self._at_exit(check) == "allow")
+        return leaves and (self._arrives_tracked(check) or self._at_exit(check) == "allow")
+
+    def _arrives_tracked(self, check: Check) -> bool:
+        """Return whether the exit knows a reply's connection. Within a chassis, a port that does not track uses the state of the entry."""
+        if not (check.entry and check.exit):
+            return self._is_tracked(check, check.exit or check.entry)
+        is_local = check.entry["requested_chassis"] == check.exit["requested_chassis"]
+        return self._is_tracked(check, check.exit) or (is_local and self._is_tracked(check, check.entry))
 
     def _strongest(self, matching: Iterable[tuple[str, bool]]) -> str | None:
         rules = [("allow" if action == STATELESS else action, is_reversed) for action, is_reversed in matching]

@@ -23,7 +23,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 from ...support.fabric import Fabric
 from ...support.frames import SYN
 from ...support.long import rounds, seeds
-from ...support.probes import misdelivered, probe
+from ...support.probes import as_reply, misdelivered, probe
 from ...support.recompute import recompute_differences
 from ...support.tenants import OUTSIDE_HOST, WAN, network, nic, syn, uplinked
 from .comparison import PORTS, Comparison, plain, snapshot
@@ -149,6 +149,51 @@ def test_explicit_default_actions_need_no_acl(site: Site, fabric: Fabric) -> Non
     for each in probes:
         assert (model.verdict(each) == "allow") == (each.sender is not mute and each.receiver is not closed)
     assert Comparison(fabric, model).disagreements(probes) == []
+
+
+@pytest.mark.each_release
+def test_a_stateless_client_needs_no_rule_for_tracked_replies_from_its_own_chassis(site: Site, fabric: Fabric) -> None:
+    client = nic("a1", 10, "client")
+    local, remote, untracked = nic("a1", 12), nic("a1", 11), nic("a1", 14, "stateless")
+    strict = nic("a1", 16, "strict", security_acls_default_ingress_action="allow", security_acls_default_egress_action="allow")
+    stateless = [{"action": "allow-stateless"}]
+    config = {
+        "networks": [network("a1")],
+        "network_peers": [],
+        "network_acls": [
+            {"name": "client", "flavor": "lxd", "egress": stateless, "ingress": [{"action": "drop", "protocol": "udp"}]},
+            {"name": "stateless", "flavor": "lxd", "ingress": stateless, "egress": stateless},
+            {"name": "strict", "flavor": "incus", "egress": [{"action": "drop"}]},
+        ],
+        "network_nics": [client, local, remote, untracked, strict],
+    }
+    site.document(**config)
+    model = Model(config)
+    servers = [local, remote, untracked, strict]
+    probes = [replace(plain(model, client, each, 4), protocol=protocol) for each in servers for protocol in ("tcp", "udp", "icmp")]
+    assert [model.is_answered(each) for each in probes] == [each.receiver in (local, strict) for each in probes]
+    assert Comparison(fabric, model).disagreements(probes) == []
+    # The two servers differ only in their chassis.
+    (finding,) = snapshot(fabric).evaluate([{"from": ["a1h10"], "to": ["a1h12", "a1h11"], "port": 80}])
+    assert {verdict.pair.target.port.instance for verdict in finding.broken} == {"a1h11"}
+
+
+@pytest.mark.each_release
+def test_port_security_stops_forged_replies(site: Site, fabric: Fabric) -> None:
+    """OVN passes a reply before any rule, also to the router and to a stateless port, which use the state of the sender's port."""
+    nics = guest, stateless = [nic("a1", 10, "closed"), nic("a1", 12, "stateless")]
+    site.document(
+        uplinks=[WAN],
+        networks=[network("a1", **uplinked(nat=True))],
+        network_acls=[{"name": "closed"}, {"name": "stateless", "egress": [{"action": "allow-stateless"}]}],
+    )
+    for is_secured in (False, True):
+        site.document(network_nics=[{**each, "port_security": is_secured or None} for each in nics])
+        fabric.attach(nics)
+        for receiver in (stateless, OUTSIDE_HOST):
+            forged = probe(guest, receiver, not is_secured)
+            assert misdelivered(fabric, [probe(guest, receiver, False)]) == []
+            assert misdelivered(fabric, [as_reply(fabric, forged, forged.segment.destination_mac)]) == []
 
 
 def test_the_routers_copy_of_a_broadcast_does_not_decide_for_a_nic(site, fabric):

@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.reach.paths import Pat
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.verdicts import Pair
 
 from ...support.fabric import Fabric
-from ...support.probes import BROADCAST, Probe, link_local, misdelivered, probe
+from ...support.probes import BROADCAST, as_reply, link_local, misdelivered, probe
 from ...support.tenants import OUTSIDE_HOST, WAN, network, nic, uplinked
 from ..document.test_format_update import make_older
 from .comparison import snapshot
@@ -42,14 +42,6 @@ def remedy(fabric: Fabric, sender: str, receiver: str, service: Service, source:
     ends = {port.instance: Spot(port.addresses[0], port) for port in survey.topology.ports.values() if port.instance and port.addresses}
     pair = Pair(ends[sender], ends[receiver], service, Path("probe", ends[receiver].address, service, source=ip_address(source)))
     return survey.verdicts([pair])[pair].obstacle.remedy
-
-
-def as_reply(fabric: Fabric, forged: Probe, next_hop: str) -> Probe:
-    """Let the sender open a connection of which the forged datagram is the reply, and return that datagram."""
-    request = forged.segment.accepted()._replace(source_mac=forged.segment.source_mac, destination_mac=next_hop)
-    # misdelivered() gives the datagram the next source port.
-    fabric.send(forged.sender, request._replace(port=fabric.connect(forged.sender, forged.segment) + 1))
-    return forged
 
 
 @pytest.mark.each_release
