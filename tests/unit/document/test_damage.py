@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.listener import MARKS
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
+from ansible_collections.overlay.ovn.plugins.module_utils.reconcile import engine
 
 from ...support.steps import four_steps
 from .conftest import UPLINK, WHOLE, network, nic
@@ -198,3 +199,24 @@ def test_a_rule_that_refers_to_a_damaged_acl_is_named_when_a_nic_rewrites_it(sit
     site.write([op.delete("Port_Group", [["name", "==", "overlay_acl_web"]])])
     with pytest.raises(InvalidInput, match="ACL.* '?web"):
         site.apply({"network_nics": [{**(nic("c2", 12) if state == "present" else nic("c1", 11)), "state": state}]})
+
+
+@pytest.mark.parametrize("kind", ["network_forwards", "network_load_balancers"])
+@pytest.mark.parametrize("address", ["198.18.2.30", "10.10.1.30"], ids=["uplink", "internal"])
+@pytest.mark.parametrize("other_marks", [[], [["overlay_kind", "networks"]]], ids=["no type", "wrong type"])
+def test_a_stray_row_that_claims_a_listen_address_is_reported_and_kept(site, monkeypatch, kind, address, other_marks):
+    """The row belongs to no resource, so it must not be mistaken for a concurrent task."""
+    monkeypatch.setattr(engine, "PAUSE", 0)
+    site.apply({"uplinks": [UPLINK], "networks": [network()]})
+    claim = f"{'UPLINK' if address.startswith('198.') else 'overlay-net1'}/{address}"
+    site.write([op.insert("Load_Balancer", FOREIGN_PORT, {"name": "stray", "external_ids": ["map", [["overlay_listener", claim], *other_marks]]})])
+    stray = site.row("Load_Balancer", "stray")
+    listener = {**WHOLE[kind][0], "network": "net1", "listen_address": address}
+    if kind == "network_load_balancers":
+        listener["backends"] = [{"name": "b1", "target_address": "10.10.1.11"}]
+
+    result = site.apply({kind: [listener]})
+    assert result["changed"] and FOREIGN_PORT in str(result["warnings"])
+    assert any(f"{address}:80" in row["vips"] for row in site.rows("Load_Balancer")["Load_Balancer"].values())
+    assert not site.apply({kind: [listener]})["changed"]
+    assert site.row("Load_Balancer", "stray") == stray

@@ -55,8 +55,15 @@ def guards(listener: Listener, document: Document) -> list[Guard]:
     """Nobody else takes the address meanwhile, but for those that this task takes it from: uses() has looked who that is."""
     network, address = document.networks[listener.network], listen_address(listener, document) or never()
     taken = _taken(listener, address, network)
-    own = {("name", "!=", balancer(network.names, listener.row_stem(address), protocol).key[0]) for protocol in PROTOCOLS}
-    known = own | document.holders.get(taken[LISTENER_MARK], set())
+    own = {balancer(network.names, listener.row_stem(address), protocol).key[0] for protocol in PROTOCOLS}
+    known = {("name", "!=", name) for name in own} | document.holders.get(taken[LISTENER_MARK], set())
+    for uuid, name in sorted(document.observed.stray_listeners.get(taken[LISTENER_MARK], {}).items()):
+        if name not in own:
+            known.add(("_uuid", "!=", ("uuid", uuid)))
+            document.notices.append(
+                f"Load_Balancer {uuid} ({name}) also claims the listen address {address}, but belongs to no forward or load balancer. "
+                "Delete the row."
+            )
     return [Guard(nb.LOAD_BALANCER.name, (("external_ids", "includes", ("map", tuple(taken.items()))), *sorted(known)))]
 
 

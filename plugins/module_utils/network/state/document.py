@@ -109,6 +109,8 @@ class Observed:
     has_dns_bypass: bool = False
     # Home rows that say of an entry what cannot be read.
     unread: tuple[Remembered, ...] = ()
+    # By claimed listen address, the UUIDs and names of Load_Balancer rows that belong to no resource. Only a full read finds them.
+    stray_listeners: dict[str, dict[str, str]] = field(default_factory=dict)
     # Rows that LXD or Incus made and that bear no name of ours: our way to name each, and the row.
     adopted: dict[Ref, Ref] = field(default_factory=dict)
     # All rules, where ACLs of LXD or Incus may be taken over.

@@ -164,6 +164,7 @@ class Recollection:
         self._ports: dict[str, SwitchPort] = {}
         self._settings: dict | None = None
         self._adopted: dict = {}
+        self._stray_listeners: dict[str, dict[str, str]] = {}
         self._custom_names: dict[str, dict[str, str]] = {}
         self.questions.ask(nb.NB_GLOBAL, [], ["_uuid", "options", "external_ids"], self._take_settings)
         if not whole:
@@ -207,6 +208,7 @@ class Recollection:
             has_dns_bypass=has_dns_bypass(self.database, northd),
             unsupported=unsupported_keys(self.database),
             unread=tuple(each for each in self._all() if not each.options),
+            stray_listeners=self._stray_listeners,
             custom_tracked=self._custom_tracked or frozenset(),
             reordered_rules=self._reordered_rules or (),
             rules_below_source_guard=self._rules_below_source_guard,
@@ -240,6 +242,8 @@ class Recollection:
         for kind in KINDS:
             self._ask_kind(kind)
         self.around.ask_all()
+        not_listeners = [["external_ids", "excludes", ["map", [[KIND_MARK, kind]]]] for kind in LISTENERS]
+        self.questions.ask(nb.LOAD_BALANCER, not_listeners, (*HOME, "name"), self._take_stray_listeners)
         found: dict[str, list[dict]] = {}
         for table, columns in (
             (nb.DHCP_OPTIONS, ["_uuid", "cidr", "external_ids"]),
@@ -295,6 +299,11 @@ class Recollection:
 
     def _take_ports(self, rows: list[dict]) -> None:
         self._ports.update((row["name"], SwitchPort(row)) for row in rows)
+
+    def _take_stray_listeners(self, rows: list[dict]) -> None:
+        for row in rows:
+            if claim := row["external_ids"].get(LISTENER_MARK):
+                self._stray_listeners.setdefault(claim, {})[row["_uuid"]] = row["name"]
 
     def _take_settings(self, rows: list[dict]) -> None:
         self._settings = rows[0] if rows else None
