@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 
+from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.broadcast_queries import BROADCAST_QUERY
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.monitor_mac import FROM_MONITOR
 from ansible_collections.overlay.ovn.plugins.module_utils.network.network.standby_filter import ON_STANDBY
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.dns_bypass import is_dns_bypass_row
@@ -33,4 +34,8 @@ def unguarded(tables: dict[str, list[dict]]) -> dict[str, list[dict]]:
 
 def _is_guard(rule: dict) -> bool:
     match = rule["match"]
-    return rule["priority"] in PRIORITIES or FROM_MONITOR in match or ON_STANDBY in match or is_dns_bypass_row(match)
+    return (
+        rule["priority"] in PRIORITIES
+        or any(each in match for each in (FROM_MONITOR, BROADCAST_QUERY, ON_STANDBY))
+        or is_dns_bypass_row(match)
+    )

@@ -12,6 +12,7 @@ from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.marks import IRREGULAR_NAMES_MARK, NETWORK_MARK, PRIORITY_MARK
 from ...model.rows import Guard, Ref, Row, Scope, row
+from ..acl.broadcast_queries import broadcast_query_rows
 from ..acl.log_meter import meter_rows, meter_scopes
 from ..acl.monitor_mac import monitor_mac_rows
 from ..acl.rows import acl_network_scopes, network_acl_rows
@@ -74,6 +75,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *port_security_rows(settings, document),
         *source_guard_rows(network, document),
         *monitor_mac_rows(network, document),
+        *broadcast_query_rows(network, document),
         *dns_bypass_rows(settings, document),
         Row(refs.internal_switch, {"external_ids": Merge({IRREGULAR_NAMES_MARK: "true" if has_irregular_names(settings, document) else None})}),
         *unfiltered_rows(network, document),

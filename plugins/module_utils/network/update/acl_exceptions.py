@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...errors import first_few
-from ..acl.default_actions import BLOCKING, default_action
+from ..acl.default_actions import BLOCKING, default_action, has_filters
 from ..nic.dns_bypass import exposed_nics
 from .update import Update
 
@@ -25,6 +25,15 @@ def closed_dhcp_ports(update: Update) -> Iterator[str]:
         yield (
             f"In these networks, the default egress action now blocks UDP to ports 67 and 547 of other subnets: {first_few(names)}. If an "
             "instance relays DHCP or renews its lease at a server in another subnet, allow that server in an egress rule."
+        )
+
+
+def closed_broadcast_queries(update: Update) -> Iterator[str]:
+    """Yield one line for all networks that drop DNS queries in broadcast frames."""
+    if names := [network.name for network in update.networks if not network.settings.provider and has_filters(network, update.document)]:
+        yield (
+            f"These networks now drop broadcasts and multicasts to UDP port 53: {first_few(names)}. Ordinary DNS and mDNS are not affected. "
+            "Give a client that broadcasts its queries the server's address."
         )
 
 

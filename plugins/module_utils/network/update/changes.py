@@ -18,7 +18,7 @@ from .acl_evaluation import (
     separated_reversed_rules,
     tracked_stateless_rules,
 )
-from .acl_exceptions import closed_dhcp_ports, closed_source_port
+from .acl_exceptions import closed_broadcast_queries, closed_dhcp_ports, closed_source_port
 from .closed_receivers import closed_receivers
 from .direct_routing import closed_direct_routes
 from .dns_answers import changed_dns_answers, changed_reverse_lookups
@@ -42,6 +42,7 @@ CHANGED_DEFAULTS: tuple[Callable[[Update], Iterator[str]], ...] = (
     guarded_sources,
     overridden_custom_rules,
     closed_dhcp_ports,
+    closed_broadcast_queries,
     closed_source_port,
     changed_dns_answers,
     changed_reverse_lookups,

@@ -40,6 +40,9 @@
       - 'added row ACL\[from-lport [2-7] inport == '
       - 'added row Address_Set\[assigned_\S+_ip[46]\]'
       - 'added row ACL\[from-lport (1|32767) inport == .* && eth\.src == \$svc_monitor_mac\]'
+  - corrects: After a broadcast DNS query, a NIC reached UDP port 53 of any address despite its egress rules.
+    differences:
+      - 'added row ACL\[from-lport 32767 inport == \S+ && eth\.mcast && udp\.dst == 53\]'
   - corrects: By default, a failed uplink cable stopped external traffic, and pools kept the backends of a crashed host.
     differences:
       - 'added host \S+ \S*_uplink_failover\['
