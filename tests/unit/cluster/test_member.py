@@ -24,6 +24,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.election_timer
 from ansible_collections.overlay.ovn.plugins.plugin_utils.cluster.rebuild import recovery
 
 from ...support.servers import SCHEMAS
+from ..features.interconnect.conftest import eventually
 from .conftest import NAME, ROW
 
 
@@ -54,7 +55,7 @@ def test_a_database_with_rows_becomes_a_cluster_that_survives_a_lost_disk(hosts,
     lost = third.look()[0]["server_id"]
     third.stop()
     third.file.unlink()
-    assert any("no connection to the server" in finding for finding in first.look()[1])
+    eventually(lambda: any("no connection to the server" in finding for finding in first.look()[1]))
     assert second.member(state="absent", server_id=lost)["changed"] and not second.member(state="absent", server_id=lost)["changed"]
     assert third.member(address=third.address, remotes=[first.address, second.address], cluster_id=cluster)["changed"]
     third.start()
