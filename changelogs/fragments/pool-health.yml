@@ -9,3 +9,5 @@ bugfixes:
   - >-
     network_load_balancer - an instance with several hosts got no traffic on any but the first, if it shared a health check with an instance
     that has one host. That combination is now rejected, unless it is deployed already.
+minor_changes:
+  - networks - add ``check_host_lists``, which the roles disable while they move NICs.

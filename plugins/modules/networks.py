@@ -308,6 +308,13 @@ options:
     type: bool
     default: true
     version_added: 0.7.0
+  check_host_lists:
+    description:
+      - Whether to reject a new health check that covers NICs with one chassis and NICs with several.
+      - The roles validate the final chassis of the NICs first, and disable this check for the steps of a move.
+    type: bool
+    default: true
+    version_added: 2.0.0
   return_published_ports:
     description:
       - Whether to return the ports that hosts should publish after this task, in RV(published_ports). The task then reads all networks.

@@ -39,8 +39,9 @@ from ..summary import journal
 from ..summary.results import describe
 from . import approval, availability, deployment, handover, limit, orphans, role_review, scale, stored, unused_input
 from .control_plane import has_no_databases
+from .final_hosts import validate_final_hosts
 from .gateway_moves import Move
-from .provider_networks import trunk_warnings, validate_added_hosts
+from .provider_networks import trunk_warnings
 from .site_tags import selected_tags
 from .status import attempt
 
@@ -119,7 +120,7 @@ def validate(context: Context) -> None:
     # Errors of a database that is missing or busy are reported when the networks are applied.
     if "faults" in result or simulates and site.run.simulation == "required":
         succeeded(with_inventory_paths(site, "networks", {**networks.resources, **simulation}, result))
-    validate_added_hosts(context, networks.nics, arguments, site.hosts.chassis)
+    validate_final_hosts(context, networks.nics, arguments, site.hosts.chassis)
     scale.review(networks)
     if not site.run.removing:
         for warning in (

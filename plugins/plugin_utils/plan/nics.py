@@ -22,8 +22,8 @@ from ..settings.nics import SETTLED, SHARE, HostNics, Nics
 from ..settings.work import Play, SitePlan, Work
 from ..summary import journal, progress
 from . import format_update, host_instances, instance_moves, role_review, stored, unused_input, validation
+from .final_hosts import validate_final_hosts
 from .networks import has_applied_ports, must_simulate, predicted_dependencies
-from .provider_networks import validate_added_hosts
 
 APPLIED = "__instance_nic_made"
 
@@ -102,8 +102,9 @@ def prepare(context: Context) -> NicWork:
     # The return_to_service playbook must not fail for a conflict with a host's address.
     protects = ports and (networks.work.play_name or context.user_play)
     arguments["protected_addresses"] = networks.own_addresses.protected if protects else None
+    arguments["check_host_lists"] = False if networks.nics.changes_host_lists else None
     if ports:
-        validate_added_hosts(context, networks.nics, arguments, site.hosts.in_service)
+        validate_final_hosts(context, networks.nics, arguments, site.hosts.in_service)
     shares = networks.nics.distribute(networks.applied["network_nics"] if has_ports else (), site.run.check_mode)
     detaches = not (has_ports and networks.work.plan) and any(share["absent"] for share in shares.values())
     # Detaching a NIC cannot be rolled back, so the database must accept the change first.

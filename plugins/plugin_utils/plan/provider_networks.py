@@ -5,21 +5,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from typing import Any
 
 from jinja2 import UndefinedError
 
 from ...module_utils.errors import UNTOUCHED, Fault, InvalidInput, first_few
 from ...module_utils.inventory.hosts import told
 from ...module_utils.inventory.nics import ABSENT, ETH0
-from ...module_utils.inventory.places import desired_place, instance_hosts, nic_hosts, place_chassis, stored_place
+from ...module_utils.inventory.places import instance_hosts, nic_hosts, place_chassis, stored_place
 from ...module_utils.model.vlans import vlan_range
-from ..contract.step import Context, PlanError, succeeded
+from ..contract.step import PlanError
 from ..inventory.lists import names
 from ..inventory.uplinks import host_uplinks
-from ..settings.inventory_paths import with_inventory_paths
 from ..settings.networks import Networks
 from ..settings.nics import Nics
 from ..settings.resources import Resource, Resources
@@ -90,18 +88,10 @@ def _tagged_vlans(uplinks: Iterable[Resource], name: str) -> set[int]:
     return {vlan for text in items for vlan in vlan_range(text)}
 
 
-def validate_added_hosts(context: Context, nics: Nics, arguments: Mapping[str, Any], hosts: Collection[str]) -> None:
-    """Fail if an existing NIC of a provider network cannot get migrate_to or a host list.
-
-    In `arguments` for the networks module, the NICs of `hosts` keep their chassis until the new hosts have attached them.
-    """
-    site = context.site
-    providers = _providers([*site.stored.document.get("networks", ()), *site.resources.networks])
-    existing = [each for each in nics.entries if each["named"]["network"] in providers and each["lsp"] in nics.places]
-    if any(len(nic_hosts(each)) > 1 and desired_place(each) != nics.places[each["lsp"]] for each in existing):
-        final = {**arguments, "network_nics": nics.ports(hosts, keep_places=False)}
-        if "faults" in (result := context.try_module("networks", final)):
-            succeeded(with_inventory_paths(site, "networks", final, result))
+def adds_provider_hosts(nics: Nics) -> bool:
+    """Return whether an existing NIC of a provider network gets migrate_to or a host list."""
+    providers = _providers([*nics.site.stored.document.get("networks", ()), *nics.site.resources.networks])
+    return any(each["named"]["network"] in providers and len(nic_hosts(each)) > 1 for each in nics.relocated)
 
 
 def require_uplinks_kept(networks: Networks, orphans: Iterable[Resource], tags: set[str]) -> None:

@@ -210,6 +210,7 @@ class Networks(RoleSettings):
         return {
             **self.arguments(self.resources),
             "protected_addresses": self.own_addresses.protected,
+            "check_host_lists": False if self.nics.changes_host_lists else None,
             "prune": prune,
             "ignore": self.prune_scope.get("ignore"),
             "max_deletes": str(value("ovn_prune_max_deletes")),

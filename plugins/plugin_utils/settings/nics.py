@@ -74,6 +74,20 @@ class Nics(RoleSettings):
         """The chassis that each stored port requests."""
         return nics.nic_places(self.site.stored.networks, self.site.resources.networks)
 
+    @cached_property
+    def relocated(self) -> list[Nic]:
+        """The NICs whose stored ports request other chassis than the inventory does."""
+        return [
+            each
+            for each in self.entries
+            if each["state"] == nics.PRESENT and self.places.get(each["lsp"]) not in (None, desired_place(each))
+        ]
+
+    @cached_property
+    def changes_host_lists(self) -> bool:
+        """Whether an existing NIC gets, changes or loses a host list."""
+        return any(is_host_list(desired_place(each)) or is_host_list(self.places[each["lsp"]]) for each in self.relocated)
+
     def ports(self, hosts: Collection[str], keep_places: bool = True) -> list[Nic]:
         """Return the option network_nics for the NICs of `hosts`. A port is deleted only if its host is in the play or no chassis."""
         site = self.site

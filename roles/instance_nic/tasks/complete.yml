@@ -6,6 +6,7 @@
     - name: Bind the logical ports of moved NICs to their new chassis
       overlay.ovn.networks:
         network_nics: "{{ __instance_nic_settled.moving }}"
+        check_host_lists: false
         drop_backends: false
         nb_connection: "{{ __common_db.northbound }}"
         sb_connection: "{{ __common_db.southbound }}"

@@ -146,6 +146,8 @@ class DocumentChange:
     underlay: dict[str, Any] | None = None
     # Whether the database cannot be read, so that any resource may be deployed already.
     is_blind: bool = False
+    # Whether the NICs have their final hosts, so that their host lists can be judged.
+    checks_host_lists: bool = True
 
 
 @dataclass(frozen=True)
@@ -382,7 +384,7 @@ class _Compiler:
         check_host_conflicts(self.given if may_reject else (), self.readings, document)
         check_probe_sources(() if self.change.in_place else self.given, self.readings, document)
         self._check_dns_names(document, former, touched)
-        check_unintended(self.given, self.readings, document, may_reject=may_reject)
+        check_unintended(self.given, self.readings, document, may_reject=may_reject, checks_host_lists=self.change.checks_host_lists)
         self.new_routes = RouterCheck(document, former, touched, self.readings).run()
         self._raise(touched)
         with self.looks.aside():

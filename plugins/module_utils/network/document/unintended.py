@@ -25,7 +25,9 @@ class Problem:
     is_deployed: bool
 
 
-def check_unintended(listed: Collection[Address], readings: Mapping[Address, Reading], document: Document, may_reject: bool) -> None:
+def check_unintended(
+    listed: Collection[Address], readings: Mapping[Address, Reading], document: Document, may_reject: bool, checks_host_lists: bool
+) -> None:
     """Record an error or a warning for each problem of the listed resources."""
     problems: list[Problem] = []
     for kind, identity in listed:
@@ -34,7 +36,7 @@ def check_unintended(listed: Collection[Address], readings: Mapping[Address, Rea
     for network in sorted({identity[0] for kind, identity in listed if kind in LISTENERS}):
         problems += _chained_listeners(network, listed, document)
     # The rows of a load balancer have their own warning about a backend that is deployed already.
-    for network in _networks_to_check(listed, document) if may_reject else ():
+    for network in _networks_to_check(listed, document) if may_reject and checks_host_lists else ():
         problems += _excluded_backends(network, listed, document)
     for each in problems:
         if may_reject and not each.is_deployed and each.resource in listed:
