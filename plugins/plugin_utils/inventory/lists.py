@@ -64,17 +64,17 @@ def with_extra(hostvars: Mapping[str, Mapping], host: str, extra: object, only: 
         raise InvalidInput(
             [Fault("ovn_extra", ("must be a dictionary that maps variable names to lists. Begin it with a line such as ovn_networks:"))]
         )
-    extra = {name: [] if items is None else items for name, items in extra.items()}
-    faults = [Fault(f"ovn_extra.{name}", f"unknown key. Use one of {', '.join(LISTS)}.") for name in extra if name not in LISTS]
+    lists: dict = {name: [] if items is None else items for name, items in extra.items()}
+    faults = [Fault(f"ovn_extra.{name}", f"unknown key. Use one of {', '.join(LISTS)}.") for name in lists if name not in LISTS]
     faults += [
         Fault(f"ovn_extra.{name}", ("the value must be a list. Begin each entry with a dash."))
-        for name, each in extra.items()
+        for name, each in lists.items()
         if not isinstance(each, list)
     ]
     if faults:
         raise InvalidInput(faults)
-    there = {name: hostvars[host].get(name) or [] for name in extra if only in (None, name)}
-    return {name: [*its, *(each for each in extra[name] if each not in its)] for name, its in there.items()}
+    there = {name: hostvars[host].get(name) or [] for name in lists if only in (None, name)}
+    return {name: [*its, *(each for each in lists[name] if each not in its)] for name, its in there.items()}
 
 
 def without_key(entries: Iterable[Mapping], key: str) -> list[dict]:

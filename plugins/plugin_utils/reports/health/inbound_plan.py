@@ -85,7 +85,7 @@ def _offline_backends(site: Site) -> set[tuple[str, str, str, int]]:
     networks = {nic["lsp"]: nic["network"] for nic in site.info.get("nics", ())}
     addresses = {(nic["network"], address) for nic in site.info.get("nics", ()) if nic.get("drained") for address in nic["addresses"]}
     backends = [(name, each["protocol"], *one) for name, each in samples(site) if each["checked"] for one in each["backends"]]
-    drained = {each for each in backends if (each[0], each[2]) in addresses}
+    drained: set[tuple] = {each for each in backends if (each[0], each[2]) in addresses}
     return drained | {
         (networks.get(each["logical_port"], ""), each.get("protocol") or "tcp", each["ip"], each["port"])
         for each in site.info.get("health", ())
