@@ -64,10 +64,10 @@ unit-lab: ## run unit tests in a container, with the Python version of the lab h
 oracle: ## compare the collection's database rows with rows recorded from LXD and Incus
 	@$(T)/run-tests oracle
 
-sanity: ## run ansible-test sanity; select another ansible-core with CORE=oldest or CORE=newest
+sanity: ## run ansible-test sanity; select another ansible-core with CORE=oldest, debian or newest
 	@$(T)/run-tests sanity
 
-cores: ## test the oldest and newest supported versions of ansible-core and Python
+cores: ## test the oldest, Debian's and the newest ansible-core, and each installed Python
 	@$(T)/run-tests cores
 
 importer: ## build the collection tarball and check it with galaxy-importer

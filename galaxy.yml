@@ -38,6 +38,7 @@ build_ignore:
   - .github
   - .gitignore
   - .pre-commit-config.yaml
+  - .python-version
   - .git-blame-ignore-revs
   - .ruff-unformatted.toml
   - .venv

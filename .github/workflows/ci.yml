@@ -43,13 +43,13 @@ jobs:
           # The lab's hosts are Podman containers with systemd. They need cgroups, and storage outside the job's overlay file system.
           - target: molecule
             options: --init --privileged --cgroupns=host --volume /var/lib/containers
-    # The test tools download OVN from Debian.
+    # The test tools download OVN from Debian. Older releases of ansible-core use the Python of Debian 12.
     container:
-      image: debian:12
+      image: python:3.15-slim-bookworm
       options: ${{ matrix.options }}
     steps:
       # Without Git, the checkout action downloads an archive, in which the tools cannot run git ls-files.
-      - name: Install Git, Make and Python
+      - name: Install Git, Make and Debian's Python
         run: |
           apt-get update
           apt-get install --yes --no-install-recommends ca-certificates git make procps python3 python3-venv

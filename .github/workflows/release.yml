@@ -33,6 +33,9 @@ jobs:
           grep --quiet --line-regexp --fixed-strings "version: $GITHUB_REF_NAME" galaxy.yml ||
             { echo "galaxy.yml has another version than the tag $GITHUB_REF_NAME. Tag the result of make release."; exit 1; }
 
+      - name: Install the Python that .python-version names
+        uses: actions/setup-python@v6
+
       - name: Build the tarball
         run: |
           tests/tools/setup docs

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The hosts of molecule/inventory, and two more. Their databases are on one of them first, in plain TCP.
-# The tests grow a RAFT cluster, replace its certificates and crash hosts during playbooks, with the newest ansible-core. CLUSTER_TESTS
+# The tests grow a RAFT cluster, replace its certificates and crash hosts during playbooks, with Debian's ansible-core. CLUSTER_TESTS
 # selects years (aged certificates, another subnet), faults or losses instead.
 ansible:
   executor:

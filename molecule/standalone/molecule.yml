@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The README's quick start on a bare host with one interface.
-# The tests also cover managed bridges and the underlay firewall, with the newest ansible-core.
+# The tests also cover managed bridges and the underlay firewall, with Debian's ansible-core.
 ansible:
   executor:
     args:

@@ -26,8 +26,6 @@ echo '{"changed": false, "warnings": ["an unchanged task warns"]}'
 @pytest.fixture(autouse=True)
 def quiet(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("ANSIBLE_STDOUT_CALLBACK", "overlay.ovn.quiet")
-    # ansible-core imports a key type that the newest cryptography library deprecates.
-    monkeypatch.setenv("PYTHONWARNINGS", "ignore:DSA is deprecated")
 
 
 def start(directory: Path, tasks: list[dict[str, Any]], *options: str, **keywords: Any) -> subprocess.Popen[str]:

@@ -9,6 +9,8 @@ TOOLS=$ROOT/tests/tools
 CACHE=${OVN_CACHE:-$ROOT/.cache}
 VENV=$ROOT/.venv
 COLLECTIONS=$CACHE/collections
+# The release that Debian 13 ships. It is also the last one that runs on the Python of Debian 12.
+DEBIAN_CORE='ansible-core==2.19.*'
 
 export LAB_NAME=${LAB_NAME:-ovnlab}
 export LAB_SUITE=${LAB_SUITE:-trixie}
@@ -20,6 +22,7 @@ export ANSIBLE_COLLECTIONS_PATH=$COLLECTIONS
 export ANSIBLE_CONNECTION_PLUGINS=$ROOT/molecule/lab/connection
 export ANSIBLE_NOCOWS=1 PYTHONUNBUFFERED=1
 export LC_ALL=C.UTF-8
+export PYTHONWARNINGS='ignore:DSA is deprecated' # ansible-core imports DSA, which cryptography 51 deprecates
 unset PYTHONDONTWRITEBYTECODE # tests start Python thousands of times
 case :$PATH: in *":$VENV/bin:"*) ;; *) export PATH=$VENV/bin:$PATH ;; esac
 

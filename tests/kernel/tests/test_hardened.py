@@ -67,7 +67,6 @@ def ansible(program, *arguments):
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
-        env=os.environ | {"PATH": f"{os.environ['LAB_ANSIBLE_BIN']}:{os.environ['PATH']}"},
         text=True,
         timeout=2400,
         check=False,

@@ -51,7 +51,10 @@ def run_both(run_module, run_action):
 
     def run_both(name: str, /, **arguments) -> dict:
         result = run_module(name, **arguments)
-        assert run_action(name, **arguments) == result
+        of_action = run_action(name, **arguments)
+        if "invocation" not in result:  # newer releases of ansible-core omit it by default
+            del of_action["invocation"]
+        assert of_action == result
         return result
 
     return run_both

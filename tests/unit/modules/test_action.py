@@ -146,7 +146,8 @@ def test_elsewhere_the_module_runs_as_ever(monkeypatch, why):
     asked = {}
     monkeypatch.setattr(plugin, "_execute_module", lambda **arguments: asked.update(arguments) or {"changed": True, "by": "module"})
     assert plugin.run(task_vars={"a": 1}) == {"changed": True, "by": "module"}
-    assert asked == {"task_vars": {"a": 1}, "wrap_async": "async_val" in why}
+    assert bool(asked.pop("wrap_async")) == ("async_val" in why)
+    assert asked == {"task_vars": {"a": 1}}
 
 
 def test_to_become_the_user_one_is_changes_nothing():

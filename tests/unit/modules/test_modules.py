@@ -29,7 +29,9 @@ def test_the_endpoint_may_come_from_the_environment(database, run, monkeypatch):
     monkeypatch.setenv("OVN_NB_DB", f"unix:/nonexistent,{database.server.endpoint}")
     monkeypatch.setenv("OVN_TIMEOUT", "7")
     result = run("logical_switch", name="sw0")
-    assert result["changed"] and result["invocation"]["module_args"]["timeout"] == 7
+    assert result["changed"]
+    monkeypatch.setenv("OVN_TIMEOUT", "soon")
+    assert "'timeout'" in run("logical_switch", name="sw0")["msg"]
 
 
 def test_an_option_of_the_task_is_stronger_than_the_environment(database, run, monkeypatch):
