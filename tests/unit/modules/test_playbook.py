@@ -106,14 +106,14 @@ STEPS = {
 CHANGED = ("planned", "done", "replaced", "looped", "by_environment", "defaults_of_one_module", "as_myself", "delegated", "later",
            "unlogged")
 FAILED = ("bad_value", "missing", "unknown", "not_a_choice", "not_a_number", "unreachable")
-# What async_status says of the job, and delegation of the host.
-THEIRS = ("ansible_job_id", "results_file", "started", "finished", "_ansible_delegated_vars")
+# Keys that Ansible adds for async, delegation and module output.
+THEIRS = ("ansible_job_id", "results_file", "started", "finished", "_ansible_delegated_vars", "ansible_parsed")
 
 
 @pytest.mark.integration
 def test_the_same_tasks_here_and_elsewhere_have_the_same_results(play, databases, tmp_path):
     hosts = {
-        name: {"ansible_connection": connection, "database": server.endpoint}
+        name: {"ansible_connection": connection, "database": server.endpoint, "ansible_inject_invocation": True}
         for (name, connection), server in zip((("here", "local"), ("there", "elsewhere")), databases)
     }
     tasks = [{"register": name, "ignore_errors": True, **step} for name, step in STEPS.items()]
@@ -126,7 +126,7 @@ def test_the_same_tasks_here_and_elsewhere_have_the_same_results(play, databases
     here, there = (json.loads((tmp_path / f"{host}.json").read_text()) for host in hosts)
     assert names == list(here)
     for name in names:
-        for result in (here[name], there[name]):
+        for result in (here[name], there[name], *there[name].get("results", ())):
             for key in THEIRS:
                 result.pop(key, None)
         text = json.dumps(here[name]).replace(databases[0].endpoint, databases[1].endpoint)
