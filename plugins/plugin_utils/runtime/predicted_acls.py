@@ -18,7 +18,9 @@ TASKS: run_state.Log[tuple[str, dict[str, Any]]] = run_state.Log("run/predicted-
 
 def record(module: str, arguments: Mapping[str, Any]) -> None:
     """Record a task of one of the modules in KINDS that reported a change in check mode."""
-    run_state.append(TASKS, (KINDS[module], dict(arguments)))
+    # Ansible adds its internal arguments to those of a task that has run as a module.
+    options = {name: value for name, value in arguments.items() if not name.startswith("_ansible_")}
+    run_state.append(TASKS, (KINDS[module], options))
 
 
 def resources(kind: str) -> dict[str, dict[str, Any]]:

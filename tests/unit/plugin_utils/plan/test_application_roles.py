@@ -50,7 +50,7 @@ def test_a_dry_run_adds_the_acls_of_module_tasks_only_if_a_nic_needs_one():
     inventory.play["ansible_check_mode"] = True
     run_state.save(networks.PREDICTED_RESOURCES.of(inventory.site().hosts.site_id), {"network_acls": [{"name": "listed"}]})
     for arguments in ({"name": "own", "egress": [], "timeout": 5}, {"name": "gone"}, {"name": "gone", "state": "absent"}):
-        predicted_acls.record("network_acl", arguments)
+        predicted_acls.record("network_acl", {**arguments, "_ansible_check_mode": True})
     assert predicted("old") is None and predicted("listed") == [{"name": "listed"}]
     assert predicted("own") == [{"name": "listed"}, {"name": "own", "egress": []}]
 
