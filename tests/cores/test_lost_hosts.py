@@ -194,10 +194,13 @@ def test_site_stops_if_it_loses_the_central_host_before_the_databases(cloud):
 
 
 @pytest.mark.long
-def test_the_summary_is_published_before_it_ends_the_run(cloud):
+@pytest.mark.parametrize(("schedule", "heading"), [(False, "Show the summary"), (True, "Summary of the changes before the playbook ended")])
+def test_the_summary_is_shown_before_the_run_ends(cloud, schedule, heading):
+    """If a later play has work for the central host, the host stops there, and none is left for the summary's play."""
     cloud.variables |= {"scale_lost": {"h0": FROM_THE_START}, "scale_failing": "overlay.ovn.uplink"}
+    cloud.variables["ovn_central_backup_schedule"] = schedule
     run = cloud.play([{"import_playbook": "overlay.ovn.site"}, LATER])
-    assert "Failed: h1." in run.text.partition("Show the summary")[2] and not run.on("ping"), run.text
+    assert "Failed: h1." in run.text.partition(heading)[2] and not run.on("ping"), run.text
     assert_stopped(run, "h0")
 
 
