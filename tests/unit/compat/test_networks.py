@@ -1,0 +1,100 @@
+# SPDX-FileCopyrightText: overlay.ovn contributors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""DNS names, gateway rankings, source guards, health check sources and the underlay of earlier releases stay usable."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import ACCEPT_FORMAT
+
+from ...support.servers import Server
+from ..document.conftest import Site
+from .conftest import WITH_NAMES, Release
+
+pytestmark = pytest.mark.parametrize("release", WITH_NAMES, indirect=True)
+Run = Callable[..., dict[str, Any]]
+
+
+@pytest.fixture
+def site(release: Release, northbound: Server) -> Site:
+    release.load(northbound, "northbound.db")
+    return Site(northbound)
+
+
+def recorded_network(release: Release, name: str) -> dict[str, Any]:
+    return next(each for each in release.facts["document"]["networks"] if each["name"] == name)
+
+
+def names_in(site: Site, network: str) -> dict[str, str]:
+    """Return the first address of each name that resolves in a network."""
+    rows = site.rows("DNS")["DNS"]
+    own = site.row("Logical_Switch", f"overlay-{network}-ls-int")["dns_records"]
+    return {name: answer.split()[0] for uuid in own for name, answer in rows[uuid]["records"].items()}
+
+
+def test_the_same_input_needs_no_confirmation_and_adapts_only_dns_rows(
+    release: Release, site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.delenv(ACCEPT_FORMAT)
+    assert site.info()["older_networks"] == []
+    result = site.apply(release.facts["document"], origin="inventory", underlay=release.facts["format_11"]["underlay"])
+    has_newer_schema = any("options" in row for row in site.rows("DNS")["DNS"].values())
+    assert {each["after_header"].split()[0] for each in result["diff"]} == ({"DNS"} if has_newer_schema else set())
+
+
+def test_a_peer_keeps_the_recorded_names_and_learns_a_new_one(site: Site) -> None:
+    site.apply({"network_nics": [{"network": "shop", "instance": "new", "ipv4_address": "10.15.0.12"}]})
+    expected = {"front.shop.ovn": "10.15.0.11", "www.shop.ovn": "10.15.0.200", "new.shop.ovn": "10.15.0.12", "pg.stock.ovn": "10.16.0.11"}
+    assert expected.items() <= names_in(site, "stock").items()
+    assert site.info()["drift"] == []
+
+
+def test_an_irregular_name_of_a_peer_stays_taken(site: Site) -> None:
+    """The instance db1.db of the network "dotted" has the name db1.db.dotted.ovn."""
+    nic = {"network": "stock", "instance": "db1", "ipv4_address": "10.16.0.12"}
+    with pytest.raises(InvalidInput, match=r"db1\.db\.dotted\.ovn"):
+        site.apply({"network_nics": [{**nic, "dns_domain": "db.dotted.ovn"}]})
+    assert site.apply({"network_nics": [nic]})["changed"]
+
+
+def test_a_new_nic_joins_the_recorded_source_guard(site: Site) -> None:
+    site.apply({"network_nics": [{"network": "shop", "instance": "new", "ipv4_address": "10.15.0.12"}]})
+    assert {"10.15.0.11", "10.15.0.12"} <= set(site.row("Address_Set", "assigned_overlay_shop_ip4")["addresses"])
+
+
+def test_the_last_choice_of_gateway_survives_a_task_that_omits_it(release: Release, site: Site, run: Run) -> None:
+    shop = {key: value for key, value in recorded_network(release, "shop").items() if key != "chassis_last"}
+    site.apply({"networks": [{**shop, "chassis": [*shop["chassis"], "host4", "host5"]}]})
+    run("chassis_membership", name="host2", state="present")
+    (network,) = (each for each in site.info()["networks"] if each["name"] == "shop")
+    assert len(network["chassis"]) == 5 and min(network["chassis"], key=lambda each: each["priority"])["name"] == "host1"
+
+
+def test_health_checks_keep_the_source_addresses_of_the_smaller_subnets(release: Release, site: Site) -> None:
+    site.apply(release.facts["document"])
+    balancers = [row for row in site.rows("Load_Balancer")["Load_Balancer"].values() if row["name"].startswith("overlay-grown-")]
+    sources = {mapping.partition(":")[2] for row in balancers for mapping in row["ip_port_mappings"].values()}
+    assert sources == {"10.18.0.126", "[fd42:19::fe]"}
+
+
+def test_a_new_network_gets_its_mtu_from_the_recorded_underlay(release: Release, site: Site) -> None:
+    site.apply({"networks": [{"name": "stored"}, {"name": "given", **release.facts["format_11"]["underlay"]}]})
+    mtus = {each["name"]: each["mtu"] for each in site.info()["networks"]}
+    assert mtus["stored"] == mtus["given"] != 1442
+
+
+def test_an_undo_restores_the_names_and_the_last_choice_of_gateway(release: Release, site: Site, run: Run) -> None:
+    def state() -> tuple[str, dict[str, str]]:
+        return site.row("HA_Chassis_Group", "overlay-shop")["external_ids"]["overlay_last"], names_in(site, "stock")
+
+    before = state()
+    release.load(site.server, "changed.db")
+    assert all(now != then for now, then in zip(state(), before))
+    run("networks", rollback="last", backup_dir=str(release.folder / "undo"))
+    assert state() == before
