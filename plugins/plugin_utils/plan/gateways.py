@@ -160,7 +160,7 @@ def plan_return(context: Context) -> ReturnToService:
     attached = {uplink for uplink, chassis in Networks(site).attached_gateways.items() if site.host.system_id in chassis}
     existing = {each["network"] for each in site.stored.membership["gateways"]}
     if Scale(site).max_gateways:
-        existing &= {each["name"] for each in _with_gateways(site) if site.host.system_id in each["chassis"]}
+        existing &= {each["name"] for each in _with_gateways(site) if site.host.system_id in listed(each, "chassis")}
     uplinks = {each["name"]: each["network"] for each in site.resources.networks if "network" in each}
     examined = run_state.load(EXAMINED_UPLINKS.of(site.host.name))
     if examined is not None and not site.host.is_gateway:
