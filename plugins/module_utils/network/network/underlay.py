@@ -38,7 +38,8 @@ def site_underlay(observed: Observed) -> dict[str, Any]:
     """Return the stored options, without any that a manual edit has made unreadable."""
     try:
         stored = json.loads(dict(observed.notes.marks)[UNDERLAY_MARK]) if observed.notes else {}
-        return {option: value for option, value in stored.items() if type(value) is TYPES.get(option)}
+        # isinstance() would accept true as a number.
+        return {option: value for option, value in stored.items() if type(value) is TYPES.get(option)}  # pylint: disable=unidiomatic-typecheck
     except (AttributeError, KeyError, ValueError):
         return {}
 
