@@ -117,7 +117,7 @@ def test_load_balancer_on_the_address_of_a_host(project):
 def test_wrapper_role_never_contacts_the_real_site(project):
     shutil.rmtree(project.path / "molecule/default/tests")  # as in a copy from a release without testinfra
     shutil.copytree(Path(__file__).with_name("wrapper"), project.path, dirs_exist_ok=True)
-    (project.path / "password").write_text("test")
+    (project.path / "password").write_text("vault-secret")  # ansible-core 2.22 redacts this text in all output
     (project.path / "group_vars/all/vault.yml").write_text("{vault_sudo: sudo-secret, vault_bgp: bgp-secret}")
     project.run("ansible-vault", "encrypt", "--vault-password-file=password", "group_vars/all/vault.yml")
     trace = project.path / "written-on-the-controller"
