@@ -9,6 +9,7 @@ import json
 import os
 import subprocess
 import sys
+from importlib.metadata import version
 from pathlib import Path
 
 import pytest
@@ -21,8 +22,9 @@ from ..support.long import rounds
 from ..support.pythons import pythons
 
 COLLECTIONS = str(Path(next(iter(collection.__path__))).parents[2])
-# The oldest Python, or all of them.
-PYTHONS = sorted(pythons(), key=lambda name: int(name.split(".")[1]))[:rounds(1, len(pythons()))]
+# The oldest Python, or all of them. Ansible's own module code fails on 3.15 in ansible-core 2.19.
+USABLE = [name for name in pythons() if name != "3.15" or not version("ansible-core").startswith("2.19.")]
+PYTHONS = sorted(USABLE, key=lambda name: int(name.split(".")[1]))[:rounds(1, len(USABLE))]
 TASKS = (
     {"overlay.ovn.topology": {"topology": {"switches": [{"name": "sw0", "ports": [{"name": "p1"}]}]}}},
     {"overlay.ovn.networks": {"networks": [{"name": "net1", "network": "none"}], "network_acls": [{"name": "web"}]}},

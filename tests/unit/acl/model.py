@@ -183,7 +183,8 @@ class Model:
             return self._is_inside(probe.source, origin) and not (self._has_filters(network) and probe.destination.startswith("fe80"))
         gateway = next(each["name"] for each in self.config["networks"] if "network" in each)
         protected = [*self._peers(gateway), *filter(self._has_filters, [gateway])]
-        return (network == gateway or not self._has_acls(network)) and not any(self._is_inside(probe.source, each) for each in protected)
+        is_open = bool(self.named("networks", network).get("allow_direct_routing")) and not self._has_acls(network)
+        return (network == gateway or is_open) and not any(self._is_inside(probe.source, each) for each in protected)
 
     def _has_acls(self, network: str) -> bool:
         return bool(self.named("networks", network).get("security_acls")) or any(map(self._acls, self.nics(network)))
