@@ -9,6 +9,7 @@ import os
 import signal
 import subprocess
 import time
+from functools import partial
 from pathlib import Path
 
 from .servers import Server
@@ -30,7 +31,8 @@ class Vswitchd:
             starter = ["unshare", "--net", *starter]
         command = [*starter, binary, server.endpoint, "--disable-system", f"--pidfile={self.pidfile}", "--detach", "--no-chdir"]
         command += [f"--log-file={folder / 'vswitchd.log'}", f"--unixctl={folder / 'vswitchd.ctl'}", "-vconsole:off", *options]
-        subprocess.run(command, check=True, env={**os.environ, "OVS_RUNDIR": str(folder)})
+        self.start = partial(subprocess.run, command, check=True, env={**os.environ, "OVS_RUNDIR": str(folder)})
+        self.start()
 
     def stop(self) -> None:
         if not self.pidfile.exists():

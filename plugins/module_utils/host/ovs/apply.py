@@ -23,7 +23,7 @@ from ...reconcile.summary import summary, together
 from ..links.actions import Step
 from ..links.executor import TakenBack, carry_out, require_privilege
 from .bridges import LOCALNET
-from .reopen import closed_want
+from .reopen import bring_up, closed_want
 
 NEXT_CFG = Counter("Open_vSwitch", "next_cfg")
 # How long ovs-vswitchd may take to find a link that was just made, and how often to look: seconds.
@@ -165,12 +165,15 @@ def _carry_out(session: Session, params: dict, steps: list[Step], notes: Notes) 
 
 def _close(session: Session, params: dict, interfaces: list[str]) -> None:
     """Have ovs-vswitchd let go of interfaces, which the task's rows open again."""
-    late = _lateness(session, params, _written(session, params, closed_want(interfaces), NEXT_CFG)) if interfaces else None
+    if not interfaces:
+        return
+    late = _lateness(session, params, _written(session, params, closed_want(interfaces), NEXT_CFG))
     if late:
         raise HalfDone(
             f"{late} The host interfaces exist, but these Open vSwitch ports are not active: {', '.join(interfaces)}. "
             "Run the task again to activate them."
         )
+    bring_up(interfaces)
 
 
 def _lateness(session: Session, params: dict, outcome: Outcome) -> NotReached | None:

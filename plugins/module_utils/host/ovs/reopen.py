@@ -8,6 +8,7 @@ this one is killed. All else that its rows hold stays, whoever wrote it."""
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 
 from ...model import open_vswitch as model
 from ...model.edits import Merge
@@ -15,6 +16,8 @@ from ...model.marks import TYPE_MARK
 from ...model.rows import Want, row
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
+from ..links.actions import SetLink
+from ..links.links import Gone, Links
 
 CLOSED = "overlay-closed"
 
@@ -28,6 +31,17 @@ def closed_want(names: list[str]) -> Callable[[Session], Want]:
         return Want(ports + [row(model.INTERFACE, (name,), {"type": CLOSED}) for name in types])
 
     return program
+
+
+def bring_up(names: list[str]) -> None:
+    """Bring up closed interfaces again.
+
+    The userspace datapath writes its cached flags when it opens or closes an interface. They can date from before the interface was up.
+    """
+    with Links() as links:
+        for name in names:
+            with suppress(Gone):
+                links.set(SetLink(name, up=True))
 
 
 def opened(marks: dict) -> tuple[dict, dict]:
