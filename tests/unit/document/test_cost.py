@@ -15,6 +15,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.network.listener import uplink_use
+from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.dns_bypass import is_dns_bypass_row
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.document import Document
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb.transport import Transport
@@ -28,6 +29,8 @@ PORT = "overlay-net1-instance-c1-eth0"
 FORWARD = {"network_forwards": [{"network": "net1", "listen_address": "198.18.2.9"}]}
 PEER = {"network_peers": [{"network": "net1", "target_network": "net2"}]}
 GONE = {"network_nics": [{"network": "net1", "instance": "c1", "state": "absent"}]}
+# With CVE-2025-0650, deleting the last filtered NIC also changes its network.
+NEIGHBOR = {"network_nics": [nic("other", 10)]}
 PUBLISHER = {"network_nics": [nic("c2", 12, "net2", ipv4_routes_external=["198.18.2.8/30"])]}
 
 
@@ -73,16 +76,27 @@ def passes(cloud, monkeypatch) -> Counter:
         {"network_nics": [nic("c2", 12)]},
         {"network_nics": [nic("c1", 11)]},
         {"network_nics": [nic("c1", 13)]},
-        GONE,
         {"networks": [network(security_acls=["web"], dns_domain="other")]},
         web("443"),
         FORWARD,
     ],
-    ids=["NIC made", "NIC unchanged", "NIC changed", "NIC removed", "network changed", "rule changed", "forward made"],
+    ids=["NIC made", "NIC unchanged", "NIC changed", "network changed", "rule changed", "forward made"],
 )
 def test_changing_one_resource_scans_no_large_table(cloud, passes, document):
+    # With CVE-2025-0650, a network has rules in a further group, so its leftovers need one scan.
+    is_exposed = any(is_dns_bypass_row(group["name"]) for group in cloud.rows("Port_Group")["Port_Group"].values())
+    expected = {"ACL": 1} if is_exposed and "networks" in document else {}
+    passes.clear()
     cloud.apply(document)
-    assert passes and not passes.keys() & LARGE
+    assert passes
+    assert {table: passes[table] for table in LARGE if passes[table]} == expected
+
+
+def test_deleting_a_nic_scans_no_large_table(cloud, passes):
+    cloud.apply(NEIGHBOR)
+    passes.clear()
+    assert cloud.apply(GONE)["changed"]
+    assert not passes.keys() & LARGE
 
 
 @pytest.mark.parametrize("few", [0, uplink_use.FEW_PORTS], ids=["among all ports", "by its network"])
@@ -107,7 +121,7 @@ def test_leftover_routes_are_found_through_their_routers(cloud, passes, document
 @pytest.mark.parametrize(("document", "table", "names"), [(GONE, "Logical_Switch", 1), (PEER, "Logical_Router", 2)], ids=["NIC", "peer"])
 def test_deleted_rows_are_removed_from_their_expected_parents(cloud, passes, document, table, names):
     """The remaining scans look for duplicate names."""
-    cloud.apply(PEER)
+    cloud.apply({**PEER, **NEIGHBOR})
     passes.clear()
     assert cloud.apply(document, state="absent")["changed"]
     assert passes[table] == names
@@ -184,6 +198,7 @@ def test_a_leftover_rule_of_a_nic_is_deleted(cloud, monkeypatch, beside):
 
 
 def test_rules_are_deleted_with_their_nic_from_a_renamed_group(cloud):
+    cloud.apply(NEIGHBOR)
     cloud.write([op.update("Port_Group", [["name", "==", "overlay_net1"]], {"name": "by_hand"})])
     cloud.apply(GONE)
     assert not [rule for rule in cloud.rows("ACL")["ACL"].values() if PORT in rule["match"]]
@@ -191,6 +206,7 @@ def test_rules_are_deleted_with_their_nic_from_a_renamed_group(cloud):
 
 def test_routes_are_deleted_with_their_nic_from_a_renamed_adopted_router(cloud):
     """Neither the router's UUID nor its name identifies the network."""
+    cloud.apply(NEIGHBOR)
     cloud.apply({"network_nics": [nic("c1", 11, ipv4_routes=["10.20.0.0/24"])]})
     router = cloud.row("Logical_Router", "overlay-net1-lr")
     held = {column: ["set", [["uuid", each] for each in router[column]]] for column in ("ports", "static_routes", "nat", "policies")}
@@ -245,6 +261,6 @@ def test_a_network_is_processed_once_for_all_its_nics_with_published_addresses(c
     lists, nics_of = [], Document.nics_of
     monkeypatch.setattr(Document, "nics_of", lambda document, name: lists.append(name) or nics_of(document, name))
     cloud.apply(
-        {"network_nics": [nic(f"p{number}", 20 + number, ipv4_routes_external=[f"198.18.2.{100 + number}/32"]) for number in range(60)]}
+        {"network_nics": [nic(f"p{number}", 20 + number, ipv4_routes_external=[f"198.18.2.{100 + number}/32"]) for number in range(120)]}
     )
-    assert len(lists) < 55
+    assert len(lists) < 100
