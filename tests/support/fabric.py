@@ -150,7 +150,7 @@ class Fabric:
 
     def __init__(self, northbound: Server, folder: Path, root: Path, stack: ExitStack):
         self.northbound = northbound
-        northd = Northd(northbound, folder, root)
+        northd = self.northd = Northd(northbound, folder, root)
         stack.callback(northd.stop)
         self.southbound = northd.southbound
         one, two = (

@@ -49,19 +49,14 @@ def _measure(collections: str) -> tuple[float, float]:
         environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": collections, "PYTHONPATH": "", "OVN_NB_DB": northbound.endpoint}
         _play({"overlay.ovn.networks": site}, Path(folder), environment)
         settle(northbound)
-        before, started = _cpu_seconds(northd.process.pid), time.monotonic()
+        before, started = kit.cpu_seconds(northd.process.pid), time.monotonic()
         _play({"overlay.ovn.network_forward": deletion, "loop": forwards[:DELETIONS]}, Path(folder), environment)
         seconds = time.monotonic() - started
         settle(northbound)
-        return _cpu_seconds(northd.process.pid) - before, seconds
+        return kit.cpu_seconds(northd.process.pid) - before, seconds
 
 
 def _play(task: dict[str, object], folder: Path, environment: dict[str, str]) -> None:
     (folder / "play.yml").write_text(json.dumps([{"hosts": "localhost", "gather_facts": False, "tasks": [task]}]))
     done = subprocess.run(["ansible-playbook", folder / "play.yml"], env=environment, capture_output=True, text=True, check=False)
     assert done.returncode == 0 and "changed=1" in done.stdout, done.stdout[-2000:] + done.stderr[-2000:]
-
-
-def _cpu_seconds(pid: int) -> float:
-    user, system = Path(f"/proc/{pid}/stat").read_text(encoding="ascii").rpartition(")")[2].split()[11:13]
-    return (int(user) + int(system)) / os.sysconf("SC_CLK_TCK")

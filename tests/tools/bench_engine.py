@@ -8,7 +8,7 @@ from __future__ import annotations
 import importlib
 import sys
 
-SECTIONS = ("nbctl", "sizing", "recomputes", "deletions", "growth", "names")
+SECTIONS = ("nbctl", "sizing", "recomputes", "deletions", "growth", "names", "uplink")
 
 
 def main(names: list[str]) -> None:

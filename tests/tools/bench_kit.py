@@ -1,11 +1,12 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Shared code of the benchmarks: private servers, child processes and a table."""
+"""Shared code of the benchmarks: private servers, child processes, resource use and a table."""
 
 from __future__ import annotations
 
 import os
+import re
 import tempfile
 import traceback
 from collections.abc import Callable, Iterator
@@ -42,6 +43,14 @@ def in_fork(work: Callable[[], object]) -> None:
             os._exit(status)
     if os.waitpid(pid, 0)[1]:
         raise RuntimeError("a run of the benchmark failed, see above")
+
+
+def cpu_seconds(pid: int) -> float:
+    return sum(int(each.read_text().split()[0]) for each in Path(f"/proc/{pid}/task").glob("*/schedstat")) / 1e9
+
+
+def peak_megabytes(pid: int) -> int:
+    return int(re.findall(r"VmHWM:\s*(\d+)", Path(f"/proc/{pid}/status").read_text())[0]) // 1024
 
 
 def print_head(title: str, *columns: str) -> None:

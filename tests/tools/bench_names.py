@@ -54,15 +54,11 @@ def run() -> None:
 def _add_nic(northbound: Server, northd: Northd, nic: dict[str, str]) -> list[float]:
     """Create a NIC, and return the CPU seconds of the task and the daemons."""
     pids = [northbound.pid, northd.process.pid, northd.southbound.pid]
-    before = [time.process_time(), *map(_cpu_seconds, pids)]
+    before = [time.process_time(), *map(kit.cpu_seconds, pids)]
     cloud.apply(northbound, {"network_nics": [nic]})
     task = time.process_time()
     _settle(northbound)
-    return [end - start for start, end in zip(before, [task, *map(_cpu_seconds, pids)])]
-
-
-def _cpu_seconds(pid: int) -> float:
-    return sum(int(each.read_text().split()[0]) for each in Path(f"/proc/{pid}/task").glob("*/schedstat")) / 1e9
+    return [end - start for start, end in zip(before, [task, *map(kit.cpu_seconds, pids)])]
 
 
 def _settle(northbound: Server) -> None:

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import subprocess
 import time
 from collections.abc import Callable, Iterator
@@ -94,7 +93,7 @@ def _servers(central: Central) -> None:
         ("northbound database", central.northbound.pid),
         ("southbound database", central.northd.southbound.pid),
     ):
-        kit.print_row(name, "", _megabytes(pid))
+        kit.print_row(name, "", kit.peak_megabytes(pid))
 
 
 def _chassis(central: Central, monitor_all: bool) -> None:
@@ -102,7 +101,9 @@ def _chassis(central: Central, monitor_all: bool) -> None:
         controller = Controller(server.endpoint, folder)
         try:
             _until(partial(_is_installed, server), "the chassis")
-            kit.print_row(f"ovn-controller, {LOCAL} NICs{', monitor_all' if monitor_all else ''}", "", _megabytes(controller.process.pid))
+            kit.print_row(
+                f"ovn-controller, {LOCAL} NICs{', monitor_all' if monitor_all else ''}", "", kit.peak_megabytes(controller.process.pid)
+            )
         finally:
             controller.stop()
 
@@ -176,7 +177,3 @@ def _until(is_done: Callable[[], bool], what: str) -> None:
         if waited > PATIENCE:
             raise TimeoutError(f"{what} is not done after {PATIENCE} s")
         time.sleep(PAUSE * max(1.0, waited))
-
-
-def _megabytes(pid: int) -> int:
-    return int(re.findall(r"VmHWM:\s*(\d+)", Path(f"/proc/{pid}/status").read_text())[0]) // 1024
