@@ -1325,8 +1325,8 @@ releases:
       - network_load_balancer - the ``instances`` of a pool can be plain names.
       - network_load_balancer - the option ``host`` publishes a load balancer on a
         host's own address, also beside a forward. Release 0.6.0 rejects changes while
-        a load balancer has a ``host`` or a drained backend. Before you return to it,
-        end all drains, delete those load balancers, and turn off ``session_affinity``,
+        a load balancer has a ``host`` or a drained backend. Before you return to
+        it, end all drains, delete those load balancers, and turn off ``session_affinity``,
         which would otherwise stay in effect. On hosts that publish UDP ports, disable
         and delete ``early-overlay-ovn-bridge-published.service``, which 0.6.0 does
         not maintain.
@@ -1483,28 +1483,27 @@ releases:
       - undo playbook - finish the rollback, including published ports and BGP, while
         a chassis is down.
       known_issues:
-      - If ``ovn_undo_since`` rolls back both the deletion and the recreation
-        of a network, the network keeps its later gateways too. Undo the changes one
-        at a time instead.
-      - Restoring a backup that was taken during a fail-safe upgrade
-        leaves the aging of MAC bindings off, and ``status`` does not report it. The
-        guide to upgrades has the command that turns it on.
-      - Testinfra's ``host.ansible()`` in the Molecule scenario needs
-        the option ``ansible --tree``, which ansible-core 2.23 is due to remove.
       - Before OVN 26.03, a trunk NIC cannot reach a MAC address that it uses in another
         VLAN. Use VRRP and CARP IDs that are unique on the trunk.
       - Connections that use NAT can still break when a gateway crashes, and in some
         planned moves, such as on a managed bridge or the userspace datapath. The
         guide to maintenance lists the cases.
+      - If ``ovn_undo_since`` rolls back both the deletion and the recreation of a
+        network, the network keeps its later gateways too. Undo the changes one at
+        a time instead.
+      - Restoring a backup that was taken during a fail-safe upgrade leaves the aging
+        of MAC bindings off, and ``status`` does not report it. The guide to upgrades
+        has the command that turns it on.
+      - Testinfra's ``host.ansible()`` in the Molecule scenario needs the option ``ansible
+        --tree``, which ansible-core 2.23 is due to remove.
       - The ``status`` playbook does not report a host certificate from an untrusted
         CA while the daemon's earlier connection is still open. The daemon fails at
         its next connection.
       - With OVN 24.03.6, 24.03.7, 24.09.3, 25.03.0 to 25.03.2 (Debian 13) and 25.09.0
         to 25.09.2, a standby gateway can attract and drop the inbound traffic of
         a quiet network, sometimes for over 30 seconds. With ``shared_switch``, so
-        can another network's gateway. ``site`` now
-        warns about this, but ``status`` does not report it. The guide to uplinks
-        has a workaround.
+        can another network's gateway. ``site`` now warns about this, but ``status``
+        does not report it. The guide to uplinks has a workaround.
       - With RBAC and OVN 24.03 to 25.09, the first start of a pool member can, rarely,
         block its host's writes to the southbound database. The ``instance_nic`` role
         repairs this for the NICs that it attaches. Otherwise, ``status`` reports
@@ -1566,3 +1565,375 @@ releases:
     - standby-arp.yml
     - trunks-and-leftovers.yml
     release_date: '2027-01-05'
+  2.0.0:
+    changes:
+      breaking_changes:
+      - 'Before the update, **look for routes to OVN''s private subnets** on upstream
+        routers, VPN servers and hosts, including the host of ``lxdbr0``, and for
+        ``nat`` tasks that translate a peer''s subnet. The collection cannot see who
+        uses them. Machines on an uplink can no longer route to a NAT subnet, a NIC''s
+        translated routes or a peer. To keep that, set ``allow_direct_routing: true``
+        on the network.'
+      - 'Before the update, **review your managed bridges.** Their host stops routing
+        between its physical interfaces (keep that with ``host_routing: true``), and
+        instances lose cloud metadata services (``host_metadata: true``). Renumber
+        a VPN that uses the bridge''s subnet. An instance needs ``ipv4_address_external``
+        or ``ipv6_address_external`` for a session with the host''s ``bgp_peers``.
+        Only ``site`` asks before it loads these rules, and only if a network uses
+        the bridge.'
+      - Before the update, **review your own playbooks.** A play that also selects
+        hosts in service skips evacuated ones, so end an evacuation with ``overlay.ovn.return_to_service``.
+        Move ``module_defaults`` for single ``ovs_*`` modules into the items of the
+        ``ovn_ovs_*`` lists.
+      - 'Before the update, **turn off unwanted services.** ``site`` now installs
+        uplink failover from three chassis on (``ovn_uplink_failover: false``), daily
+        backups (``ovn_central_backup_schedule: false``), and the zones of hosts in
+        ``ovn_dns`` (``ovn_dns_auto_update: false``). Removing the schedule, or ``shared_switch:
+        true``, now keeps the deployed value.'
+      - 'Check the inventory with ``validate`` and ``site --check``, whose errors
+        give the remedy. ``validate`` treats every resource as new, so it also rejects
+        some that ``site`` keeps with a warning. Quote values that YAML converts,
+        such as ``010`` and ``20:21``. Omit empty addresses and ports of ACL rules.
+        Correct misspelt boolean variables and malformed zone records. Set ``ovn_tls:
+        false`` to keep plain TCP, ``ipv4_nat`` or ``ipv6_nat`` for your own subnets
+        and managed bridges, and ``ipv6_address`` for new external interfaces. ACLs
+        need ``geneve`` in ``ovn_encap_type``. A new target cannot be another forward
+        or load balancer.'
+      - Confirm the update with ``site -e ovn_accept_format=8``, or ``OVN_ACCEPT_FORMAT=8``
+        in the environment of module tasks. First, ``site --check`` **lists which
+        of the following effects apply to your site.** Until you confirm, other changes
+        to the networks ask too, and ``drift`` does not report their rows. Afterwards,
+        earlier releases refuse to change the site. Restoring an earlier backup reopens
+        the closed paths until you confirm again.
+      - 'Effect on ACLs - a NIC with an ACL receives only what its own ingress rules
+        allow, even from a sender whose egress rule allows it. Add the ingress rule
+        that the list names, with addresses as its source if peers must stay blocked.
+        To log blocked packets, set ``security_acls_default_ingress_logged`` on the
+        receiver. Give ``allow-stateless`` rules to both ends, or their open connections
+        can break. With ``flavor: incus``, narrow a blocking rule for broadcasts instead
+        of allowing an exception. Give your low-level rules a priority above 150.'
+      - 'Effect on default actions - those of a network also apply to NICs without
+        an ACL, so move them to the other NICs to keep these open. A pool with a blocking
+        default needs ``allow_published_ports: true`` for Docker''s ``-p``. Allow
+        a DHCP server in another subnet explicitly.'
+      - 'Effect on gateways - with two chassis, the second gateway of each network
+        and of each peering between sites becomes a cold standby. Evacuate a gateway
+        before a reboot, or set ``ovn_max_gateways: 2``. Above 50 networks on a gateway,
+        an uplink gets the shared switch. With ``shared_switch: false``, the 58th
+        network is rejected.'
+      - 'Effect on guests - a NIC without an uplink no longer takes the default route
+        or DNS server from another (keep that with ``other_nics: none``). ``ipv4_dhcp_routes``
+        no longer suppresses the default route (``ipv4_dhcp_gateway: none``). DHCPv4
+        announces ``dns_search``, so add ``dns_domain`` to it. Existing networks get
+        today''s defaults of ``dns_ipv4_mapped``, ``ipv4_nat_routes`` and ``ipv6_nat_routes``,
+        unless you set them. OVN answers reverse lookups for a peer, unless that has
+        a reverse zone.'
+      - 'Effect on source addresses - a NIC can no longer match an allow rule with
+        another''s address. Give an instance that forwards packets ``port_security:
+        false``, or list its prefixes in its routes. On Debian 12, NICs with ACLs
+        cannot use the UDP source port 53 for requests, so remove settings such as
+        BIND''s ``query-source port 53``.'
+      - Finally, if you turned off the aging of MAC bindings as a workaround, restore
+        it for each such network with ``ovn-nbctl --no-leader-only set Logical_Router
+        overlay-NAME-lr options:mac_binding_age_threshold=300``.
+      - 'New refusals - runs stop before a change that breaks a met expectation (override
+        with ``-e ovn_simulate=warn``), changes a resource of another origin (``-e
+        ovn_networks_force=true``), overlaps another controller''s ``upgrade`` (``-e
+        ovn_upgrade_take_over=ID``), or shrinks a subnet under running health checks
+        (``healthcheck: false`` for that run). A new pool that mixes instances with
+        one and several hosts needs ``healthcheck: false``. Roles reject ``ovn_plan_id``
+        and ``ovn_plan_verify`` unless ``site`` ran first. Recreating an ACL or a
+        listener needs a running ovn-northd.'
+      - Stricter checks - an expectation is unmet if a guest lacks a route, and ``strict``
+        and ``ovn_validate_strict`` fail on more warnings. Apply the remedy in the
+        message. Replace ``tests/conftest.py`` in a Molecule scenario that you copied
+        from 0.7.0.
+      bugfixes:
+      - A host that freezes or loses power during a task now counts as unreachable
+        after a minute, instead of blocking the playbook. The collection appends ``-o
+        ServerAliveInterval=15`` to your SSH arguments. An interval in those arguments
+        takes precedence, but one in ``~/.ssh/config`` does not.
+      - ACLs - two rules were rejected in a provider network if one was logged and
+        both named ACLs with the same NICs.
+      - An unreachable DNS server no longer stops a playbook that only updates its
+        records.
+      - Forwards and load balancers no longer fail with a false report of concurrent
+        changes when a manually edited ``Load_Balancer`` row still claims their listen
+        address. A warning names the row.
+      - explain playbook, reachability - advise a peering instead of an ACL rule if
+        no route connects the two networks.
+      - graph playbook, topology_graph - draw a peering between networks in different
+        rows, such as one with an uplink and one without.
+      - instance_nic role - with ansible-core 2.22, check mode failed with "unknown
+        option" if an earlier ``network_acl`` or ``network_address_set`` task would
+        have created what a NIC uses.
+      - interconnect role - the crash of one of two gateways, even the standby, no
+        longer stops the traffic to other sites. Like a network, a peering gets a
+        witness, or a cold standby in a site with two chassis, and a new peering ranks
+        the only central host last.
+      - 'network - ``flavor: incus`` defaults to ``l2proxy: dnat_and_snat``. With
+        ``arp_proxy``, standby gateways attracted inbound traffic, and nothing answered
+        before OVN 23.06. Set ``l2proxy: arp_proxy`` to keep it.'
+      - network role - the only central host is now the last choice among the gateways
+        of a new network, because its crash also stops the databases that a failover
+        needs. Networks that already have several gateways keep their ranking.
+      - network, networks - a new network gets the MTU of the site, which ``site``
+        stores with the new option ``underlay``, instead of 1442.
+      - network, networks - a router without an IPv6 uplink advertises itself with
+        a low preference in every network.
+      - network, networks - an automatic subnet avoids the DNS servers and, where
+        possible, the routes of the uplink. If no subnet is left, the task reports
+        an error for ``ipv4_address`` or ``ipv6_address`` instead of an internal error.
+      - network_forward, network_load_balancer - an automatic listen address is no
+        longer allocated inside a NAT subnet on the same uplink.
+      - network_load_balancer - an instance with several hosts got no traffic on any
+        but the first, if it shared a health check with an instance that has one host.
+        That combination is now rejected, unless it is deployed already.
+      - network_nic, networks - an instance on a further host of its list, or on the
+        destination of a migration, now follows a gateway failover before OVN 24.03.5
+        too. Each such host gets a witness port, and so loads the network's flows
+        before the instance arrives.
+      - network_zone, dns_zone - omit an instance whose name is not valid in DNS,
+        with a warning. It made the whole zone invalid.
+      - networks - enlarging a subnet no longer takes all backends with health checks
+        out of service on OVN 24.03.3 to 25.09.2. The checks keep their source address,
+        which stays reserved.
+      - networks - routers no longer answer large multicast and broadcast packets
+        of other machines on the uplink with ICMP errors, which made IPv6 senders
+        lower their MTU.
+      - networks - with OVN 24.03.6, 24.03.7, 24.09.3, 25.03.0 to 25.03.2 (Debian
+        13) and 25.09.0 to 25.09.2, a standby gateway no longer attracts and drops
+        inbound traffic, and the warning about that is gone. Filters on the external
+        switch drop its ARP requests and neighbor solicitations. If you turned off
+        the aging of MAC bindings as a workaround, turn it on again after the update,
+        for each such network, with ``ovn-nbctl --no-leader-only set Logical_Router
+        overlay-NAME-lr options:mac_binding_age_threshold=300``.
+      - networks, network_zone - CPU time no longer grows with the square of the number
+        of ACL rules, ACLs, forwards, load balancers or DNS records.
+      - nic, nics - an interrupted task no longer leaves behind an interface named
+        ``old...`` that later tasks cannot delete.
+      - nic, nics, uplink, external_ports - on a busy host with the userspace datapath,
+        an interface that a task recreates for an existing port, for example after
+        a reboot, no longer stays down.
+      - reachability - a reply to a NIC with an ``allow-stateless`` rule was reported
+        as lost although OVN passes it within a chassis.
+      - return_to_service and upgrade playbooks - wait for the hold time of a gateway
+        that booted before its uplink had a carrier. The upgrade could otherwise stop
+        at the next gateway.
+      - return_to_service playbook - with a limit on gateways, check mode failed with
+        the message ``'chassis'`` if a network's only candidate failed the tunnel
+        test.
+      - site - an expectation that is unmet only because load balancer backends fail
+        their health checks, as before their services first start, is reported without
+        failing the run. ``status`` still fails. Simulations and ``ignore_down`` of
+        ``reachability`` count such backends as healthy, so a change that blocks them
+        is rejected.
+      - site - if a release of ansible-core does not show whether it parsed all inventory
+        files, the playbook prunes nothing and removes no gateway, feature or host
+        firewall rule until you set ``any_unparsed_is_failed``. It used to warn and
+        then delete them. No supported release is affected.
+      - site - resumes the MAC aging that an upgrade had paused, if a backup from
+        that period was restored and no upgrade is unfinished.
+      - site and instances playbooks, network and instance_nic roles - reject a new
+        listen, NAT or router address, routed subnet or external route that takes
+        an address of a host and can cut it off. It only caused a warning, as a deployed
+        one still does. If the host has the address on an unrelated link, pass ``-e
+        ovn_networks_force=true`` once.
+      - site playbook - a new gateway whose uplink has no carrier no longer takes
+        over working networks. The host fails and is not added, as after a failed
+        tunnel test. ``-e ovn_evacuate_force=true`` adds it anyway.
+      - status playbook - report a host certificate from an untrusted CA as ``certificate-untrusted``.
+      - undo playbook - with ``ovn_undo_since``, a deleted and recreated network loses
+        its later gateways if a former one works.
+      - upgrade playbook - after a refused gateway move, later runs no longer fail
+        if the host has become the only gateway.
+      - upgrade playbook - two overlapping runs could take two RAFT members down together.
+        A second run now fails while the first has a host in maintenance, and otherwise
+        takes over and stops the first.
+      - uplink_failover role - do not demote a gateway that is itself the upstream
+        router of the uplink.
+      - validate playbook - report a list from a template file as checked without
+        facts, instead of as not checked.
+      known_issues:
+      - Before OVN 24.03.7 and 25.03.2, including on Debian 12 and 13, a quiet network
+        can lose its inbound traffic after two gateways have briefly lost contact
+        with each other, because the active one does not announce the router again.
+        The loss ends when an instance sends a packet through the uplink, or when
+        the upstream router repeats its ARP request, which can take five minutes.
+        Do not set ``garp_max_timeout_sec`` against it, because a gateway that has
+        lost the databases then keeps attracting traffic after its evacuation.
+      - Before OVN 26.03, a trunk NIC cannot reach a MAC address that it uses in another
+        VLAN, because OVN learns the address for all VLANs. Use VRRP and CARP IDs
+        that are unique on the trunk.
+      - Connections that use NAT can break when a gateway crashes, because OVN does
+        not replicate their state. So can a planned move on a managed bridge, whose
+        address differs on each host, or on the userspace datapath, which cannot import
+        the state.
+      - In the Molecule scenario, ``host.ansible()`` needs ansible-core before 2.23,
+        because Testinfra uses the deprecated option ``ansible --tree``.
+      - On the OVN releases that need the filter for standby gateways, one neighbor
+        solicitation can pass it after a host becomes a standby or restarts, and interrupt
+        inbound traffic for some seconds. On Debian 13, this concerns only routers
+        without an IPv4 address on the uplink.
+      - With RBAC and OVN 24.03 to 25.09, a rare race in OVN at the first start of
+        a pool member can block its host's writes to the southbound database. The
+        ``instance_nic`` role repairs this for its NICs. Otherwise, ``status`` reports
+        ``rbac-rejected``, and ``site`` repairs it.
+      major_changes:
+      - site playbook - uplink failover is on by default in a site with at least three
+        chassis and two gateways. Networks leave a gateway whose uplink has no carrier,
+        and pools drop the backends of a crashed host. To omit the services, set ``ovn_uplink_failover``
+        to ``false``.
+      minor_changes:
+      - A takeover from LXD or Incus needs the same confirmation as the format update.
+        ``ovn_accept_format=later`` runs ``site`` without changing the older networks
+        or filtering at their managed bridges.
+      - Errors about options that the installed OVN lacks no longer advise an upgrade,
+        for which Debian may have no package.
+      - Every NIC also resolves as ``INSTANCE.NETWORK.ovn``, in its network and the
+        direct peers, so peers learn each other's instance names. Deployed networks
+        get the names with the format update, and renaming a network changes them.
+        ``dns_mode`` ``none`` turns them off.
+      - Scheduled backups are named ``TIMESTAMP-scheduled``, never displace manual
+        ones, and take no more disk space than they leave free. The backups of earlier
+        releases count as manual ones.
+      - The Make targets that test the collection now need Python 3.15 as ``python3``,
+        and use ansible-core 2.22. The requirements of controllers, hosts and ``make
+        demo`` are unchanged.
+      - The default package lists of Debian, Ubuntu and Fedora include ``logrotate``.
+      - The modules ``container_driver``, ``container_info``, ``health_info``, ``host_integration``,
+        ``interconnect_daemon``, ``interconnect_database_info``, ``ipsec_host``, ``package_facts``,
+        ``survey``, ``undo_history`` and ``upgrade_info`` serve only the roles, and
+        are now internal. They still work, but any release can change them.
+      - The option ``dns_names`` gives further names to a NIC, a pool's fixed address,
+        a forward or a load balancer. They follow the address, appear in zones, and
+        can be used in expectations and ``explain``. Before replacing a record of
+        the ``dns`` module with it, delete that record.
+      - The roles also enable ``dns_ipv4_mapped`` for a network with containers if
+        a peer has no IPv6, or ``dns_names`` has only an IPv4 listen address, so that
+        Alpine images resolve these names.
+      - 'acl_log, acl_log_info - ``ovn_acl_log_format: summary`` and the option ``summary``
+        show who talked to whom, with one line for each source, destination, protocol,
+        destination port, verdict and rule.'
+      - explain playbook - read the recent changes with one module run on each central
+        host, instead of four.
+      - graph and site playbooks - print the path of the diagram.
+      - interconnect - add the options ``witnesses``, ``cold_standby`` and ``central_chassis``.
+      - metrics - chassis export the bytes and packets of each NIC, and recording
+        rules add the network, instance and NIC names. Copy ``ovn.rules.yml`` to the
+        Prometheus server again to get these rules.
+      - network - add ``allow_direct_routing``, which lets machines on an uplink route
+        to the network's private addresses.
+      - network, networks - the new option ``chassis_last`` gives gateways the lowest
+        priorities.
+      - 'networks - ``unmet: fail_if_new`` fails only for an expectation that the
+        change breaks. With it, and with ``unmet: warn``, a simulation that cannot
+        run causes a warning instead of a failure.'
+      - networks - add ``check_host_lists``, which the roles disable while they move
+        NICs.
+      - networks - add ``protected_addresses``, the host addresses that no new resource
+        may take.
+      - networks_info, status playbook - name the networks that still have the rules
+        of an earlier release.
+      - pki_info - return ``issuers``.
+      - quiet callback - ``stdout_callback = overlay.ovn.quiet`` prints only changes,
+        warnings, failures and reports, the latter as plain text. The demo and the
+        recommended ``ansible.cfg`` use it.
+      - return_to_service - the tunnel test visits each chassis twice instead of three
+        times.
+      - site playbook - resources that the inventory created but no longer lists cause
+        a warning. To keep them, use ``ovn_prune_ignore``.
+      - summary - a host's line names instances, as in ``detach c1 eth0``, and lists
+        their interfaces, files and units only with ``--diff``. The ``nics`` module
+        returns ``changed_nics``.
+      - undo playbook - the preview lists the changed options, and shows the database
+        rows only with ``--diff``.
+      - upgrade playbook - handlers of ``ovn_upgrade_tasks`` run before the host's
+        health check and return, instead of after them.
+      - uplink_failover role - watch an uplink on a Linux bridge, or on a VLAN of
+        one, through the bridge's physical interfaces, bonds and VLANs.
+      release_summary: The default settings are safer in this release. Machines on
+        an uplink can no longer route into private subnets, a NIC can no longer match
+        an allow rule with another's address, and ``site`` installs daily backups
+        and, from three chassis on, uplink failover. Instances can resolve the names
+        of their peers. Read the porting guide below before you update, because some
+        paths close, some variables and playbooks have new names, and ``site`` changes
+        deployed networks only after you confirm with ``-e ovn_accept_format=8``.
+      removed_features:
+      - Import the collection's playbooks instead of copying them. Their internal
+        task files are gone, as are all filters except ``instance_addresses`` and
+        ``port_name``. Eleven modules that serve only the roles are now marked ``(internal)``.
+      - Rename ``ovn_backup`` to ``ovn_undo_history``, ``ovn_backup_dir`` to ``ovn_undo_dir``,
+        ``ovn_backup_keep`` to ``ovn_undo_keep``, ``ovn_rehearse`` to ``ovn_simulate``,
+        and ``ovn_restore`` to ``ovn_restore_backup``, also in AWX schedules. An old
+        name stops the run.
+      - Replace the playbook and entry point ``restore`` with ``return_to_service``,
+        the entry points ``judge`` with ``validate`` and ``learn`` with ``warm_neighbours``,
+        the entry point ``preflight`` of ``common`` with that role, and the options
+        ``restore`` and ``restore_since`` with ``rollback`` and ``rollback_since``.
+        With AWX, run the ``awx`` playbook again.
+      security_fixes:
+      - ACLs - after a DNS query in a broadcast frame, an instance could reach UDP
+        port 53 of any address despite its egress rules. Networks with ACLs now drop
+        such queries.
+      - ACLs - an egress rule or default action that allowed a packet also opened
+        its receiver, whatever the receiver's ACLs said.
+      - ACLs - default actions were ignored for NICs without an ACL, and an empty
+        list in a rule matched everything.
+      - ACLs - they did not hold over VXLAN tunnels, so that combination is now rejected.
+      - interconnect - a machine on the uplink could send packets to a peer in another
+        site by using a source address of the local network, if that network had no
+        ACLs. The router now drops all packets from the uplink to another site.
+      - managed bridges - instances could read the host's credentials from a cloud
+        metadata service, and the host routed between its interfaces.
+      - network - machines on an uplink could use an OVN router as their next hop
+        to private subnets.
+      - network_acl - UDP from source port 53 no longer bypasses ACLs on OVN releases
+        with CVE-2025-0650, so the warning about it is gone. The ``upgrade`` playbook
+        deletes the additional rows once OVN has the fix.
+      - network_acl - a NIC whose ACLs allowed nothing could exchange datagrams with
+        UDP ports 67 and 547 of any machine.
+      - network_acl - without ``port_security``, an instance could match an ``allow``
+        rule by forging the address of another NIC.
+      - network_acl - without ``port_security``, an instance could skip the ACLs of
+        its network by using the MAC address of OVN's health checks.
+      - site - a second inventory overwrote ACLs, address sets and networks of the
+        same name.
+    fragments:
+    - central-gateway.yml
+    - check-mode.yml
+    - default-uplink-failover.yml
+    - diagnostics-advice.yml
+    - direct-routing.yml
+    - dns-names.yml
+    - forged-sources.yml
+    - format-update.yml
+    - guesses.yml
+    - guest-routes.yml
+    - host-conflicts.yml
+    - interconnect-failover.yml
+    - internal-modules.yml
+    - interrupted-nic.yml
+    - isolation.yml
+    - known-issues.yml
+    - layout.yml
+    - linear-growth.yml
+    - new-gateway-carrier.yml
+    - ovn-release-bugs.yml
+    - patching.yml
+    - pool-health.yml
+    - porting.yml
+    - quiet.yml
+    - release-summary.yml
+    - smaller-defaults.yml
+    - stateless-replies.yml
+    - stray-listener.yml
+    - test-python.yml
+    - traffic.yml
+    - typed-values.yml
+    plugins:
+      callback:
+      - description: Print only changes, warnings, failures and reports
+        name: quiet
+        namespace: null
+    release_date: '2027-01-08'
