@@ -24,7 +24,7 @@ from ..host.conftest import host, namespaces, southbound  # noqa: F401, pylint: 
 DATA = Path(__file__).parent / "data"
 FIRST = "7779d40"
 # The first release had no undo history, backups or PKI.
-LATER = ["1ff2070", "f515c0d5", "0c3bb8c4", "7b11b832", "32d0acce", "cdf9e4ae", "2da092e8", "065b26e8", "7f482180", "a2e56dea"]
+LATER = ["1ff2070", "f515c0d5", "0c3bb8c4", "7b11b832", "32d0acce", "cdf9e4ae", "2da092e8", "065b26e8", "7f482180", "a2e56dea", "4c74f877"]
 # The releases that have origins, interconnection, upgrades and optional features.
 WITH_FEATURES = LATER[1:]
 # The releases that have port security, migrations, published ports and container drivers.
