@@ -3,7 +3,7 @@
 ---
 namespace: overlay
 name: ovn
-version: 2.0.0
+version: 3.0.0-dev
 readme: README.md
 authors:
   - overlay.ovn contributors

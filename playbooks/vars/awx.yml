@@ -75,9 +75,9 @@ ovn_awx_job_templates:
       - &format
         variable: ovn_accept_format
         question_name: Accept the changes of traffic that an update of the collection causes?
-        question_description: Choose 8 after you have read the list in a check job. By default, the job lists the changes and fails.
+        question_description: Choose 9 after you have read the list in a check job. By default, the job lists the changes and fails.
         type: multiplechoice
-        choices: ["8", later]
+        choices: ["9", later]
         required: false
       - &extra
         variable: ovn_extra

@@ -25,7 +25,7 @@ from .sendable import refuse_unsendable
 from .system import interpreter
 
 # The version in galaxy.yml.
-VERSION = "2.0.0"
+VERSION = "3.0.0-dev"
 # An environment variable with which an exception that was not foreseen goes on as it is: for tests.
 RAISE = "OVN_TEST_RAISE"
 BECOME = "This task requires root privileges: use --become (-b), become: true or ansible_become: true."

@@ -81,7 +81,7 @@ def test_taking_over_changes_only_what_is_meant_to_differ(daemon, case, northbou
     if planned.get("format_changes"):
         with pytest.raises(InvalidInput, match="OVN_ACCEPT_FORMAT"):
             run_change(TaskOptions.of(params, False), change, adopt=True)
-        monkeypatch.setenv("OVN_ACCEPT_FORMAT", "8")
+        monkeypatch.setenv("OVN_ACCEPT_FORMAT", "9")
     done, _compiled = run_change(TaskOptions.of(params, False), change, adopt=True)
     assert planned["diff"] == done["diff"]
     after = _without_default_targets(unscoped(unhushed(unguarded(in_lxd_layout(rows(northbound))))))
@@ -90,7 +90,7 @@ def test_taking_over_changes_only_what_is_meant_to_differ(daemon, case, northbou
 
 
 def test_taking_over_from_incus_replaces_arp_proxy_by_default(northbound, monkeypatch):
-    monkeypatch.setenv("OVN_ACCEPT_FORMAT", "8")
+    monkeypatch.setenv("OVN_ACCEPT_FORMAT", "9")
     phases = next(case for case in cases("incus") if case.path.stem == "51-nic-static").document["phases"]
     replay, theirs = replay_of("incus"), phases["b-started"]["northbound"]
     for name in list(phases)[: list(phases).index("b-started") + 1]:

@@ -184,7 +184,7 @@ def test_takeover_keeps_traffic_flowing(daemon: Daemon) -> None:
     ports = rows("ovn-nbctl", "Logical_Switch_Port", "_uuid")
     remaining = "lxd_only" if daemon.product == "incus" else "nobody"
     with daemon.pings("takeover") as loss:
-        play("site", *daemon.inventory, "--diff", ovn_accept_format=8)
+        play("site", *daemon.inventory, "--diff", ovn_accept_format=9)
         assert daemon.release() == 0
         play("site", *daemon.inventory, ovn_lxd_group=remaining)
         host(daemon.host).check_output(f"systemctl stop {daemon.product}.service")

@@ -76,7 +76,7 @@ CONFIG_MARK = "overlay_config"
 # Key prefix, followed by each resource that this one references.
 USES_MARK = "overlay_uses_"
 # The format of the rows that this release writes (network/document/older_formats.py), and the resource types that record it.
-FORMAT = ("overlay_format", "8")
+FORMAT = ("overlay_format", "9")
 FORMAT_KINDS = ("networks", "network_acls", "network_forwards", "network_load_balancers")
 # Which source defines the resource, such as an inventory. Missing on resources that an earlier release created.
 ORIGIN_MARK = "overlay_origin"

@@ -32,9 +32,9 @@ def format_of(marks: Mapping[str, str]) -> int:
     return int(stored) if stored.isdecimal() else 0
 
 
-def is_older(marks: Mapping[str, str]) -> bool:
-    """Return whether an earlier release wrote a stored resource."""
-    return format_of(marks) < int(FORMAT[1])
+def is_older(marks: Mapping[str, str], version: int = int(FORMAT[1])) -> bool:
+    """Return whether a stored resource has an earlier format than `version`, which defaults to that of this release."""
+    return format_of(marks) < version
 
 
 def confirms(value: object) -> bool:

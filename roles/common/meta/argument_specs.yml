@@ -93,7 +93,7 @@ argument_specs:
         version_added: 0.3.0
       ovn_accept_format:
         description:
-          - Set to V(8) to confirm the changes of traffic that a run lists before it updates networks of an earlier release, or takes
+          - Set to V(9) to confirm the changes of traffic that a run lists before it updates networks of an earlier release, or takes
             networks over from LXD or Incus. With V(later), the run leaves networks of an earlier release unchanged.
         type: str
         version_added: 2.0.0

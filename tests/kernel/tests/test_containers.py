@@ -121,7 +121,7 @@ def test_update_of_the_collection_disturbs_no_workload() -> None:
         "systemd-run --unit update-ping --property KillSignal=SIGINT --property StandardOutput=file:/run/update-ping "
         "ip netns exec c1 ping -q -i 0.2 198.18.0.12",
     )
-    report = play("site", ovn_accept_format=8)
+    report = play("site", ovn_accept_format=9)
     sent, received = map(
         int,
         re.search(

@@ -38,7 +38,7 @@ WITH_HANDOVER = LATER[9:]
 # The releases that have DNS names, isolated managed bridges, claims of upgrade runs and default services.
 WITH_NAMES = LATER[10:]
 # The releases whose networks need the format update.
-OLDER_FORMAT = [FIRST, *LATER[:10]]
+OLDER_FORMAT = [FIRST, *LATER[:11]]
 # The recorded host modules that have no option ovs_connection.
 WITHOUT_DATABASE = ("published_ports", "_underlay_firewall")
 

@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.databases impo
 
 from ...support.northd import Northd
 from ..document.conftest import Site
-from .conftest import FIRST, LATER, OLDER_FORMAT, WITH_CONTAINERS, WITH_HANDOVER, WITH_RESERVES
+from .conftest import FIRST, LATER, OLDER_FORMAT, WITH_CONTAINERS, WITH_HANDOVER, WITH_NAMES, WITH_RESERVES
 
 
 @pytest.fixture
@@ -51,7 +51,7 @@ def test_applying_the_same_input_performs_only_the_format_updates(release, site,
     tables = ("Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port", "HA_Chassis")
     before, updates = site.rows(*tables), site.info(owner="ansible")["format_updates"]
     # Before 2.0.0, a managed bridge could omit ipv4_nat. That is now a warning.
-    omits_nat = release.name in OLDER_FORMAT and release.name in WITH_CONTAINERS
+    omits_nat = release.name in WITH_CONTAINERS and release.name not in WITH_NAMES
     if omits_nat:
         with pytest.raises(InvalidInput) as caught:
             site.apply(release.facts["document"], strict=True)

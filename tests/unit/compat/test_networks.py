@@ -38,14 +38,11 @@ def names_in(site: Site, network: str) -> dict[str, str]:
     return {name: answer.split()[0] for uuid in own for name, answer in rows[uuid]["records"].items()}
 
 
-def test_the_same_input_needs_no_confirmation_and_adapts_only_dns_rows(
-    release: Release, site: Site, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_the_same_input_needs_no_confirmation(release: Release, site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv(ACCEPT_FORMAT)
-    assert site.info()["older_networks"] == []
+    assert site.info()["older_networks"]
     result = site.apply(release.facts["document"], origin="inventory", underlay=release.facts["format_11"]["underlay"])
-    has_newer_schema = any("options" in row for row in site.rows("DNS")["DNS"].values())
-    assert {each["after_header"].split()[0] for each in result["diff"]} == ({"DNS"} if has_newer_schema else set())
+    assert "format_changes" not in result and site.info()["older_networks"] == []
 
 
 def test_a_peer_keeps_the_recorded_names_and_learns_a_new_one(site: Site) -> None:

@@ -284,7 +284,7 @@ def test_the_format_update_adds_the_names_and_lists_duplicates(peered, database,
     assert peered.info()["drift"] == []
     lines = [line for line in peered.apply({}, check=True, refresh=True)["format_changes"] if "DNS name" in line]
     assert len(lines) == 2 and "db2.net2.ovn" in lines[0] and "DNS row aliases" in lines[1]
-    monkeypatch.setenv(ACCEPT_FORMAT, "8")
+    monkeypatch.setenv(ACCEPT_FORMAT, "9")
     peered.apply({}, refresh=True)
     assert {key: row for key, row in peered.rows("DNS")["DNS"].items() if key in expected} == expected
 

@@ -52,7 +52,7 @@ def make_older(database, version=6):
 @pytest.fixture
 def older(site, database, monkeypatch):
     """Return a site whose network net1 does not translate the route of its NIC. Only the defaults of this file are listed."""
-    monkeypatch.setattr(changes, "CHANGED_DEFAULTS", (changed_dns_answers, newly_translated_routes))
+    monkeypatch.setattr(changes, "CHANGED_DEFAULTS", {8: (changed_dns_answers, newly_translated_routes)})
     site.apply(SITE, origin="inventory")
     make_older(database)
     database.nbctl("lr-nat-del", "overlay-net1-lr", "snat", ROUTE)
@@ -64,7 +64,7 @@ def is_translated(database):
     return any(row["logical_ip"] == ROUTE for row in database.rows("NAT"))
 
 
-@pytest.mark.parametrize("value", [None, "true", "7", "9"])
+@pytest.mark.parametrize("value", [None, "true", "8", "10"])
 @pytest.mark.parametrize(
     "task",
     [SITE, {"network_nics": [NEW_NIC]}, {"network_nics": [{**NEW_NIC, "network": "net2"}]}, {"refresh": True}],
@@ -74,7 +74,7 @@ def test_an_unconfirmed_task_lists_the_changes_and_writes_nothing(older, monkeyp
     if value:
         monkeypatch.setenv(ACCEPT_FORMAT, value)
     before = older.rows()
-    with pytest.raises(InvalidInput, match=f"(?s)net1.*{ROUTE}.*ipv4_nat_routes: false.*ovn_accept_format=8"):
+    with pytest.raises(InvalidInput, match=f"(?s)net1.*{ROUTE}.*ipv4_nat_routes: false.*ovn_accept_format=9"):
         older.apply(task)
     assert older.rows() == before
 
@@ -83,13 +83,24 @@ def test_a_dry_run_returns_the_list_and_the_confirmed_run_converts_everything(ol
     predicted = older.apply(SITE, check=True)
     (line,) = predicted["format_changes"]
     assert ROUTE in line and older.info()["older_networks"] == ["net1", "net2", "net3"]
-    monkeypatch.setenv(ACCEPT_FORMAT, "8")
+    monkeypatch.setenv(ACCEPT_FORMAT, "9")
     assert older.apply(SITE)["diff"] == predicted["diff"] and is_translated(database)
     assert UNTRANSLATED_MARK not in older.row("Logical_Switch", "overlay-net1-ls-int")["external_ids"]
     monkeypatch.delenv(ACCEPT_FORMAT)
     info = older.info()
     assert info["older_networks"] == info["format_updates"] == info["drift"] == []
     assert not older.apply(SITE)["changed"]
+
+
+def test_a_network_gets_only_the_lines_of_later_formats(site, database, monkeypatch):
+    def describe(version):
+        return lambda update: (f"{version} {network.name}" for network in update.networks)
+
+    monkeypatch.setattr(changes, "CHANGED_DEFAULTS", {version: (describe(version),) for version in (8, 9)})
+    site.apply(SITE)
+    for name, version in (("net1", 7), ("net3", 8)):
+        database.nbctl("set", "Logical_Switch", f"overlay-{name}-ls-int", f"external_ids:{FORMAT[0]}={version}")
+    assert site.apply(SITE, check=True)["format_changes"] == ["8 net1", "9 net1", "9 net3"]
 
 
 def test_the_remedy_empties_the_list_and_nothing_is_asked(older, database):
@@ -103,7 +114,7 @@ def test_a_task_converts_only_the_networks_that_are_connected_to_its_resources(o
     database.nbctl("set", "Logical_Switch", "overlay-net3-ls-int", "other_config:exclude_ips=10.10.3.99")
     info = older.info()
     assert [each["after_header"] for each in info["drift"]] == ["Logical_Switch overlay-net3-ls-int"] and info["format_updates"]
-    monkeypatch.setenv(ACCEPT_FORMAT, "8")
+    monkeypatch.setenv(ACCEPT_FORMAT, "9")
     older.apply({"network_nics": [{**NEW_NIC, "network": "net2"}]}, owner="application")
     assert older.info()["older_networks"] == [] and is_translated(database)
     assert {row["external_ids"][OWNER_MARK] for row in database.rows("NAT")} == {"ansible"}
@@ -142,25 +153,25 @@ def test_a_teardown_beside_an_older_peer_is_complete_or_names_the_update(older, 
     own = {"networks": [network(2)]} if remaining_changes else {"networks": [network(1)], "network_nics": [VPN]}
     task = {**own, "network_peers": SITE["network_peers"]}
     if remaining_changes:
-        with pytest.raises(InvalidInput, match=f"(?s){ROUTE}.*ovn_accept_format=8"):
+        with pytest.raises(InvalidInput, match=f"(?s){ROUTE}.*ovn_accept_format=9"):
             older.apply(task, state="absent")
-        monkeypatch.setenv(ACCEPT_FORMAT, "8")
+        monkeypatch.setenv(ACCEPT_FORMAT, "9")
     older.apply(task, state="absent")
     assert len(older.info()["networks"]) == 2
 
 
 def test_undo_asks_and_then_restores_the_configuration_with_the_current_rows(older, database, monkeypatch, tmp_path):
     history = {"backup_dir": str(tmp_path)}
-    monkeypatch.setenv(ACCEPT_FORMAT, "8")
+    monkeypatch.setenv(ACCEPT_FORMAT, "9")
     older.apply({"network_nics": [NEW_NIC]}, backup=True, **history)
     make_older(database, 4)
     monkeypatch.delenv(ACCEPT_FORMAT)
     with pytest.raises(InvalidInput, match="site playbook first"):
         older.apply({}, rollback="last", **history)
     monkeypatch.setenv(ACCEPT_FORMAT, "later")
-    with pytest.raises(InvalidInput, match="(?s)cannot be postponed.*net1.*ovn_accept_format=8"):
+    with pytest.raises(InvalidInput, match="(?s)cannot be postponed.*net1.*ovn_accept_format=9"):
         older.apply({}, rollback="last", **history)
-    monkeypatch.setenv(ACCEPT_FORMAT, "8")
+    monkeypatch.setenv(ACCEPT_FORMAT, "9")
     older.apply({}, rollback="last", **history)
     info = older.info()
     assert [each["instance"] for each in info["nics"]] == ["vpn"] and info["older_networks"] == ["net3"]

@@ -103,7 +103,7 @@ def test_the_update_lists_changed_routes(site, database, monkeypatch, options, s
         nics = [{**APP, **of_nic}, {**APP, "network": "net1", "name": "eth1", **of_nic}][: 1 + second_nic]
         return {"uplinks": [UPLINK], "networks": [network(), {**BACK, **options, **changed}], "network_nics": nics}
 
-    monkeypatch.setattr(changes, "CHANGED_DEFAULTS", (changed_guest_routes,))
+    monkeypatch.setattr(changes, "CHANGED_DEFAULTS", {8: (changed_guest_routes,)})
     site.apply(listed())
     make_older(database)
     lines = site.apply(listed(), check=True)["format_changes"]

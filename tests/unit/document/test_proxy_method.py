@@ -93,7 +93,7 @@ def test_the_update_lists_only_changed_traffic(site, database, monkeypatch, nort
     def listed(**method):
         return site.apply(resources(**options, **method), check=True).get("format_changes", [])
 
-    monkeypatch.setattr(changes, "CHANGED_DEFAULTS", (replaced_arp_proxy,))
+    monkeypatch.setattr(changes, "CHANGED_DEFAULTS", {8: (replaced_arp_proxy,)})
     site.apply(resources(**options, l2proxy="arp_proxy"))
     store_as_earlier_default(database)
     database.nbctl("init", "--", "set", "NB_Global", ".", f"options:northd_internal_version={northd}-20.27.0-70.6")

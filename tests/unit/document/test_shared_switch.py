@@ -135,7 +135,7 @@ def test_staged_switches_leave_nothing_behind(site, short_path, schema_root, req
 
 
 def test_an_adopted_network_loses_its_switch(site, monkeypatch):
-    monkeypatch.setenv("OVN_ACCEPT_FORMAT", "8")
+    monkeypatch.setenv("OVN_ACCEPT_FORMAT", "9")
     old = "lxd-net5-ls-ext"
     nbctl(site, f"ls-add {old} -- lsp-add {old} {old}-lsp-router -- lsp-add {old} {old}-lsp-provider")
     site.document(uplinks=[SHARED], networks=[network("a1", **uplinked(nat=True), base_name="lxd-net5")], adopt=True)

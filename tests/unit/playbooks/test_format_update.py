@@ -17,7 +17,7 @@ from ...support.effects.observations import read_rows
 from ...support.effects.site import Site
 
 pytestmark = [pytest.mark.integration, pytest.mark.each_release]
-QUESTION = "To confirm, add -e ovn_accept_format=8"
+QUESTION = "To confirm, add -e ovn_accept_format=9"
 # The inventory "small" from that release's recording of effects. It stays when a later release replaces the recording.
 OLDER_SITE = RECORDING.with_name("small-1.1.0.json.xz")
 
@@ -51,7 +51,7 @@ def test_site_asks_before_any_change(site):
     rows = read_rows(site.northbound).keys()
     assert run(site, "site") == (2, True, False) and "changed: [" not in site.output and read_rows(site.northbound).keys() == rows
     assert run(site, "site", "--check") == (0, True, False) and "allow_direct_routing: true" in site.output
-    confirmed = {"ovn_accept_format": 8, "ovn_plan_id": re.search(r"plan-[0-9a-f]{12}", site.output)[0]}
+    confirmed = {"ovn_accept_format": 9, "ovn_plan_id": re.search(r"plan-[0-9a-f]{12}", site.output)[0]}
     assert run(site, "site", "-e", json.dumps(confirmed)) == (0, False, True) and "[WARNING]" not in site.output
 
 
@@ -64,7 +64,7 @@ def test_site_can_postpone_the_update(site):
 def test_upgrade_asks_before_it_touches_a_host(site):
     assert run(site, "upgrade", "--check") == (0, True, False)
     assert run(site, "upgrade") == (2, True, False) and "changed: [" not in site.output
-    assert run(site, "upgrade", ovn_accept_format=8, ovn_upgrade_stop_after="install") == (0, False, True)
+    assert run(site, "upgrade", ovn_accept_format=9, ovn_upgrade_stop_after="install") == (0, False, True)
 
 
 @pytest.mark.long

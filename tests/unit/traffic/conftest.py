@@ -20,4 +20,4 @@ def world(northbound, fabric):
 @pytest.fixture(autouse=True)
 def _accept_format(monkeypatch):
     """Some tests give a network the format of an earlier release. tests/unit/document/test_format_update.py tests the confirmation."""
-    monkeypatch.setenv("OVN_ACCEPT_FORMAT", "8")
+    monkeypatch.setenv("OVN_ACCEPT_FORMAT", "9")

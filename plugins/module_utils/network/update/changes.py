@@ -31,33 +31,40 @@ from .proxy_method import replaced_arp_proxy
 from .translated_routes import newly_translated_routes
 from .update import Update
 
-CHANGED_DEFAULTS: tuple[Callable[[Update], Iterator[str]], ...] = (
-    closed_direct_routes,
-    closed_receivers,
-    enforced_default_actions,
-    closed_pool_ports,
-    separated_reversed_rules,
-    tracked_stateless_rules,
-    reordered_custom_rules,
-    guarded_sources,
-    overridden_custom_rules,
-    closed_dhcp_ports,
-    closed_broadcast_queries,
-    closed_source_port,
-    changed_dns_answers,
-    changed_reverse_lookups,
-    ambiguous_dns_names,
-    changed_guest_routes,
-    closed_bridge_paths,
-    newly_translated_routes,
-    new_cold_standbys,
-    newly_shared_switches,
-    replaced_arp_proxy,
-)
+# The functions by the format that changed their defaults.
+CHANGED_DEFAULTS: dict[int, tuple[Callable[[Update], Iterator[str]], ...]] = {
+    8: (
+        closed_direct_routes,
+        closed_receivers,
+        enforced_default_actions,
+        closed_pool_ports,
+        separated_reversed_rules,
+        tracked_stateless_rules,
+        reordered_custom_rules,
+        guarded_sources,
+        overridden_custom_rules,
+        closed_dhcp_ports,
+        closed_broadcast_queries,
+        closed_source_port,
+        changed_dns_answers,
+        changed_reverse_lookups,
+        ambiguous_dns_names,
+        changed_guest_routes,
+        closed_bridge_paths,
+        newly_translated_routes,
+        new_cold_standbys,
+        newly_shared_switches,
+        replaced_arp_proxy,
+    ),
+    9: (),
+}
 
 
 def list_changes(update: Update) -> tuple[str, ...]:
-    """Return the lines of the list."""
-    if not update.networks:
-        return ()
-    return tuple(line for describe in CHANGED_DEFAULTS for line in describe(update))
+    """Return the lines of the list. A network gets those of each format after its own."""
+    lines: list[str] = []
+    for version, functions in CHANGED_DEFAULTS.items():
+        affected = update.older_than(version)
+        if affected.networks:
+            lines += [line for describe in functions for line in describe(affected)]
+    return tuple(lines)

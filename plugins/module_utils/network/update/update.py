@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+from ...model.stored_format import is_older
 from ..state.document import Document, Network
 
 
@@ -24,3 +25,7 @@ class Update:
     def is_taken_over(self, network: Network) -> bool:
         """Return whether LXD or Incus wrote the rows that the task replaces."""
         return network.name not in self.marks
+
+    def older_than(self, version: int) -> Update:
+        """Return the update of only the networks that have an earlier format than `version`, or are taken over."""
+        return replace(self, networks=tuple(each for each in self.networks if is_older(self.marks.get(each.name, {}), version)))

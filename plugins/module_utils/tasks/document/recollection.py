@@ -285,7 +285,7 @@ class Recollection:
         """Read the DNS rows of other writers in the networks that may get the same names."""
         named = {options["network"] for _kind, options, _path in change.present if options.get("dns_names")}
         named |= {options.get("renamed_from") for kind, options, _path in change.present if kind == NETWORKS and options["name"] in named}
-        homes = [home for home in self._homes[NETWORKS].values() if home.options and (home.options["name"] in named or has_older_format(home.marks))]
+        homes = [home for home in self._homes[NETWORKS].values() if home.options and (home.options["name"] in named or has_older_format(home.marks, 8))]
         uuids = {home.uuid for home in homes}
         unread = {name: switch.uuid for name, switch in self._internal_switches.items() if switch.uuid in uuids and name not in self._custom_names}
         if unread:
@@ -335,7 +335,7 @@ class Recollection:
             self._take_switches([row])
             if home.options.get("provider") and self._custom_tracked is None:
                 self._custom_tracked = custom_tracked(self.database)
-            if self._reordered_rules is None and has_older_format(home.marks):
+            if self._reordered_rules is None and has_older_format(home.marks, 8):
                 self._reordered_rules = reordered_rules(self.database)
                 self._rules_below_source_guard = rules_below_source_guard(self.database)
         address = _address(home)

@@ -5,6 +5,12 @@
 #   corrects      the wrong result or unsafe default of the earlier releases, or what else users gain
 #   differences   regular expressions for the lines that compare-effects, the update part and test_returned_keys.py print
 
+3.0.0:
+  - corrects: The networks of earlier releases need the format update, so a verification finds changes, and status names them.
+    differences:
+      - '^(provider-)?verify: exit status 0 became 2$'
+      - '^when-status: host localhost copy\[DIRECTORY/status\.json\] (lost|gained) checksum='
+
 2.0.0:
   - corrects: The networks of earlier releases need the format update, so a verification finds changes, and status names them.
     differences:
