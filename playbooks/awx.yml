@@ -6,7 +6,6 @@
 #   -e ovn_awx_image=IMAGE            execution environment image, built from execution-environment.yml (required)
 #   -e ovn_awx_inventory_url=URL      Git repository that contains your inventory (required)
 #   -e ovn_awx_playbooks_url=URL      Git repository that contains this collection (required, unless the AWX project has one)
-#   -e ovn_awx_confirm_teardown=true  make the teardown template require a confirmation (recommended)
 # docs/docsite/rst/guide_playbook_variables.rst describes the other variables.
 # Jobs take playbooks from the project, but roles and modules from the image. After updating the collection, rebuild and push the image,
 # then run this playbook again to synchronize the project.
@@ -42,11 +41,9 @@
         job_templates: "{{ query(api, 'job_templates', query_params=prefixed, return_all=true, max_objects=100000) }}"
         workflow_job_templates: "{{ query(api, 'workflow_job_templates', query_params={'name': __awx_name ~ ' change'}) }}"
         credentials: "{{ query(api, 'credentials', query_params={'page_size': 200}, return_all=true, max_objects=100000) }}"
-        teardown_questions: "{{ query(api, teardown[0].related.survey_spec)[0].spec | default([]) if teardown else [] }}"
       vars:
         api: awx.awx.controller_api
         prefixed: {name__startswith: "{{ __awx_name }} ", page_size: 200}
-        teardown: "{{ query(api, 'job_templates', query_params={'name': __awx_name ~ ' teardown'}) }}"
       register: __awx
 
     - name: Create the OVN credential types

@@ -52,6 +52,11 @@
   strategy: *linear
   pre_tasks: [*start_play]
   tasks:
+    - name: Require a confirmation for ovn_state=absent
+      overlay.ovn._plan:
+        step: plan.deletion.require_confirmation
+      run_once: true
+
     - name: Check that no host serves another deployment
       ansible.builtin.import_role:
         name: overlay.ovn.common

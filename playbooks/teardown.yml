@@ -7,7 +7,7 @@
 # The Open vSwitch bonds, patch ports, managers and TLS settings in the inventory are also deleted. Packages, the inventory's Open vSwitch
 # bridges and Open vSwitch configuration that site.yml did not create are kept.
 # The central services and the remaining database contents are kept unless you pass -e ovn_teardown_central=true.
-# With ovn_teardown_confirm=false, for example in the inventory or an AWX survey, the playbook runs only in check mode.
+# Preview the deletion with --check. To delete, add -e ovn_teardown_confirm=true.
 - name: Validate the command-line options and inventory groups
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"
   tags: [always]
@@ -32,14 +32,13 @@
         step: plan.play_order.start
       run_once: true
   tasks:
-    - name: Require a confirmation if ovn_teardown_confirm is set
+    - name: Require a confirmation
       ansible.builtin.assert:
-        that: ansible_check_mode or ovn_teardown_confirm | overlay.ovn._bool('ovn_teardown_confirm')
+        that: ansible_check_mode or ovn_teardown_confirm | default(false) | overlay.ovn._bool('ovn_teardown_confirm')
         fail_msg: >-
-          ovn_teardown_confirm: the teardown is not confirmed. Set the variable to true to delete the site, or preview the deletion in
-          check mode. Nothing was changed.
+          ovn_teardown_confirm: the teardown deletes the networks, NICs and uplinks of the inventory, and needs a confirmation.
+          To preview it, add --check. To continue, add -e ovn_teardown_confirm=true. Nothing was changed.
         quiet: true
-      when: ovn_teardown_confirm is defined
       any_errors_fatal: true
 
     - name: Gather facts

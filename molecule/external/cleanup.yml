@@ -3,3 +3,5 @@
 ---
 - name: Remove the site
   ansible.builtin.import_playbook: ../../playbooks/teardown.yml
+  vars:
+    ovn_teardown_confirm: true

@@ -3,6 +3,8 @@
 ---
 - name: Take everything away again
   ansible.builtin.import_playbook: ../../playbooks/teardown.yml
+  vars:
+    ovn_teardown_confirm: true
 
 - name: Look at what is left
   ansible.builtin.import_playbook: ../lab/pytest.yml

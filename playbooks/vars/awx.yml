@@ -369,6 +369,14 @@ ovn_awx_job_templates:
   - playbook: teardown
     description: Delete the NICs, networks, uplinks and chassis configuration defined in the inventory
     survey:
+      # AWX also applies the default to API launches, schedules and workflow nodes.
+      - variable: ovn_teardown_confirm
+        question_name: Permanently delete the networks and NICs of this site?
+        question_description: Without confirmation, only the job type Check works.
+        type: multiplechoice
+        choices: *choices
+        default: "false"
+        required: false
       - variable: ovn_networks_force
         question_name: Delete networks even if they have NICs that are not in the inventory?
         question_description: The ports of those NICs are deleted too. By default, the job fails before deleting anything.
@@ -381,16 +389,6 @@ ovn_awx_job_templates:
         type: multiplechoice
         choices: *choices
         required: false
-
-# With ovn_awx_confirm_teardown. AWX also applies the default to API launches, schedules and workflow nodes.
-ovn_awx_teardown_question:
-  variable: ovn_teardown_confirm
-  question_name: Permanently delete the networks and NICs of this site?
-  question_description: Without confirmation, only the job type Check works.
-  type: multiplechoice
-  choices: *choices
-  default: "false"
-  required: false
 
 # Each node starts the next on success. Nodes are listed in reverse order, because a link needs an existing target.
 ovn_awx_workflow:

@@ -104,7 +104,7 @@ def test_the_playbook_configures_awx_and_is_idempotent(awx):
         "verify": ["ovn_plan_verify"],
     }
 
-    assert launch(awx, "OVN teardown") == (201, {"extra_vars": VARIABLES["ovn_awx_variables"]})
+    assert launch(awx, "OVN teardown") == (201, {"extra_vars": {**VARIABLES["ovn_awx_variables"], "ovn_teardown_confirm": "false"}})
     assert launch(awx, "OVN change", ovn_prune=True)[0] == 201 and launch(awx, "OVN site", ovn_prune=True)[0] == 400
     (example,) = re.findall(r'{"extra_vars": .*}', (PLACE / "docs/docsite/rst/guide_awx.rst").read_text())
     assert launch(awx, "OVN site", **json.loads(example)["extra_vars"])[0] == 201
@@ -141,7 +141,7 @@ def test_a_second_site_has_its_own_objects_and_options(awx):
         awx.create("credentials", {"name": name, "credential_type": number})["id"] for number, name in ((2, "git"), (3, "registry"))
     )
     east = {**FEW, "ovn_awx_name": "OVN east", "ovn_awx_organization": "East", "ovn_awx_inventory_url": "https://git.example/east.git"}
-    options = ("ovn_awx_confirm_teardown", "ovn_awx_workflow_survey", "ovn_awx_skip_empty_approval")
+    options = ("ovn_awx_workflow_survey", "ovn_awx_skip_empty_approval")
     configure(
         awx,
         **east,
@@ -159,7 +159,7 @@ def test_a_second_site_has_its_own_objects_and_options(awx):
         "projects", name="OVN east playbooks", credential=str(git)
     )
     assert awx.find("execution_environments", credential=str(registry)) and awx.find("workflow_approval_templates", timeout="3600")
-    assert launch(awx, "OVN east teardown")[1]["extra_vars"]["ovn_teardown_confirm"] == "false"
+    assert launch(awx, "OVN east teardown", ovn_teardown_confirm="true")[1]["extra_vars"]["ovn_teardown_confirm"] == "true"
     assert launch(awx, "OVN east change", ovn_prune="maybe")[0] == 400
     assert links(awx, "OVN east change") == {
         "check success changed",

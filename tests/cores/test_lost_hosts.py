@@ -14,7 +14,8 @@ from ..support.upgrade_states import membership, site
 from .test_strategies import form_cluster, restarts
 
 LATER = {"hosts": "ovn_central", "gather_facts": False, "tasks": [{"ping": {}}]}
-TEARDOWN = ("-e", "ovn_teardown_central=true")
+CONFIRMED = ("-e", "ovn_teardown_confirm=true")
+TEARDOWN = (*CONFIRMED, "-e", "ovn_teardown_central=true")
 # Every task name begins with this.
 FROM_THE_START = ""
 
@@ -138,7 +139,7 @@ def test_the_next_import_for_the_same_site_does_not_start(cloud, options):
 @pytest.mark.long
 @pytest.mark.parametrize("options", [(), ("--skip-tags=always",)], ids=str)
 def test_a_playbook_can_run_twice(cloud, options):
-    run = cloud.play([{"import_playbook": "overlay.ovn.teardown"}] * 2, *options)
+    run = cloud.play([{"import_playbook": "overlay.ovn.teardown"}] * 2, *CONFIRMED, *options)
     assert run.status == 0 and STOPPED not in run.text, run.text
 
 

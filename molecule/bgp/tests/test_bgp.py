@@ -246,7 +246,7 @@ def test_removing_the_peers_decommissioning_and_teardown_withdraw_the_prefixes()
     play("decommission.yml", ovn_hosts="host2", ovn_decommission_confirm=True)
     assert_removed("host2")
     assert_announced(expected(), "host1")
-    play("teardown.yml")
+    play("teardown.yml", "-e", "ovn_teardown_confirm=true")
     assert_removed("host1")
     assert not host("host2").run("find /etc/overlay-ovn /etc/needrestart; systemctl list-units --no-legend 'overlay-ovn-*'").stdout
     assert_other_frr_is_unchanged()

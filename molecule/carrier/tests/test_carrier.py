@@ -206,5 +206,5 @@ def test_removal_restores_the_priorities():
         assert "failover-service" not in play("status.yml", succeeds=False).text
         play("site.yml")
         assert serves("host1")
-    play("teardown.yml")
+    play("teardown.yml", "-e", "ovn_teardown_confirm=true")
     assert not files()

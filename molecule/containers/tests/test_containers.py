@@ -150,7 +150,7 @@ def test_last_nic_takes_the_driver_along() -> None:
 
 
 def test_teardown() -> None:
-    play("teardown", **EXTENDED)
+    play("teardown", ovn_teardown_confirm=True, **EXTENDED)
     for name in ("host1", "host2"):
         assert "ovn" not in sh("docker network ls && podman network ls && ip netns && ls /run/docker/plugins", name)
         assert not sh(

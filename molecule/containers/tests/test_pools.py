@@ -358,7 +358,7 @@ def test_names_in_a_peer() -> None:
 
 
 def test_teardown() -> None:
-    play("teardown", **variables())
+    play("teardown", ovn_teardown_confirm=True, **variables())
     for on in HOSTS:
         assert "ovn" not in sh("docker network ls && podman network ls && ip netns && iptables -S", on)
         assert not sh("find /etc -path '*docker*overlay-ovn*' -o -name 'overlay-ovn-pool*' -o -path '*-ovn/containers'", on)

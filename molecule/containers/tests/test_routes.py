@@ -127,4 +127,4 @@ def test_status() -> None:
 def test_teardown() -> None:
     for on, project in PORTS:
         sh(f"cd {project} && docker compose down", on)
-    play("teardown", **VARIABLES)
+    play("teardown", ovn_teardown_confirm=True, **VARIABLES)

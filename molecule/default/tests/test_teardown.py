@@ -17,7 +17,7 @@ def _torn_down() -> None:
     """The tests of the network features have deleted the site's networks."""
     run = playbook("overlay.ovn.site", "--tags", "networks")
     assert run.rc == 0 and "Logical_Switch_Port" in tables_with_rows(), run.text[-5000:]
-    run = playbook("overlay.ovn.teardown")
+    run = playbook("overlay.ovn.teardown", "-e", "ovn_teardown_confirm=true")
     assert run.rc == 0, run.text[-5000:]
 
 
@@ -52,6 +52,6 @@ def test_instances_have_no_nic_but_live(instance: Instance) -> None:
 
 
 def test_taking_away_what_is_gone_changes_nothing() -> None:
-    run = playbook("overlay.ovn.teardown")
+    run = playbook("overlay.ovn.teardown", "-e", "ovn_teardown_confirm=true")
     assert run.rc == 0, run.text
     assert not any(run.changed.values()), run.text

@@ -92,5 +92,5 @@ def test_teardown_restores_the_host() -> None:
     assert_detached()
     play("site.yml", "--tags", "networks", lab_acl=RENAMED)
     assert_attached()
-    play("teardown.yml", lab_acl=RENAMED)
+    play("teardown.yml", "-e", "ovn_teardown_confirm=true", lab_acl=RENAMED)
     assert_detached()

@@ -164,7 +164,7 @@ def test_daemons_work_after_a_ca_rotation() -> None:
 
 
 def test_teardown_is_rejected_while_the_daemons_have_networks() -> None:
-    run = play("teardown", fails=True)
+    run = play("teardown", "-e", "ovn_teardown_confirm=true", fails=True)
     assert "ovn_lxd_force" in run.text and not any(run.changed.values())
 
 
@@ -226,7 +226,7 @@ def test_networks_survive_a_full_shutdown_of_the_daemon(daemon: Daemon) -> None:
 def test_teardown_disconnects_the_daemons() -> None:
     play("site", "--tags", "ovn_lxd")
     assert all("network.ovn" in daemon.run("config show") for daemon in DAEMONS)
-    play("teardown", *DAEMONS[0].inventory)
+    play("teardown", "-e", "ovn_teardown_confirm=true", *DAEMONS[0].inventory)
     for daemon in DAEMONS:
         assert "network.ovn" not in daemon.run("config show")
         assert not host(daemon.host).check_output("find /etc/ovn -maxdepth 1 -type l")

@@ -203,7 +203,7 @@ def test_disconnection() -> None:
     incus("host1", "network delete net1")
     play("site", *ONLY_LXD, group="host2_only")
     assert linked_members() == ["host2"]
-    play("teardown", group="host2_only")
+    play("teardown", "-e", "ovn_teardown_confirm=true", group="host2_only")
     assert not linked_members()
     assert_cluster_config(CONNECTION)
     assert comes_true(lambda: incus("host2", "cluster list --format csv").count("ONLINE") == len(MEMBERS), 60)

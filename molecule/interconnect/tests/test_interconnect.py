@@ -198,7 +198,7 @@ def test_traffic_survives_the_loss_of_a_gateway_and_database_host() -> None:
 
 
 def test_teardown_leaves_no_learned_route_in_either_site() -> None:
-    play("east", "teardown", CLUSTER)
+    play("east", "teardown", CLUSTER, "-e", "ovn_teardown_confirm=true")
     assert comes_true(lambda: not learned_routes("host1") + learned_routes("host2"))
     assert not rows("ovn-sbctl", "chassis", "name") and not rows("ovn-nbctl", "logical_switch", "name")
     assert not opens("host1", "198.18.0.1:6645") and opens("host2", "198.18.0.11:6645")

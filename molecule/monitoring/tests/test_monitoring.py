@@ -186,7 +186,7 @@ def test_the_traffic_of_an_instance_follows_a_rename_and_a_move() -> None:
 def test_disabling_and_teardown_remove_the_timers_but_keep_the_backups() -> None:
     play("site.yml", "--tags", "ovn_metrics", "--limit", "host2", ovn_metrics=False, **RENAMED_AND_MOVED)
     assert not existing("host2", f"{FILES.format('metrics')} {TEXTFILE}") and existing("host2", FILES.format("backup"))
-    play("teardown.yml", ovn_teardown_central=True, **RENAMED_AND_MOVED)
+    play("teardown.yml", "-e", "ovn_teardown_confirm=true", ovn_teardown_central=True, **RENAMED_AND_MOVED)
     for name in CHASSIS:
         assert not existing(name, f"{FILES.format('metrics')} {FILES.format('backup')} {TEXTFILE}")
         assert not host(name).check_output("systemctl list-units --all --no-legend 'overlay-ovn-metrics*' 'overlay-ovn-backup*'")

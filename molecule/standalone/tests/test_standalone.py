@@ -380,7 +380,7 @@ def test_a_host_without_the_kernel_module_follows_the_manual() -> None:
     run("site")
     restart("host1")
     assert comes_true(lambda: source_address(C1), 60) == "198.18.0.11"
-    run("teardown")
+    run("teardown", ovn_teardown_confirm=True)
 
 
 def assert_host1_is_active(*gateways: str) -> None:

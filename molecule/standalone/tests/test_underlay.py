@@ -84,5 +84,5 @@ def test_the_rules_survive_a_reboot():
 
 @LONG
 def test_teardown_removes_the_rules():
-    play("teardown")
+    play("teardown", ovn_teardown_confirm=True)
     assert not leftovers("host1") + leftovers("host2")

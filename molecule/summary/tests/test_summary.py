@@ -170,7 +170,11 @@ def test_a_stopped_service() -> None:
     [
         ("backup", {}, "/var/backups/ovn"),
         ("undo", {"ovn_undo": "last", "ovn_undo_confirm": True}, "NIC net1 c1 eth0"),
-        ("teardown", {"ovn_teardown_central": True, "ovn_instances": QUICK_START["ovn_instances"]}, "network net1"),
+        (
+            "teardown",
+            {"ovn_teardown_confirm": True, "ovn_teardown_central": True, "ovn_instances": QUICK_START["ovn_instances"]},
+            "network net1",
+        ),
     ],
 )
 def test_other_playbooks(name: str, variables: dict[str, Any], expected: str) -> None:

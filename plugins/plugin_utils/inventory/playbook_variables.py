@@ -16,7 +16,6 @@ PLAYBOOK_VARIABLES = frozenset(
     {
         *PLAYBOOK_BOOLEANS,
         "ovn_awx_approval_timeout",
-        "ovn_awx_confirm_teardown",
         "ovn_awx_credentials",
         "ovn_awx_credentials_exclusive",
         "ovn_awx_image",
@@ -96,7 +95,6 @@ PROVIDED_VARIABLES = frozenset(
         "ovn_awx_gate_nodes",
         "ovn_awx_gate_template",
         "ovn_awx_job_templates",
-        "ovn_awx_teardown_question",
         "ovn_awx_workflow",
     }
 )

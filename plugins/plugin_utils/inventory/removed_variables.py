@@ -8,10 +8,11 @@ from __future__ import annotations
 from collections.abc import Container, Mapping
 from typing import Any
 
-from ...module_utils.errors import Fault, InvalidInput
+from ...module_utils.errors import Fault, InvalidInput, sure
 
-# The successor of each removed variable.
+# The successor of each removed variable, or None if what it enabled can no longer be turned off.
 REMOVED = {
+    "ovn_awx_confirm_teardown": None,
     "ovn_backup": "ovn_undo_history",
     "ovn_backup_dir": "ovn_undo_dir",
     "ovn_backup_keep": "ovn_undo_keep",
@@ -36,9 +37,11 @@ def require_successor(variables: Mapping[str, Any], name: str) -> None:
 
     An undo or a restore has only this check, so an extra variable lets it proceed without an edit of the inventory.
     """
-    if name in variables and variables.get(REMOVED[name]) is None:
+    if name in variables and variables.get(sure(REMOVED[name])) is None:
         raise InvalidInput([_fault(name)])
 
 
 def _fault(name: str) -> Fault:
+    if REMOVED[name] is None:
+        return Fault(name, "this variable was removed, because what it enabled is now always on. Delete it.")
     return Fault(name, f"this variable was removed. Rename it to {REMOVED[name]}, which takes the same value.")

@@ -15,6 +15,7 @@ import yaml
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 
 from ..contract.step import Context, Result, StepResult
+from ..inventory.removed_variables import removed_faults
 from ..settings.variables import Variables
 from ..summary import journal
 
@@ -30,7 +31,7 @@ class AwxSite:
     """The objects whose names begin with ovn_awx_name."""
 
     variables: Variables
-    # The API's objects by endpoint, of any organization, and the questions of the current teardown survey.
+    # The API's objects by endpoint, of any organization.
     existing: Mapping[str, Sequence[Result]]
 
     @cached_property
@@ -51,6 +52,7 @@ class AwxSite:
 
     def faults(self) -> Iterator[Fault]:
         value = self.variables.value
+        yield from removed_faults(self.variables)
         if not self.existing["organizations"]:
             yield Fault(
                 "ovn_awx_organization",
@@ -111,13 +113,9 @@ class AwxSite:
         }
 
     def templates(self) -> Iterator[Result]:
-        question = self.variables["ovn_awx_teardown_question"]
-        asked = any(each["variable"] == question["variable"] for each in self.existing["teardown_questions"])
         gate = [self.variables["ovn_awx_gate_template"]] if self.skips_empty_approval else []
         for each in (*self.variables["ovn_awx_job_templates"], *gate):
             suffix, survey = each.get("name", each["playbook"]), each.get("survey", [])
-            if suffix == "teardown" and self.variables.flag("ovn_awx_confirm_teardown", asked):
-                survey = [question, *survey]
             current = self.find("job_templates", suffix)
             # The nodes of the workflow can pass variables only to a template that prompts for them.
             yield {

@@ -17,7 +17,7 @@ from ..settings.nics import HostNics
 from ..settings.pki import Pki
 from ..settings.uplinks import Uplinks
 from ..settings.work import REGISTERS, SCOPE, SURVEY_RESULTS
-from . import approval, control_plane, deployment, features, packages, play_order, role_arguments, validation
+from . import approval, control_plane, deletion, deployment, features, packages, play_order, role_arguments, validation
 from .detection import require_root
 from .hosts import UNPRIVILEGED
 from .networks import Validation
@@ -71,8 +71,9 @@ class HostState:
 
 
 def validate(context: Context) -> None:
-    """Fail if a chassis lacks root privileges or the inventory is invalid."""
+    """Fail if a chassis lacks root privileges, the inventory is invalid, or its deletion is not confirmed."""
     play_order.start(context)
+    deletion.require_confirmation(context)
     require_root(sorted(run_state.items(UNPRIVILEGED)))
     validation.inventory(context)
     role_arguments.check_network_role(context)

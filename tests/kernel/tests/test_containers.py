@@ -231,6 +231,6 @@ def test_docker_restart() -> None:
 
 def test_second_run_and_teardown() -> None:
     assert not re.search(r"changed=[1-9]", play("site"))
-    play("teardown")
+    play("teardown", ovn_teardown_confirm=True)
     for host, runtime in (("host1", "docker"), ("host2", "podman")):
         assert "ovn" not in output(host, f"{runtime} network ls && ip netns")

@@ -196,10 +196,10 @@ def test_turning_them_on_again_restores_the_traffic():
 
 
 def test_teardown_keeps_the_ports_of_running_databases():
-    assert "Without the rules" not in play("teardown")
+    assert "Without the rules" not in play("teardown", ovn_teardown_confirm=True)
     assert all("6643" in each and "ovnbr0" not in each and "ovn-host" not in each for each in settings().values())
 
 
 def test_teardown_of_the_databases_restores_the_settings():
-    play("teardown", ovn_teardown_central=True)
+    play("teardown", ovn_teardown_confirm=True, ovn_teardown_central=True)
     assert settings() == json.loads(ORIGINAL.read_bytes())

@@ -289,7 +289,7 @@ def test_netplan():
 
 
 def test_teardown():
-    play("teardown")
+    play("teardown", ovn_teardown_confirm=True)
     assert not re.findall(
         r".*(?:overlay-ovn-(?:uplink|pool|docker)|br0\.device).*", sh("iptables -S; ip6tables -S; find /etc/systemd /usr/local")
     )

@@ -267,6 +267,6 @@ def test_an_upgrade_sends_no_clear_text() -> None:
 
 
 def test_teardown() -> None:
-    play("teardown")
+    play("teardown", "-e", "ovn_teardown_confirm=true")
     assert [leftovers(host) for host in BOTH] == ["", ""]
     assert output("host1", "ovn-nbctl get NB_Global . ipsec").strip() == "false"

@@ -639,7 +639,7 @@ def test_evacuation_keeps_the_instances_connected():
 
 
 def test_teardown():
-    play("teardown")
+    play("teardown", ovn_teardown_confirm=True)
     assert not sh("host1", "ovn-nbctl show")
     sh("host1", "ping -c1 -w30 198.18.1.1")
     for host in ("host1", "host2"):

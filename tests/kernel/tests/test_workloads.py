@@ -187,6 +187,6 @@ def test_crashed_host_returns_without_disturbing_the_guest() -> None:
 
 
 def test_teardown() -> None:
-    play("teardown.yml")
+    play("teardown.yml", "-e", "ovn_teardown_confirm=true")
     for host in ("host1", "host2"):
         assert not re.search("tap-vm1|published", sh(host, "ip link; nft list ruleset; ls -R /etc/systemd/system"))

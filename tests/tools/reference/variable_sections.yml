@@ -7,8 +7,8 @@ Confirmations:
   ovn_central_confirm:
   ovn_decommission_confirm:
   ovn_teardown_confirm: >-
-    With V(false), C(teardown) runs only in check mode. Set that in the inventory to protect a site, and pass V(true) to delete it.
-    If the variable is not set, C(teardown) needs no confirmation.
+    Whether to delete the site. By default, C(teardown) fails outside check mode. So do C(site), C(instances) and C(return_to_service)
+    with C(ovn_state=absent).
   ovn_undo_confirm:
 Overrides of safety checks:
   ovn_allow_downgrade:
@@ -124,7 +124,6 @@ import_lxd:
   ovn_lxd_import_managed_bridges:
 awx:
   ovn_awx_approval_timeout: Seconds until an approval request expires, or V(0) for no limit.
-  ovn_awx_confirm_teardown: Makes C(OVN teardown) fail outside check mode unless you answer C(ovn_teardown_confirm) with V(true).
   ovn_awx_credentials: Credentials to attach to every job template. Credentials of other types that you attached yourself are kept.
   ovn_awx_credentials_exclusive: With V(true), the job templates keep only the credentials in C(ovn_awx_credentials).
   ovn_awx_image: The image of the execution environment. This variable is required.

@@ -186,6 +186,7 @@ def test_playbooks_stop_before_any_change(hosts, short_path, schema_root, reques
     cloud = Cloud(short_path, schema_root, hosts=1, instances=1, networks=1)
     request.addfinalizer(cloud.stop)
     cloud.variables |= {"scale_deployments": {"h0": hosts[1].report([])}}
+    cloud.variables["ovn_teardown_confirm"] = True
     run = cloud.play(playbook, "-e", "ovn_only=c0" if playbook == "instances.yml" else "ovn_hosts=h0")
     assert run.status and hosts[0].endpoint in run.text and "ovn_deployment_force" in run.text, run.text
     assert {each["module"].rpartition(".")[2] for each in run.modules} <= {"setup", "cluster_info", "survey", "package_facts", "stat"}

@@ -77,7 +77,7 @@ def test_rotation_requires_the_interconnection_database_hosts(cloud: Cloud, forc
 @pytest.mark.long
 def test_teardown_removes_the_features_of_different_hosts_in_order(cloud: Cloud) -> None:
     records = {"h0": ["bgp", "ipsec"], "h1": ["bgp", "ipsec", "lxd"], "central": ["metrics"]}
-    run = cloud.play("teardown.yml", "-e", json.dumps({"scale_optional_roles": records}))
+    run = cloud.play("teardown.yml", "-e", json.dumps({"ovn_teardown_confirm": True, "scale_optional_roles": records}))
     modules = re.findall(r"lxd_connection|bgp_speaker|uplink|ipsec_host|metrics_timer", " ".join(each["module"] for each in run.modules))
     assert (run.status, list(dict.fromkeys(modules))) == (0, ["lxd_connection", "bgp_speaker", "uplink", "ipsec_host"]), run.text
 

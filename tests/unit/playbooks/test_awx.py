@@ -22,8 +22,9 @@ def test_each_playbook_has_a_template():
 
 @pytest.mark.parametrize("question", QUESTIONS, ids=lambda question: question["variable"])
 def test_the_survey_question_is_valid_for_awx(question):
-    """An unanswered question must pass no variable, instead of an empty string."""
-    assert question.keys() <= {"variable", "question_name", "question_description", "type", "min", "max", "required", "choices"}
+    """An unanswered question must pass no variable, instead of an empty string. Only a confirmation has a default."""
+    assert question.keys() <= {"variable", "question_name", "question_description", "type", "min", "max", "required", "choices", "default"}
+    assert question.get("default") == ("false" if question["variable"] == "ovn_teardown_confirm" else None)
     assert question["type"] in {"text", "textarea", "integer", "multiplechoice"} and isinstance(question["required"], bool)
     if question["type"] == "multiplechoice":
         assert all(isinstance(choice, str) for choice in question["choices"])

@@ -236,7 +236,7 @@ def test_a_string_in_place_of_a_list_is_rejected_in_one_line(cloud):
 
 
 def test_an_unconfirmed_teardown_fails_before_any_change(cloud):
-    question = DATA["ovn_awx_teardown_question"]
+    question = next(each["survey"][0] for each in DATA["ovn_awx_job_templates"] if each["playbook"] == "teardown")
     run = cloud.play("teardown.yml", "-e", json.dumps({question["variable"]: question["default"]}))
     assert run.status != 0 and "ovn_teardown_confirm: " in run.text and "Gather facts" not in run.text, run.text
 

@@ -74,4 +74,4 @@ def test_maintenance_and_reports_never_ask(site):
     assert run(site, "return_to_service", ovn_hosts="h1", ovn_gateway_tunnel_test=False, ovn_wait="none") == (0, False, False)
     assert run(site, "status")[1:] == (False, False) and "still have the rules of an earlier release" in site.output
     assert run(site, "drift")[1:] == (False, False)
-    assert run(site, "teardown") == (0, False, False) and not formats(site)
+    assert run(site, "teardown", ovn_teardown_confirm=True) == (0, False, False) and not formats(site)

@@ -83,6 +83,6 @@ def test_an_evacuation_and_an_undo_only_warn(cloud):
     assert cloud.play("site.yml", "--tags", "networks", "-e", "ovn_wait=none ovn_undo_history=true").status == 0
     cloud.variables.update(dict.fromkeys(REMOVED, "1"))
     run = cloud.play("evacuate.yml", "-e", "ovn_hosts=h1 ovn_evacuate_force=true")
-    assert run.status == 0 and all(successor in run.text for successor in REMOVED.values()), run.text
+    assert run.status == 0 and all(f"{name}: " in run.text for name in REMOVED), run.text
     run = cloud.play("undo.yml", "-e", "ovn_undo=last ovn_undo_keep=5")
     assert run.status == 0 and "To apply the rollback" in " ".join(run.text.split()), run.text

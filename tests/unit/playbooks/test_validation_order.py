@@ -49,5 +49,5 @@ def test_invalid_input_prevents_the_removal_of_an_instance(cloud, forwards, nics
 
 
 def test_teardown_is_rejected_while_a_network_has_a_nic_outside_the_inventory(cloud):
-    said = refused(cloud, "teardown.yml", ovn_instances=cloud.variables["ovn_instances"][:1])
+    said = refused(cloud, "teardown.yml", ovn_teardown_confirm=True, ovn_instances=cloud.variables["ovn_instances"][:1])
     assert "network net0 is in use by" in said and "-e ovn_networks_force=true" in said

@@ -48,7 +48,7 @@ def test_each_variable_in_the_source_is_declared():
 
 
 def test_each_removed_variable_has_a_declared_successor():
-    assert known_names().isdisjoint(REMOVED) and known_names().issuperset(REMOVED.values())
+    assert known_names().isdisjoint(REMOVED) and known_names().issuperset(filter(None, REMOVED.values()))
 
 
 def test_each_playbook_variable_is_documented_and_declared_once():

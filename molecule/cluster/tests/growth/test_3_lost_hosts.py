@@ -15,7 +15,7 @@ from lab import CHASSIS, comes_true, host, with_event
 
 SEPARATE = Site(["host4"])
 STOPPED = "no host finished the play"
-TEARDOWN = ("teardown.yml", "-e", "ovn_teardown_central=true")
+TEARDOWN = ("teardown.yml", "-e", "ovn_teardown_confirm=true", "-e", "ovn_teardown_central=true")
 PATCH_TASKS = """
 - name: Install updates
   ansible.builtin.shell: echo done >> /root/patched

@@ -12,7 +12,9 @@ AUTHORITIES, OWN = "/etc/overlay-ovn/authorities", "/etc/ovn/pki/central/current
 
 
 def test_all_databases_are_taken_away() -> None:
-    Site(tls=False).succeeds("teardown.yml", "-e", "ovn_teardown_central=true", "-e", "ovn_networks_force=true")
+    Site(tls=False).succeeds(
+        "teardown.yml", "-e", "ovn_teardown_confirm=true", "-e", "ovn_teardown_central=true", "-e", "ovn_networks_force=true"
+    )
     for name in CHASSIS:
         assert not host(name).service("ovn-ovsdb-server-nb").is_running and host(name).run(f"ls {FILES}").rc != 0
 
@@ -28,7 +30,7 @@ def test_a_backup_comes_back_on_hosts_that_have_nothing() -> None:
     host("host2").check_output("ovn-nbctl --no-leader-only ls-add kept")
     before = rows("ovn-nbctl", "logical_switch", "_uuid", "name")
     THREE.succeeds("backup.yml")
-    THREE.succeeds("teardown.yml", "-e", "ovn_teardown_central=true")
+    THREE.succeeds("teardown.yml", "-e", "ovn_teardown_confirm=true", "-e", "ovn_teardown_central=true")
     THREE.succeeds("central_restore.yml", "-e", "ovn_restore_backup=last", "-e", "ovn_central_confirm=true")
     assert comes_true(THREE.is_whole) and rows("ovn-nbctl", "logical_switch", "_uuid", "name") == before
 

@@ -12,7 +12,7 @@ from lab import CHASSIS, host, rows
 
 @pytest.fixture(scope="module", autouse=True)
 def _torn_down() -> None:
-    run = play("teardown.yml", site())
+    run = play("teardown.yml", site(), "-e", "ovn_teardown_confirm=true")
     assert run.rc == 0, run.text
 
 

@@ -10,7 +10,7 @@ from lab import CHASSIS, host
 
 
 def test_the_vendor_chassis_keeps_running() -> None:
-    run = play("teardown.yml", "-e", "ovn_teardown_central=true")
+    run = play("teardown.yml", "-e", "ovn_teardown_confirm=true", "-e", "ovn_teardown_central=true")
     assert run.rc == 0, run.text[-4000:]
     assert daemons("host4") == {"root ovn-controller"} and C4.run("ip link show eth0").rc != 0
     for name in CHASSIS:

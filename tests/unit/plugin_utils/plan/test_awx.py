@@ -20,7 +20,6 @@ URL = "https://git.example/site.git"
 EXISTING = {
     "organizations": [{"id": 1}],
     "execution_environments": [{"name": "OVN", "organization": 1}],
-    "teardown_questions": [],
     "inventories": [{"id": 2, "name": "OVN", "organization": 1}],
     "inventory_sources": [{"inventory": 2, "source_path": "west", "source_vars": "---\nTOKEN: mine"}],
     "projects": [{"name": f"OVN {each}", "organization": 1, "scm_url": URL} for each in ("playbooks", "inventory")],
@@ -42,6 +41,7 @@ def site(variables, **existing):
     ("variables", "existing", "rejected"),
     [
         ({}, {}, []),
+        ({"confirm_teardown": False}, {}, ["confirm_teardown"]),
         ({}, {"projects": []}, ["playbooks_url"]),
         ({}, {"projects": [{"name": "OVN playbooks", "organization": 1, "scm_url": f"{PLACEHOLDER_URL}.git"}]}, ["playbooks_url"]),
         ({"playbooks_url": URL}, {"organizations": [{"id": 9}]}, ["name"]),

@@ -218,6 +218,7 @@ def cloud(databases, short_path, schema_root, request):
 )
 def test_playbooks_stop_before_any_change(cloud, playbook):
     options = {"instances": "ovn_only=c0", "central_remove": "ovn_hosts=central", "dns": "ovn_dns_group=ovn_central"}
+    options["teardown"] = "ovn_teardown_confirm=true"
     run = cloud.play(f"{playbook}.yml", "-e", options.get(playbook, "ovn_hosts=h0"))
     assert run.status and "prod1, prod2" in run.text, run.text
     assert {each["module"].rpartition(".")[2] for each in run.modules} <= {"setup", "cluster_info", "survey", "package_facts", "stat"}
