@@ -135,6 +135,20 @@ def test_public_addresses_within_a_translated_route_stay_open(site, fabric):
     assert not delivered(fabric, ["10.8.0.9", "10.8.0.17"], ())
 
 
+@pytest.mark.once
+def test_the_routes_of_a_nested_nic_are_closed_too(site, fabric):
+    parent = nic("a1", 10)
+    nested = nic("a1", 12, instance=parent["instance"], name="eth1", nested="eth0", vlan=5, ipv4_routes=VPN["ipv4_routes"])
+    translating = network("a1", **uplinked(nat=True), ipv4_nat_routes=True)
+    site.document(uplinks=[WAN], networks=[{**translating, "allow_direct_routing": True}], network_nics=[parent, nested])
+    fabric.attach([parent])
+    assert not findings(fabric, ROUTED[:1], reachable=False)[0].is_met
+    site.document(networks=[translating])
+    wait_for_chassis(fabric.northbound)
+    (finding,) = findings(fabric, ROUTED[:1], reachable=True)
+    assert "allow_direct_routing" in finding.broken[0].obstacle.remedy
+
+
 @pytest.mark.each_release
 @LAYOUTS
 def test_other_paths_stay_open(world, shared):
