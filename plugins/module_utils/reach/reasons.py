@@ -86,6 +86,16 @@ OTHER_SITE = Obstacle(
 )
 
 
+def disabled_end(trace: Trace, source: Spot, target: Spot) -> Obstacle | None:
+    """Detect that a packet was dropped because its sender or receiver is disabled. OVN does that in stages that have other purposes."""
+    stage = trace.last.stage if trace.last and not trace.outputs else ""
+    is_at_sender = stage.startswith("ls_in") and stage.endswith("port_sec")
+    port = source.port if is_at_sender else target.port
+    if port and not port.is_enabled and stage.endswith(("port_sec", "l2_lkup", "l2_unknown", "arp_resolve")):
+        return Obstacle(f"{'NIC' if port.instance else 'port'} {port} is disabled", "Remove enabled: false from its options.")
+    return None
+
+
 @dataclass(frozen=True)
 class Reasons:
     """Derives obstacles from traces. C(read_acls) reads the ACL table, and is called only when needed."""

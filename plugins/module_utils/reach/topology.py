@@ -85,6 +85,7 @@ class Port:
     is_filtered: bool = False
     # The UUID of the port's DHCPv4 options.
     lease: str | None = None
+    is_enabled: bool = True
 
     @cached_property
     def link_local(self) -> Address | None:
@@ -695,6 +696,7 @@ def _port(row: dict, switch: str, network: str, acls: frozenset[str], network_op
         provider,
         bool(nic and sets_filters(nic, network_options)),
         row["dhcpv4_options"],
+        row["enabled"] is not False,
     )
 
 

@@ -20,7 +20,7 @@ from .instance_routes import missing_route, unrouted_subnet
 from .packet import ICMP, Packet, Service, Unsendable, packet, resolved_packets
 from .paths import Path
 from .placement import Placement
-from .reasons import NO_WAY, ONE_WAY, OTHER_SITE, OUTAGE, UNDECIDED, Obstacle, Reasons
+from .reasons import NO_WAY, ONE_WAY, OTHER_SITE, OUTAGE, UNDECIDED, Obstacle, Reasons, disabled_end
 from .replies import ReplyCheck
 from .topology import LOCALNET, NORMAL, Door, Listener, Port, Topology, address_and_port
 from .trace import Flow, Solicitation, Trace
@@ -247,6 +247,7 @@ class VerdictEvaluator:
             obstacle = _other_port(pair, trace) or self._past_the_gateway(pair.as_sent, trace, stops)
         else:
             obstacle = NOT_DELIVERED if pair.is_bypass and trace.outputs[1:] else self.reasons.of(trace, pair.target)
+            obstacle = disabled_end(trace, pair.source, pair.target) or obstacle
             if not pair.via:
                 obstacle = self.reasons.with_missing_route(obstacle, pair.source, pair.target)
         obstacle = self._remote_sender(pair, trace) or obstacle

@@ -252,3 +252,10 @@ def test_a_missing_snat_rule_is_reported(site):
     assert [each["met"] for each in result["expectations"]] == [False, False]
     assert result["expectations"][0]["connections"][0]["uplink_source"] == "10.10.3.10"
     assert "SNAT rule on router overlay-apart-lr" in explain(result, {}, {}, [])[1]
+
+
+@pytest.mark.parametrize(("source", "target"), [("c1", "c3"), ("c3", "c1"), ("c1", "198.18.1.1")])
+def test_a_disabled_nic_is_named_as_the_reason(site, source, target):
+    site.networks(wait="sb", network_nics=[{"network": "front", "instance": "c1", "ipv4_address": "10.10.1.10", "enabled": False}])
+    (result,) = site.expect({"from": source, "to": target, "port": 80})["expectations"]
+    assert not result["met"] and all("NIC c1 eth0 is disabled" in each for each in result["broken"]), result["broken"]
