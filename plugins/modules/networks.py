@@ -213,7 +213,9 @@ options:
       - Use V(last) for the most recent change, or the name of a backup file in O(backup_dir). If the file does not exist, the error message
         lists the available files.
       - The module applies the backup file instead of options such as O(networks). Each resource in the file returns to its saved
-        configuration, even if other tasks have modified the resource since.
+        configuration.
+      - The task fails if that would also revert a later change in O(backup_dir). Roll back that change first, or set O(rollback_since).
+        Changes by tasks without O(backup) are not protected.
     type: str
   host_addresses:
     description:

@@ -106,6 +106,14 @@ def rollback_records(params: dict, kind: str = "") -> list[dict]:
     return [_read(path) for each, path in files.items() if each == name or each > name and params.get("rollback_since")]
 
 
+def later_documents(params: dict) -> dict[str, dict]:
+    """Return the rollback data of the network changes after the selected one that a rollback does not include, by name and newest first."""
+    if params["rollback"] == LAST or params["rollback_since"]:
+        return {}
+    selected = Path(params["rollback"]).stem
+    return {path.stem: _read(path)["document"] for path in history_files(Path(params["backup_dir"]), "") if path.stem > selected}
+
+
 def history_files(directory: Path, kind: str) -> list[Path]:
     return sorted(directory.glob(f"{kind}[0-9]*.json"), reverse=True)
 

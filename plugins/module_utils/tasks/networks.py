@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import ipaddress
+from collections.abc import Mapping
 from contextlib import nullcontext, suppress
 from dataclasses import replace
 from functools import partial
@@ -28,7 +29,7 @@ from ..network.state.document import Observed
 from ..picture.formats import FORMATS
 from ..run import uncollected
 from . import backup, network, nic
-from .backup import is_wanted, record_rollback, require_backup_dir, rollback_records
+from .backup import is_wanted, later_documents, record_rollback, require_backup_dir, rollback_records
 from .document.alone import judge_alone
 from .document.change import run_change
 from .document.staging import can_stage
@@ -38,6 +39,7 @@ from .gateway.bfd_start import BfdStart
 from .gateway.recreated_networks import with_former_gateways
 from .gateway.temporary_rows import remove_pairs
 from .gateway_moves import gateway_moves
+from .later_changes import require_no_later_changes
 from .mac_bindings import delete_wrong_bindings
 from .monitor_repair import MonitorRepair
 from .multicast_groups import repair_multicast_groups
@@ -194,8 +196,17 @@ def _taking_back(params: dict, check_mode: bool) -> dict:
     entries = {kind: _earliest(kind, kept) for kind in ENTRIES}
     history = [entry for each in kept for entry in each["document"].get("networks", ())]
     entries["networks"] = with_former_gateways(entries["networks"], history, TaskOptions.of(params, check_mode))
-    return {**params, "owner": owners[0], "state": "present", "purge": False, "prune": None, UPLINK_ADDRESSES: addresses,
-            NIC_ADDRESSES: of_nics, **entries}
+    restoring = {**params, "owner": owners[0], "state": "present", "purge": False, "prune": None, UPLINK_ADDRESSES: addresses,
+                 NIC_ADDRESSES: of_nics, **entries}
+    require_no_later_changes(entries, later_documents(params), partial(_predict_rollback, restoring))
+    return restoring
+
+
+def _predict_rollback(params: dict, document: Mapping[str, list[dict]]) -> dict[str, list[dict]]:
+    """Return the rollback data that restoring the resources of a document would produce. Nothing is written."""
+    change = _change({**params, **{kind: document.get(kind) for kind in ENTRIES}})
+    _result, compiled = run_change(TaskOptions.of({**params, "wait": "none"}, True), change, adopt=params["adopt"])
+    return compiled.back()
 
 
 def _earliest(kind: str, kept: list[dict]) -> list[dict]:
