@@ -18,15 +18,12 @@ from dataclasses import dataclass
 from .errors import UNTOUCHED, NotReached, OvnError
 from .ovsdb import operations as op
 from .ovsdb.session import Session
-from .prerequisites.incremental import DATAPATHS, needs_recompute
+from .prerequisites.incremental import needs_recompute
 from .prerequisites.releases import is_older
 from .reconcile.state.change import Plan
 from .system.progress import PROGRESS
 
 VERSION = "northd_internal_version"
-# These releases crash if they incrementally process the deletion of a switch or router together with the creation of another, from
-# any clients (ovn-org/ovn commit f49251b71).
-FAULTY = ("26.03.0-", "26.03.1-")
 DERIVED = "max_tunid"
 # ovn-northd never derives these values. They are numbers, because other clients may read the key meanwhile.
 OTHER_VALUES = range(10_000_000, 15_000_000)
@@ -58,10 +55,7 @@ class Workarounds:
         self._deletes = "delete" in actions
         if self._deletes and not self.is_awaited:
             return self._pending_deletion()
-        changes_datapaths = any(change.action != "update" and change.table in DATAPATHS for change in plan.changes)
-        if needs_recompute(plan, self.northbound) or (changes_datapaths and _options(self.northbound).get(VERSION, "").startswith(FAULTY)):
-            return force_recompute(self.northbound)
-        return []
+        return force_recompute(self.northbound) if needs_recompute(plan, self.northbound) else []
 
     def _report_pending_deletion(self) -> None:
         """Raise NotReached, or record a warning if the task must proceed."""

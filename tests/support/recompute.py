@@ -15,7 +15,7 @@ COLUMNS = {
     "Datapath_Binding": ["_uuid", "external_ids"],
     "Logical_DP_Group": ["_uuid", "datapaths"],
     "Logical_Flow": ["logical_datapath", "logical_dp_group", "pipeline", "table_id", "priority", "match", "actions", "controller_meter"],
-    "Port_Binding": ["_uuid", "logical_port", "mac", "port_security", "nat_addresses"],
+    "Port_Binding": ["_uuid", "logical_port", "mac", "port_security", "nat_addresses", "options"],
     "Multicast_Group": ["datapath", "name", "ports"],
     "Port_Group": ["name", "ports"],
     "Address_Set": ["name", "addresses"],
@@ -53,7 +53,8 @@ def _snapshot(northbound: Server, southbound: Server) -> set[str]:
     for row in tables["Multicast_Group"]:  # ovsdb-server can keep a reference to a port that was replaced in one transaction
         found |= {f"member of {row['name']} on {names[row['datapath']]}: {names[port]}" for port in row["ports"] if port in names}
     for row in tables["Port_Binding"]:
-        for column in COLUMNS["Port_Binding"][2:]:
+        found |= {f"option of {row['logical_port']}: {key}={value}" for key, value in row["options"].items()}
+        for column in ("mac", "port_security", "nat_addresses"):
             found |= {f"{column} of {row['logical_port']}: {sorted(each.split())}" for each in row[column]}
     for table, column in (("Port_Group", "ports"), ("Address_Set", "addresses")):
         found |= {f"member of {table} {row['name']}: {each}" for row in tables[table] for each in row[column]}

@@ -4,6 +4,7 @@
 """Recognize the changes that ovn-northd gets wrong when it processes them incrementally.
 
 It can process several transactions together. If a bug needs two changes, the rarer one therefore counts even without the other.
+Each workaround applies to whole branches, because a build from a stable branch has the number of a release before it has all its fixes.
 """
 
 from __future__ import annotations
@@ -13,37 +14,48 @@ from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 from ..reconcile.state.change import Plan, RowChange
 from .introduced import PORT
-from .releases import Release, is_older
+from .releases import is_older
 
-# The first releases with ovn-org/ovn commit 5a72b7631.
-FIXED = "25.03.4 25.09.5 26.03.3"
-# The first release with commit a2fa8b22f.
-VIRTUAL_PARENTS_FIXED = "25.03.2"
+# The first branch that always had ovn-org/ovn commit 5a72b7631.
+FIXED = "26.09"
+# The same for commit a2fa8b22f.
+VIRTUAL_PARENTS_FIXED = "25.09"
 MULTICAST_OPTIONS = ("mcast_flood", "mcast_flood_reports", "receive_multicast")
 # A change to these tables recomputes the logical flows, but not the multicast groups (northd/inc-proc-northd.c).
 FLOW_TABLES = {"BFD", "Meter", "Meter_Band", "Sample", "Sample_Collector"}
+# Before commit f49251b71, ovn-northd 26.03 also crashes if it processes the deletion of such a row together with the creation of another.
 DATAPATHS = {"Logical_Router", "Logical_Switch"}
+NAT_TABLES = {"Load_Balancer", "Load_Balancer_Group", "NAT"}
+NAT_COLUMNS = {"load_balancer", "load_balancer_group", "nat"}
 
 
 def has_incremental_bugs(northbound: Database) -> bool:
-    """Return whether an affected ovn-northd has run. Releases before 23.09 recompute everything after each change to a port."""
-    return not is_older(northbound.schema, "23.09") and Release(northbound).lacks(FIXED)
+    """Return whether ovn-northd may omit ports from multicast groups. Before 23.09, each change to a port recomputes everything."""
+    return not is_older(northbound.schema, "23.09") and is_older(northbound.schema, FIXED)
 
 
 def needs_recompute(plan: Plan, northbound: Database) -> bool:
     """Return whether the southbound database could be wrong after this plan, unless ovn-northd recomputes it."""
     if not plan or is_older(northbound.schema, "23.09"):
         return False
-    if any(_withdraws_vip(change) or _changes_flooding(change) for change in plan.changes):  # no release has a complete fix
-        return any("northd_internal_version" in row["options"] for row in northbound.read([op.select("NB_Global", [], ["options"])])[0])
-    checks = []
+    checks = [_withdraws_vip, _changes_flooding]  # no release has a complete fix
     if not is_older(northbound.schema, "25.09"):
-        checks += [_recomputes_only_flows]
+        checks.append(_changes_nat)
+        if has_incremental_bugs(northbound):
+            checks.append(_recomputes_only_flows)
     elif not is_older(northbound.schema, "25.03"):
-        checks += [_recomputes_only_flows_in_25_03]
-    if any(check(change) for change in plan.changes for check in checks):
-        return has_incremental_bugs(northbound)
-    return _changes_virtual_parent(plan, northbound)
+        checks.append(_recomputes_only_flows_in_25_03)
+    is_affected = any(check(change) for change in plan.changes for check in checks) or _changes_virtual_parent(plan, northbound)
+    return is_affected and _northd_has_run(northbound)
+
+
+def _northd_has_run(northbound: Database) -> bool:
+    return any("northd_internal_version" in row["options"] for row in northbound.read([op.select("NB_Global", [], ["options"])])[0])
+
+
+def _changes_nat(change: RowChange) -> bool:
+    """A recreated load balancer can get no flows. Since 26.03, the router's ports also stop sending advertisements (commit a255ca4bb)."""
+    return change.table in NAT_TABLES or (change.table == "Logical_Router" and not NAT_COLUMNS.isdisjoint(change.columns))
 
 
 def _withdraws_vip(change: RowChange) -> bool:
@@ -85,7 +97,7 @@ def _changes_virtual_parent(plan: Plan, northbound: Database) -> bool:
     """A parent that is created after its virtual port cannot claim it. Networks have no virtual ports, so a NIC costs no query."""
     created = [change.columns for change in plan.changes if change.table == PORT and change.action == "create"]
     names = {each["name"].new for each in created if "external_ids" not in each or KIND_MARK not in each["external_ids"].new}
-    if not (names and Release(northbound).lacks(VIRTUAL_PARENTS_FIXED)):
+    if not (names and is_older(northbound.schema, VIRTUAL_PARENTS_FIXED)):
         return False
     (rows,) = northbound.read([op.select(PORT, [["type", "==", "virtual"]], ["options"])])
     return any(names.intersection(row["options"].get("virtual-parents", "").split(",")) for row in rows)

@@ -32,6 +32,13 @@ SITE = {
 LATE = nic("a1", 13, "open", security_acls_default_ingress_logged=True)
 NIC_OPTIONS = [{}, {}, {"enabled": False}, {"connected": False}, {"mtu": 1300}, {"port_security": True}, {"requested_chassis": "hv0,hv1"}]
 RULE = {"direction": "to-lport", "priority": 1, "match": "tcp", "action": "drop", "log": True}
+ADVERTISING = {
+    "name": "rp",
+    "mac": "02:00:00:00:00:01",
+    "networks": ["10.0.0.1/24", "fd42::1/64"],
+    "ipv6_ra_configs": {"address_mode": "slaac", "send_periodic": "true"},
+}
+SNAT = {"type": "snat", "external_ip": "198.18.1.1", "logical_ip": "10.0.0.0/24"}
 
 
 def port(name, **options):
@@ -40,6 +47,10 @@ def port(name, **options):
 
 def group(name, **options):
     return {"port_groups": [{"name": name, **options}]}
+
+
+def router(**options):
+    return {"routers": [{"name": "r", **options}]}
 
 
 def receives_broadcasts(fabric, seconds=10):
@@ -115,6 +126,7 @@ def test_a_router_keeps_answering_for_a_changed_forward(database, northd, versio
 def test_low_level_changes(database, northd):
     """ovn-northd processes the tasks of each step together."""
     virtual = {"virtual-ip": "10.0.0.9", "virtual-parents": "parent"}
+    to_router = {"type": "router", "addresses": ["router"], "options": {"router-port": ADVERTISING["name"]}}
     steps = {
         "first port": [port("a")],
         "port with an ACL": [port("b") | group("g", ports=["b"], acls=[RULE])],
@@ -130,6 +142,14 @@ def test_low_level_changes(database, northd):
         "deleted group with an ACL": [group("g", state="absent"), port("i")],
         "virtual port": [port("v", type="virtual", addresses=["02:00:00:00:00:09 10.0.0.9"], options=virtual)],
         "its parent": [port("parent", addresses=["02:00:00:00:00:08 10.0.0.8"])],
+        "advertising router": [router(ports=[ADVERTISING]) | port("to-r", **to_router)],
+        "load balancer": [{"load_balancers": [{"name": name, "vips": {"10.0.0.7:80": "10.0.0.8:80"}} for name in ("x", "y")]}],
+        "attached load balancer": [router(load_balancer=["x"])],
+        "new backend": [{"load_balancers": [{"name": "x", "vips": {"10.0.0.7:80": "10.0.0.6:80"}}]}],
+        "load balancer group": [{"load_balancer_groups": [{"name": "all"}]} | router(load_balancer_group=["all"])],
+        "its member": [{"load_balancer_groups": [{"name": "all", "load_balancer": ["y"]}]}],
+        "NAT rule": [router(nat=[SNAT])],
+        "deleted NAT rule": [router(nat=[{**SNAT, "state": "absent"}])],
     }
     found = {}
     for title, tasks in steps.items():

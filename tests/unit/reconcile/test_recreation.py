@@ -102,6 +102,21 @@ def test_a_recreated_forward_has_its_new_target(database, northd, between):
     assert recompute_differences(database.server, northd.southbound) == []
 
 
+def test_a_forward_works_again_after_it_was_deleted_beside_a_new_network(database, northd):
+    site, target = Site(database.server), nic("a1", 10)
+    forward = {"network": "a1", "listen_address": traffic_sites.ADDRESSES[4][1]}
+    present = [{**forward, "ports": [{"protocol": "tcp", "listen_port": "80", "target_instance": "a1h10"}]}]
+    for task in (
+        {**NETWORK, "network_nics": [target], "network_forwards": present},
+        {"uplinks": [], "networks": [network("a2", dns_mode="none")], "network_forwards": [{**forward, "state": "absent"}]},
+        {"network_forwards": present},
+    ):
+        site.document(**task)
+        settle(database.server)
+    assert recompute_differences(database.server, northd.southbound) == []
+    assert f"backends={target['ipv4_address']}:80" in southbound(northd, "Logical_Flow", "actions")
+
+
 def test_a_recreated_load_balancer_has_its_new_backend(database, northd):
     site, nics = Site(database.server), [nic("a1", 10), nic("a1", 11)]
     balancer = {"network": "a1", "listen_address": traffic_sites.ADDRESSES[4][1]}
