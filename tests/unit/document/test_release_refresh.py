@@ -67,8 +67,9 @@ def test_health_checks_keep_their_source_while_the_subnet_contains_it(site):
         assert "warnings" not in site.apply({}, refresh=True) and sources(site) == expected
 
 
-def test_a_subnet_shrinks_only_without_health_checks(site):
-    run_release(site, "25.03.0")
+@pytest.mark.parametrize("northd", ["24.03.2", "25.03.0", "25.09.5"])
+def test_a_subnet_shrinks_only_without_health_checks(site, northd):
+    run_release(site, northd)
     site.apply(with_subnet("10.10.2.1/23"))
     with pytest.raises(InvalidInput) as error:
         site.apply(PROBED)
@@ -86,8 +87,9 @@ def standby_filters(site):
 
 @pytest.mark.parametrize("shared", [False, True])
 def test_the_filters_for_standby_gateways_follow_the_release(site, shared):
-    arp, both = ["ACL", "ACL"], ["ACL", "ACL", "QoS"]
-    releases = {"23.03.1": [], "24.03.6": both, "24.03.8": [], "25.03.0": arp, "25.03.2": both, "25.03.3": [], "25.09.2": both}
+    """The chassis can have any point release of the branch of ovn-northd."""
+    both = ["ACL", "ACL", "QoS"]
+    releases = {"23.03.1": [], "24.03.5": both, "24.03.9": both, "26.03.0": [], "25.03.0": both, "25.09.5": both}
     resources = {**WHOLE, "uplinks": [{**each, "shared_switch": shared} for each in WHOLE["uplinks"]]}
     site.apply(resources)
     for release, expected in releases.items():

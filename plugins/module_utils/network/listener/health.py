@@ -11,7 +11,7 @@ from ipaddress import ip_address
 
 from ...model import values
 from ...model.marks import PROBE_SOURCE_MARKS
-from ...model.versions import includes
+from ...model.versions import is_on_branches
 from ..base import forms
 from ..base.addresses import Address, last_usable
 from ..base.reading import Reading
@@ -24,9 +24,8 @@ COUNT = range(1, 2**31)
 FROM_ROUTER = (25, 9, 90)
 # The first version of ovn-northd that monitors IPv6 backends, which became 23.03.
 IPV6_PROBES = (22, 12, 90)
-# The first releases whose ovn-controller ignores a new source address of a running health check, and the first with the fix
-# (ovn-org/ovn commit 86b2478ad).
-STALE_SOURCE_SINCE, STALE_SOURCE_FIXED = "24.03.3", "24.03.8 25.03.3 25.09.3"
+# On these branches, ovn-controller may ignore a new source address of a running health check (ovn-org/ovn commit 86b2478ad).
+STALE_SOURCE_BRANCHES = "24.03", "25.09"
 
 
 @dataclass(frozen=True)
@@ -82,16 +81,16 @@ def probe_source_marks(network: Network, document: Document) -> dict[str, str | 
 
 
 def require_same_source(network: Network, version: int, document: Document) -> None:
-    """Raise ValueError if running health checks would get a new source address, which this release of OVN ignores."""
+    """Raise ValueError if running health checks would get a new source address, which a chassis may ignore."""
     release, former = northd_release(document.observed.northd), document.former_network(network.settings.identity)
-    if not former or not includes(release, STALE_SOURCE_SINCE) or includes(release, STALE_SOURCE_FIXED):
+    if not former or not is_on_branches(release, *STALE_SOURCE_BRANCHES):
         return
     before, after = former.sides[version].subnet, network.settings.sides[version].subnet
     current = _current_source(network.name, version, document)
     # In an unrelated subnet, the backends have new addresses and therefore new health checks.
     if current and before and after and before.overlaps(after) and current != probe_source(network, version, document):
         raise ValueError(f"health checks are sent from {current}, which is not a free address of the new subnet {after}. This release of OVN "
-                         "would keep using it, and take all backends out of service. Set healthcheck: false on the network's load "
+                         "may keep using it, and take all backends out of service. Set healthcheck: false on the network's load "
                          "balancers and pools while you change the subnet, and enable it again in a later run.")
 
 

@@ -14,31 +14,29 @@ from ...errors import sure
 from ...model import northbound as nb
 from ...model.marks import NETWORK_MARK
 from ...model.rows import Link, Ref, Row, Scope, row
-from ...model.versions import includes
+from ...model.versions import is_on_branches
 from ..base.refs import derived_marks
 from ..listener.health import northd_release
 from ..nic.port_security import NEVER_REFILLED
 from ..state.document import Network, Observed
 from ..state.settings import Settings
 
-# The first releases that refresh MAC bindings, and the first that do so only on the active gateway (ovn-org/ovn commit 215b0a1e3).
-AFFECTED_SINCE, FIXED_SINCE = "24.03.6 24.09.3", "24.03.8 25.03.3 25.09.3"
-# This release sends only ARP requests from a port that has an IPv4 address.
-PREFERS_ARP = (25, 3, 0)
+# Some releases of ovn-controller 24.03 to 25.09 lack ovn-org/ovn commit 215b0a1e3. During an upgrade, they also work with ovn-northd 23.09.
+# An older ovn-northd does not make them refresh MAC bindings.
+AFFECTED_BRANCHES = "23.09", "25.09"
 # Low priorities, so that a user's own rules on the switch take precedence.
 DROP_PRIORITY, ANNOUNCEMENT_PRIORITY = 20, 21
 ON_STANDBY = "!is_chassis_resident("
 
 
 def standby_filter_rows(network: Network, observed: Observed) -> list[Row]:
-    """Return the filters on a network's external switch, if the running release of OVN needs them."""
-    release = northd_release(observed.northd)
-    is_affected = includes(release, AFFECTED_SINCE) and not includes(release, FIXED_SINCE)
+    """Return the filters on a network's external switch, if a chassis may need them."""
+    is_affected = is_on_branches(northd_release(observed.northd), *AFFECTED_BRANCHES)
     # A managed bridge is local to each host.
     if not (is_affected and network.outer) or sure(network.settings.uplink).bridge:
         return []
     rows = _arp_filter(network) if 4 in network.outer else []
-    if 6 in network.outer and not (4 in network.outer and release == PREFERS_ARP):
+    if 6 in network.outer:
         rows.append(_solicitation_filter(network))
     return rows
 
