@@ -18,7 +18,7 @@ description:
 notes:
   - A duplicate IP address on a switch causes a warning, or an error with O(strict=true). If the database has more than 1,000 ports, the
     module skips the comparison with existing ports, unless O(strict=true) is set or the task lists more than 50 ports.
-  - OVN does not clear O(tag) when O(tag_request) is removed or set to V(0). To remove the tag, delete the port and create it again.
+  - Before OVN 26.03.2, a port keeps its VLAN when O(tag_request) is set to V(0). To remove the tag, delete the port and create it again.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:
@@ -110,9 +110,8 @@ options:
     type: int
   tag:
     description:
-      - The VLAN ID of the port, from V(1) to V(4095). Most tasks should use O(tag_request) instead. Use O(tag) to write the C(tag) column
-        directly, as OpenStack does for V(localnet) ports.
-      - Do not set both options, because OVN overwrites O(tag) with O(tag_request).
+      - The VLAN ID of the port, from V(1) to V(4095). It also sets O(tag_request), because OVN 26.03.2 and later clear a tag that was
+        not requested. Set only one of the two options.
     type: int
   enabled:
     description:

@@ -217,7 +217,9 @@ class WantBuilder:
                 columns[option.target] = Replace({}, preserved(option)) if option.type == "dict" and not option.refers else UNSET
 
     def _follow(self, columns: dict, column: str, source: str, path: str) -> None:
-        """A column that OVN fills from another is left to it while that one is set, and goes with it."""
+        """Handle a column that OVN fills from another. A value for it alone also sets the source, or OVN 26.03.2 and later clear it."""
+        if column in columns and columns.get(source) in (None, UNSET, ""):
+            columns[source] = columns[column]
         wanted = columns.get(source)
         if wanted is None:
             return

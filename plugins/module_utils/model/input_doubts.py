@@ -44,7 +44,9 @@ def physical_port_lacks_addresses(port: dict[str, Any], _parent: str) -> tuple[s
 
 def physical_port_keeps_tag(port: dict[str, Any], _parent: str) -> tuple[str, str] | None:
     if port["type"] in ("localnet", "l2gateway") and port["tag_request"] == 0 and port["tag"]:
-        return "tag_request", f"the value 0 leaves the port on VLAN {port['tag']}. To remove the tag, delete the port and create it again."
+        return "tag_request", (
+            f"before OVN 26.03.2, the value 0 leaves the port on VLAN {port['tag']}. To remove the tag, delete the port and create it again."
+        )
     return None
 
 

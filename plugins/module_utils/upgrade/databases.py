@@ -21,6 +21,9 @@ from ..ovsdb import operations as op
 from ..prerequisites import pinning
 from .system import run, wait_until_healthy
 
+PORT = "Logical_Switch_Port"
+EMPTY = ["set", []]
+
 
 def database_problems(place: Places, all_members: bool = True) -> list[str]:
     """Return the reasons why the local server, or optionally its connection to another RAFT member, is unhealthy."""
@@ -79,6 +82,21 @@ def unassigned_permissions(southbound: Places) -> dict[str, str]:
 def delete_permissions(southbound: Places, uuids: list[str]) -> None:
     """Delete RBAC permissions. ovn-northd creates and assigns those that it needs."""
     transact(southbound, *(op.delete("RBAC_Permission", [op.by_uuid(uuid)]) for uuid in uuids))
+
+
+def unrequested_tags(northbound: Places) -> dict[str, int]:
+    """Return the VLAN of each port that has a tag but no tag_request, by name. ovn-northd 26.03.2 and later clear such a tag."""
+    rows = transact(northbound, op.select(PORT, [["tag", "!=", EMPTY], ["tag_request", "==", EMPTY]], ["name", "tag"]))
+    return {row["name"]: row["tag"] for row in rows}
+
+
+def request_tags(northbound: Places, tags: dict[str, int]) -> None:
+    """Set tag_request on those of the ports that have not changed meanwhile."""
+    updates = [
+        op.update(PORT, [["name", "==", name], ["tag", "==", tag], ["tag_request", "==", EMPTY]], {"tag_request": tag})
+        for name, tag in tags.items()
+    ]
+    transact(northbound, *updates)
 
 
 def needs_conversion(place: Places) -> bool:

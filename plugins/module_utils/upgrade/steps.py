@@ -17,7 +17,7 @@ from ..cluster.backup import _compact
 from ..cluster.exchange import locked
 from ..cluster.places import DATABASES, Places, places
 from ..cluster.status import ask_status
-from ..errors import OvnError
+from ..errors import OvnError, first_few
 from ..ovsdb import operations as op
 from ..ovsdb.transport import TIMEOUTS, RpcError
 from ..prerequisites import pinning
@@ -46,8 +46,10 @@ from .databases import (
     needs_conversion,
     pinned_chassis,
     record_pinned_chassis,
+    request_tags,
     transact,
     unassigned_permissions,
+    unrequested_tags,
     wait_for_propagation,
 )
 from .system import HOST_ARGUMENTS, SYSTEMD, Progress, wait_until_healthy
@@ -316,6 +318,8 @@ class Host:
     def northd(self) -> None:
         """Restart ovn-northd."""
         if self.params["central"] and self.daemons[NORTHD].needs_restart():
+            if not self.progress.rollback and (tags := unrequested_tags(self.servers[0])):
+                self._do(f"Copy tag to tag_request on {first_few(sorted(tags))}", partial(request_tags, self.servers[0], tags))
             # A client that was connected during the conversion may still monitor only the columns of the previous schema.
             self._do("Reconnect the southbound clients", partial(self.servers[1].ask, "ovsdb-server/reconnect"))
             self._do("Restart ovn-northd", partial(self._restart, NORTHD, NORTHD), "northd")

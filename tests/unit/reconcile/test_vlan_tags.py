@@ -5,10 +5,14 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import Places
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.model import northbound as nb
+from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.databases import request_tags, unrequested_tags
 
 from ...support.northd import Northd
 
@@ -50,13 +54,32 @@ def test_a_vlan_that_is_not_wanted_any_more_leaves_the_wire(switch, four_steps):
     assert tag(switch) is None
 
 
-def test_a_tag_that_nobody_asked_ovn_for_is_exported_and_kept(switch, four_steps):
-    switch.nbctl("lsp-add", "sw0", "wire", "--", "lsp-set-type", "wire", "localnet", "--", "set", "logical_switch_port", "wire", "tag=5")
-    exported = switch.export()
-    assert exported["switches"][0]["ports"][0]["tag"] == 5
-    assert not switch.topology(exported)["changed"]
-    four_steps(lambda check: switch.task(nb.LOGICAL_SWITCH_PORT, **PORT, tag=9, check=check))
-    assert tag(switch) == 9
+@pytest.mark.parametrize("state", ["merged", "replaced"])
+def test_a_tag_without_a_request_stays_on_the_wire(switch, four_steps, state):
+    for vlan in (5, 9):
+        four_steps(lambda check, vlan=vlan: switch.topology(port(tag=vlan), state=state, check=check))
+        assert tag(switch) == vlan
+    switch.topology(port(tag=""), state=state)
+    assert tag(switch) is None
+
+
+@pytest.mark.parametrize("repair", ["task", "export", "undo", "upgrade"])
+def test_a_stored_tag_without_a_request_survives_a_newer_northd(database, short_path, tmp_path, schema_root, request, repair):
+    database.topology(port())
+    database.nbctl("set", "Logical_Switch_Port", "wire", "tag=5")
+    if repair == "task":
+        database.task(nb.LOGICAL_SWITCH_PORT, **PORT, tag=5)
+    elif repair == "export":
+        database.topology(database.export())
+    elif repair == "undo":
+        saved = database.topology(port(tag_request=7), backup=True, backup_dir=str(tmp_path))
+        database.topology(None, rollback=saved["backup_file"], backup_dir=str(tmp_path))
+    else:
+        place = Places("OVN_Northbound", Path(), Path(), database.server.socket, Path(), 10)
+        request_tags(place, unrequested_tags(place))
+        assert unrequested_tags(place) == {}
+    request.addfinalizer(Northd(database.server, short_path, schema_root).stop)
+    assert tag(database) == 5 and database.row("Logical_Switch_Port", name="wire")["tag_request"] == 5
 
 
 def test_an_export_names_the_request_and_not_its_copy(switch):

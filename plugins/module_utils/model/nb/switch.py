@@ -192,7 +192,7 @@ LOGICAL_SWITCH_PORT = Table(
     parents=(Parent("Logical_Switch", "ports", "switch"),),
     contains=("health_checks",),
     volatile=frozenset({"up", "dynamic_addresses"}),
-    # ovn-northd copies a request, or chooses for one that is 0. It never takes a tag back.
+    # ovn-northd copies a request, or chooses for one that is 0. Only 26.03.2 and later take a tag back.
     copied_from={"tag": "tag_request"},
     options=(
         Option("name", required=True, check=values.filled),

@@ -183,8 +183,10 @@ class _Planner:
         wanted = columns if has_key(row.ref.table, existing.columns, row.ref.key) else self.resolver.with_key(row, columns)
         if self.owner.adopt and "external_ids" in existing.columns:
             wanted["external_ids"] = merged({OWNER_MARK: self.owner.name}, wanted.get("external_ids"))
-        changes = {}
+        changes, spared = {}, self._spared_sources(row, existing, wanted)
         for name, value in wanted.items():
+            if name in spared:
+                continue
             old = existing.columns[name]
             new = _applied(row.ref.table, name, value, old)
             if new != old and not _alike(row.ref.table, name, new, old):
@@ -203,6 +205,14 @@ class _Planner:
             self.faults.append(refusal)
             return []
         return [RowChange("update", existing.table, existing.uuid, existing.called(row.ref), changes, row=row)]
+
+    def _spared_sources(self, row: Row, existing: Existing, wanted: dict) -> list[str]:
+        """Return the columns that only repeat an unchanged value of another's row, so that applying its export changes nothing."""
+        copies = row.ref.table.copied_from
+        if not copies or (not self.owner.adopt and existing.columns["external_ids"].get(OWNER_MARK) == self.owner.name):
+            return []
+        unchanged = [column for column in copies if column in wanted and wanted[column] == existing.columns[column]]
+        return [copies[column] for column in unchanged if existing.columns.get(copies[column]) is None]
 
     def _in_place(self, row: Row, existing: Existing) -> bool:
         """The row hangs where it is wanted, and it still has the name it was made with."""
