@@ -56,8 +56,8 @@ options:
       - V(dynamic-routing-vni) connects the switch to the EVPN domain with the given VNI, from V(0) to V(16777215) (OVN 25.09 or later).
       - V(dynamic-routing-redistribute) selects whether EVPN advertises MAC addresses (V(fdb)), IP addresses (V(ip)) or both.
       - V(dynamic-routing-fdb-prefer-local) (boolean) prefers OVN's own MAC table entries to those learned through EVPN.
-      - V(dynamic-routing-arp-prefer-local) (boolean) prefers OVN's own neighbour entries to those learned through EVPN (OVN 26.03 or
-        later).
+      - V(dynamic-routing-arp-prefer-local) (boolean) prefers OVN's own neighbour entries to those learned through EVPN (OVN 26.03
+        only).
       - V(dynamic-routing-bridge-ifname), V(dynamic-routing-vxlan-ifname) and V(dynamic-routing-advertise-ifname) name the host's bridge,
         VXLAN and advertisement interfaces for EVPN (OVN 26.03 or later).
       - V(requested-tnl-key) requests a specific tunnel key for the switch, from V(1) to V(16777215).

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 import shlex
 import shutil
 import subprocess
@@ -39,6 +40,12 @@ class Northd:
         self.process.kill()
         self.process.wait()
         self.southbound.stop()
+
+
+def ovn_version() -> tuple[int, ...]:
+    """Return the release of the ovn-northd under test, such as (25, 3, 0)."""
+    output = subprocess.check_output(["ovn-northd", "--version"], text=True)
+    return tuple(map(int, re.search(r"(\d+)\.(\d+)\.(\d+)", output).groups()))
 
 
 def tracer() -> list[str]:

@@ -16,7 +16,7 @@ from pyroute2 import netns
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Unreachable
 
 from ...support.chassis import Controller, Vswitchd
-from ...support.northd import Northd
+from ...support.northd import Northd, ovn_version
 from ...support.servers import Server
 from .conftest import Host, ip
 
@@ -152,7 +152,7 @@ def test_two_chassis_with_tunnels_bfd_and_ports(site):
                     "chassis": "host1", "up": True}
     assert (gateway["interface"], gateway["type"], gateway["chassis"]) == (None, "chassisredirect", "host1")
     assert info["registration"] == {"registered": True, "hostname": "host1", "nb_cfg": 0, "encaps": [{"type": "geneve", "ip": "198.18.0.21"}]}
-    assert info["versions"]["ovn_controller"] == {"bookworm": "23.03.1", "trixie": "25.03.0", "sid": "26.03.1"}[site.root.name]
+    assert info["versions"]["ovn_controller"] == "{}.{:02}.{}".format(*ovn_version())
     assert site.info(1, expected=site.options(1))["drift"] == [], "what ovn-controller writes is no drift"
 
     site.controllers[0].stop()

@@ -14,6 +14,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.host.chassis.keys import KEYS
 from ansible_collections.overlay.ovn.plugins.module_utils.host.chassis.release import release
 
+from ...support.northd import ovn_version
+
 # Not of the host's row, not the user's, or written by ovn-controller.
 OTHERS = re.compile(r"ct-zone-|encap-ip$|option|ovn-(installed|nb-cfg|startup|chassis-id|localnet|l[23]gateway|logical|evpn-tunnel|managed"
                     r"|encap-ip-otherhv|bridge-)|iface-id|vif-plug|ovn-chassis")
@@ -82,7 +84,7 @@ def test_the_manual_of_each_release_names_no_key_that_has_no_option(schema_root)
     page = gzip.decompress((schema_root / "usr/share/man/man8/ovn-controller.8.gz").read_bytes()).decode()
     page = re.sub(r"\\f.|\\", "", page).partition("OVN SOUTHBOUND DATABASE USAGE")[0].partition("ONFIGURATION")[2]
     heads = set(re.findall(r"^external_ids:([a-z0-9_-]+)", page, re.MULTILINE))
-    here = release({"bookworm": "23.03", "trixie": "25.03", "sid": "26.03"}[schema_root.name])
+    here = ovn_version()[:2]
     known = {key.key for key in KEYS if not (key.since and here < release(key.since) or key.until and here > release(key.until))}
     assert {"ovn-remote", "ovn-cms-options", "ovn-trim-timeout-ms"} <= heads
     assert {head for head in heads if not OTHERS.match(head)} <= known

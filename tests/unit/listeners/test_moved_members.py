@@ -22,6 +22,7 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health import 
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.health.site import Site as Report
 
 from ...support.deployment import Deployment
+from ...support.northd import ovn_version
 from ...support.pki import Pki
 from ...support.ports import free_port
 from ...support.servers import Server
@@ -229,8 +230,8 @@ def test_the_rejections_at_a_first_start_need_no_repair(affected: PoolSite) -> N
 
 
 @pytest.mark.each_release
-def test_a_probe_that_ends_before_the_port_is_up_is_repaired(affected: PoolSite, schema_root: Path) -> None:
-    if schema_root.name == "sid":
+def test_a_probe_that_ends_before_the_port_is_up_is_repaired(affected: PoolSite) -> None:
+    if ovn_version() >= (26, 3):
         pytest.skip("since OVN 26.03, probes start when the port is up")
     host = affected.chassis[0]
     host.vsctl("add-port br-int member", "set Interface member type=dummy")

@@ -9,7 +9,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.model.input_doubts import acl_reaches_non_members
 
-from ...support.northd import Northd
+from ...support.northd import Northd, ovn_version
 from ...support.tasks import as_action
 
 SSH = {"direction": "to-lport", "priority": 1000, "match": "tcp.dst == 22", "action": "allow-related"}
@@ -61,4 +61,4 @@ def test_a_localnet_port(warned, northbound, short_path, schema_root, request):
     assert not warned("logical_switch_port", **port, addresses=["unknown"], tag_request=200)
     assert warned("logical_switch_port", **port, tag_request=0) == ["tag_request"]
     # The same warning after ovn-northd has run shows that the tag stays.
-    assert warned("logical_switch_port", **port, enabled=True) == ["tag_request"]
+    assert warned("logical_switch_port", **port, enabled=True) == (["tag_request"] if ovn_version() < (26, 3, 2) else [])

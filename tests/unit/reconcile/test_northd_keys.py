@@ -22,7 +22,7 @@ pytestmark = pytest.mark.each_release
 
 # What only ovn-ic, ovn-controller-vtep and ovn-nbctl read, or a text that northd puts together; and what older releases read.
 ELSEWHERE = re.compile(r"ic-route-.*|interconn-tr|(ic|nbctl)_probe_interval|vtep-.*|(dnat|lb)_force_snat_ip")
-OLDER = {"centralize_routing", "use_logical_dp_groups", "use_parallel_build"}
+OLDER = {"centralize_routing", "dynamic-routing-arp-prefer-local", "use_logical_dp_groups", "use_parallel_build"}
 SETTINGS = {"use_logical_dp_groups": "true"}
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.dns_bypass import GROUP_PREFIX
+from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.dns_bypass import GROUP_PREFIX, is_dns_bypass_row
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.packet import Service
 
 from ...support.fabric import OUTSIDE, Fabric
@@ -57,7 +57,7 @@ def test_udp_from_port_53_passes_no_acl(northbound, fabric: Fabric) -> None:
     assert [each.is_met for each in snapshot(fabric).evaluate([{**each, **forbidden} for each in expectations])] == [True, True]
     for sender, receiver in ((far, closed), (closed, far)):
         advice = remedy(fabric, sender["instance"], receiver["instance"], Service("udp", 5000, 53), sender["ipv4_address"])
-        assert ("source port" in advice) == bool(site.rows("QoS"))
+        assert ("source port" in advice) == any(is_dns_bypass_row(row["match"]) for row in site.rows("QoS"))
 
 
 @pytest.mark.each_release
