@@ -116,6 +116,8 @@ class Rows:
         row = {each.name: self.draw(columns(each)) for each in self.schema[name].columns.values() if not each.key.ref_table}
         if "external_ids" in row and self.draw(st.booleans()):
             row["external_ids"]["overlay_owner"] = self.draw(st.sampled_from(["ansible", "other"]))
+        if name == "Logical_Switch_Port" and row["external_ids"].get("overlay_owner") == "ansible" and row["tag_request"] is None:
+            row["tag_request"] = row["tag"]  # otherwise the owner's next task would set it
         if name in ("DHCP_Options", "DNS") and self.draw(st.booleans()):
             row["external_ids"]["overlay_name"] = self.draw(st.sampled_from(["", "d", "e"]))
         for index in self.schema[name].indexes:
