@@ -16,3 +16,7 @@ breaking_changes:
   - >-
     networks - on every release from OVN 24.03 to 25.09, a subnet cannot lose the source address of its running health checks, because
     a chassis may keep using it. Set ``healthcheck`` to ``false`` for that change, and enable it again in a later run.
+  - >-
+    networks - on OVN 22.03, tasks refuse new options that cannot work there, and warn about deployed ones. These are ``port_security`` in
+    a provider network, and a listen address outside the subnet of an ``l2proxy`` uplink if it is IPv6 or the uplink has a shared switch.
+    Change the option as the error says, or upgrade OVN.

@@ -133,7 +133,6 @@ NEW_VALUES = (
         "22.06",
         "does not answer ARP requests for a VIP outside the router's subnets",
         misread=False,
-        resource_option=("listen_address", "route the address to the network's router"),
     ),
     NewValue(
         "Load_Balancer", "options", "template", "true", "22.12", "would discard the VIPs that have variables", "use literal addresses"

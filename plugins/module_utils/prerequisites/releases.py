@@ -82,8 +82,8 @@ def unsupported_settings(plan: Plan, northbound: Database, compiled: bool) -> li
     release = Release(northbound)
     rules: dict[str, list[NewValue]] = {}
     for rule in NEW_VALUES:
-        # The matches of network resources use no new field, and there can be many.
-        if release.may_lack(rule.since) and not (compiled and rule.column == "match"):
+        # The matches of network resources use no new field, and there can be many. Their listen addresses have a check of their own.
+        if release.may_lack(rule.since) and not (compiled and (rule.column == "match" or rule.key == "neighbor_responder")):
             rules.setdefault(rule.table, []).append(rule)
     keys = {} if compiled else {key: since for since, names in NEW_KEYS.items() if release.may_lack(since) for key in names.split()}
     errors: list[Fault] = []

@@ -20,10 +20,14 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model import northboun
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import MARK_PREFIX
 from ansible_collections.overlay.ovn.plugins.module_utils.prerequisites.introduced import NEW_FIELDS, NEW_KEYS, NEW_VALUES
 from ansible_collections.overlay.ovn.plugins.module_utils.prerequisites.releases import SCHEMA_VERSIONS
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import oldest_release
 
 from ...support.northd import Northd
 from ...support.servers import SCHEMAS, Server
+from ...support.tenants import WAN, network, nic, uplinked
 from ...tools import ovn_keys
+from ..acl.test_provider import LAN
+from ..acl.test_provider import NETWORK as PROVIDER
 from ..conftest import Database
 from ..document.conftest import Site
 
@@ -146,15 +150,78 @@ def test_a_migration_is_rejected_on_22_03(release):
     assert site.rows() == before
 
 
+ROUTED = {
+    **WAN,
+    "ipv4_gateway_hwaddr": None,
+    "ipv6_gateway_hwaddr": None,
+    "ipv4_routes": ["198.18.7.0/24"],
+    "ipv6_routes": ["fd42:18:7::/64"],
+}
+
+
+def forwarded(address, flavor="lxd", **uplink):
+    return {
+        "uplinks": [{**ROUTED, **uplink}],
+        "networks": [network("a1", **uplinked(nat=True), flavor=flavor)],
+        "network_nics": [nic("a1", 10)],
+        "network_forwards": [{"network": "a1", "listen_address": address, "target_instance": "a1h10"}],
+    }
+
+
+def on_lan(**options):
+    return {"uplinks": [LAN], "networks": [PROVIDER], "network_nics": [nic("a1", 10, **options)]}
+
+
 @pytest.mark.once
-def test_network_resources_write_nothing_else_that_22_03_lacks(release):
+@pytest.mark.parametrize(
+    "accepted, refused, path",
+    [
+        (forwarded("198.18.7.1"), {"uplinks": [{**ROUTED, "shared_switch": True}]}, "listen_address"),
+        (forwarded("198.18.7.1"), forwarded("fd42:18:7::1"), "network_forwards[0].listen_address"),
+        (forwarded("198.18.7.1"), forwarded("::"), "network_forwards[0].listen_address"),
+        (forwarded("fd42:18:7::1", ovn_ingress_mode="routed"), forwarded("fd42:18:7::1"), "network_forwards[0].listen_address"),
+        (forwarded("fd42:18:7::1", "incus"), {"uplinks": [{**ROUTED, "ipv4_gateway_hwaddr": MAC}]}, "uplinks[0].ipv4_gateway_hwaddr"),
+        (on_lan(), on_lan(port_security=True), "network_nics[0].port_security"),
+    ],
+)
+def test_what_cannot_work_on_22_03_is_refused(release, accepted, refused, path):
+    site = Site(release("22.03.8").server)
+    assert "22.06" not in str(site.apply(accepted).get("warnings"))
+    before = site.rows()
+    for check in (True, False):
+        with pytest.raises(InvalidInput) as error:
+            site.apply(refused, check)
+        assert [each.path for each in error.value.faults] == [path]
+    assert site.rows() == before
+
+
+@pytest.mark.once
+@pytest.mark.parametrize(
+    "stored, kind, option",
+    [(forwarded("fd42:18:7::1"), "network_forwards", "listen_address"), (on_lan(port_security=True), "network_nics", "port_security")],
+)
+def test_what_is_deployed_on_22_03_only_warns(release, monkeypatch, tmp_path, stored, kind, option):
+    database, history = release("22.03.8"), {"backup_dir": str(tmp_path)}
+    site = Site(database.server)
+    with monkeypatch.context() as patch:
+        patch.setattr(oldest_release, "SINCE", "22.03")
+        site.apply(stored)
+    result = site.apply({**stored, "network_nics": [*stored["network_nics"], nic("a1", 11)]})
+    assert result["changed"] and any(each.startswith(option) for each in result["warnings"])
+    saved = site.apply({kind: stored[kind]}, state="absent", backup=True, **history)
+    assert site.apply({}, rollback=saved["backup_file"], **history)["changed"]
+
+
+@pytest.mark.once
+def test_network_resources_write_nothing_else_that_22_03_lacks(release, monkeypatch):
+    monkeypatch.setattr(oldest_release, "SINCE", "22.03")
     site = Site(release("22.03.8").server)
     site.apply(yaml.safe_load((Path(__file__).parents[1] / "compat/site.yml").read_text())["document"])
     rows = [(table, row) for table, rows in site.rows().items() for row in rows.values()]
     keys = {
         key for table, row in rows for column in nb.TABLES[table].keyed for key in row.get(column, ()) if not key.startswith(MARK_PREFIX)
     }
-    assert newer("keys", keys).keys() <= {rule.key for rule in NEW_VALUES if rule.resource_option}
+    assert newer("keys", keys).keys() <= {"neighbor_responder", *(rule.key for rule in NEW_VALUES if rule.resource_option)}
     assert not {word for _table, row in rows for word in re.findall(r"[\w.]+", row.get("match", ""))} & by_name(NEW_FIELDS).keys()
 
 

@@ -39,6 +39,13 @@ def port_address_inputs(network: Network, document: Document) -> set[tuple[objec
     return {(each.kind, each.identity, each.picked) for each in _candidates(network, document)}
 
 
+def needs_responder_option(listener: Listener, address: Address, network: Network) -> bool:
+    """Return whether the uplink resolves a listen address only if OVN supports the option neighbor_responder."""
+    if listener.host or _is_nat_rule(listener, network) or not responder(address, network):
+        return False
+    return address.version == 6 or bool(network.settings.shared_switch)
+
+
 def _candidates(network: Network, document: Document) -> list[Listener]:
     if not (network.settings.shared_switch and network.outer):
         return []

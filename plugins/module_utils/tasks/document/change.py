@@ -24,6 +24,7 @@ from ..gateway.liveness import require_successors
 from .alone import judge_alone
 from .assumed_resources import assumed_result, only_lacks_references
 from .confirmation import require_confirmation
+from .oldest_release import require_supported_options
 from .other_routes import check_other_routes, report_site_peerings
 from .prune_protection import protected_networks
 from .replaced_switches import check_replaced_switches
@@ -91,6 +92,7 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
         seen["last"] = compile_within_capacity(database, change, adopt, whole=whole or next(attempts) > NARROW_ATTEMPTS)
         if change.prune and (occupied := protected_networks(database, seen["last"])):
             seen["last"] = compile_within_capacity(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
+        require_supported_options(database.schema, change, seen["last"])
         # A prediction only lists the format update, and can precede the task that gives the chassis their tunnel types.
         if not (options.check_mode or options.is_simulation):
             require_confirmation(seen["last"])
