@@ -21,9 +21,8 @@ notes:
   - B(Default actions.) A NIC has a default action for each direction, set by C(security_acls_default_ingress_action) and
     C(security_acls_default_egress_action) on the NIC, or else on its network. If neither sets it, the action is V(reject) for a NIC with an
     ACL, and V(allow) for a NIC without one.
-  - B(Empty values.) An omitted source, destination or port matches everything, and so does the literal V("") that LXD prints. An empty
-    list, an option without a value and a template without a result are errors. To match nobody, disable the rule, or reference an
-    address set, which may be empty.
+  - B(Empty values.) An omitted source, destination or port matches everything. An empty string, an empty list and a null are errors.
+    To match nobody, disable the rule, or reference an address set, which may be empty.
   - B(Precedence.) Among the matching rules, V(drop) wins over V(reject), and V(reject) wins over V(allow) and V(allow-stateless). The rules of
     an ACL with O(flavor=incus) are reversed for a NIC whose default action in their direction is V(allow). The full order, highest first, is
     drop, reversed allow, reject, reversed drop, allow. A reversed egress rule that blocks a broadcast or multicast has no exceptions.

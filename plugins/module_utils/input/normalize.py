@@ -86,10 +86,12 @@ class Normalizer:
         if not all(key in spec for key in given):
             given = self._canonical_keys(spec, given, path)
         self._deleting = was_deleting or isinstance(state := given.get("state"), str) and fold(state) == "absent"
-        result = {}
+        result: dict[str, Any] = {}
         for name, value in given.items():
             option = spec.get(name, {"type": "raw"})
-            if not _is_unset(name, option, value, resource):
+            if _is_empty_condition(spec, option, value):
+                result[name] = []
+            elif not _is_unset(name, option, value, resource):
                 result[name] = self.value(name, option, value, path_to(path, name), resource)
         self._deleting = was_deleting
         if resource:
@@ -285,6 +287,12 @@ def _pool_member(item: Any) -> Any:
     """Expand a plain name. Ansible reads strings in JSON or key=value form as dictionaries."""
     is_name = isinstance(item, (str, int)) and not isinstance(item, bool) and "=" not in str(item) and not str(item).startswith("{")
     return {"name": item} if is_name else item
+
+
+def _is_empty_condition(spec: Spec, option: Spec, value: Any) -> bool:
+    """Return whether an ACL rule's address or port list is null or blank. Omitting it would match everything, whereas [] is rejected."""
+    is_condition = "icmp_code" in spec and option.get("type") == "list"
+    return is_condition and (value is None or isinstance(value, str) and not value.strip())
 
 
 def _is_unset(name: str, option: Spec, value: Any, resource: bool) -> bool:

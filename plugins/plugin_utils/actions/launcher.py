@@ -15,7 +15,6 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format im
 from ansible_collections.overlay.ovn.plugins.module_utils.run import OWN_WARNINGS
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
 
-from ..inventory import acl_conditions
 from ..runtime import predicted_acls
 from ..runtime.awx_output import display_long_result
 from ..settings.inventory_paths import with_inventory_paths
@@ -36,8 +35,6 @@ class LauncherAction(normal.ActionModule):
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
         module = self._task.action.rpartition(".")[2]
-        if module in acl_conditions.MODULES:
-            self._mark_empty_conditions(task_vars or {})
         enable_keepalive(self._connection)
         recorder = Recorder(self._task, task_vars)
         self._is_recorded = recorder.active
@@ -56,11 +53,6 @@ class LauncherAction(normal.ActionModule):
         """Return the list of the format update for a dry run. The planning steps of a real run report it as an error instead."""
         is_planning = self._task.changed_when == [False] and not task_vars.get("ansible_check_mode")
         return update_warnings(result.get("format_changes", ())) if self._task.check_mode and not is_planning else []
-
-    def _mark_empty_conditions(self, task_vars: dict[str, Any]) -> None:
-        """Pass the ACL conditions that evaluate to nothing in a form that the module rejects."""
-        rules = [self._task.args.get(name) for name in acl_conditions.OPTIONS]
-        Variables(task_vars, self._templar).mark_empty_conditions(self._task.get_ds(), rules)
 
     def _annotated(self, result: Result, task_vars: dict[str, Any]) -> Result:
         """Point the error of a role's task at the inventory, unless the role evaluates that error itself."""

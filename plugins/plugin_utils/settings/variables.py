@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from functools import cached_property, partial
+from functools import cached_property
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -16,7 +16,6 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHE
 from ansible_collections.overlay.ovn.plugins.module_utils.input.normalize import OMIT
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.booleans import to_bool
 
-from ..inventory import acl_conditions
 from ..runtime import run_state
 from .play_variables import PlayVariables
 
@@ -84,9 +83,6 @@ class Variables(Mapping[str, Any]):
             return self.raw[name]
         if name not in self._resolved:
             value = plain(self.raw[name], self._parent_templar and (lambda template: self._evaluate(name, template)))
-            if name in acl_conditions.VARIABLES:
-                # The playbooks merge the evaluated ovn_extra into the list.
-                self.mark_empty_conditions([self.raw.get(each) for each in acl_conditions.VARIABLES], value)
             self._resolved[name] = None if value is OMITTED else value
         return self._resolved[name]
 
@@ -119,11 +115,6 @@ class Variables(Mapping[str, Any]):
     def flag(self, name: str, default: bool = False) -> bool:
         """Return a boolean variable, or raise InvalidInput with its name."""
         return to_bool(self.value(name, default), name)
-
-    def mark_empty_conditions(self, written: Any, evaluated: Any) -> None:
-        """Replace the ACL conditions in `evaluated` that are empty by accident. `written` is the same input before templating."""
-        evaluate = partial(self._evaluate, "ACL rule") if self._parent_templar else str
-        acl_conditions.RuleSource(written, self.raw, evaluate).mark_empty(evaluated)
 
     @cached_property
     def hostvars(self) -> HostVariables:

@@ -1,10 +1,11 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""An address or port condition that evaluates to nothing is an error, except in stored ACLs and as LXD's literal empty string."""
+"""An address or port condition that evaluates to nothing is an error, except in stored ACLs."""
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 from typing import Any
@@ -15,7 +16,6 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rule import CONDITIONS
 from ansible_collections.overlay.ovn.plugins.module_utils.network.document import compiler
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import with_extra
 from ansible_collections.overlay.ovn.plugins.plugin_utils.offline import validate
 
 from ...support.planning import Inventory, trusted
@@ -43,9 +43,9 @@ def rejected(**variables: Any) -> list[str]:
 
 
 @pytest.mark.parametrize("option", CONDITIONS)
-def test_an_empty_list_is_rejected_unless_the_rule_is_disabled(northbound: Server, option: str) -> None:
+def test_an_empty_value_is_rejected_unless_the_rule_is_disabled(northbound: Server, option: str) -> None:
     site = Site(northbound)
-    for value in ([], [""], ",", [" ", ""]):
+    for value in (None, "", " ", [], [""], ",", [" ", ""]):
         with pytest.raises(InvalidInput) as error:
             site.apply({"network_acls": [acl(**{option: value})]})
         assert [fault.path for fault in error.value.faults] == [f"network_acls[0].ingress[0].{option}"]
@@ -71,36 +71,35 @@ def test_a_stored_empty_list_blocks_neither_other_tasks_nor_a_rollback(
 
 @pytest.mark.parametrize(
     ("source", "is_valid"),
-    [("", True), (trusted("{{ ['10.0.0.1'] | join(',') }}"), True), (trusted(JOINED), False), (None, False), (" ", False), ([], False)],
+    [("", False), (trusted("{{ ['10.0.0.1'] | join(',') }}"), True), (trusted(JOINED), False), (None, False), (" ", False), ([], False)],
 )
 @pytest.mark.parametrize("is_indirect", [False, True])
-def test_the_inventory_may_have_only_a_literal_empty_string(source: Any, is_valid: bool, is_indirect: bool) -> None:
-    acls = [acl(source=source, destination=""), {**acl(source="", protocol="udp"), "name": "dns"}]
+def test_the_validate_playbook_rejects_an_empty_condition(source: Any, is_valid: bool, is_indirect: bool) -> None:
+    acls = [acl(source=source), {**acl(protocol="udp"), "name": "dns"}]
     listed = trusted("{{ team_acls + [] }}") if is_indirect else acls
     assert rejected(admins=[], team_acls=acls, ovn_network_acls=listed) == ([] if is_valid else ["ovn_network_acls[0].ingress[0].source"])
 
 
-def test_a_template_in_ovn_extra_is_found_after_the_lists_are_merged() -> None:
-    merged = with_extra({"h1": {}}, "h1", {"ovn_network_acls": [acl(source="")]})
-    inventory = Inventory({"h1": {}}, **merged, admins=[], ovn_extra={"ovn_network_acls": [acl(source=trusted(JOINED))]})
-    assert inventory.site().resources.given("ovn_network_acls") == [acl(source=[])]
-
-
-def test_a_task_may_have_only_a_literal_empty_string(northbound: Server, tmp_path: Path) -> None:
+def test_an_empty_condition_is_rejected_wherever_it_comes_from(northbound: Server, tmp_path: Path) -> None:
     connection = {"nb_connection": northbound.endpoint}
-    built = "{{ [{'action': 'allow', 'source': admins | join(',')}] }}"
+    template = tmp_path / "acls.j2"
+    template.write_text(json.dumps([acl(source=JOINED)]))
+    computed = [
+        "{{ acl_fact }}",
+        f"{{{{ lookup('template', '{template}') | from_yaml }}}}",
+        "{{ query('vars', *query('varnames', '^team_')) | flatten }}",
+    ]
     invalid: list[dict[str, Any]] = [
-        {"overlay.ovn.network_acl": {**acl(source=JOINED), **connection}},
-        {"overlay.ovn.network_acl": {**acl(source=None), **connection}},
-        {"overlay.ovn.network_acl": {"name": "ssh", "ingress": built, **connection}},
-        {"overlay.ovn.networks": {"network_acls": ["{{ item }}"], **connection}, "loop": "{{ team_acls }}"},
+        *({"overlay.ovn.network_acl": {**acl(source=each), **connection}} for each in (JOINED, "", None)),
+        *({"overlay.ovn.networks": {"network_acls": each, **connection}} for each in computed),
+        {"include_role": {"name": "overlay.ovn.network"}, "vars": {"ovn_network_acls": computed[0]}},
     ]
-    accepted = [
-        {"overlay.ovn.network_acl": {**acl(source="", destination="{{ missing | default(omit) }}"), "name": "any", **connection}},
-        {"overlay.ovn.networks": {"network_acls": "{{ lxd_acls }}", **connection}},
+    rescue = [{"set_fact": {"errors": "{{ errors + [ansible_failed_result.msg] }}"}}]
+    tasks = [
+        {"set_fact": {"acl_fact": [acl(source=JOINED)]}},
+        *({"block": [task], "rescue": rescue} for task in invalid),
+        {"assert": {"that": f"errors | select('search', 'source.*the value is empty') | length == {len(invalid)}"}},
+        {"overlay.ovn.network_acl": {**acl(source="{{ missing | default(omit) }}"), "name": "any", **connection}},
     ]
-    tasks = [*({**task, "ignore_errors": True} for task in invalid), *accepted]
-    variables = {"admins": [], "team_acls": [acl(source=JOINED)], "lxd_acls": [{**acl(source=""), "name": "lxd"}]}
-    output = test_role_network.Site(northbound, tmp_path).play(tasks, **variables)
-    assert output.count('ingress[0].source"') == len(invalid), output
-    assert [each["name"] for each in Site(northbound).info()["document"]["network_acls"]] == ["any", "lxd"]
+    test_role_network.Site(northbound, tmp_path).play(tasks, admins=[], errors=[], team_acls=[acl(source=JOINED)])
+    assert [each["name"] for each in Site(northbound).info()["document"]["network_acls"]] == ["any"]
