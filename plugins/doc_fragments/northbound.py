@@ -89,6 +89,6 @@ notes:
     created.
   - The module does not modify, delete or add children to rows that belong to OpenStack, OVN-Kubernetes, Kube-OVN, LXD or Incus. Such rows
     are recognized by their C(external_ids) or names, and their child rows are protected too.
-  - Deleting a port, port group, address set or meter that another row still references by name, for example in a match expression, causes a
-    warning, or an error with O(strict=true). OVN ignores an ACL that references a missing port group or address set, even a drop rule.
+  - Deleting a port group or address set that a match expression still references is an error, because OVN would ignore the whole rule.
+    Deleting a port or meter that another row references by name causes a warning, or an error with O(strict=true).
 """

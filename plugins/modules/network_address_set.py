@@ -14,7 +14,7 @@ description:
     rules.
   - In OVN, the set is stored as the two address sets C(overlay_set_NAME_ip4) and C(overlay_set_NAME_ip6), with dashes in the name replaced
     by dots.
-  - An address set cannot be deleted while an ACL rule references it.
+  - An address set cannot be deleted while an ACL rule or a low-level rule references it.
 author:
   - overlay.ovn contributors (@overlay-ovn)
 extends_documentation_fragment:

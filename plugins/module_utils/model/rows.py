@@ -209,6 +209,8 @@ class Want:
     guards: list[Guard] = field(default_factory=list)
     # Whether only rows of this want name each other by texts, as in what is compiled: others need not be looked for, unless that is vital.
     closed: bool = False
+    # Whether the user's own rules may reference address sets or port groups that a closed want deletes.
+    deletes_public_sets: bool = False
     # Whether it speaks of rows by their UUIDs that may have gone since: these are passed over.
     may_have_gone: bool = False
     # For a rollback: by row UUID, the missing rows ("TABLE NAME") that it already referenced by name before the change.

@@ -235,7 +235,7 @@ def _change(params: dict) -> DocumentChange:
     present, absent = _entries(params)
     origins = {path: options.pop("origin", None) or params["origin"] for _kind, options, path in present + absent}
     if params["state"] == "absent":
-        return DocumentChange(absent=present + absent, force=params["force"], origins=origins, origin=params["origin"])
+        return DocumentChange(absent=present + absent, force=params["force"], origins=origins, origin=params["origin"], is_teardown=True)
     if params["purge"] and not present and not params["allow_empty"]:
         raise InvalidInput([Fault("purge", f"the task lists no resources, so it would delete all resources of owner {params['owner']}. "
                                            "Set allow_empty: true if this is intended.")])

@@ -16,13 +16,11 @@ NAT = {"type": "dnat_and_snat", "external_ip": "198.18.2.1", "logical_ip": "10.0
 SESSION = {"logical_port": "up", "dst_ip": "10.0.0.9"}
 PORT = {"router": "r", "name": "up"}
 TOPOLOGY = {
-    "address_sets": [{"name": "office"}],
     "switches": [
         {
             "name": "s",
             "other_config": {"subnet": "10.0.0.0/24", "exclude_ips": "10.0.0.2"},
             "ports": [{"name": "outer"}, {"name": "inner", "parent_name": "outer", "tag_request": 5}],
-            "acls": [{"direction": "to-lport", "priority": 1, "match": "ip4.src == $office", "action": "drop"}],
         }
     ],
     "routers": [
@@ -44,7 +42,6 @@ TOPOLOGY = {
 # The table, the task's options, and a value that the warning names.
 TASKS = {
     "parent port deleted first": (nb.LOGICAL_SWITCH_PORT, {"name": "outer", "switch": "s", "state": "absent"}, "inner"),
-    "address set deleted first": (nb.ADDRESS_SET, {"name": "office", "state": "absent"}, "$office"),
     "DHCP options in two tasks": (nb.DHCP_OPTIONS, {"name": "d", "cidr": "10.5.0.0/24", "options": {"router": "10.5.0.1"}}, "server_id"),
     "new NAT rule first": (nb.NAT, {**NAT, "router": "r", "logical_ip": "10.0.0.6"}, "10.0.0.5"),
     "subnet before exclude_ips": (nb.LOGICAL_SWITCH, {"name": "s", "other_config": {"subnet": "10.1.0.0/24"}}, "10.0.0.2"),

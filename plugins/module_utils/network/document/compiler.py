@@ -121,6 +121,8 @@ class DocumentChange:
     force: bool = False
     # NICs stay on the chassis that have them, whatever their entries say: these are older.
     in_place: bool = False
+    # Whether the task deletes everything that it lists.
+    is_teardown: bool = False
     # The addresses that routers had on their uplinks, by network.
     uplink_addresses: dict[str, list] = field(default_factory=dict)
     # The IPv4 addresses that a rollback gives back to NICs, by port name.

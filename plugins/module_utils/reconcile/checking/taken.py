@@ -22,6 +22,8 @@ from .sight import Sight
 TOLD = 5
 # From this many on, one pass over a column costs less than a question for each name.
 FEW = 3
+# OVN ignores a whole rule if its match names a missing row of these tables, so their deletion can open a path.
+SETS = ("Address_Set", "Port_Group")
 
 
 class Taken:
@@ -43,12 +45,18 @@ class Taken:
         told: dict[tuple[Name, bool], int] = {}
         faults: list[Fault] = []
         for (_table, uuid, name), mentions in users.items():
-            # A later task may delete the referencing row, so this is only a warning, unless OVN would crash or a change is being undone.
-            fatal = mentions.vital or self.want.may_have_gone and " ".join(name) not in self.want.dangling.get(uuid, ())
+            fatal = mentions.vital or self._must_stay(name, uuid)
             told[name, fatal] = told.get((name, fatal), 0) + 1
             if told[name, fatal] <= TOLD and uuid in labels:
                 (faults if fatal else self.names.plan.doubts).append(self._fault(lost[name], name, mentions, labels[uuid]))
         return faults
+
+    def _must_stay(self, name: Name, user: str) -> bool:
+        """Return whether a reference is an error. Otherwise it causes a warning, because a later task may delete the referencing row."""
+        if self.want.may_have_gone:
+            return " ".join(name) not in self.want.dangling.get(user, ())
+        # In check mode, an earlier task may have only predicted the deletion of that row.
+        return name[0] in SETS and self.names.plan.foreseen is None
 
     def dangling(self) -> dict[str, list[str]]:
         """Return, by row UUID, the rows that the plan creates and that this row already references by name."""
@@ -83,7 +91,7 @@ class Taken:
         for name in lost:
             for table, mentions in self.names.have.tables.mentions.get(name[0], ()):
                 # Of what is taken back others may speak by now.
-                closed = self.want.closed and not self.want.may_have_gone
+                closed = self.want.closed and not self.want.may_have_gone and not (self.want.deletes_public_sets and name[0] in SETS)
                 counts = mentions.vital or name in self.names.going and not (mentions.loose or closed)
                 if counts and self.names.can_name(table.name, mentions):
                     places.setdefault((table, mentions), []).append(name)

@@ -14,6 +14,7 @@ from ...apply import TaskOptions, apply_northbound
 from ...errors import InvalidInput, Unreachable, having_done
 from ...model import northbound as nb
 from ...model.marks import MARKED
+from ...network.acl.kinds import ACLS, ADDRESS_SETS
 from ...network.document.compiler import Compiled, DocumentChange, Entry
 from ...network.document.damage import damage
 from ...network.gateway.member_changes import kept
@@ -102,7 +103,7 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
         check_other_routes(database, seen["last"])
         check_replaced_switches(database, seen["last"])
         report_site_peerings(database, seen["last"])
-        return seen["last"].want
+        return replace(seen["last"].want, deletes_public_sets=_deletes_public_sets(change, seen["last"]))
 
     def beside(plan):
         if plan and options.check_pinning and not change.force:
@@ -117,6 +118,12 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
     result = apply_northbound(options, program, adopt=adopt, beside=beside)
     # If the reply to the transaction was lost, the last attempt has read the state after the change.
     return result, seen["sent" if result["changed"] and not options.check_mode else "last"]
+
+
+def _deletes_public_sets(change: DocumentChange, compiled: Compiled) -> bool:
+    """Return whether a change deletes an address set or an ACL, whose rows low-level rules can reference. A rollback or a teardown may."""
+    deleted = {each.kind for each in compiled.want.entries or () if each.verb == "destroy"}
+    return not (change.in_place or change.is_teardown or deleted.isdisjoint((ADDRESS_SETS.title, ACLS.title)))
 
 
 def run_entry(kind: str, options: dict, params: dict, check_mode: bool) -> tuple[dict, Compiled]:
