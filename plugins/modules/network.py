@@ -587,8 +587,8 @@ options:
     type: bool
   ipv4_nat_address:
     description:
-      - The IPv4 address to use for source NAT instead of the router's address on the uplink. Requires an uplink with
-        C(ovn_ingress_mode=routed).
+      - The IPv4 address to use for source NAT instead of the router's address on the uplink. It must be within the uplink's
+        C(ipv4_routes), if it has any.
     type: str
   ipv4_nat_routes:
     description:
@@ -635,8 +635,8 @@ options:
     type: bool
   ipv6_nat_address:
     description:
-      - The IPv6 address to use for source NAT instead of the router's address on the uplink. Requires an uplink with
-        C(ovn_ingress_mode=routed).
+      - The IPv6 address to use for source NAT instead of the router's address on the uplink. It must be within the uplink's
+        C(ipv6_routes), if it has any.
     type: str
   ipv6_nat_routes:
     description:

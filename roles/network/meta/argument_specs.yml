@@ -461,8 +461,8 @@ argument_specs:
             type: bool
           ipv4_nat_address:
             description:
-              - The IPv4 address to use for source NAT instead of the router's address on the uplink. Requires an uplink with
-                C(ovn_ingress_mode=routed).
+              - The IPv4 address to use for source NAT instead of the router's address on the uplink. It must be within the uplink's
+                C(ipv4_routes), if it has any.
             type: str
           ipv6_address:
             description:
@@ -497,8 +497,8 @@ argument_specs:
             type: bool
           ipv6_nat_address:
             description:
-              - The IPv6 address to use for source NAT instead of the router's address on the uplink. Requires an uplink with
-                C(ovn_ingress_mode=routed).
+              - The IPv6 address to use for source NAT instead of the router's address on the uplink. It must be within the uplink's
+                C(ipv6_routes), if it has any.
             type: str
           ipv6_ra:
             description:

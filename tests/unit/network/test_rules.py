@@ -58,9 +58,11 @@ def test_anycast_subnets_may_be_the_same():
     assert faults({}, second, uplink={**uplink, "ovn_ingress_mode": "l2proxy"}) != {}
 
 
-def test_a_translation_needs_somebody_who_answers_for_its_address():
-    found = faults({**NAT, "ipv4_nat_address": "203.0.113.9"}, uplink={**ROUTED, "ovn_ingress_mode": "l2proxy"})
-    assert "needs an uplink whose ovn_ingress_mode is routed" in found["networks[0].ipv4_nat_address"]
+def test_a_proxied_nat_address_is_not_one_that_a_router_can_get():
+    uplink = {**ROUTED, "ovn_ingress_mode": "l2proxy", "ipv4_routes": []}
+    for address in ("203.0.113.9", "198.18.1.9", "198.18.1.100"):  # the last is the router's own
+        assert faults({**NAT, "ipv4_nat_address": address}, uplink=uplink) == {}
+    assert faults({**NAT, "ipv4_nat_address": "198.18.1.102"}, uplink=uplink).keys() == {"networks[0].ipv4_nat_address"}
 
 
 def test_a_router_does_not_get_the_gateways_address():

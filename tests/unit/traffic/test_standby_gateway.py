@@ -12,6 +12,7 @@ import time
 import pytest
 
 from ...support.fabric import OUTSIDE, PCAP_HEADER, PCAP_RECORD
+from ...support.long import rounds
 from ...support.tenants import network, nic, uplinked
 from .crowded_uplink import until
 from .model import REMOTE, Request
@@ -96,3 +97,23 @@ def test_only_the_active_gateway_answers_for_the_instances_of_an_incus_network(w
     before = site.sent_as_router("hv1")
     assert all(world.send([Request(OUTSIDE, "tcp", each, 80) for each in ("10.0.1.10", "fd42:10:1::10")]).values())
     assert site.sent_as_router("hv1") == before
+
+
+@pytest.mark.parametrize(
+    ("addresses", "shared"),
+    [(("198.18.1.201", "fd42:18:7::9"), False), (("198.18.7.9", "fd42:18:1::201"), True)]
+    + [(("198.18.1.201", "fd42:18:7::9"), True), (("198.18.7.9", "fd42:18:1::201"), False)] * rounds(0, 1),
+)
+def test_only_the_active_gateway_answers_for_a_nat_address(world, addresses, shared):
+    """The uplink uses l2proxy. One address is in its subnet, and the other is in a route that the upstream router treats as on-link."""
+    site = TwoGateways(world, (4, 6), shared, ipv4_nat_address=addresses[0], ipv6_nat_address=addresses[1])
+    for active, standby in (("hv0", "hv1"), ("hv1", "hv0")):
+        site.move(active, standby)
+        world.machines[OUTSIDE].run("ip neighbour flush all")
+        before = {host: site.sent_as_router(host) for host in site.hosts}
+        for version, address in zip((4, 6), addresses):
+            for instance in ("a1h10", "a1h11"):
+                assert address in world.answer(instance, "tcp", REMOTE[version], 80).split()
+            assert ROUTER_MAC.hex(":") in world.machines[OUTSIDE].run(f"ip neighbour show {address}")
+        assert site.sent_as_router(standby) == before[standby]
+        assert site.sent_as_router(active) > before[active]

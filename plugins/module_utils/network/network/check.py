@@ -163,18 +163,30 @@ def _check_at_uplink(settings: Settings, version: int, side: Side, document: Doc
                                                "The network's router connects to both subnets, so they must not overlap. Choose another subnet.")
     elif side.subnet and not side.nat:
         _check_published(settings, f"ipv{version}_address", side.subnet, document, reading, what="when NAT is disabled")
-    if side.nat_address and not uplink.is_routed:
-        reading.fault(f"ipv{version}_nat_address", (
-            f"a custom NAT address needs an uplink whose ovn_ingress_mode is routed, but uplink {uplink.name} uses {uplink.ingress_mode}. "
-            f"With {uplink.ingress_mode}, replies to the NAT address would not reach the router. "
-            "Change the uplink's mode, or remove this option."
-        ))
-    elif side.nat_address and outer and side.nat_address == outer.ip:
+    if side.nat_address and outer and side.nat_address == outer.ip:
         reading.fault(f"ipv{version}_nat_address", f"{outer.ip} is the gateway of uplink {uplink.name}. Choose another address.")
     elif side.nat_address:
         prefix = ipaddress.ip_network(side.nat_address)
         _check_published(settings, f"ipv{version}_nat_address", prefix, document, reading, what="for use as a NAT address")
+        _check_nat_address(document.networks[settings.name], version, reading)
     _check_fixed(settings, version, reading)
+
+
+def _check_nat_address(network: Network, version: int, reading: Reading) -> None:
+    """Keep a NAT address that the router answers for out of the ranges from which other machines on the uplink get theirs."""
+    settings, option = network.settings, f"ipv{version}_nat_address"
+    uplink, address = sure(settings.uplink), sure(settings.sides[version].nat_address)
+    if not settings.sides[version].nat:
+        reading.warn(option, f"{address} has no effect without NAT. Set ipv{version}_nat: true, or remove this option.")
+        return
+    if uplink.is_routed or (version in network.outer and address == network.outer[version].ip):
+        return
+    for name, ranges in (("ovn_ranges", uplink.sides[version].ranges), ("dhcp_ranges", uplink.sides[version].leased)):
+        if any(address in each for each in ranges):
+            reading.fault(option, (
+                f"{address} is in the ipv{version}_{name} of uplink {uplink.name}, so another machine can get it. "
+                "Choose an address outside those ranges."
+            ))
 
 
 def _check_published(settings: Settings, option: str, prefix: Prefix, document: Document, reading: Reading, *, what: str) -> None:
