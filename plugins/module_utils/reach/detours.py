@@ -16,6 +16,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 
 from ..network.base.addresses import Address, Prefix
+from ..network.nic.guest_routes import default_prefixes
 from .endpoints import ANYWHERE, Spot
 from .packet import EXTERNAL_MAC
 from .paths import Path
@@ -38,11 +39,13 @@ def guest_routes(port: Port, topology: Topology) -> tuple[Route, ...]:
 def _configured_routes(nic_intent: str, network_intent: str) -> list[Route]:
     nic, network = json.loads(nic_intent or "{}"), json.loads(network_intent or "{}")
     words = ",".join(map(str, network.get("ipv4_dhcp_routes") or ())).replace(" ", "").split(",")
-    texts = [
-        ("0.0.0.0/0", nic.get("ipv4_gateway") or network.get("ipv4_dhcp_gateway")),
-        ("::/0", nic.get("ipv6_gateway")),
-        *zip(words[::2], words[1::2]),
-    ]
+    gateways = [("0.0.0.0/0", nic.get("ipv4_gateway") or network.get("ipv4_dhcp_gateway")), ("::/0", nic.get("ipv6_gateway"))]
+    listed = _parsed_routes(zip(words[::2], words[1::2]))
+    overridden = default_prefixes(listed) if nic.get("ipv4_gateway") else set()
+    return [*_parsed_routes(gateways), *((prefix, hop) for prefix, hop in listed if prefix not in overridden)]
+
+
+def _parsed_routes(texts: Iterable[tuple[str, str]]) -> list[Route]:
     found = []
     for prefix, hop in texts:
         with suppress(ValueError):  # the gateway is unset or none

@@ -109,3 +109,34 @@ def test_the_update_lists_changed_routes(site, database, monkeypatch, options, s
     lines = site.apply(listed(), check=True)["format_changes"]
     assert any("network back" in line and next(iter(remedy)) in line for line in lines)
     assert not site.apply(listed(**remedy), check=True).get("format_changes")
+
+
+HALVES = ["0.0.0.0/1,10.10.2.8", "128.0.0.0/1,10.10.2.8"]
+
+
+@pytest.mark.parametrize(
+    ("listed", "options", "expected", "is_changed"),
+    [
+        (["0.0.0.0/0,10.10.2.1"], {"ipv4_gateway": "10.10.2.9"}, {"0.0.0.0/0": "10.10.2.9"}, True),
+        (["0.0.0.0/0,10.10.2.9"], {"ipv4_gateway": "10.10.2.9"}, {"0.0.0.0/0": "10.10.2.9"}, False),
+        (["0.0.0.0/0,10.10.2.1"], {"ipv4_gateway": "none"}, {}, True),
+        (HALVES, {"ipv4_gateway": "10.10.2.9"}, {"0.0.0.0/0": "10.10.2.9"}, True),
+        (HALVES[:1], {"ipv4_gateway": "none"}, {"0.0.0.0/1": "10.10.2.8"}, False),
+        (["0.0.0.0/0,10.10.2.8"], {"mtu": 1400}, {"0.0.0.0/0": "10.10.2.8"}, False),
+        (["0.0.0.0/0,10.10.2.1"], {"other_nics": "external"}, {"10.10.3.0/24": "10.10.2.1"}, True),
+        (["0.0.0.0/0,10.10.2.8"], {"other_nics": "external"}, {"0.0.0.0/0": "10.10.2.8"}, False),
+        (["0.0.0.0/0,10.10.2.8"], {"other_nics": "external", "ipv4_gateway": "none"}, {"10.10.3.0/24": "10.10.2.1"}, True),
+    ],
+)
+def test_the_options_of_a_nic_override_a_listed_default_route(site, database, listed, options, expected, is_changed):
+    resources = {
+        "networks": [{**BACK, "ipv6_address": "none", "ipv4_dhcp_routes": [*listed, "10.20.0.0/16,10.10.2.7"]}, PEER],
+        "network_peers": [PEERING],
+        "network_nics": [{"network": "back", "instance": "app", "configure_netns": True, **options}],
+    }
+    (facts,) = site.apply(resources)["network_nics"]
+    words = lease(database)["classless_static_route"].strip("{}").split(",")
+    static = {each["to"]: each["via"] for each in facts["guest_config"]["routes"]}
+    assert dict(zip(words[::2], words[1::2])) == static == {**expected, "10.20.0.0/16": "10.10.2.7"}
+    make_older(database, 8)
+    assert any("app eth0" in line for line in site.apply(resources, check=True).get("format_changes", ())) is is_changed

@@ -152,6 +152,20 @@ def test_extra_routes_follow_the_gateway(world, tmp_path, client, options, passe
     assert outcome(world, "app", REMOTE[4], passes=passes) == (passes, passes)
 
 
+@pytest.mark.each_release
+@pytest.mark.parametrize(("gateway", "hop", "passes"), [("10.0.1.1", "10.0.1.9", True), ("none", "10.0.1.1", False)])
+@pytest.mark.parametrize("is_static", [False, True][: rounds(1, 2)])
+def test_the_gateway_of_a_nic_overrides_a_listed_default_route(world, tmp_path, gateway, hop, passes, is_static):
+    world.apply(uplinks=[UPLINK], networks=[{**NETWORKS[0], "ipv4_dhcp_routes": [f"0.0.0.0/0,{hop}", "10.20.0.0/16,10.0.1.9"]}])
+    machine, facts = add_instance(world, ["a1"], ipv4_gateway=gateway, configure_netns=is_static)
+    if is_static:
+        configure(machine, facts)
+    else:
+        DhcpClient(machine, "dhclient", ["eth0"], tmp_path / "guest", world.stack)
+    wait_until(lambda: machine.run("ip route show 10.20.0.0/16"))
+    assert outcome(world, "app", REMOTE[4], passes=passes) == (passes, passes)
+
+
 def test_a_subnet_that_nobody_routes_meets_no_expectation(world, database):
     uplink = {key: value for key, value in UPLINK.items() if not key.endswith("_routes")}
     world.apply(uplinks=[uplink], networks=[network("a1", **uplinked(nat=False))])

@@ -9,7 +9,7 @@ from typing import Any
 
 from ..state.document import Document
 from ..state.nic_addressing import Addressing
-from .guest_routes import ANYWHERE, default_gateway, offers_dns, specific_routes
+from .guest_routes import ANYWHERE, default_gateway, listed_routes, offers_dns, specific_routes
 
 
 def guest_config(addressing: Addressing, document: Document) -> dict[str, Any]:
@@ -24,7 +24,7 @@ def guest_config(addressing: Addressing, document: Document) -> dict[str, Any]:
         if gateway := default_gateway(nic, settings, address.version):
             routes[str(ANYWHERE[address.version])] = str(gateway)
         if address.version == 4:
-            routes.update({str(prefix): None if via.is_unspecified else str(via) for prefix, via in settings.lease.routes})
+            routes.update({str(prefix): None if via.is_unspecified else str(via) for prefix, via in listed_routes(nic, settings)})
     versions = {address.version for address in addressing.known}
     has_dns = offers_dns(nic, settings)
     return {

@@ -21,6 +21,8 @@ from ..state.nic import EXTERNAL, ISOLATED, KIND, Nic
 from ..state.settings import Settings
 
 ANYWHERE: dict[int, Prefix] = {4: ip_network("0.0.0.0/0"), 6: ip_network("::/0")}
+# Together, these routes override every default route.
+HALVES: frozenset[Prefix] = frozenset(ANYWHERE[4].subnets())
 
 
 @dataclass(frozen=True)
@@ -33,8 +35,31 @@ class Destination:
 
 
 def guest_settings(nic: Nic, settings: Settings) -> Settings:
-    """Return the network's settings with the MTU and the IPv4 default gateway of a NIC."""
-    return replace(settings, mtu=nic.mtu or settings.mtu, lease=replace(settings.lease, gateway=default_gateway(nic, settings, 4)))
+    """Return the network's settings with the MTU, the IPv4 default gateway and the listed routes of a NIC."""
+    lease = replace(settings.lease, gateway=default_gateway(nic, settings, 4), routes=listed_routes(nic, settings))
+    return replace(settings, mtu=nic.mtu or settings.mtu, lease=lease)
+
+
+def listed_routes(nic: Nic, settings: Settings) -> tuple[tuple[Prefix, Address], ...]:
+    """Return the routes of ipv4_dhcp_routes that a NIC gets. Its own options decide its default route."""
+    routes = settings.lease.routes
+    defaults = default_prefixes(routes)
+    if 4 in nic.gateways:
+        return tuple((prefix, hop) for prefix, hop in routes if prefix not in defaults)
+    # Another next hop than the router can lead out of a network without an uplink.
+    if _avoids_router(nic, settings, 4):
+        return tuple((prefix, hop) for prefix, hop in routes if prefix not in defaults or hop != settings.sides[4].router)
+    return routes
+
+
+def default_prefixes(routes: Iterable[tuple[Prefix, Address]]) -> set[Prefix]:
+    """Return the prefixes that act as the IPv4 default route in a list of routes."""
+    return {ANYWHERE[4], *HALVES} if HALVES.issubset(dict(routes)) else {ANYWHERE[4]}
+
+
+def _avoids_router(nic: Nic, settings: Settings, version: int) -> bool:
+    """Return whether the router has no exit, while another NIC of the instance has one."""
+    return nic.other_nics == EXTERNAL and not settings.has_exit(version)
 
 
 def default_gateway(nic: Nic, settings: Settings, version: int) -> Address | None:
@@ -45,7 +70,7 @@ def default_gateway(nic: Nic, settings: Settings, version: int) -> Address | Non
         return gateway.ip
     if version == 4 and settings.options.get("ipv4_dhcp_gateway"):
         return settings.lease.gateway
-    return None if nic.other_nics == EXTERNAL and not settings.has_exit(version) else settings.sides[version].router
+    return None if _avoids_router(nic, settings, version) else settings.sides[version].router
 
 
 def offers_dns(nic: Nic, settings: Settings) -> bool:
@@ -70,13 +95,13 @@ def specific_routes(nic: Nic, document: Document) -> list[tuple[Prefix, Address]
             wanted = _collapsed(prefixes, version)
             if side.l3only:
                 wanted.insert(0, side.subnet)
-            routes += [(prefix, side.router) for prefix in wanted if not _is_declared(prefix, settings)]
+            routes += [(prefix, side.router) for prefix in wanted if not _is_declared(prefix, nic, settings)]
     return routes
 
 
-def _is_declared(prefix: Prefix, settings: Settings) -> bool:
+def _is_declared(prefix: Prefix, nic: Nic, settings: Settings) -> bool:
     """Return whether a route in ipv4_dhcp_routes covers a prefix. A default route through the router competes with other NICs."""
-    routes = [route for route in settings.lease.routes if route != (ANYWHERE[4], settings.sides[4].router)]
+    routes = [route for route in listed_routes(nic, settings) if route != (ANYWHERE[4], settings.sides[4].router)]
     return prefix.version == 4 and any(lies_in(prefix, each) for each, _hop in routes)
 
 

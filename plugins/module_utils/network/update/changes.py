@@ -24,7 +24,7 @@ from .direct_routing import closed_direct_routes
 from .dns_answers import changed_dns_answers, changed_reverse_lookups
 from .dns_duplicates import ambiguous_dns_names
 from .forged_sources import guarded_sources, overridden_custom_rules
-from .guest_routes import changed_guest_routes
+from .guest_routes import changed_guest_routes, overridden_default_routes
 from .layout import new_cold_standbys, newly_shared_switches
 from .managed_bridges import closed_bridge_paths
 from .proxy_method import replaced_arp_proxy
@@ -56,7 +56,7 @@ CHANGED_DEFAULTS: dict[int, tuple[Callable[[Update], Iterator[str]], ...]] = {
         newly_shared_switches,
         replaced_arp_proxy,
     ),
-    9: (),
+    9: (overridden_default_routes,),
 }
 
 

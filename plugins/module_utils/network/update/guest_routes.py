@@ -9,9 +9,10 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from ...errors import first_few
-from ..nic.guest_routes import ANYWHERE
+from ..nic.guest_routes import ANYWHERE, default_gateway, listed_routes
 from ..state.nic import EXTERNAL, Nic
 from ..state.settings import Settings, served
+from .nic_names import nic_names
 from .update import Update
 
 
@@ -28,6 +29,23 @@ def changed_guest_routes(update: Update) -> Iterator[str]:
             yield _several_nics(settings, multihomed)
         if nics:
             yield from _leases(settings, nics)
+
+
+def overridden_default_routes(update: Update) -> Iterator[str]:
+    """Yield a line for each network with NICs that lose the default route in its ipv4_dhcp_routes."""
+    for network in update.networks:
+        settings = network.settings
+        nics = update.document.nics_of(network.name) if settings.lease.routes else []
+        if affected := [nic for nic in nics if _loses_default_route(nic, settings)]:
+            yield (
+                f"In network {settings.name}, the options ipv4_gateway and other_nics now override the default route in ipv4_dhcp_routes "
+                f"for these NICs: {nic_names(affected)}. To keep that route, set their ipv4_gateway to its next hop."
+            )
+
+
+def _loses_default_route(nic: Nic, settings: Settings) -> bool:
+    omitted = set(settings.lease.routes) - set(listed_routes(nic, settings))
+    return any(hop != default_gateway(nic, settings, 4) for _prefix, hop in omitted)
 
 
 def _several_nics(settings: Settings, nics: list[Nic]) -> str:
