@@ -130,12 +130,14 @@ options:
       - The external IPv4 address to use as the source of the NIC's outbound connections (SNAT), instead of the network's NAT address.
       - First reserve the address by creating a port forward or load balancer that listens on it in the same network. The port forward or
         load balancer does not need any targets.
+      - Requires C(ipv4_nat) on the network, or a routed uplink.
     type: str
   ipv6_address_external:
     description:
       - The external IPv6 address to use as the source of the NIC's outbound connections (SNAT), instead of the network's NAT address.
       - First reserve the address by creating a port forward or load balancer that listens on it in the same network. The port forward or
         load balancer does not need any targets.
+      - Requires C(ipv6_nat) on the network, or a routed uplink.
     type: str
   ipv4_routes:
     description:

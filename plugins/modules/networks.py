@@ -317,6 +317,14 @@ options:
     type: bool
     default: true
     version_added: 2.0.0
+  accept_deployed:
+    description:
+      - Whether a missing C(ipv4_nat), C(ipv6_nat) or C(ipv6_address), the domain V(none), and an external address without NAT cause only
+        a warning if they are deployed already.
+      - The playbooks enable this option while they repair a database, return a host to service or report drift.
+    type: bool
+    default: false
+    version_added: 3.0.0
   return_published_ports:
     description:
       - Whether to return the ports that hosts should publish after this task, in RV(published_ports). The task then reads all networks.

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -33,7 +34,8 @@ def run_dns_zones(params: dict[str, Any], check_mode: bool) -> dict[str, Any]:
     """Return the module's result. The import is local, because every playbook loads this file on the controller."""
     from . import network_zone
 
-    task, systemd, zones = Task(network_zone.ARGUMENTS, network_zone.run_network_zone), Systemd(params["timeout"]), _zones()
+    task = Task(network_zone.ARGUMENTS, partial(network_zone.run_network_zone, is_stored=True))
+    systemd, zones = Systemd(params["timeout"]), _zones()
     (service,) = systemd.states(SERVICE)
     marker = restart_marker(SERVICE)
     outdated: list[str] = []

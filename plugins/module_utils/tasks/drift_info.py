@@ -36,4 +36,6 @@ def _compared(params: dict) -> dict:
     defaults = {name: spec.get("default") for name, spec in networks.ARGUMENTS.items()}
     is_taken_over = any(each.get("base_name") for each in params["document"].get("networks") or ())
     purging = {"purge": True, "allow_empty": True, "force": True, "adopt": is_taken_over, "report_rows": MOST}
-    return report(networks.run_networks({**defaults, **params, **params["document"], **purging}, check_mode=True), MOST)
+    return report(
+        networks.run_networks({**defaults, **params, **params["document"], **purging, "accept_deployed": True}, check_mode=True), MOST
+    )

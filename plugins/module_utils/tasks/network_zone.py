@@ -43,10 +43,10 @@ ARGUMENTS = merge(
 )
 
 
-def run_network_zone(params: dict, check_mode: bool) -> dict:
-    """The result of the module: what changed in the file, and its serial."""
+def run_network_zone(params: dict, check_mode: bool, is_stored: bool = False) -> dict:
+    """The result of the module: what changed in the file, and its serial. With C(is_stored), the options are those of an earlier run."""
     before = read_text(params["path"])
-    after, warnings = ("", []) if params["state"] == "absent" else _text(params, before)
+    after, warnings = ("", []) if params["state"] == "absent" else _text(params, before, is_stored)
     if after != before and not check_mode:
         replace_text(params["path"], after)
     verb = "add" if not before else "change" if after else "destroy"
@@ -61,8 +61,8 @@ def run_network_zone(params: dict, check_mode: bool) -> dict:
 
 
 @uncollected
-def _text(params: dict, before: str) -> tuple[str, list[str]]:
-    given = Reading(params)
+def _text(params: dict, before: str, is_stored: bool) -> tuple[str, list[str]]:
+    given = Reading(params, is_remembered=is_stored)
     zone = read_zone(given)
     _raise(given)
     with Connection.of(params).northbound() as session:

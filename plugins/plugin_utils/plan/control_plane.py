@@ -81,6 +81,12 @@ def has_no_databases(site: Site) -> bool:
     )
 
 
+def has_failed_member(site: Site) -> bool:
+    """Return whether the survey found a central host whose databases or ovn-northd do not work."""
+    members = [_saved(host).get("cluster_info") for host in site.hosts.central]
+    return any(member and not member["ready"] for member in members)
+
+
 def compare(site: Site) -> ControlPlane:
     """Plan the changes to the clusters and the CAs from what read() saved, and save the plans for the roles."""
     run_state.save(SURVEYED, site.hosts.active)

@@ -28,7 +28,7 @@ from ..runtime.survey import without_nulls
 from ..settings import contributions
 from ..settings.gateway_layout import GatewayLayout
 from ..settings.inventory_paths import with_inventory_paths
-from ..settings.networks import APPLIED, DELETIONS, VALIDATION, Networks
+from ..settings.networks import APPLIED, DELETIONS, IS_REPAIR, VALIDATION, Networks
 from ..settings.nics import PRUNED
 from ..settings.resources import Resource
 from ..settings.scale import Scale
@@ -38,7 +38,7 @@ from ..settings.work import Work
 from ..summary import journal
 from ..summary.results import describe
 from . import approval, availability, deployment, handover, limit, orphans, role_review, scale, stored, unused_input
-from .control_plane import has_no_databases
+from .control_plane import has_failed_member, has_no_databases
 from .final_hosts import validate_final_hosts
 from .gateway_moves import Move
 from .provider_networks import trunk_warnings
@@ -96,13 +96,15 @@ def validate(context: Context) -> None:
     networks, available = Networks(site), "document" in read
     if available:
         deployment.inspect_databases(context)
+    applies_networks = bool(selected_tags(context) & {"networks", "nics"})
+    run_state.save(IS_REPAIR, not (available and applies_networks) or has_failed_member(site))
     drops = available and _has_unprobed_backends(context, networks)
     # A dry run simulates later, when the gateways are known.
     simulates = site.run.simulation != "never" and available and not site.run.check_mode
     # The end of the run verifies the expectations, so unchanged networks are traced here only if that can prevent changes to hosts.
     simulation = {**networks.simulation_arguments, "verify_unchanged": site.run.simulation == "required"} if simulates else {}
     # A run that leaves the networks alone cannot break an expectation, and may be the repair of a host.
-    if simulates and site.run.simulation == "auto" and not selected_tags(context) & {"networks", "nics"}:
+    if simulates and site.run.simulation == "auto" and not applies_networks:
         simulation["unmet"] = "warn"
     arguments = _arguments(networks)
     result = context.try_module(
@@ -408,6 +410,7 @@ def compare(context: Context) -> Result:
             "ignore": run.prune_ignore,
             "prune": {"delete": True, "report_all": True},
             "allow_empty": True,
+            "accept_deployed": True,
             "force": True,
             "adopt": site.resources.has_base_names,
             "report_rows": 1000,

@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import uplink_name
+from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import LATER
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory import uplinks
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import LISTENERS, names, without_key
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries, tunnel_underlay, with_dns_defaults
@@ -27,6 +28,8 @@ from .work import Work
 UNMODIFIED = ("network_address_sets", "network_acls", "network_peers")
 APPLIED = "__network_made"
 VALIDATION: run_state.Key[dict[str, Any]] = run_state.Key("run/validation")
+# Whether the site playbook repairs the databases, or runs only stages that leave the networks alone.
+IS_REPAIR: run_state.Key[bool] = run_state.Key("run/is-repair")
 # The labels of the resources that the run planned to prune.
 DELETIONS: run_state.Key[list[str]] = run_state.Key("run/deletions")
 # The chassis that join no network, because they failed the tunnel test or the carrier check. Only the latter can be witnesses.
@@ -193,6 +196,7 @@ class Networks(RoleSettings):
             "origin": self.origin,
             "state": value("ovn_state"),
             "adopt": self.site.resources.has_base_names,
+            "accept_deployed": run_state.load(IS_REPAIR, False) or self.site.db.accepted_format == LATER or None,
             "wait": "none",
             "wait_timeout": value("ovn_wait_timeout"),
             "host_addresses": {} if self.site.run.removing else self.own_addresses.argument,

@@ -207,6 +207,7 @@ argument_specs:
                     address.
                   - First reserve the address by creating a port forward or load balancer that listens on it in the same network. The port
                     forward or load balancer does not need any targets.
+                  - Requires C(ipv4_nat) on the network, or a routed uplink.
                 type: str
               ipv6_address_external:
                 description:
@@ -214,6 +215,7 @@ argument_specs:
                     address.
                   - First reserve the address by creating a port forward or load balancer that listens on it in the same network. The port
                     forward or load balancer does not need any targets.
+                  - Requires C(ipv6_nat) on the network, or a routed uplink.
                 type: str
               ipv4_routes:
                 description:

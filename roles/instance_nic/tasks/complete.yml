@@ -7,6 +7,7 @@
       overlay.ovn.networks:
         network_nics: "{{ __instance_nic_settled.moving }}"
         check_host_lists: false
+        accept_deployed: true
         drop_backends: false
         nb_connection: "{{ __common_db.northbound }}"
         sb_connection: "{{ __common_db.southbound }}"

@@ -383,7 +383,7 @@ argument_specs:
             type: bool
           dns_domain:
             description:
-              - The DNS domain of the instances in the network. The default is V(ovn).
+              - The DNS domain of the instances in the network. The default is V(ovn). V(none) is not allowed.
             type: str
           dns_search:
             description:
@@ -443,7 +443,8 @@ argument_specs:
           ipv4_dhcp_routes:
             description:
               - Static routes that DHCP advertises to instances, each as a prefix and its next hop, such as V(10.20.0.0/16,10.10.1.9).
-              - Instances keep their default route, unless the list has its own or C(ipv4_dhcp_gateway=none).
+              - Instances keep their default route, unless the list has its own or C(ipv4_dhcp_gateway=none). The C(ipv4_gateway) of a NIC
+                overrides both.
             type: list
             elements: str
           ipv4_l3only:
@@ -469,7 +470,7 @@ argument_specs:
               - The router's IPv6 address and the network's subnet in CIDR notation, such as V(fd42:10:1::1/64). V(none) disables IPv6.
               - The default, V(auto), picks an unused subnet for a new network and keeps the subnet of an existing network.
               - If the subnet is not a /64, NICs need static IPv6 addresses.
-              - Required for a network that gets external interfaces or tunnels, because their machines receive its router advertisements.
+              - Required for a network that has external interfaces or tunnels, because their machines receive its router advertisements.
             type: str
           ipv6_dhcp:
             description:

@@ -102,6 +102,7 @@ def host_survey(checks: list[dict], task_vars: dict) -> dict:
     ANSWERS["deployment"] = task_vars.get("scale_deployments", {}).get(task_vars["inventory_hostname"], {})
     if "scale_protected" in task_vars:
         ANSWERS["underlay_firewall"] |= {"hosts": task_vars["scale_protected"], "addresses": [task_vars.get("ovn_encap_ip", "198.18.0.1")]}
+    ANSWERS["cluster_info"]["ready"] = task_vars["inventory_hostname"] not in task_vars.get("scale_broken_members", [])
     converged = task_vars.get("scale_converged", [])
     # If any host is converged, the site is deployed, and all hosts have the features that are on by default.
     installed = [check["type"] for check in checks if converged and check["type"] in ("underlay_firewall", "uplink_failover")]

@@ -50,13 +50,13 @@ def test_an_untouched_database_is_read_completely_and_has_no_drift(release, site
 def test_applying_the_same_input_performs_only_the_format_updates(release, site, run):
     tables = ("Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port", "HA_Chassis")
     before, updates = site.rows(*tables), site.info(owner="ansible")["format_updates"]
-    # Before 2.0.0, a managed bridge could omit ipv4_nat. That is now a warning.
+    # Before 2.0.0, a managed bridge could omit ipv4_nat. Only a recovery still accepts that.
     omits_nat = release.name in WITH_CONTAINERS and release.name not in WITH_NAMES
     if omits_nat:
         with pytest.raises(InvalidInput) as caught:
-            site.apply(release.facts["document"], strict=True)
+            site.apply(release.facts["document"])
         assert [fault.path for fault in caught.value.faults] == ["uplinks[1].ipv4_nat"]
-    result = site.apply(release.facts["document"], strict=not omits_nat)
+    result = site.apply(release.facts["document"], strict=not omits_nat, accept_deployed=omits_nat)
     assert sorted(each["after_header"] for each in result["diff"]) == sorted(each["after_header"] for each in updates)
     after = site.rows(*tables)
     assert all(before[table].keys() <= rows.keys() for table, rows in after.items())
@@ -64,7 +64,7 @@ def test_applying_the_same_input_performs_only_the_format_updates(release, site,
     added = [row for table, rows in after.items() for uuid, row in rows.items() if uuid not in before[table]]
     ports = sorted(row["name"].partition(":")[2] for row in added if "name" in row)
     assert ports == sorted(f"{row['chassis_name']}-ls-int-lsp-witness" for row in added if "chassis_name" in row)
-    assert not site.apply(release.facts["document"])["changed"]
+    assert not site.apply(release.facts["document"], accept_deployed=True)["changed"]
     assert not run("topology", topology=release.facts["topology"], owner="topology")["changed"]
     info = site.info()
     assert info["drift"] == info["format_updates"] == info["older_networks"] == []
@@ -77,7 +77,7 @@ def test_one_task_converts_all_networks_from_their_stored_configuration(release,
     assert site.info()["older_networks"] == sorted(each["name"] for each in release.facts["networks_info"]["networks"])
     with monkeypatch.context() as postponed:
         postponed.setenv("OVN_ACCEPT_FORMAT", "later")
-        assert not site.apply(release.facts["document"])["changed"] and site.rows() == before
+        assert not site.apply(release.facts["document"], accept_deployed=True)["changed"] and site.rows() == before
     assert site.apply({}, refresh=True)["changed"]
     info = site.info(owner="ansible")
     assert info["drift"] == info["format_updates"] == info["older_networks"] == []
@@ -91,7 +91,7 @@ def test_only_a_users_own_use_of_a_newer_ovn_prevents_a_rollback(release, site, 
         (_model, oldest), *_rows = records(release.folder / "northbound.db")
         return _dropped_columns(tmp_path / "copy", oldest["tables"])
 
-    site.apply(release.facts["document"])
+    site.apply(release.facts["document"], accept_deployed=True)
     if not any(row.get("options") for row in database.rows("DNS")):
         pytest.skip("requires OVN 24.03")
     assert dropped() == []
@@ -100,7 +100,7 @@ def test_only_a_users_own_use_of_a_newer_ovn_prevents_a_rollback(release, site, 
 
 
 def test_deleting_rows_of_the_new_format_is_drift_after_the_update(release, site, database):
-    site.apply(release.facts["document"])
+    site.apply(release.facts["document"], accept_deployed=True)
     database.nbctl(
         "lr-policy-del",
         "overlay-red-lr",
@@ -132,7 +132,7 @@ def test_deleting_rows_of_the_new_format_is_drift_after_the_update(release, site
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_partial_update_causes_no_drift(release, site, kind):
     for resource in release.facts["document"][kind]:
-        site.apply({kind: [resource]})
+        site.apply({kind: [resource]}, accept_deployed=True)
         assert site.info(owner="ansible")["drift"] == [], resource
 
 

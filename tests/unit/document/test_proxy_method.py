@@ -91,7 +91,7 @@ def test_the_update_removes_only_the_nics_from_arp_proxy(site, database, monkeyp
 )
 def test_the_update_lists_only_changed_traffic(site, database, monkeypatch, northd, options, named):
     def listed(**method):
-        return site.apply(resources(**options, **method), check=True).get("format_changes", [])
+        return site.apply({"networks": resources(**options, **method)["networks"]}, check=True).get("format_changes", [])
 
     monkeypatch.setattr(changes, "CHANGED_DEFAULTS", {8: (replaced_arp_proxy,)})
     site.apply(resources(**options, l2proxy="arp_proxy"))

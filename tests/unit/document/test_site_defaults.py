@@ -13,7 +13,6 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.document impor
 from ...support.cloud import UPLINK
 
 NETWORK = {"name": "net1", "network": "UPLINK", "ipv4_address": "10.10.1.1/24", "ipv4_nat": True}
-LAN = {"networks": [{**NETWORK, "bridge_external_interfaces": [{"chassis": "host1", "name": "eth2"}]}]}
 INNER = {"network": "net1", "listen_address": "10.10.1.200", "target_address": "10.10.1.10"}
 OUTER = {
     "network": "net1",
@@ -50,12 +49,11 @@ def test_a_rollback_restores_the_former_mtu(site, database, tmp_path):
 
 
 @pytest.mark.once
-@pytest.mark.parametrize(("resources", "path"), [(LAN, "networks[0].ipv6_address"), (CHAIN, "network_forwards[1].listen_address")])
-def test_unintended_input_is_rejected_unless_it_is_deployed(site, monkeypatch, tmp_path, resources, path):
-    resources = {"uplinks": [UPLINK], **resources}
+def test_unintended_input_is_rejected_unless_it_is_deployed(site, monkeypatch, tmp_path):
+    resources = {"uplinks": [UPLINK], **CHAIN}
     with pytest.raises(InvalidInput) as error:
         site.apply(resources)
-    assert [each.path for each in error.value.faults] == [path]
+    assert [each.path for each in error.value.faults] == ["network_forwards[1].listen_address"]
     with pytest.raises(Unreachable):  # the site playbook goes on to repair the database
         site.apply(resources, nb_connection=[f"unix:{tmp_path}/none"], timeout=1)
     with monkeypatch.context() as patch:

@@ -12,7 +12,6 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Unreachable
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import CONFIG_MARK
-from ansible_collections.overlay.ovn.plugins.module_utils.network.document import compiler
 from ansible_collections.overlay.ovn.plugins.module_utils.run import Task
 from ansible_collections.overlay.ovn.plugins.module_utils.runtime.nested import perform_nested
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.networks import ARGUMENTS, run_networks
@@ -82,8 +81,9 @@ def test_a_stored_network_blocks_nothing(site, database, tmp_path):
     forget_nat_options(database, "overlay-n-ls-int")
     assert site.info()["findings"] == []
     assert site.apply({"network_nics": [{"network": "n", "instance": "c1"}]})["changed"]
-    assert any("ipv4_nat" in each for each in site.apply({"networks": [NETWORK]})["warnings"])
-    assert rejected(site.apply, {"networks": [{**NETWORK, "ipv4_address": "10.1.0.1/23"}]}) == ["networks[0].ipv4_nat"]
+    assert rejected(site.apply, {"networks": [NETWORK]}) == ["networks[0].ipv4_nat", "networks[0].ipv6_nat"]
+    changed = {"networks": [{**NETWORK, "ipv4_address": "10.1.0.1/23"}]}
+    assert rejected(site.apply, changed, accept_deployed=True) == ["networks[0].ipv4_nat"]
     site.apply({"networks": [{**NETWORK, "ipv4_nat": True, "ipv6_nat": True}]}, backup=True, backup_dir=str(tmp_path))
     assert site.apply({}, rollback="last", backup_dir=str(tmp_path))["changed"]
     assert not [row for row in database.rows("NAT") if row["type"] == "snat"]
@@ -95,15 +95,6 @@ def test_a_private_managed_bridge_needs_a_nat_option(site, version):
     assert rejected(site.apply, {"uplinks": [bridge]}) == [f"uplinks[0].ipv{version}_nat"]
     assert not site.apply({"uplinks": [{**bridge, f"ipv{version}_routing": False}]}).get("warnings")
     assert not site.apply({"uplinks": [{**bridge, f"ipv{version}_nat": False}]}).get("warnings")
-
-
-def test_a_stored_managed_bridge_blocks_nothing(site, monkeypatch):
-    document = {"uplinks": [{**BRIDGE, "ipv4_nat": None}], "networks": [{"name": "n", "network": "UP"}]}
-    with monkeypatch.context() as earlier_release:
-        earlier_release.setattr(compiler, "check_nat_options", lambda *_arguments: None)
-        site.apply(document)
-    assert any("ipv4_nat" in each for each in site.apply(document)["warnings"])
-    assert site.apply({"networks": [{"name": "m", "network": "UP"}]})["changed"]
 
 
 def subnet(version, network=None, **uplink):

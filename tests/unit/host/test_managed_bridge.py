@@ -152,6 +152,7 @@ def test_invalid_bridges_are_rejected(server: Host) -> None:
     for path, options in [
         *(("ipv4_address", uplink(number)) for number in (16, 17, 18)),
         ("ipv4_dhcp_gateway", uplink(ipv4_dhcp_gateway="fd42:9::1")),
+        ("dns_domain", uplink(dns_domain="None")),
         ("ipv6_dhcp_ranges", uplink(ipv6_address="fd42:9::1/64", ipv6_dhcp_stateful=True, ipv6_ovn_ranges=["::10-::20"])),
         ("ipv4_address", uplink(2)),
         ("ipv4_address", uplink(9)),

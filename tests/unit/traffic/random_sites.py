@@ -91,7 +91,7 @@ class RandomSite:
         return outbound + self.random.sample(others, count - len(outbound))
 
     def _nic(self, base: dict) -> dict:
-        """Without NAT, an external address causes a warning, because OVN may ignore it."""
+        """An external address needs NAT."""
         external = {f"ipv{version}_address_external": self.random.choice([None, *ADDRESSES[version][:2]]) for version in (4, 6)}
         return {**base, **external} if self.nat else base
 

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import ipaddress
 import re
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
 
 from ...model import values
 from .addresses import Address, Interface, Prefix, is_host
@@ -18,6 +20,7 @@ DURATION = re.compile(rf"\+?(?:{PART.pattern})+")
 LABEL = re.compile(r"[a-zA-Z0-9_]([a-zA-Z0-9_/-]{0,61}[a-zA-Z0-9_])?")
 LINK = re.compile(r"[^\s/:]{1,15}")
 DOMAIN_MAX = 253
+DOMAIN_OPTIONS = ("dns_domain", "dns_search", "dns_zone_forward")
 # Where no host has an address (RFC 6890).
 NOBODYS = {
     4: {
@@ -112,6 +115,22 @@ def domain(text: str) -> str:
     if not name or len(name) > DOMAIN_MAX or not all(LABEL.fullmatch(label) for label in name.split(".")):
         raise ValueError(f"{text!r} is not a domain name. Use labels of letters, digits and hyphens, separated by dots.")
     return name
+
+
+def is_none(text: str) -> bool:
+    """Return whether a value in the place of a domain name is the word none."""
+    return text.rstrip(".").lower() == "none"
+
+
+def none_domains(options: Mapping[str, Any], names: Iterable[str] = DOMAIN_OPTIONS) -> Iterator[tuple[str, str]]:
+    """Yield the name and an error message for each of these options that has the word none in the place of a domain name."""
+    for name in names:
+        value = options.get(name) or []
+        for text in filter(is_none, [value] if isinstance(value, str) else value):
+            yield (
+                name,
+                f"{text!r} is not allowed as a domain name, and does not turn the setting off. Use another name, or omit the setting.",
+            )
 
 
 def reverse_zone(text: str, version: int) -> str:

@@ -45,7 +45,7 @@ from ..listener.drain import Drain, drained_nics
 from ..listener.rows import holders
 from ..listener.uplink_use import publishing
 from ..network.allocate import allocate, outer_addresses, present_addresses
-from ..network.check import check_nat_options, check_probe_sources, check_router_ranges
+from ..network.check import check_probe_sources, check_router_ranges
 from ..network.options import ISOLATED, PASSING, read_network, uplink_of
 from ..network.underlay import underlay_rows
 from ..nic.allocate import allocate_nics, released_addresses, report_abandoned
@@ -69,6 +69,7 @@ from .guards import Guards
 from .host_conflicts import check_host_conflicts
 from .input_warnings import input_warnings
 from .kinds import INSIDE, KINDS, marked_for, references_of
+from .misleading_input import check_misleading_input
 from .older_formats import OlderFormats, UpdateNeeded
 from .orphans import (
     DEFAULT_ORIGIN,
@@ -148,6 +149,8 @@ class DocumentChange:
     underlay: dict[str, Any] | None = None
     # Whether the database cannot be read, so that any resource may be deployed already.
     is_blind: bool = False
+    # Whether the task is part of a recovery, which misleading input must not block if it is deployed already.
+    accepts_deployed: bool = False
     # Whether the NICs have their final hosts, so that their host lists can be judged.
     checks_host_lists: bool = True
 
@@ -382,7 +385,7 @@ class _Compiler:
             self.looks.require()
         self._check(document, touched)
         may_reject = not (self.change.in_place or self.change.is_blind)
-        check_nat_options(self.given if may_reject else (), self.readings, document)
+        check_misleading_input(touched, self.readings, document, may_reject=may_reject, accepts_deployed=self.change.accepts_deployed)
         check_host_conflicts(self.given if may_reject else (), self.readings, document)
         check_probe_sources(() if self.change.in_place else self.given, self.readings, document)
         self._check_dns_names(document, former, touched)

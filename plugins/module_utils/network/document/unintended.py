@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reject new input that cannot work or that disturbs a LAN. What is deployed already only causes a warning, so that it blocks no repair."""
+"""Reject new input that cannot work. What is deployed already only causes a warning, so that it blocks no repair."""
 
 from __future__ import annotations
 
@@ -30,9 +30,6 @@ def check_unintended(
 ) -> None:
     """Record an error or a warning for each problem of the listed resources."""
     problems: list[Problem] = []
-    for kind, identity in listed:
-        if kind == "networks" and not readings[kind, identity].get("ipv6_address"):
-            problems += _advertisements(identity[0], document)
     for network in sorted({identity[0] for kind, identity in listed if kind in LISTENERS}):
         problems += _chained_listeners(network, listed, document)
     # The rows of a load balancer have their own warning about a backend that is deployed already.
@@ -43,16 +40,6 @@ def check_unintended(
             readings[each.resource].fault(each.option, each.message)
         else:
             document.notices.append(each.message[0].upper() + each.message[1:])
-
-
-def _advertisements(name: str, document: Document) -> Iterator[Problem]:
-    former = document.former_network((name,))
-    if document.networks[name].settings.advertises_externally:
-        message = (
-            f"network {name} omits ipv6_address, so it advertises an automatic IPv6 prefix and a default route to the machines on its "
-            "external interfaces and tunnels. Set ipv6_address: none to prevent that, or ipv6_address: auto to confirm it."
-        )
-        yield Problem(("networks", (name,)), "ipv6_address", message, bool(former and former.advertises_externally))
 
 
 def _networks_to_check(listed: Collection[Address], document: Document) -> list[str]:

@@ -70,7 +70,20 @@ def read_zone(reading: Reading) -> Zone:
     extra = [record for each in reading.each("records") for record in _extra(each, name)]
     zone = Zone(name, tuple(server or "" for server in servers), contact or "", reading.get("network_nat", True), tuple(extra))
     _check_aliases(zone, reading)
+    if not reading.is_remembered:
+        _reject_none(reading)
     return zone
+
+
+def _reject_none(reading: Reading) -> None:
+    """Record an error for each domain name that is the word none."""
+    for problem in forms.none_domains(reading.options, ("name", "dns_nameservers", "dns_contact")):
+        reading.fault(*problem)
+    entries = [entry for record in reading.each("records") for entry in record.each("entries")]
+    for entry in (each for each in entries if each.get("type") in ("CNAME", "NS", "PTR", "MX", "SRV")):
+        target = entry.get("value", "").split()[-1:]
+        for problem in forms.none_domains({"value": target}, ("value",)):
+            entry.fault(*problem)
 
 
 def _host(text: str) -> str:

@@ -19,7 +19,6 @@ from ..listener.uplink_use import uses
 from ..nic.allocate import check_kept
 from ..state.document import Document, Network
 from ..state.settings import Settings, Side
-from ..state.uplink import Uplink
 from .options import check_addresses, require_ipv6_mtu, require_own_addresses
 from .provider import check_provider
 
@@ -57,26 +56,6 @@ def check_router_ranges(touched: Iterable[Address], readings: Mapping[Address, R
         )))
 
 
-def check_nat_options(listed: Iterable[Address], readings: Mapping[Address, Reading], document: Document) -> None:
-    """Record an error for each subnet that may have no way out. Only the user knows whether the upstream router has a route to it.
-
-    A subnet that is already deployed in this way gets a warning, so that it does not block a repair.
-    """
-    for kind, identity in listed:
-        if kind == "uplinks":
-            _check_bridge_nat(document.entries[kind][identity], document.former.get(kind, {}).get(identity), readings[kind, identity])
-        if kind != "networks":
-            continue
-        settings, reading = document.networks[identity[0]].settings, readings[kind, identity]
-        for version in _unrouted_families(settings):
-            report = reading.warn if _is_deployed(settings, version, document.former_network(identity)) else reading.fault
-            report(f"ipv{version}_nat", (
-                f"this option is required, because uplink {sure(settings.uplink).name} has no ipv{version}_routes that include "
-                f"{settings.sides[version].subnet}. Set it to true for outbound access through NAT, or to false if the upstream router "
-                "has a route to the subnet."
-            ))
-
-
 def check_probe_sources(listed: Iterable[Address], readings: Mapping[Address, Reading], document: Document) -> None:
     """Record an error for each changed subnet that would stop the network's health checks."""
     for kind, identity in listed:
@@ -84,36 +63,6 @@ def check_probe_sources(listed: Iterable[Address], readings: Mapping[Address, Re
             continue
         for version in probed_versions(identity[0], document):
             readings[kind, identity].checked(f"ipv{version}_address", require_same_source, document.networks[identity[0]], version, document)
-
-
-def _is_deployed(settings: Settings, version: int, former: Settings | None) -> bool:
-    if former is None or version not in _unrouted_families(former):
-        return False
-    return former.sides[version].subnet == settings.sides[version].subnet and sure(former.uplink).name == sure(settings.uplink).name
-
-
-def _unrouted_families(settings: Settings) -> list[int]:
-    """Return the IP versions in which a subnet has no NAT option, on an uplink that has a gateway and no routes."""
-    outer = settings.uplink.sides if settings.uplink else {}
-    unrouted = [version for version, side in outer.items() if side.gateway and not side.routes]
-    return [version for version in unrouted if settings.sides[version].subnet and settings.options.get(f"ipv{version}_nat") is None]
-
-
-def _check_bridge_nat(uplink: Uplink, former: Uplink | None, reading: Reading) -> None:
-    deployed = _undecided_subnets(former) if former else []
-    for subnet in _undecided_subnets(uplink):
-        report = reading.warn if subnet in deployed else reading.fault
-        report(f"ipv{subnet.version}_nat", (
-            f"this option is required, because {subnet} is a private subnet. Set it to true for outbound access with the host's address, "
-            "or to false if the upstream router has a route to the subnet."
-        ))
-
-
-def _undecided_subnets(uplink: Uplink) -> list[Prefix]:
-    """Return the private subnets that the host of a managed bridge routes without a NAT option."""
-    families = uplink.bridge.families if uplink.bridge else {}
-    routed = [each.address.network for version, each in families.items() if each.routing and uplink.options.get(f"ipv{version}_nat") is None]
-    return [subnet for subnet in routed if subnet.is_private]
 
 
 def _check_names(settings: Settings, document: Document, reading: Reading) -> None:

@@ -17,7 +17,7 @@ from ..state.document import Document
 from ..state.nic import Nic
 from ..state.nic_addresses import unserved
 from ..state.nic_addressing import addressing
-from ..state.settings import DNAT_AND_SNAT, Settings
+from ..state.settings import Settings
 from .migration import check_migration
 from .neighbours import Neighbours, link_neighbours, neighbours
 from .overrides import check_overrides
@@ -260,8 +260,3 @@ def _check_egress(nic: Nic, settings: Settings, document: Document, reading: Rea
                 f"{address} is not the listen address of any forward or load balancer in network {nic.network}. "
                 "Create a forward or a load balancer with that listen_address first. You can create it without targets."
             ))
-        elif settings.proxy == DNAT_AND_SNAT and not settings.sides[version].nat and not reading.is_remembered:
-            document.notices.append(
-                f"OVN may ignore {option} {address} of NIC {nic.instance} {nic.device}: the NAT rule that publishes the NIC's own address "
-                f"on the uplink has the same priority. Set ipv{version}_nat: true on network {nic.network}, or use a routed uplink."
-            )

@@ -63,13 +63,16 @@ def plan_managed(
     """Return the uplink's parent, the plan that connects it to OVN, and the plan that creates it."""
     bridge, uplink = read_bridge(params), read_uplink(params)
     errors, warnings = host_conflicts(bridge)
+    is_recovery = os.environ.get(ACCEPT_FORMAT) == LATER
+    if not is_recovery:
+        errors += [Fault(*each) for each in forms.none_domains(bridge.uplink.options)]
     if not errors and bridge.name in bridges(session) and bridge.name not in wiring.bridges:
         errors.append(name_in_use(bridge.name))
     if errors:
         raise InvalidInput(errors)
     if not check_mode:
         _require_programs(bridge)
-    plan = plan_bridge(links, bridge, userspace=uplink.datapath_type == "netdev", postpones_update=os.environ.get(ACCEPT_FORMAT) == LATER)
+    plan = plan_bridge(links, bridge, userspace=uplink.datapath_type == "netdev", postpones_update=is_recovery)
     plan.warnings += warnings + firewall_warnings(bridge) + (advertisement_warnings() if 6 in bridge.routed_versions else [])
     if bridge.settings.is_ovs:
         return UplinkParent(OVS, bridge.name, None), WiringPlan(bridge.name, rows=ovs_rows(bridge, uplink.datapath_type)), plan

@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterator
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.client import Json
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.forms import is_none
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.managed_bridge import MANAGED_ONLY
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.network_zone import RECORD_OPTIONS
 
@@ -146,7 +147,7 @@ class Converter(Mapper):
         if uplink["type"] == "bridge" and self.managed_bridges:
             # LXD applies NAT only if the key is set.
             nat = {f"{ip}.nat": "false" for ip in ("ipv4", "ipv6") if config[f"{ip}.address"] != "none"}
-            config = {"managed": True, "dns.domain": self.source.product, **nat, **config}
+            config = {"managed": True, **nat, **config, "dns.domain": self._domain(label, config)}
         elif uplink["type"] == "bridge":
             bridge = Mapper().options(label, item_options("ovn_uplinks"), config)
             if "bgp_peers" in bridge and (prefixes := ", ".join(bridge_prefixes(bridge))):
@@ -172,11 +173,11 @@ class Converter(Mapper):
             "flavor": product,
             "description": network["description"],
             "bridge.hwaddr": network["hwaddr"],
-            "dns.domain": product,
             "ipv4.address": "none",
             "ipv6.address": "none",
             **self._disabled_nat(config),
             **config,
+            "dns.domain": self._domain(label, config),
             **self._untranslated_routes(network),
             "security.acls": self._acl_names(network["project"], config),
             "ipv4.dhcp.routes": [f"{prefix},{gateway}" for prefix, gateway in zip(routes[::2], routes[1::2])],
@@ -197,6 +198,14 @@ class Converter(Mapper):
                 "the keys were imported, but you must unset them in LXD or Incus before a takeover",
             )
         return options
+
+    def _domain(self, label: str, config: Json) -> str:
+        """Return the DNS domain of a network or a bridge. With the value none, Incus advertises no domain."""
+        domain, default = config.get("dns.domain", self.source.product), self.source.product
+        if isinstance(domain, str) and is_none(domain):
+            self.skip(label, "dns.domain", f"the collection has no equivalent of none, and uses the default domain {default}")
+            return default
+        return domain
 
     @staticmethod
     def _disabled_nat(config: Json) -> dict[str, bool]:

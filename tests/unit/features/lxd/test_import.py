@@ -298,3 +298,12 @@ def test_sql_strings_stay_text(text: str) -> None:
     assert database.execute(f"SELECT {sql_string(text)}").fetchone() == (text,)
     database.close()
     assert not set(";\n") & set(sql_string(text))
+
+
+@pytest.mark.parametrize("value", ["none", "None"])
+def test_the_domain_none_is_reported_and_replaced(info: Json, value: str) -> None:
+    use_bridge(info, {"dns.domain": value})
+    info["networks"][NETWORK]["config"]["dns.domain"] = value
+    result = convert(info, managed_bridges=True)
+    domains = {each["dns_domain"] for kind in ("ovn_uplinks", "ovn_networks") for each in result["vars"][kind] if "dns_domain" in each}
+    assert domains == {"incus"} and not result["blockers"] and "dns.domain" in result["keys"]
