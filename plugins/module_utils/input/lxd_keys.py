@@ -14,9 +14,12 @@ from typing import Any
 # API fields that describe the daemon's state instead of configuring anything.
 READ_ONLY = frozenset({"used_by", "location", "locations", "project", "access_entitlements", "volatile.last_state.created"})
 STATUSES = ("Created", "Pending", "Errored", "Unavailable", "Unknown")
+# Incus's keys for the parts of port security.
+FILTERING_KEYS = ("security.mac_filtering", "security.ipv4_filtering", "security.ipv6_filtering")
 # The reason for each pattern of unsupported keys, written with underscores.
 UNSUPPORTED = {
     "acceleration(_parent)?|boot_priority|io_bus": "it is a setting of the hypervisor",
+    "security_(mac|ipv[46])_filtering": "the option port_security: true filters all of a NIC's addresses",
     "target_project": "the collection has no projects",
     "ipv[46]_(firewall|nat_order)": "the collection does not change the host's own firewall rules",
     "bridge_mode|fan_(overlay_subnet|underlay_subnet|type)": "a fan bridge cannot be an OVN uplink",

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""LXD and Incus ignore default actions on a NIC without ACLs, whereas the collection enforces them."""
+"""LXD and Incus store default actions that they ignore, whereas the collection enforces all of them."""
 
 from __future__ import annotations
 
@@ -18,6 +18,14 @@ def limit_default_actions(networks: list[Json], instances: list[Json]) -> None:
                 nic.setdefault(option, action)
         else:
             _pop_blocking(nic)
+
+
+def doubtful_overrides(device: Json, config: Json) -> list[str]:
+    """Return the keys of a NIC that reverse a default action of a network with ACLs. Only older daemons apply them."""
+    if not config.get("security.acls"):
+        return []
+    keys = [option.replace("_", ".") for option in DEFAULT_ACTION_OPTIONS]
+    return [key for key in keys if device.get(key) and (device[key] == "allow") != (config.get(key) == "allow")]
 
 
 def _pop_blocking(options: Json) -> Json:

@@ -56,7 +56,7 @@ def lxd_import(
     unmapped = [f"{each['resource']}: {each['key']}: {each['reason']}" for each in converter.unmapped]
     origin = f"{source.product} {source.info['server']['version']}"
     counts = ", ".join(f"{name} ({len(value)})" for name, value in shared.items() if isinstance(value, list))
-    report = [f"Imported from {origin}: {counts or 'nothing'}.", *(f"Not mapped: {line}" for line in unmapped)]
+    report = [f"Imported from {origin}: {counts or 'nothing'}.", *(f"Not mapped: {line}" for line in unmapped), *converter.notes]
     if closed := _closed_networks(shared):
         report.append(
             f"After a takeover, machines on an uplink can no longer route to the private addresses of these networks: {', '.join(closed)}. "

@@ -9,15 +9,16 @@ import re
 from collections.abc import Iterator
 
 from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.client import Json
+from ansible_collections.overlay.ovn.plugins.module_utils.input.lxd_keys import FILTERING_KEYS
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.forms import is_none
 from ansible_collections.overlay.ovn.plugins.module_utils.network.state.managed_bridge import MANAGED_ONLY
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.network_zone import RECORD_OPTIONS
 
-from ...inventory.booleans import to_bool
+from ...inventory.booleans import is_enabled, to_bool
 from ...inventory.role_input import declared_variables, item_options
 from ...inventory.zones import zone_errors
 from ..bgp.settings import bridge_prefixes
-from .default_actions import limit_default_actions
+from .default_actions import doubtful_overrides, limit_default_actions
 from .deployment import Deployment, interface, key_of, unique_names
 from .options import Mapper, split, without
 from .validation import validation_errors
@@ -33,6 +34,8 @@ class Converter(Mapper):
         super().__init__()
         self.source, self.managed_bridges = deployment, managed_bridges
         self.blockers: list[str] = []
+        # The settings whose equivalent is stricter.
+        self.notes: list[str] = []
         self.names = {
             "network": unique_names([*deployment.uplinks, *deployment.networks.values()]),
             "ACL": unique_names(deployment.info["acls"]),
@@ -66,10 +69,10 @@ class Converter(Mapper):
 
     def _validate(self, variables: Json) -> None:
         """Report what the playbooks would reject, and block a takeover that would fail or change which packets are allowed."""
+        # The daemon keeps enforcing the keys of a bridge that it still manages.
+        kept = {_label("uplink", each) for each in self.source.uplinks if each["type"] == "bridge" and not self.managed_bridges}
         self.blockers += [
-            each["resource"]
-            for each in self.unmapped
-            if each["key"].startswith("security.acls") and each["resource"].startswith(("network ", "NIC "))
+            each["resource"] for each in self.unmapped if each["key"].startswith("security.") and each["resource"] not in kept
         ]
         faults = dict.fromkeys(validation_errors(variables, list(self.source.hosts)))
         for fault in faults:
@@ -340,11 +343,31 @@ class Converter(Mapper):
             "name": name,
             "network": self._name("network", *key_of(network)),
             **({"hwaddr": link["hwaddr"]} if device.get("nested") else {"type": "link", **link}),
-            **without(device, "type", "name", "network", "acceleration", "attached", *inside),
+            **without(self._secured(label, device, network), "type", "name", "network", "acceleration", "attached", *inside),
             "enabled": device.get("attached"),
             "security.acls": self._acl_names(network["project"], device),
         }
         return self.options(label, item_options("ovn_instances")["nics"]["options"], given)
+
+    def _secured(self, label: str, device: Json, network: Json) -> Json:
+        """Return the keys of a NIC, with security settings that are at least as strict as in any release of the daemon."""
+        keys = without(device, *FILTERING_KEYS)
+        if filters := [key for key in FILTERING_KEYS if is_enabled(device.get(key))]:
+            keys["port_security"] = True
+            self.notes.append(
+                f"{label}: {', '.join(filters)} became port_security: true, which limits the NIC's MAC, IPv4 and IPv6 addresses "
+                "together, and keeps it from serving DHCP or sending router advertisements."
+            )
+        for key in doubtful_overrides(device, network["config"]):
+            self._block(
+                label,
+                key,
+                "the network has ACLs and another default action, and only some releases of the daemon then apply the NIC's; "
+                "unset the key, and add it to the imported NIC if you need it",
+            )
+            if keys[key] == "allow":
+                del keys[key]
+        return keys
 
 
 def _label(kind: str, resource: Json) -> str:

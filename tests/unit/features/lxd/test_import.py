@@ -171,6 +171,58 @@ def test_default_actions_that_the_daemon_ignores_block_no_nic(info: Json) -> Non
         assert (sets_filters(nic), nic.get("security_acls_default_ingress_action")) == (has_acls, "drop" if has_acls else None)
 
 
+def web_nic(result: Json) -> Json:
+    return result["vars"]["ovn_instances"][-1]["nics"][0]
+
+
+@pytest.mark.parametrize("direction", ["ingress", "egress"])
+@pytest.mark.parametrize(
+    ("inherited", "own", "imported", "blocks"),
+    [
+        ("", "allow", None, True),
+        ("drop", "allow", None, True),
+        ("allow", "drop", "drop", True),
+        ("allow", "allow", "allow", False),
+        ("", "drop", "drop", False),
+    ],
+)
+def test_a_nic_that_reverses_the_default_action_of_its_network_stays_closed(
+    info: Json, direction: str, inherited: str, own: str, imported: str | None, blocks: bool
+) -> None:
+    key = f"security.acls.default.{direction}.action"
+    info["networks"][NETWORK]["config"] |= {"security.acls": "iweb", key: inherited}
+    info["instances"][-1]["nics"]["eth0"][key] = own
+    result = convert(info)
+    assert web_nic(result).get(key.replace(".", "_")) == imported
+    assert bool(result["blockers"]) == (key in result["keys"]) == blocks
+
+
+@pytest.mark.parametrize("key", ["security.mac_filtering", "security.ipv4_filtering", "security.ipv6_filtering"])
+def test_spoofing_protection_becomes_port_security(info: Json, northbound: Any, key: str) -> None:
+    device = info["instances"][-1]["nics"]["eth0"]
+    device[key] = "false"
+    result = convert(info)
+    assert "port_security" not in web_nic(result) and not result["blockers"]
+    device[key] = "true"
+    site, result = Site(northbound), convert(info)
+    assert not result["blockers"] and any(key in line for line in result["report"])
+    apply(site, result["vars"])
+    assert site.row("Logical_Switch_Port", f"incus-net2-instance-{info['instances'][-1]['uuid']}-eth0")["port_security"]
+
+
+def test_an_unknown_security_key_blocks_the_takeover(info: Json) -> None:
+    info["instances"][0]["nics"]["eth0"]["security.future"] = "false"
+    for network in (NETWORK, UPLINK):
+        info["networks"][network]["config"]["security.future"] = "true"
+    assert {each.split()[0] for each in convert(info)["blockers"]} == {"NIC", "network", "uplink"}
+
+
+@pytest.mark.parametrize("managed", [False, True])
+def test_the_acls_of_a_bridge_block_only_its_own_takeover(info: Json, managed: bool) -> None:
+    use_bridge(info, {"security.acls": "iweb"})
+    assert convert(info, managed_bridges=managed)["blockers"] == (["uplink default/UPLINK"] if managed else [])
+
+
 def test_an_invalid_zone_is_listed(info: Json) -> None:
     del info["zones"][0]["config"]["dns.nameservers"]
     result = convert(info)
