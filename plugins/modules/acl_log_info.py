@@ -100,7 +100,8 @@ log_groups:
   description:
     - The matching log entries, grouped by rule, verdict, protocol, addresses and destination port. Denials come first, and then the
       groups with the most packets.
-    - C(source_ports) is the number of distinct source ports.
+    - C(source_ports) is the number of distinct source ports. C(peak_rate) is the most entries that the rule logged within about a
+      second. If it reaches the rule's rate limit, entries may be missing.
   returned: success, if O(summary=true)
   type: list
   elements: dict
@@ -116,6 +117,7 @@ log_groups:
       destination_port: 443
       packets: 299
       source_ports: 5
+      peak_rate: 12
       last_time: "2026-03-01T14:30:07.120Z"
 uncounted_packets:
   description: The number of matching log entries that were not counted, because there were too many groups.

@@ -86,7 +86,7 @@ options:
   log_rate_limit:
     description:
       - The maximum number of log messages per second for each rule with C(state=logged), on each chassis, from V(1) to V(1000000).
-      - The limit applies only to logging and does not affect the traffic. By default, logging is not limited.
+      - The limit applies only to logging and does not affect the traffic. The default is V(100).
     type: int
   flavor:
     description:

@@ -17,12 +17,14 @@ DHCP_SERVERS = re.compile(r"(ip[46])\.dst == \{[^}]*\}(?= && udp\.dst == (?:67|5
 
 
 def unguarded(tables: dict[str, list[dict]]) -> dict[str, list[dict]]:
-    """Return our rows without the guards, and with any destination for DHCP."""
+    """Return our rows without the guards and the log meters, and with any destination for DHCP."""
     rules = {row["_uuid"] for row in tables["ACL"] if _is_guard(row)}
     meters = {row["_uuid"] for row in tables["QoS"] if is_dns_bypass_row(row["match"]) or ON_STANDBY in row["match"]}
     return {
         **tables,
-        "ACL": [{**row, "match": DHCP_SERVERS.sub(r"\1", row["match"])} for row in tables["ACL"] if row["_uuid"] not in rules],
+        "ACL": [_unlimited(row) for row in tables["ACL"] if row["_uuid"] not in rules],
+        "Meter": [],
+        "Meter_Band": [],
         "QoS": [row for row in tables["QoS"] if row["_uuid"] not in meters],
         "Address_Set": [row for row in tables["Address_Set"] if not row["name"].startswith("assigned_")],
         "Port_Group": [{**row, "acls": row["acls"] - rules} for row in tables["Port_Group"] if not is_dns_bypass_row(row["name"])],
@@ -30,6 +32,10 @@ def unguarded(tables: dict[str, list[dict]]) -> dict[str, list[dict]]:
             {**row, "acls": row["acls"] - rules, "qos_rules": row["qos_rules"] - meters} for row in tables["Logical_Switch"]
         ],
     }
+
+
+def _unlimited(rule: dict) -> dict:
+    return {**rule, "match": DHCP_SERVERS.sub(r"\1", rule["match"]), "meter": None}
 
 
 def _is_guard(rule: dict) -> bool:

@@ -75,6 +75,7 @@ BESIDE = [
     ("Logical_Router_Policy", "Policies at priorities 1 and 2 drop packets for the uplink's routes that the router would send back to the uplink."),
     ("ACL, Address_Set, Port_Group, QoS", "In a network with ACLs, extra rows drop forged source addresses that an allow rule trusts, the "
      "MAC address of health checks, broadcast DNS queries, and new connections from UDP port 53 on releases with CVE-2025-0650."),
+    ("ACL, Meter", "Each logged rule and default action logs at most 100 packets per second by default. LXD and Incus log every packet."),
     ("ACL", "The baseline rule for DHCP allows only servers on the link. In LXD and Incus, it allows any destination."),
     ("ACL", "A network that uses ACLs has rules at priority 201 that enable connection tracking and allow queries to DNS servers inside the network."),
     ("NAT", "On a managed bridge, or with `ipv4_nat_routes` and `ipv6_nat_routes`, the internal routes of NICs have SNAT rules."),

@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.acl import read_acl
+from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.log_meter import DEFAULT_RATE
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rule import DIRECTIONS
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rule_rows import default_log_name, rule_log_name
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.reading import Reading
@@ -21,6 +22,7 @@ Info = Mapping[str, Any]
 PREFIX = "ovn_acl_log_"
 COLUMNS = ("time", "host", "rule", "verdict", "protocol", "source", "destination")
 SUMMARY_COLUMNS = ("verdict", "source", "destination", "protocol", "rule", "packets", "source ports", "last time")
+RATE_OPTIONS = {"network_acls": "log_rate_limit", "networks": "security_acls_default_log_rate_limit"}
 NO_ENTRIES = "No ACL log entries match. Only rules with state: logged, and logged default actions, write entries."
 
 
@@ -89,6 +91,12 @@ class _Names:
         self.rules = {name: (acl, direction) for name, acl, direction in _rule_names(info)}
         nics = [read_nic(Reading(options)) for options in info.get("document", {}).get("network_nics", ())]
         self.defaults = {default_log_name(nic, direction): direction for nic in nics for direction in DIRECTIONS}
+        self.default_networks = {default_log_name(nic, direction): nic.network for nic in nics for direction in DIRECTIONS}
+        self.rate_limits = {
+            (kind, each["name"]): each.get(option) or DEFAULT_RATE
+            for kind, option in RATE_OPTIONS.items()
+            for each in info.get("document", {}).get(kind, ())
+        }
         self.instances: dict[str, set[str]] = {}
         for endpoint, instance in _endpoints(info):
             self.instances.setdefault(endpoint, set()).add(instance)
@@ -105,6 +113,11 @@ class _Names:
             "rule": int(index) if acl and index.isdecimal() else None,
             **{f"{side}_instance": self._instance(entry[f"{side}_mac"], entry[side]) for side in ("source", "destination")},
         }
+
+    def reached_limit(self, group: Mapping[str, Any]) -> bool:
+        """Return whether the rule of an annotated group logged as fast as its current rate limit allows."""
+        owner = ("network_acls", group["acl"]) if group["acl"] else ("networks", self.default_networks.get(group["name"]))
+        return owner in self.rate_limits and group["peak_rate"] >= self.rate_limits[owner]
 
     def _instance(self, mac: str, address: str | None) -> str | None:
         """Return the name of the instance, or all candidates if networks reuse a MAC address."""
@@ -138,7 +151,12 @@ def acl_log_summary(info: Info, results: Mapping[str, Mapping[str, Any]], limit:
     lines = [NO_ENTRIES]
     if groups:
         lines = _align([SUMMARY_COLUMNS, *map(_group_cells, groups)])
-        lines.append("Only logged rules and logged default actions appear. Log rate limits lower the counts.")
+        lines.append("Only logged rules and logged default actions appear.")
+    if limited := sorted({_rule(group) for group in merged if group["rate_limited"]}):
+        lines.append(
+            f"These rules reached their log rate limit, so packets may be missing: {first_few(limited)}. To log more, raise "
+            "log_rate_limit on the ACL, or security_acls_default_log_rate_limit on the network."
+        )
     if truncated:
         lines.append(f"Only the first {limit} groups are shown. Set {PREFIX}limit to see more.")
     if uncounted:
@@ -154,9 +172,12 @@ def _merge_groups(names: _Names, results: Mapping[str, Mapping[str, Any]]) -> li
     merged: dict[tuple[str, ...], dict[str, Any]] = {}
     for group in sorted(groups, key=lambda each: each["last_time"]):
         key = _group_identity(group)
+        group["rate_limited"] = names.reached_limit(group)
         if earlier := merged.get(key):
             group["packets"] += earlier["packets"]
             group["source_ports"] += earlier["source_ports"]
+            group["peak_rate"] = max(group["peak_rate"], earlier["peak_rate"])
+            group["rate_limited"] |= earlier["rate_limited"]
         merged[key] = group
     return list(merged.values())
 

@@ -625,8 +625,7 @@ argument_specs:
           security_acls_default_log_rate_limit:
             description:
               - The maximum number of log messages per second for packets that match no ACL rule, from V(1) to V(1000000).
-              - The limit applies separately to each NIC, direction and chassis, and does not affect the traffic. By default, logging is not
-                limited.
+              - The limit applies separately to each NIC, direction and chassis, and does not affect the traffic. The default is V(100).
             type: int
           encap_ipsec:
             description:

@@ -94,13 +94,15 @@ def test_packets_are_logged_with_names_and_a_rate_limit(northbound, fabric, shor
     assert fabric.wait(lambda: all(fabric.seen(each, SYN) for each in burst) and entries()[-1][3] == 1)
     assert entries().count(allowed) <= 11 + 5 * (time.monotonic() - started)
 
-    # The same segment again is another packet of the same connection. The default action has no rate limit.
+    # The same segment again is another packet of the same connection. The default action stays below its rate limit.
     for source_port in (40000, 40000, 40001):
         fabric.send("peer", Segment(macs["peer"], macs["net2"], "10.10.2.11", "10.10.1.11", source_port, 22))
     assert fabric.wait(lambda: entries().count(rejected) == 4)
     results = {host: read(short_path / host / "controller.log", summary=True) for host in ("hv0", "hv1")}
     count = str(entries().count(allowed))
-    assert [re.split("  +", text)[:-1] for text in acl_log_summary(info, results, 100)["table"][1:-1]] == [
+    table = acl_log_summary(info, results, 100)["table"]
+    assert "missing: front ingress[0]. " in table[-1]
+    assert [re.split("  +", text)[:-1] for text in table[1:-2]] == [
         ["reject", "peer 10.10.2.11", "c1 10.10.1.11:22", "tcp", "(ingress default)", "4", "3"],
         ["allow", "c1 10.10.1.11", "www 10.10.1.12:80", "tcp", "front ingress[0]", count, count],
         ["allow", "c1 10.10.1.11", "www 10.10.1.12:443", "tcp", "front ingress[1]", "1", "1"],
@@ -120,8 +122,8 @@ def test_rate_limits_can_be_changed_and_removed(site, four_steps):
     site.document(**document(None), network_nics=[nic("c1", 11)])
     for rate, acl in ((10, {}), (20, {}), (20, {"base_name": "other"}), (None, {}), (5, {})):
         four_steps(site.document, **document(rate, **acl))
-        assert [band["rate"] for band in site.rows("Meter_Band")] == ([rate, rate] if rate else [])
-        assert {rule["meter"] for rule in site.rows("ACL") if rule["log"]} == ({meter["name"] for meter in site.rows("Meter")} or {None})
+        assert [band["rate"] for band in site.rows("Meter_Band")] == [rate or 100] * 2
+        assert {rule["meter"] for rule in site.rows("ACL") if rule["log"]} == {meter["name"] for meter in site.rows("Meter")}
     with pytest.raises(InvalidInput) as error:
         site.document(**document(0))
     assert {fault.path for fault in error.value.faults} == {
@@ -130,6 +132,41 @@ def test_rate_limits_can_be_changed_and_removed(site, four_steps):
     }
     site.document(purge=True, allow_empty=True)
     assert not site.rows("Meter")
+
+
+@pytest.mark.once
+def test_a_meter_exists_only_while_something_logs(site, four_steps):
+    def limited_rows() -> int:
+        rules, meters = [rule for rule in site.rows("ACL") if rule["log"] or rule["meter"]], site.rows("Meter")
+        assert {rule["meter"] for rule in rules} == {meter["name"] for meter in meters}
+        return len(rules)
+
+    quiet = {"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": "80"}]}
+    logging = {"security_acls_default_ingress_logged": True}
+    site.document(networks=[network(security_acls=["web"])], network_acls=[quiet], network_nics=[nic("c1", 11)])
+    assert limited_rows() == 0
+    for change, count in (
+        ({"network_nics": [nic("c1", 11, **logging)]}, 1),
+        ({"network_nics": [nic("c2", 12, **logging)]}, 2),
+        ({"network_nics": [nic("c1", 11)]}, 1),
+        ({"network_nics": [nic("c2", 12, state="absent")]}, 0),
+        ({"network_acls": [WEB]}, 2),
+        ({"network_acls": [quiet]}, 0),
+    ):
+        four_steps(site.document, **change)
+        assert limited_rows() == count
+
+
+@pytest.mark.parametrize(("interval", "limit", "is_limited"), [(10, None, True), (20, None, False), (10, 200, False), (20, 50, True)])
+def test_the_summary_names_a_rule_that_reached_its_limit(tmp_path, interval, limit, is_limited):
+    """The entries span two seconds of the clock, and the filter selects only the first one."""
+    entry = line(0).replace('a\\"b', "overlay_acl_web-ingress-0")
+    entries = [entry.replace("00.000Z", f"{0.5 + number * interval / 1000:06.3f}Z") for number in range(100)]
+    (tmp_path / "log").write_text(entries[0].replace("00:00:00:00:01", "00:00:00:00:07") + "".join(entries[1:]))
+    result = read(tmp_path / "log", summary=True, endpoints=["02:00:00:00:00:07"])
+    report = acl_log_summary({"document": {"network_acls": [{**WEB, "log_rate_limit": limit}]}}, {"host": result}, 10)
+    assert [(group["packets"], group["rate_limited"]) for group in report["json"]["groups"]] == [(1, is_limited)]
+    assert ("web ingress[0]" in report["table"][-1]) == is_limited
 
 
 def test_rotated_and_damaged_logs(tmp_path):

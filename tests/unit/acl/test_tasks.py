@@ -44,7 +44,7 @@ def test_only_the_row_of_a_changed_rule_changes(site):
     before = {row["match"]: row["_uuid"] for row in site.rows("ACL")}
     result = four_steps(site.acl, ingress=[rules[2], {**rules[0], "state": "logged"}, rules[1]])
     headers = [entry["before_header"] for entry in result["diff"]]
-    assert len(headers) == 2 and sum(header.startswith("ACL") for header in headers) == 1
+    assert sorted(header.split()[0] for header in headers) == ["ACL", "Meter", "Meter_Band", "Port_Group"]
     assert {row["match"]: row["_uuid"] for row in site.rows("ACL")} == before
     four_steps(site.acl, ingress=rules)
     assert not any(row["log"] or row["name"] for row in site.rows("ACL"))

@@ -35,9 +35,8 @@ PUBLISHER = {"network_nics": [nic("c2", 12, "net2", ipv4_routes_external=["198.1
 
 
 def web(port: str, source: str | None = None) -> dict:
-    return {
-        "network_acls": [{"name": "web", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": port, "source": source}]}]
-    }
+    rule = {"action": "allow", "protocol": "tcp", "destination_port": port, **({"source": source} if source else {})}
+    return {"network_acls": [{"name": "web", "ingress": [rule]}]}
 
 
 def networks(numbers: range) -> dict:

@@ -11,7 +11,7 @@ from ..base.refs import nic_marks, refs_of
 from ..state.document import Document, Network
 from ..state.nic import Nic
 from ..state.settings import Settings
-from .log_meter import meter_columns
+from .log_meter import meter_name
 from .rule import DIRECTIONS
 from .rule_rows import acl_row, default_log_name, stage_of
 
@@ -40,23 +40,23 @@ def has_filters(network: Network, document: Document) -> bool:
     return document.cache[key]
 
 
-def nic_default_rows(nic: Nic, network: Network, document: Document) -> list[Row]:
+def nic_default_rows(nic: Nic, network: Network) -> list[Row]:
     """Return the default actions of a filtered NIC. One that allows also enables the connection tracking that its replies need."""
     settings = network.settings
     group, marks = refs_of(network.names).port_group, nic_marks(network.names, nic.port)
     rows = []
     for direction, side in (("egress", "inport"), ("ingress", "outport")):
-        logged = _is_logged(nic, settings, direction)
+        logged = is_logged(nic, settings, direction)
         log_name = default_log_name(nic, direction) if logged else None
-        meter = meter_columns(settings, document.former_network((network.name,)), logged)
+        meter = meter_name(settings) if logged else None
         action = default_action(nic, settings, direction)
         if settings.provider and nic.exclusive_feature and (direction, action) == ("ingress", "reject"):
             action = "drop"  # the port also gets packets for other machines, or for its own guest on another host
         priority, stage = _priority(direction, action), stage_of(direction, network)
-        rows.append(acl_row(group, priority, f'{side} == "{nic.port}"', action, marks, log_name, stage, **meter))
+        rows.append(acl_row(group, priority, f'{side} == "{nic.port}"', action, marks, log_name, stage, meter=meter))
         if settings.provider and (direction, action) == ("ingress", "reject"):
             # Otherwise ovn-controller would build an error for every broadcast of the physical network.
-            rows.append(acl_row(group, priority + 1, f'{side} == "{nic.port}" && eth.mcast', "drop", marks, log_name, stage, **meter))
+            rows.append(acl_row(group, priority + 1, f'{side} == "{nic.port}" && eth.mcast', "drop", marks, log_name, stage, meter=meter))
     return rows
 
 
@@ -66,6 +66,7 @@ def _priority(direction: str, action: str) -> int:
     return BLOCKING_INGRESS_PRIORITY if action in BLOCKING else ALLOWING_INGRESS_PRIORITY
 
 
-def _is_logged(nic: Nic, settings: Settings, direction: str) -> bool:
+def is_logged(nic: Nic, settings: Settings, direction: str) -> bool:
+    """Return whether a NIC logs its default action."""
     own = nic.options.get(f"security_acls_default_{direction}_logged")
     return settings.defaults[direction].logged if own is None else own

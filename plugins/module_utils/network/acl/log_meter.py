@@ -11,40 +11,53 @@ from ...model.rows import Row, Scope, row
 from ..base import forms
 from ..base.reading import Reading
 from ..state.acl import Acl
+from ..state.document import Document
+from ..state.nic import KIND, Nic
 from ..state.settings import Settings
+from .rule import DIRECTIONS
 
 RATES = range(1, 1_000_001)
+# Messages per second. Without a limit, a remote sender would decide how much a chassis writes to its disk.
+DEFAULT_RATE = 100
 
 
 def read_log_rate(reading: Reading, option: str) -> int | None:
-    """Return the validated rate limit, or None if there is none."""
+    """Return the validated rate limit, or None if the option is not set."""
     rate = reading.get(option)
     return None if rate is None else reading.checked(option, forms.within, rate, RATES, " messages per second")
 
 
-def meter_rows(owner: Acl | Settings, marks: Merge) -> list[Row]:
+def enables_logging(nic: Nic) -> bool:
+    """Return whether a NIC's own options log a default action."""
+    return any(nic.options.get(f"security_acls_default_{direction}_logged") for direction in DIRECTIONS)
+
+
+def has_own_meter(owner: Acl | Settings) -> bool:
+    """Return whether an ACL or a network has a meter, whatever the options of its NICs."""
+    if isinstance(owner, Acl):
+        return bool(owner.log_rate) or any(rule.state == "logged" for rule in owner.rules)
+    return bool(owner.log_rate) or any(default.logged for default in owner.defaults.values())
+
+
+def meter_rows(owner: Acl | Settings, document: Document, marks: Merge) -> list[Row]:
     """Return the meter of an ACL's rules or a network's default actions. It is fair, so one busy rule does not silence the others."""
-    if not owner.log_rate:
+    nics = document.nics_of(owner.name) if isinstance(owner, Settings) else []
+    if not (has_own_meter(owner) or any(map(enables_logging, nics))):
         return []
-    meter = row(nb.METER, (_name(owner),), {"unit": "pktps", "fair": True, "external_ids": marks})
-    return [meter, row(nb.METER_BAND, ("drop", owner.log_rate), {"external_ids": marks}, parent=meter.ref)]
+    meter = row(nb.METER, (meter_name(owner),), {"unit": "pktps", "fair": True, "external_ids": marks})
+    return [meter, row(nb.METER_BAND, ("drop", owner.log_rate or DEFAULT_RATE), {"external_ids": marks}, parent=meter.ref)]
 
 
-def meter_columns(owner: Acl | Settings, former: Acl | Settings | None, logged: bool) -> dict[str, str | None]:
-    """Return the meter column of an ACL row. The column is not managed unless a rate limit is or was set."""
-    return {"meter": _name(owner) if logged and owner.log_rate else None} if _is_limited(owner, former) else {}
+def meter_scopes(former: Acl | Settings | None, document: Document, mark: tuple[str, str]) -> list[Scope]:
+    """Return the scopes that delete an obsolete meter or band, if the stored ACL or network can have one."""
+    key = "networks that had logging NICs"
+    if key not in document.cache:
+        document.cache[key] = {nic.network for nic in dict.values(document.former.get(KIND, {})) if enables_logging(nic)}
+    had_logging_nics = isinstance(former, Settings) and former.name in document.cache[key]
+    had_meter = had_logging_nics or (former is not None and has_own_meter(former))
+    return [Scope(table, (mark,)) for table in (nb.METER_BAND, nb.METER)] if had_meter else []
 
 
-def meter_scopes(owner: Acl | Settings, former: Acl | Settings | None, mark: tuple[str, str]) -> list[Scope]:
-    """Return the scopes that delete an obsolete meter or band."""
-    return [Scope(table, (mark,)) for table in (nb.METER_BAND, nb.METER)] if _is_limited(owner, former) else []
-
-
-def _is_limited(owner: Acl | Settings, former: Acl | Settings | None) -> bool:
-    """Return whether a rate limit is set before or after the change."""
-    return bool(owner.log_rate or former and former.log_rate)
-
-
-def _name(owner: Acl | Settings) -> str:
+def meter_name(owner: Acl | Settings) -> str:
     """Return the name of the meter."""
     return f"overlay-log-acl-{owner.group}" if isinstance(owner, Acl) else f"overlay-log-network-{owner.names.base}"

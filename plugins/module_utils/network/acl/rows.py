@@ -34,7 +34,7 @@ def acl_rows(acl: Acl, document: Document) -> list[Row]:
     rules = _rule_rows(acl, document, marks, None)
     networks = document.users_of(acl.name) if concerns_networks(acl, document) else []
     pairs = [each for network in networks for each in acl_network_rows(acl, network, document)]
-    return [*groups, *failsafes, *rules, *pairs, *meter_rows(acl, marks), *_moved(acl, document)]
+    return [*groups, *failsafes, *rules, *pairs, *meter_rows(acl, document, marks), *_moved(acl, document)]
 
 
 def acl_home(options: dict) -> Ref:
@@ -56,7 +56,7 @@ def _moved(acl: Acl, document: Document) -> list[Row]:
 def acl_scopes(acl: Acl, document: Document) -> list[Scope]:
     former = document.former_acl(acl.identity)
     groups = dict.fromkeys([acl.group, *([former.group] if former else [])])
-    meters = [scope for group in groups for scope in meter_scopes(acl, former, (ACL_MARK, group))]
+    meters = [scope for group in groups for scope in meter_scopes(former, document, (ACL_MARK, group))]
     if not concerns_networks(acl, document):
         return [Scope(nb.ACL, ((ACL_MARK, acl.group),), _rules_of(acl.groups)), *meters]
     places = _rules_of([*acl.groups, *(group for network in document.users_of(acl.name) for group in acl.groups_in(network.names))])

@@ -23,7 +23,7 @@ from ..base.flavors import Variant
 from ..state.acl import Acl, Rule, Subject, member_group
 from ..state.document import Document, Network
 from ..state.nic import Nic
-from .log_meter import meter_columns
+from .log_meter import meter_name
 from .members import member_nics, networks_using, peer_networks
 from .rule import ICMP
 from .selectors import DIRECT, FROM_PORT, ROUTED, TO_PORT, Selectors, nobody, within
@@ -72,7 +72,7 @@ def failsafe_row(group: str, marks: Merge) -> Row:
 def rule_rows(acl: Acl, rule: Rule, document: Document, marks: Merge, network: Network | None) -> Iterator[Row]:
     """Yield the rows of a rule: those in one network, or without a network those that all networks share."""
     selectors = Selectors(rule, document, network, stage_of(rule.direction, network))
-    meter = meter_columns(acl, document.former_acl(acl.identity), rule.state == "logged")
+    meter = {"meter": meter_name(acl) if rule.state == "logged" else None}
     # In an egress rule, allow-stateless would disable connection tracking at the receiver's port.
     action = "allow" if rule.is_stateless and rule.direction == "egress" else rule.action
     for variant in acl.flavor.variants(acl.group, rule.direction):

@@ -79,7 +79,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *dns_bypass_rows(settings, document),
         Row(refs.internal_switch, {"external_ids": Merge({IRREGULAR_NAMES_MARK: "true" if has_irregular_names(settings, document) else None})}),
         *unfiltered_rows(network, document),
-        *meter_rows(settings, network_marks(settings.names)),
+        *meter_rows(settings, document, network_marks(settings.names)),
         *binding_absent_rows(former, settings),
         *own_switch_absent(settings, former),
         *port_address_rows(network, document),
@@ -131,7 +131,7 @@ def network_scopes(settings: Settings, document: Document) -> list[Scope]:
     own = [Scope(table, ((NETWORK_MARK, settings.names.base),), refs.places.get(table)) for table in NETWORK_TABLES]
     if settings.identity not in document.entries["networks"]:
         own.append(Scope(nb.DNS, ((NETWORK_MARK, settings.names.base),)))
-    own += meter_scopes(settings, document.former_network(settings.identity), (NETWORK_MARK, settings.names.base))
+    own += meter_scopes(document.former_network(settings.identity), document, (NETWORK_MARK, settings.names.base))
     own += standby_filter_scopes(settings, document.former_network(settings.identity))
     own += shared_switch_scopes(settings, document.former_network(settings.identity))
     return [*own, *port_security_scopes(settings, document), *acl_network_scopes(Network(settings), document)]

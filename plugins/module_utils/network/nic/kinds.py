@@ -11,6 +11,7 @@ from typing import Any
 from ...model import northbound as nb
 from ..acl.default_actions import has_filters, is_filtered
 from ..acl.dependents import member_dependents, usage_dependents
+from ..acl.log_meter import enables_logging, has_own_meter
 from ..acl.trust import changed_trust_dependents
 from ..base.reading import Reading
 from ..base.uses import Address
@@ -96,6 +97,7 @@ def _affects_network(nics: list[Nic | None], network: str, document: Document, f
         reasons.append(_affects_exemptions(nics, settings))
         reasons.append(_affects_resolvers(nics, settings, document))
         reasons.append(_affects_trunk(nics, settings))
+        reasons.append(_affects_log_meter(nics, settings))
         reasons.append(_affects_witnesses(nics, settings))
         reasons.append(_affects_filters(nics, settings, document, former))
     reasons.append(bool(exposed_nics(network, document)) != bool(exposed_nics(network, former)))
@@ -141,6 +143,11 @@ def _affects_exemptions(nics: list[Nic | None], settings: Settings) -> bool:
 def _affects_trunk(nics: list[Nic | None], settings: Settings) -> bool:
     modes = {bool(nic and nic.promiscuous) for nic in nics}
     return bool(settings.provider) and len(modes) > 1
+
+
+def _affects_log_meter(nics: list[Nic | None], settings: Settings) -> bool:
+    modes = {bool(nic and enables_logging(nic)) for nic in nics}
+    return len(modes) > 1 and not has_own_meter(settings)
 
 
 def _affects_witnesses(nics: list[Nic | None], settings: Settings) -> bool:

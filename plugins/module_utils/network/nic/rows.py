@@ -89,7 +89,7 @@ def group_rows(nic: Nic, port: Ref, network: Network, refs: Refs, document: Docu
     if not nic.is_known:
         return [Row(refs.port_group, {"ports": Members(remove=frozenset([port]))}), *nic_group_rows(nic, port, [], document)]
     acls = document.acls_of(nic)
-    defaults = nic_default_rows(nic, network, document) if is_filtered(nic, network.settings) else []
+    defaults = nic_default_rows(nic, network) if is_filtered(nic, network.settings) else []
     return [Row(refs.port_group, {"ports": Members(add=frozenset([port]))}), *nic_group_rows(nic, port, acls, document), *defaults]
 
 

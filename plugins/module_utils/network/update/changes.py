@@ -26,6 +26,7 @@ from .dns_duplicates import ambiguous_dns_names
 from .forged_sources import guarded_sources, overridden_custom_rules
 from .guest_routes import changed_guest_routes, overridden_default_routes
 from .layout import new_cold_standbys, newly_shared_switches
+from .log_limits import limited_logs
 from .managed_bridges import closed_bridge_paths
 from .proxy_method import replaced_arp_proxy
 from .translated_routes import newly_translated_routes
@@ -56,7 +57,7 @@ CHANGED_DEFAULTS: dict[int, tuple[Callable[[Update], Iterator[str]], ...]] = {
         newly_shared_switches,
         replaced_arp_proxy,
     ),
-    9: (overridden_default_routes,),
+    9: (overridden_default_routes, limited_logs),
 }
 
 

@@ -11,9 +11,9 @@ import json
 import re
 import time
 import zlib
-from collections import deque
+from collections import defaultdict, deque
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta, timezone
 from functools import partial
 from itertools import chain
@@ -21,7 +21,7 @@ from pathlib import Path
 from typing import Any
 
 from ...errors import Fault, InvalidInput, OvnError
-from .acl_log_groups import summarize
+from .acl_log_groups import PeakRate, summarize
 
 ARGUMENTS = {
     "path": {"type": "path", "default": "/var/log/ovn/ovn-controller.log"},
@@ -115,17 +115,33 @@ def run_acl_log_info(params: dict[str, Any], _check_mode: bool) -> dict[str, Any
     query, path = read_query(params), Path(params["path"])
     deadline = time.monotonic() + params["timeout"]
     skipped: list[dict[str, str]] = []
-    files = (filter(query.selects, _entries(file, deadline, skipped)) for file in _log_files(path, query.since))
+    files = (_entries(file, deadline, skipped) for file in _log_files(path, query.since))
     if params["summary"]:
-        result = summarize(map(_parse_entry, chain.from_iterable(files)), query.limit)
+        result = _summary(chain.from_iterable(files), query)
     else:
-        result = _newest(files, query.limit)
+        result = _newest((filter(query.selects, entries) for entries in files), query.limit)
     return {
         "changed": False,
         **result,
         "skipped_files": skipped,
         "warnings": [f"Cannot read all of the log file {each['path']}: {each['reason']}" for each in skipped],
     }
+
+
+def _summary(entries: Iterable[re.Match[str]], query: Query) -> dict[str, Any]:
+    """Return the groups of the matching entries. A rule's rate includes its packets of other endpoints, as its rate limit does."""
+    rates: dict[str, PeakRate] = defaultdict(PeakRate)
+
+    def selected() -> Iterator[dict[str, Any]]:
+        for entry in filter(replace(query, endpoints=None).selects, entries):
+            rates[_name(entry)].add(entry["time"])
+            if query.selects(entry):
+                yield _parse_entry(entry)
+
+    result = summarize(selected(), query.limit)
+    for group in result["log_groups"]:
+        group["peak_rate"] = rates[group["name"]].peak
+    return result
 
 
 def _newest(files: Iterable[Iterable[re.Match[str]]], limit: int) -> dict[str, Any]:

@@ -5,8 +5,11 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
+from datetime import datetime
+from functools import lru_cache
 from typing import Any
 
 # Subnets may overlap, so an instance is identified by its MAC address too.
@@ -35,6 +38,31 @@ class _Totals:
     def fields(self) -> dict[str, Any]:
         source_ports = sum(bin(bitmap).count("1") for bitmap in self.ports.values())
         return {"packets": self.packets, "source_ports": source_ports, "last_time": self.last_time}
+
+
+@dataclass
+class PeakRate:
+    """The most entries that one rule wrote within about a second, which is what a rate limit admits at once."""
+
+    peak: int = 0
+    # The recent entries, by their time in tenths of a second.
+    recent: Counter[int] = field(default_factory=Counter)
+
+    def add(self, time: str) -> None:
+        tenth = _tenths(time[:-3])
+        if tenth not in self.recent:
+            self.recent = Counter({earlier: count for earlier, count in self.recent.items() if 0 < tenth - earlier <= 10})
+        self.recent[tenth] += 1
+        self.peak = max(self.peak, sum(self.recent.values()))
+
+
+@lru_cache(maxsize=1)
+def _tenths(time: str) -> int:
+    """Convert a time such as 2026-03-01T14:30:00.1 to tenths of a second. A corrupt time counts as zero."""
+    try:
+        return int(datetime.fromisoformat(f"{time[:-2]}+00:00").timestamp()) * 10 + int(time[-1])
+    except ValueError:
+        return 0
 
 
 def group_order(group: Mapping[str, Any]) -> tuple[bool, int, str]:

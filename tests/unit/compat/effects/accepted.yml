@@ -13,6 +13,11 @@
     differences:
       - '^(provider-)?verify: exit status 0 became 2$'
       - '^when-status: host localhost copy\[DIRECTORY/status\.json\] (lost|gained) checksum='
+  - corrects: One stream to a logged ACL rule could fill the disk of a chassis.
+    differences:
+      - 'added row Meter\[overlay-log-'
+      - 'added row Meter_Band\[.*in=Meter\[overlay-log-'
+      - 'row ACL\[.* gained meter=overlay-log-'
 
 2.0.0:
   - corrects: The networks of earlier releases need the format update, so a verification finds changes, and status names them.
