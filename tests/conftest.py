@@ -45,6 +45,8 @@ def _is_importable() -> bool:
 if not _is_importable():
     _make_importable()
 
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document import change, omitted_options  # noqa: E402
+
 from .support.cluster import Cluster  # noqa: E402
 from .support.fabric import Fabric  # noqa: E402
 from .support.long import choose_seed, run_seed  # noqa: E402
@@ -136,3 +138,17 @@ def fabric(northbound, short_path, schema_root):
 def short_path(tmp_path_factory) -> Path:
     """A directory whose sockets' paths are short enough to bind."""
     return tmp_path_factory.mktemp("s")
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _omitted_options():
+    """Let tests of other subjects create networks in a database that knows no chassis, and several NICs without other_nics."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(change, "compile_complete", lambda _database, given, compile_change: compile_change(given))
+        yield
+
+
+@pytest.fixture
+def complete_input(monkeypatch):
+    """Restore the checks that _omitted_options skips in this process."""
+    monkeypatch.setattr(change, "compile_complete", omitted_options.compile_complete)

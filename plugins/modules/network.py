@@ -385,6 +385,9 @@ options:
       - The system IDs of the chassis (hosts) to add as gateways between the network and its uplink.
       - One gateway carries the traffic, and the rest stand by for failover. Use O(chassis_order) to choose the preferred gateway.
       - Existing gateways are kept unless the network moves to another uplink.
+      - If you omit this option for a network that has no gateway on its uplink, it gets those that the C(site) playbook would give it, with
+        their cold standbys or witnesses. If that playbook has not stored any, it gets those of the uplink's network with the most gateways.
+        If no gateway is known, the task fails. An empty list adds none.
     type: list
     elements: str
   chassis_absent:
@@ -415,15 +418,16 @@ options:
       - The system IDs of the chassis that can be the network's witness. The first one that is not evacuated is used.
       - Two gateways need a third chassis as a witness, or the crash of either one can take the network offline. The witness binds a
         disabled port of the network, and needs no uplink.
-      - If you omit this option, the current list stays. An empty list removes the witness.
+      - If you omit this option, the current list stays, and a network that gets its second gateway also gets the site's witnesses. An
+        empty list removes the witness.
     type: list
     elements: str
     version_added: 0.4.0
   chassis_last:
     description:
-      - The system IDs of the chassis that get the lowest priorities, unless O(chassis_order) lists them. The roles list the only central
-        host, because a failover needs its databases.
-      - If you omit this option, the current list stays. An empty list removes it.
+      - The system IDs of the chassis that get the lowest priorities, unless O(chassis_order) lists them.
+      - If you omit this option, the current list stays, and the site's only central host is added when it becomes one of several gateways,
+        because a failover needs its databases. An empty list removes the list.
     type: list
     elements: str
     version_added: 2.0.0
@@ -792,38 +796,34 @@ seealso:
 """
 
 EXAMPLES = r"""
-- name: Create a dual-stack network with NAT and three gateway chassis
+- name: Create a network with automatic subnets, NAT and the gateways of the site
   overlay.ovn.network:
-    name: net1
+    name: build
     network: UPLINK
-    uplinks:
-      - name: UPLINK
-        ipv4_gateway: 198.18.1.1/24
-        ipv4_ovn_ranges: [198.18.1.100-198.18.1.199]
-        ipv6_gateway: fd42:18:1::1/64
-        ipv6_ovn_ranges: ["fd42:18:1::100-fd42:18:1::1ff"]
-    chassis: [host1, host2, host3]
-    ipv4_address: 10.10.1.1/24
+
+- name: Create a dual-stack network with NAT and a chosen gateway
+  overlay.ovn.network:
+    name: web
+    network: UPLINK
+    chassis: [host1]
+    ipv4_address: 10.1.1.1/24
     ipv4_nat: true
-    ipv6_address: fd42:10:1::1/64
+    ipv6_address: fd42:1:1::1/64
     ipv6_nat: true
 
-- name: Create a network with automatic subnets and NAT
+- name: Create a routed network on an uplink that is not in the inventory, and that host1 is attached to
   overlay.ovn.network:
-    name: net2
-    network: UPLINK
-
-- name: Create a routed network without NAT
-  overlay.ovn.network:
-    name: net3
+    name: routed
     network: ROUTED
     uplinks:
       - name: ROUTED
-        ipv4_gateway: 198.18.2.1/24
-        ipv4_ovn_ranges: [198.18.2.100-198.18.2.199]
+        ipv4_gateway: 198.18.3.1/24
+        ipv4_ovn_ranges: [198.18.3.100-198.18.3.199]
         ipv4_routes: [10.20.0.0/16]
         ovn_ingress_mode: routed
+    chassis: [host1]
     ipv4_address: 10.20.3.1/24
+    ipv4_nat: false
     ipv4_dhcp_ranges: [10.20.3.100-10.20.3.199]
     ipv4_dhcp_expiry: 12h
     ipv6_address: none
@@ -836,7 +836,7 @@ EXAMPLES = r"""
 
 - name: Delete a network
   overlay.ovn.network:
-    name: net1
+    name: build
     state: absent
 """
 

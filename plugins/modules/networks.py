@@ -231,6 +231,7 @@ options:
         already has the address, and a rollback, only cause a warning.
       - The roles set it to the hosts' connection, tunnel and database addresses, and to the gateways' addresses in the subnets of their
         uplinks.
+      - A task that sets neither option uses the addresses that the C(site) playbook has stored. With O(force), they only cause warnings.
     type: dict
     version_added: 2.0.0
   refresh:
@@ -247,7 +248,8 @@ options:
     description:
       - A dictionary that maps network names to lists of IPv4 CIDR blocks. The roles set it to the ranges of the container pools.
       - A new NIC of this task gets an automatic address from these blocks only if no other address is free, which causes a warning.
-        Existing NICs keep their addresses. The blocks are not stored, so they do not affect other tasks.
+        Existing NICs keep their addresses. A task that lists the network stores its blocks for later tasks, and an empty
+        list deletes them.
     type: dict
     version_added: 0.4.0
   underlay:
@@ -265,6 +267,53 @@ options:
       encap_ipsec:
         description: The default of O(overlay.ovn.network#module:encap_ipsec). If omitted, the stored default is kept.
         type: bool
+  site_gateways:
+    description:
+      - The gateways to store for the networks that later tasks create. This option is internal to the C(site) playbook.
+    type: list
+    elements: dict
+    version_added: 3.0.0
+    suboptions:
+      uplink:
+        description: The name of the uplink.
+        type: str
+        required: true
+      chassis:
+        description: The chassis that may be gateways. Only those that are stored already or in O(site_gateways[].attached) are stored.
+        type: list
+        elements: str
+      attached:
+        description: The chassis that are known to be attached to the uplink.
+        type: list
+        elements: str
+      limit:
+        description: The maximum number of gateways of a network. With V(1), the others are cold standbys.
+        type: int
+      preferred:
+        description: The first choices for the only gateway of a network.
+        type: list
+        elements: str
+      last:
+        description: The default of O(overlay.ovn.network#module:chassis_last).
+        type: list
+        elements: str
+      witnesses:
+        description: The list of transport zones of each chassis that can be a witness.
+        type: dict
+  site_addresses:
+    description:
+      - The default of O(protected_addresses) to store for later tasks. This option is internal to the C(site) playbook.
+    type: dict
+    version_added: 3.0.0
+    suboptions:
+      hosts:
+        description: The list of addresses of each host.
+        type: dict
+        required: true
+      complete:
+        description: The hosts whose stored addresses are replaced. Those of the others are extended.
+        type: list
+        elements: str
   uplink_addresses:
     description:
       - A dictionary that maps network names to the IP addresses that their routers had on the uplink. A rollback uses it to restore those
@@ -373,14 +422,9 @@ seealso:
 EXAMPLES = r"""
 - name: Create two peered networks and expose a web server
   overlay.ovn.networks:
-    uplinks:
-      - name: internet
-        ipv4_gateway: 198.18.1.1/24
-        ipv4_ovn_ranges: [198.18.1.100-198.18.1.199]
-        ipv4_routes: [198.18.2.0/24]
     networks:
-      - {name: web, network: internet, ipv4_address: 10.1.1.1/24, ipv6_address: none, ipv4_nat: true, security_acls: [web]}
-      - {name: db, network: internet, ipv4_address: 10.1.2.1/24, ipv6_address: none, ipv4_nat: true}
+      - {name: web, network: UPLINK, ipv4_address: 10.1.1.1/24, ipv6_address: none, ipv4_nat: true, security_acls: [web]}
+      - {name: db, network: UPLINK, ipv4_address: 10.1.2.1/24, ipv6_address: none, ipv4_nat: true}
     network_acls:
       - name: web
         ingress:
@@ -404,6 +448,7 @@ EXAMPLES = r"""
       - {name: web, ingress: [{action: allow, protocol: tcp, destination_port: "443"}], egress: [{action: allow}]}
     expectations:
       - {from: pg, to: www, port: 443}
+    backup: true
 
 - name: Roll back the last change that saved an undo record
   overlay.ovn.networks:
@@ -422,13 +467,8 @@ EXAMPLES = r"""
 
 - name: Delete all resources except the listed ones
   overlay.ovn.networks:
-    uplinks:
-      - name: internet
-        ipv4_gateway: 198.18.1.1/24
-        ipv4_ovn_ranges: [198.18.1.100-198.18.1.199]
-        ipv4_routes: [198.18.2.0/24]
     networks:
-      - {name: db, network: internet, ipv4_address: 10.1.2.1/24, ipv6_address: none, ipv4_nat: true}
+      - {name: db, network: UPLINK, ipv4_address: 10.1.2.1/24, ipv6_address: none, ipv4_nat: true}
     network_nics:
       - {network: db, instance: pg, ipv4_address: 10.1.2.10}
     purge: true

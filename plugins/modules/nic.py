@@ -245,21 +245,22 @@ notes:
 """
 
 EXAMPLES = r"""
-- name: Create the logical switch port for container c1
+- name: Create the logical switch port for instance c1
   overlay.ovn.network_nic:
     network: net1
     instance: c1
-    name: eth0
+    configure_netns: true
   delegate_to: central1
   register: port
 
-- name: Attach container c1 on its host
+- name: Create the network namespace c1 on its host, with an interface and addresses
   overlay.ovn.nic:
     iface_id: "{{ port.lsp }}"
     netns: c1
     guest_name: eth0
     hwaddr: "{{ port.hwaddr }}"
     mtu: "{{ port.mtu }}"
+    guest_config: "{{ port.guest_config }}"
 
 - name: Create a TAP device that the QEMU user can open
   overlay.ovn.nic:

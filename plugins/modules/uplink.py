@@ -112,7 +112,7 @@ options:
   datapath_type:
     description:
       - The datapath of the uplink's new bridge, V(system) for the kernel or V(netdev) for userspace. It must match the datapath of the
-        integration bridge.
+        integration bridge, which is the default.
     type: str
     choices:
       - ''

@@ -37,7 +37,7 @@ def document(networks: int) -> dict:
 def network(number: int, acls: tuple[str, ...] = ("web",)) -> dict:
     high, low = divmod(number, 256)
     return {"name": f"n{number}", "network": "UPLINK", "ipv4_address": f"10.{high}.{low}.1/24", "ipv6_address": f"fd42:{high:x}:{low:x}::1/64",
-            "ipv4_nat": True, "ipv6_nat": True, "ipv6_dhcp_stateful": True, "security_acls": list(acls)}
+            "ipv4_nat": True, "ipv6_nat": True, "ipv6_dhcp_stateful": True, "chassis": [], "security_acls": list(acls)}
 
 
 def nic(number: int, place: int) -> dict:

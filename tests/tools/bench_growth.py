@@ -28,7 +28,7 @@ from . import bench_kit as kit
 FACTOR, LIMIT = 10, 12
 # The smaller size is measured several times, because it is short enough for noise to matter.
 REPEATS = 3
-NETWORK = {"name": "n0", "network": "UPLINK", "ipv4_address": "10.0.0.1/16", "ipv4_nat": True, "ipv6_address": "none"}
+NETWORK = {"name": "n0", "network": "UPLINK", "chassis": [], "ipv4_address": "10.0.0.1/16", "ipv4_nat": True, "ipv6_address": "none"}
 INSTANCES, INTERNAL, EXTERNAL = "10.0.1.0", "10.0.128.0", "198.19.0.1"
 
 Resources = dict[str, list[dict[str, Any]]]

@@ -50,6 +50,8 @@ DRAINED_MARK = "overlay_drained"
 MIGRATED_MARK = "overlay_migrated"
 # On an internal switch, by IP version: the source address of health checks, if the subnet has grown and it is no longer the last one.
 PROBE_SOURCE_MARKS = {4: "overlay_probe_source4", 6: "overlay_probe_source6"}
+# On an internal switch: the address blocks of its container pools, separated by spaces.
+RESERVED_MARK = "overlay_reserved_ranges"
 # On a DHCP_Options row: the additional options that its network declares, separated by spaces.
 DHCP_KEYS_MARK = "overlay_dhcp_keys"
 # On an HA_Chassis row whose priority the uplink failover service has overridden: its normal priority.
@@ -106,6 +108,10 @@ SITE_MARK = "overlay_site_"
 MEMBERSHIP_MARK = "overlay_interconnect_databases"
 # The encap_* options of the site, which new networks get by default, as JSON.
 UNDERLAY_MARK = "overlay_underlay"
+# Key prefix, followed by the name of an uplink. The value has the site's gateways for it, as JSON (network/state/site_gateways.py).
+GATEWAYS_MARK = "overlay_gateways_"
+# The addresses that no resource may take, by host, as JSON.
+HOSTS_MARK = "overlay_host_addresses"
 
 # Set when all stored resources have USES_MARK, which older rows lack until rewritten. The value is the version of the required keys.
 MARKED = ("overlay_memory", "2")

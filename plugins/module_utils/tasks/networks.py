@@ -22,10 +22,12 @@ from ..network.document.announcements import announcements
 from ..network.document.compiler import NIC_ADDRESSES, UPLINK_ADDRESSES, Compiled, DocumentChange, Entry, compile_change
 from ..network.document.kinds import KINDS
 from ..network.document.orphans import DEFAULT_ORIGIN, UNKNOWN_ORIGIN, PruneScope
+from ..network.document.site_defaults import SiteUpdate
 from ..network.gateway.member_changes import combine_undo_options
 from ..network.listener.published import published_ports
 from ..network.network.underlay import read_underlay
 from ..network.state.document import Observed
+from ..network.state.site_gateways import SiteGateways
 from ..picture.formats import FORMATS
 from ..run import uncollected
 from . import backup, network, nic
@@ -65,6 +67,16 @@ ARGUMENTS = merge(
             "encap_mtu": {"type": "int"},
             "encap_ip": {"type": "str"},
             "encap_ipsec": {"type": "bool"},
+        }},
+        "site_gateways": {"type": "list", "elements": "dict", "options": {
+            "uplink": {"type": "str", "required": True},
+            **{name: {"type": "list", "elements": "str"} for name in ("chassis", "attached", "preferred", "last")},
+            "limit": {"type": "int"},
+            "witnesses": {"type": "dict"},
+        }},
+        "site_addresses": {"type": "dict", "options": {
+            "hosts": {"type": "dict", "required": True},
+            "complete": {"type": "list", "elements": "str"},
         }},
         "rollback_since": {"type": "bool", "default": False},
         "origin": {"type": "str"},
@@ -254,7 +266,8 @@ def _change(params: dict) -> DocumentChange:
         checks_host_lists=params.get("check_host_lists") is not False,
         underlay=read_underlay(params.get("underlay")),
         nic_addresses={port: _nic_address(port, text) for port, text in (params.get(NIC_ADDRESSES) or {}).items()},
-        hosts=HostAddresses(_by_host(params, "host_addresses"), _by_host(params, "protected_addresses")),
+        hosts=_hosts(params),
+        site=_site_update(params),
         reserved_ranges={name: _blocks(f"reserved_ranges.{name}", texts) for name, texts in (params.get("reserved_ranges") or {}).items()},
         uplink_addresses={name: _addresses(f"{UPLINK_ADDRESSES}.{name}", texts) for name, texts in (params.get(UPLINK_ADDRESSES) or {}).items()},
     )
@@ -278,8 +291,26 @@ def _prune_scope(params: dict) -> PruneScope | None:
     return PruneScope(params["owner"], params["origin"], allow_empty=params["allow_empty"], **params["prune"])
 
 
-def _by_host(params: dict, option: str) -> dict[str, list]:
-    return {name: _addresses(f"{option}.{name}", texts) for name, texts in (params.get(option) or {}).items()}
+def _hosts(params: dict) -> HostAddresses | None:
+    options = ("host_addresses", "protected_addresses")
+    if all(params.get(option) is None for option in options):
+        return None
+    return HostAddresses(*(_by_host(option, params.get(option)) for option in options))
+
+
+def _site_update(params: dict) -> SiteUpdate:
+    uplinks, addresses = params.get("site_gateways") or (), params.get("site_addresses") or {}
+    try:
+        gateways = {each["uplink"]: SiteGateways.of(each) for each in uplinks}
+    except TypeError:
+        raise InvalidInput([Fault("site_gateways", "each value of witnesses must be a list of transport zones, such as [].")]) from None
+    attached = {each["uplink"]: each.get("attached") or () for each in uplinks}
+    by_host = _by_host("site_addresses.hosts", addresses["hosts"]) if addresses else None
+    return SiteUpdate(gateways, attached, by_host, addresses.get("complete") or ())
+
+
+def _by_host(path: str, given: dict | None) -> dict[str, list]:
+    return {name: _addresses(f"{path}.{name}", texts) for name, texts in (given or {}).items()}
 
 
 def _addresses(path: str, texts: list) -> list:

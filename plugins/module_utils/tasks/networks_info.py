@@ -22,6 +22,7 @@ from ..network.document.compiler import DocumentChange, survey
 from ..network.document.damage import damage
 from ..network.document.kinds import KINDS
 from ..network.gateway.demotion import demoted
+from ..network.gateway.member_changes import no_gateways
 from ..network.listener.listing import list_listen_addresses
 from ..network.listener.published import published_ports
 from ..network.state.document import Document, Network, Observed
@@ -108,7 +109,7 @@ def _all(params: dict, connection: Connection) -> dict:
     nics = sorted(document.nics, key=lambda nic: nic.port)
     return {
         "changed": False,
-        "document": _document(seen["chosen"]),
+        "document": _without_gateways(_document(seen["chosen"]), document),
         **_differences(outcome, of_current, seen["stored"], older_networks),
         "older_networks": older_networks,
         **({"strangers": others, "wrong_mac_bindings": wrong_mac_bindings(connection, document)} if params["strangers"] else {}),
@@ -195,6 +196,12 @@ def _document(memory: list[Remembered]) -> dict[str, list[dict]]:
     for (kind, _identity), each in sorted(entries.items(), key=lambda entry: entry[0]):
         document.setdefault(kind, []).append(each.options)
     return {kind: document.get(kind, []) for kind in KINDS}
+
+
+def _without_gateways(exported: dict[str, list[dict]], document: Document) -> dict[str, list[dict]]:
+    """Mark the networks that have no gateway, which would get those of the site if the export were applied."""
+    networks = [{**each, **no_gateways(document.networks[each["name"]], document.observed)} for each in exported["networks"]]
+    return {**exported, "networks": networks}
 
 
 def _network(network: Network, document: Document, south: dict) -> dict:

@@ -9,6 +9,8 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from ...module_utils.inventory.hosts import system_id, told
 from ...module_utils.inventory.nics import ABSENT, uplink_name
+from ...module_utils.network.base.reading import Reading
+from ...module_utils.network.state.uplink import read_uplink
 
 # Uplink options common to all hosts. The LXD type only concerns the gateway address; each host detects the type of its parent.
 SHARED = ("name", "parent", "vlan", "vlan_tagged", "gvrp", "mtu")
@@ -35,6 +37,13 @@ def host_uplinks(uplinks: Iterable[dict], parents: Mapping[str, str | Mapping] |
     parents = {str(name): parent for name, parent in (parents or {}).items()}
     found = [_host_uplink(each, parents.get(each["name"], {})) for each in uplinks if all_go or each.get("state") != ABSENT]
     return [each for each in found if each.get("parent") != "none"]
+
+
+def is_usable(uplink: dict) -> bool:
+    """Return whether an uplink has the valid options that a network needs."""
+    reading = Reading(uplink)
+    read_uplink(reading)
+    return not reading.faults
 
 
 def detached_gateways(

@@ -13,10 +13,10 @@ from ansible.errors import AnsibleError
 from jinja2 import UndefinedError
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
+from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.groups import listed, ranked
 from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.priorities import priorities, standby_priorities
 
 from ..inventory.distributions import manages
-from ..inventory.gateway_groups import listed, ranked
 from ..inventory.networks import network_entries
 from ..reports.failure_impact import NetworkLayout, SiteLayout
 from ..settings.gateway_layout import GatewayLayout

@@ -16,8 +16,8 @@ from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ports import opening_commands
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
+from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.groups import listed
 
-from ..inventory.gateway_groups import listed
 from ..runtime.survey import HostVars
 
 # Hosts outside the play are tested one after another, so only this many are tested besides the active and joining gateways.

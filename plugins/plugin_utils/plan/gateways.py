@@ -8,11 +8,11 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.groups import GatewayGroups, listed
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.networks import network_entries
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import detached_gateways
 
 from ..contract.step import Context, PlanError, StepResult
-from ..inventory.gateway_groups import GatewayGroups, listed
 from ..runtime import run_state
 from ..settings.networks import REJECTED_GATEWAYS, WITHOUT_CARRIER, Networks
 from ..settings.scale import Scale
@@ -161,6 +161,9 @@ def plan_return(context: Context) -> ReturnToService:
     existing = {each["network"] for each in site.stored.membership["gateways"]}
     if Scale(site).max_gateways:
         existing &= {each["name"] for each in _with_gateways(site) if site.host.system_id in listed(each, "chassis")}
+    existing -= {
+        each["name"] for each in site.resources.networks if "chassis" in each and site.host.system_id not in listed(each, "chassis")
+    }
     uplinks = {each["name"]: each["network"] for each in site.resources.networks if "network" in each}
     examined = run_state.load(EXAMINED_UPLINKS.of(site.host.name))
     if examined is not None and not site.host.is_gateway:

@@ -13,6 +13,7 @@ from typing import Any
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED, OvnError, first_few
 from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import LATER, confirmation_request, confirms
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.pool_names import pooled_labels
+from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.groups import GatewayGroups
 from ansible_collections.overlay.ovn.plugins.module_utils.network.update.layout import cold_standby_effect
 from ansible_collections.overlay.ovn.plugins.module_utils.picture.formats import format_of
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.distributions import manages
@@ -20,7 +21,6 @@ from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.lists import
 
 from ..contract import hooks
 from ..contract.step import Context, PlanError, Result, StepResult, succeeded
-from ..inventory.gateway_groups import GatewayGroups
 from ..inventory.lists import LISTS
 from ..inventory.prune import IDENTITY
 from ..runtime import predicted_acls, run_state
@@ -207,7 +207,10 @@ def _arguments(networks: Networks) -> dict[str, Any]:
         entries = layout.complete(entries)
     elif layout.scale.requested_limit:
         entries = layout.scale.limited(entries)
-    return {**networks.site_arguments, "networks": entries}
+    # A network whose listed gateways were all rejected must not get those of the site instead.
+    entries = [each if each.get("chassis_absent") else {"chassis": [], **each} for each in entries]
+    stores = networks.work.play_name and networks.site.stored.membership and not networks.site.run.removing
+    return {**networks.site_arguments, "networks": entries, "site_gateways": layout.site_gateways(networks.gateways) if stores else None}
 
 
 def _needs_memberships(site: Site) -> bool:
@@ -394,11 +397,10 @@ def compare(context: Context) -> Result:
     site, run = context.site, context.site.on_chassis.run
     site.stored.save_networks(site.variables["__common_status"])
     networks = Networks(site)
-    # The database stores an uplink only once a network has used it.
     uplinks = [
         each
         for each in networks.all_uplinks
-        if each in (*networks.used_uplinks, *networks.stored_uplinks) and each["name"] not in site.resources.absent_uplinks
+        if each in (*networks.site_uplinks, *networks.stored_uplinks) and each["name"] not in site.resources.absent_uplinks
     ]
     result = context.module(
         "networks",

@@ -99,7 +99,7 @@ def _reason(orphan: Orphan, scope: Mapping[str, Any]) -> str:
 
 
 def _host_only_uplinks(networks: Networks) -> list[Orphan]:
-    """Return unlisted uplinks that exist only on hosts. The database stores an uplink and its origin only once a network has used it."""
+    """Return unlisted uplinks that exist only on hosts. The database stores only those that a network could use."""
     attached = {name for host in networks.site.hosts.active for name in networks.work.result("chassis", host).get("uplinks", ())}
     stored = {each["name"] for each in networks.site.stored.document.get("uplinks", ())}
     return [

@@ -54,7 +54,7 @@ def _uplinks(networks: Networks, remaining: Mapping[str, Resource]) -> Iterator[
             map(str, each.get("chassis_absent", ()))
         )
     before = {each["name"]: each for each in stored.document.get("uplinks", ())}
-    listed = {each["name"]: each for each in networks.used_uplinks}
+    listed = {each["name"]: each for each in networks.listed_uplinks}
     for name, uplink in (before | listed).items():
         gateways = [members.get(network, ()) for network, each in remaining.items() if each.get("network") == name]
         if name in listed and uplink.get("shared_switch") is None:

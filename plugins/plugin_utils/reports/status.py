@@ -270,13 +270,7 @@ def _wrong(info: dict) -> Iterator[Finding]:
             f"{len(info['drift'])} database row(s) differ from the stored configuration ({rows}).",
             related=_drift_locations(info),
         )
-    for network in info["networks"]:
-        if (network["uplink_ipv4_address"] or network["uplink_ipv6_address"]) and not network["active_chassis"]:
-            yield Finding(
-                "gateway-missing",
-                f"network {network['name']} has no gateway: no chassis in its HA chassis group is up.",
-                related=network_locations(network),
-            )
+    yield from _missing_gateways(info)
     disabled = disabled_nics(info)
     for nic in _pooled(info["nics"]):
         if not nic["up"] and _identity(nic) not in disabled:
@@ -291,6 +285,21 @@ def _wrong(info: dict) -> Iterator[Finding]:
             )
         yield from _migration_findings(nic, _identity(nic) not in disabled)
     yield from _backend_findings(info)
+
+
+def _missing_gateways(info: dict) -> Iterator[Finding]:
+    unassigned = {each["name"] for each in info["document"].get("networks", ()) if each.get("chassis") == []}
+    for network in info["networks"]:
+        if network["active_chassis"] or not (network["uplink_ipv4_address"] or network["uplink_ipv6_address"]):
+            continue
+        reason, remedy = "no chassis in its HA chassis group is up", ""
+        if network["name"] in unassigned:
+            reason = "none is assigned to it"
+            remedy = (
+                "Run the overlay.ovn.site playbook on the gateway hosts. If a task of your own defines the network, then run that task "
+                "again. Remove chassis: [] from the network, if it has that option."
+            )
+        yield Finding("gateway-missing", f"network {network['name']} has no gateway: {reason}.", remedy, related=network_locations(network))
 
 
 def _drift_locations(info: dict) -> tuple[str, ...]:

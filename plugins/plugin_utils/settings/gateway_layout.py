@@ -9,13 +9,13 @@ from collections.abc import Collection, Mapping
 from functools import cached_property
 from typing import Any
 
+from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.groups import GatewayGroups, listed, ranked
 from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.priorities import priorities
-from ansible_collections.overlay.ovn.plugins.module_utils.network.state.reserves import WITNESS_CANDIDATES
+from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.selection import new_last_choices, witness_candidates
 
-from ..inventory.gateway_groups import GatewayGroups, listed, ranked
 from ..inventory.lists import names
 from ..runtime import run_state
-from .networks import REJECTED_GATEWAYS
+from .networks import REJECTED_GATEWAYS, WITHOUT_CARRIER
 from .resources import Resource
 from .scale import Scale
 from .site import RoleSettings
@@ -40,6 +40,23 @@ class GatewayLayout(RoleSettings):
     def complete(self, entries: list[Resource]) -> list[Resource]:
         """Apply ovn_max_gateways and ovn_gateway_witness to a result of network_entries() for the inventory's networks."""
         return [self._with_reserves(entry, given) for given, entry in zip(self.site.resources.networks, self.scale.limited(entries))]
+
+    def site_gateways(self, attached: Mapping[str, Collection[str]]) -> list[dict[str, Any]]:
+        """Return the option site_gateways of the networks module. `attached` has the gateways that attach each uplink in this run."""
+        scale, evacuated = self.scale, self.groups.evacuated
+        rejected = {*run_state.load(REJECTED_GATEWAYS, []), *run_state.load(WITHOUT_CARRIER, [])}.difference(evacuated)
+        witnesses = {name: zones for name, zones in self._zones.items() if name in self.usable or name in evacuated}
+        shared = {"limit": scale.max_gateways, "preferred": scale.preferred_gateways, "last": list(scale.last_gateways)}
+        return [
+            {
+                "uplink": name,
+                "chassis": sorted(set(scale.gateways.get(name, ())) - rejected),
+                "attached": sorted({*attached.get(name, ()), *self.groups.by_uplink.get(name, ()), *evacuated}),
+                "witnesses": witnesses if self.uses_witness else {},
+                **shared,
+            }
+            for name in (each["name"] for each in self.site.resources.uplinks)
+        ]
 
     def witnesses_without(self, leaving: Collection[str]) -> dict[str, list[str]]:
         """Return the new witness candidates of the deployed networks that lose a gateway or a candidate. The layout forgets those chassis."""
@@ -81,18 +98,13 @@ class GatewayLayout(RoleSettings):
     def _with_reserves(self, entry: Resource, given: Resource) -> Resource:
         group, gateways = self.groups.of(entry), self.gateways(entry, given)
         options: dict[str, list[str]] = {"chassis_standby": self._waiting(entry, given, gateways)} if group.get("standby") else {}
-        witnesses = self._witnesses(entry, gateways) if self.uses_witness and len(gateways) == 2 else []
-        if witnesses or group.get("witness_candidates"):
-            options["chassis_witnesses"] = witnesses
-        if last := self._new_last(entry, gateways):
+        # Without this option, the module would choose the witnesses of a network that gains a gateway.
+        if gateways or group.get("witness_candidates"):
+            options["chassis_witnesses"] = self._witnesses(entry, gateways) if self.uses_witness and len(gateways) == 2 else []
+        current = {*self.groups.members(entry), *self.groups.away(entry)}
+        if last := new_last_choices(self.scale.last_gateways, gateways, current, group.get("last", ())):
             options["chassis_last"] = [*group.get("last", ()), *last]
         return {**options, **entry}
-
-    def _new_last(self, entry: Resource, gateways: Collection[str]) -> list[str]:
-        """Return the only central host if it becomes one of several gateways. An existing ranking stays, so that no network moves."""
-        current = {*self.groups.members(entry), *self.groups.away(entry)}
-        settled = {*self.groups.of(entry).get("last", ()), *(current if len(current) > 1 else ())}
-        return [name for name in self.scale.last_gateways if name in gateways and name not in settled] if len(gateways) > 1 else []
 
     def _waiting(self, entry: Resource, given: Resource, gateways: Collection[str]) -> list[str]:
         """Return the cold standbys that remain because they become gateways only in a run that includes them."""
@@ -108,11 +120,7 @@ class GatewayLayout(RoleSettings):
         others = ranked(priorities(self.groups.name(entry), list(self.usable), {}))
         others.sort(key=lambda name: self.hosts[name] in self._failed)
         evacuated = [name for name in self.groups.evacuated if name in self.hosts]
-        return [
-            name
-            for name in dict.fromkeys([*working, *others, *stored, *evacuated])
-            if name not in gateways and all(self._zones[name] & self._zones.get(each, self._zones[name]) for each in gateways)
-        ][:WITNESS_CANDIDATES]
+        return witness_candidates([*working, *others, *stored, *evacuated], gateways, self._zones)
 
     @cached_property
     def usable(self) -> set[str]:
@@ -131,6 +139,6 @@ class GatewayLayout(RoleSettings):
         return Work(self.site).selected.difference(self.site.hosts.active)
 
     @cached_property
-    def _zones(self) -> dict[str, set[str]]:
-        """The transport zones of each chassis. Chassis have a tunnel if they share a zone, or if neither has one."""
-        return {name: set(names(self.chassis_settings(name).get("transport_zones"))) or {""} for name in self.hosts}
+    def _zones(self) -> dict[str, list[str]]:
+        """The transport zones of each chassis."""
+        return {name: sorted(names(self.chassis_settings(name).get("transport_zones"))) for name in self.hosts}

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from functools import cached_property
 from ipaddress import ip_address, ip_interface
+from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, facts_of, reached_by, system_id, told
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.addresses import Address, Prefix
@@ -64,19 +65,42 @@ class OwnAddresses(RoleSettings):
     @property
     def protected(self) -> dict[str, list[str]]:
         """The option protected_addresses of the networks module. It omits addresses that a host may have on an unrelated link."""
-        site = self.site
-        if site.run.removing or self.variables.flag("ovn_networks_force"):
+        if self.site.run.removing or self.variables.flag("ovn_networks_force"):
             return {}
         # Any other host may be an instance that Ansible reaches through a forward.
-        found = {host: declared & self.gathered[host] for host, declared in self.declared.items()}
-        for host in (*site.hosts.central, *site.hosts.chassis):
-            found[host] = self.declared[host] | _usable(tunnel_addresses(host, site.hostvars[host]))
+        found = {host: declared & self.gathered[host] for host, declared in self.declared.items()} | self._of_ovn_hosts
+        return {
+            host: sorted(map(str, own | self._on_uplinks.get(host, set())))
+            for host, own in found.items()
+            if own or host in self._on_uplinks
+        }
+
+    @property
+    def stored(self) -> dict[str, Any]:
+        """The option site_addresses of the networks module. It omits IPv6 addresses on uplinks, which can be temporary."""
+        hosts = {}
+        for host, own in self._of_ovn_hosts.items():
+            on_uplinks = {each for each in self._on_uplinks.get(host, ()) if each.version == 4}
+            hosts[host] = sorted(map(str, own | on_uplinks))
+        return {"hosts": hosts, "complete": [host for host in hosts if self.gathered[host]]}
+
+    @cached_property
+    def _of_ovn_hosts(self) -> dict[str, set[Address]]:
+        site = self.site
+        hosts = (*site.hosts.central, *site.hosts.chassis)
+        return {host: self.declared[host] | _usable(tunnel_addresses(host, site.hostvars[host])) for host in hosts}
+
+    @cached_property
+    def _on_uplinks(self) -> dict[str, set[Address]]:
+        """The addresses in the subnets of their uplinks, for the gateways that have any."""
+        site, found = self.site, {}
         subnets = {each["name"]: list(_subnets(each)) for each in site.resources.uplinks}
-        for host in (host for host in site.hosts.gateways if host in found):
+        for host in (host for host in site.hosts.gateways if host in self.gathered):
             attached = host_uplinks(site.resources.uplinks, told(site.hostvars[host], "ovn_uplink_parents"), all_go=False)
             links = [subnet for uplink in attached for subnet in subnets[uplink["name"]]]
-            found[host] |= {each for each in self.gathered[host] if any(each in link for link in links)}
-        return {host: sorted(map(str, own)) for host, own in found.items() if own}
+            if own := {each for each in self.gathered[host] if any(each in link for link in links)}:
+                found[host] = own
+        return found
 
     def bridge_warnings(self, uplinks: Iterable[Resource]) -> Iterator[str]:
         """Yield a warning for each prefix of a managed bridge that contains a host. A bridge exists even if no network uses it."""

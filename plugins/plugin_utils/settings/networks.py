@@ -92,6 +92,11 @@ class Networks(RoleSettings):
                     gateways.setdefault(uplink["name"], []).append(name)
         return gateways
 
+    @property
+    def gateways(self) -> dict[str, list[str]]:
+        """The gateways that this run attaches to each uplink, or expects to attach."""
+        return self.assumed_gateways if self.work.play_name == "survey" else self.attached_gateways
+
     @cached_property
     def underlay(self) -> dict[str, Any]:
         """The options that determine the MTU."""
@@ -103,9 +108,20 @@ class Networks(RoleSettings):
 
     @cached_property
     def used_uplinks(self) -> list[Resource]:
-        """The uplinks of the inventory's networks. Other uplinks concern only the hosts."""
+        """The uplinks of the inventory's networks."""
         used = {uplink_name(each) for each in self.site.resources.networks}
         return [each for each in self.all_uplinks if each["name"] in used]
+
+    @cached_property
+    def site_uplinks(self) -> list[Resource]:
+        """The used uplinks, and those that the network of another task could use. The others concern only the hosts."""
+        absent = self.site.resources.absent_uplinks
+        return [each for each in self.all_uplinks if each in self.used_uplinks or (each["name"] not in absent and uplinks.is_usable(each))]
+
+    @property
+    def listed_uplinks(self) -> list[Resource]:
+        """The uplinks to store. The inventory of a user's play may define others than its own incompletely."""
+        return self.site_uplinks if self.work.play_name else self.used_uplinks
 
     @cached_property
     def free_uplinks(self) -> list[Any]:
@@ -121,14 +137,13 @@ class Networks(RoleSettings):
     def resources(self) -> dict[str, list[Resource]]:
         """The resource lists of the module. Networks concern all hosts, so a run with --limit creates the ports of all."""
         site = self.site
-        gateways = self.assumed_gateways if self.work.play_name == "survey" else self.attached_gateways
         listeners = [each for kind in LISTENERS for each in site.resources.canonical(VARIABLES[kind])]
         peerings = site.resources.canonical(VARIABLES["network_peers"])
         return {
-            "uplinks": self.free_uplinks if site.run.removing else self.used_uplinks,
+            "uplinks": self.free_uplinks if site.run.removing else self.listed_uplinks,
             "networks": network_entries(
                 with_dns_defaults(site.resources.networks, site.resources.instances, listeners, peerings),
-                gateways,
+                self.gateways,
                 self.underlay,
                 [*run_state.load(REJECTED_GATEWAYS, []), *run_state.load(WITHOUT_CARRIER, [])],
             ),
@@ -175,7 +190,9 @@ class Networks(RoleSettings):
     @property
     def pool_ranges(self) -> dict[str, list[str]]:
         """The address blocks of the container pools, by network."""
-        ranges: dict[str, list[str]] = {}
+        # The site playbook also deletes the stored blocks of the networks that no longer have a pool.
+        knows_pools = self.work.play_name and self.variables.is_set(POOLS)
+        ranges: dict[str, list[str]] = {each["name"]: [] for each in self.site.resources.networks} if knows_pools else {}
         for pool in (each for each in self.site.resources.pools if each.present):
             ranges.setdefault(pool.network["name"], []).append(str(pool.block))
         return ranges
@@ -222,6 +239,7 @@ class Networks(RoleSettings):
             "force": value("ovn_networks_force"),
             # The inventory of a user's play may list only some of the chassis.
             "underlay": self.underlay if self.work.play_name and "encap_mtu" in self.underlay else None,
+            "site_addresses": self.own_addresses.stored if self.work.play_name and not self.site.run.removing else None,
             # The memberships are known only if the southbound database is available.
             "delete_wrong_mac_bindings": bool(self.work.play_name and self.site.stored.membership),
         }

@@ -9,10 +9,10 @@ from functools import cached_property
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import Fault, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import told
+from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.limit import GatewayLimit
 from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.uplinks import host_uplinks
 
 from ..inventory.distributions import manages
-from ..inventory.gateway_limit import GatewayLimit
 from ..inventory.lists import host_listeners
 from . import contributions
 from .exports import exported
@@ -46,6 +46,12 @@ class Scale(RoleSettings):
             return False
         sites = [self.site, *(Site(self.site.hostvars[host]) for host in hosts.gateways)]
         return not any(map(contributions.needs_standby_gateways, sites))
+
+    @cached_property
+    def preferred_gateways(self) -> list[str]:
+        """An evacuation needs the central host anyway, so as the only gateway it is the only host whose crash stops external traffic."""
+        hosts = self.site.hosts
+        return [hosts.system_ids.get(host, host) for host in hosts.central] if self.defaults_to_standby else []
 
     @cached_property
     def last_gateways(self) -> tuple[str, ...]:
@@ -96,10 +102,7 @@ class Scale(RoleSettings):
         if not self.max_gateways:
             return entries
         site = self.site
-        # An evacuation needs the central host anyway, so as the gateway it is the only host whose crash stops external traffic.
-        central = site.hosts.central if self.defaults_to_standby else []
-        preferred = [site.hosts.system_ids.get(host, host) for host in central]
-        limit = GatewayLimit(self.max_gateways, self.gateways, site.stored.membership, preferred, self.last_gateways)
+        limit = GatewayLimit(self.max_gateways, self.gateways, site.stored.membership, self.preferred_gateways, self.last_gateways)
         return [
             entry if "chassis" in given else limit.apply(entry, self.publishers.get(entry["name"], ()))
             for given, entry in zip(site.resources.networks, entries)

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from functools import cached_property
 
-from ..inventory.gateway_groups import GatewayGroups, listed
+from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.groups import GatewayGroups, listed
+
 from .resources import Resource
 from .scale import Scale
 from .site import RoleSettings
@@ -49,17 +50,9 @@ class ServingGateways(RoleSettings):
 
     def _serving(self, uplink: str) -> list[str]:
         """Prefer the gateways of other networks, because a host that is only attached may have failed the tunnel test."""
-        eligible, members = self._in_service.intersection(self._eligible.get(uplink, ())), self._members.get(uplink, set())
+        eligible, members = self._in_service.intersection(self._eligible.get(uplink, ())), self.groups.by_uplink.get(uplink, set())
         attached = {name for name in eligible if uplink in self._attached[name]}
         return sorted(members & attached or attached or members & eligible or members & self._in_service)
-
-    @cached_property
-    def _members(self) -> dict[str, set[str]]:
-        """The gateways and cold standbys of all networks, by uplink."""
-        found: dict[str, set[str]] = {}
-        for group in self.site.stored.membership["gateways"]:
-            found.setdefault(group["uplink"], set()).update(group["standby"], (each["name"] for each in group["chassis"]))
-        return found
 
     @cached_property
     def _attached(self) -> dict[str, list[str]]:

@@ -28,6 +28,11 @@ def site(release, northbound) -> Site:
 def assert_as_recorded(release, run) -> None:
     """Assert that configuration, addresses and gateways are what the release itself reported."""
     old, new = release.facts["networks_info"], run("networks_info")
+    # Earlier releases did not export that a network has no gateways.
+    without_gateways = {each["name"] for each in old["networks"] if not each["chassis"]}
+    for network in new["document"]["networks"]:
+        if network["name"] in without_gateways:
+            assert network.pop("chassis", []) == []
     assert new["document"] == old["document"] and new["findings"] == []
     for kind, key in (("networks", "name"), ("nics", "lsp")):
         expected = sorted(old[kind], key=lambda each, key=key: each[key])

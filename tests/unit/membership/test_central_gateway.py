@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.groups import ranked
 from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.priorities import priorities
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.gateway_groups import ranked
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import availability
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.gateway_moves import Prediction
 

@@ -20,6 +20,14 @@ REMEDY = (
 )
 
 
+def uses_userspace(database: Database) -> bool:
+    """Return whether the host's integration bridge has the userspace datapath."""
+    settings, bridges = database.read(
+        [op.select("Open_vSwitch", [], ["external_ids"]), op.select("Bridge", [["datapath_type", "==", USERSPACE]], ["name"])]
+    )
+    return any(bridge["name"] == row["external_ids"].get("ovn-bridge", "br-int") for row in settings for bridge in bridges)
+
+
 def unbridged_addresses(
     database: Database, integration_bridge: str, addresses: Collection[str], datapath_type: str | None = None
 ) -> dict[str, str]:

@@ -36,11 +36,11 @@ from ..acl.rows import check_anchors, known_acls
 from ..acl.rule import empty_conditions
 from ..acl.takeover import superseded
 from ..base.addresses import Address as IpAddress
-from ..base.host_addresses import NO_HOSTS, HostAddresses
+from ..base.host_addresses import HostAddresses
 from ..base.memory import Remembered, text
 from ..base.reading import Reading
 from ..base.uses import Address, use_mark
-from ..gateway.member_changes import undo_options
+from ..gateway.member_changes import no_gateways, undo_options
 from ..listener.drain import Drain, drained_nics
 from ..listener.rows import holders
 from ..listener.uplink_use import publishing
@@ -57,6 +57,7 @@ from ..state.looks import WHOLE, Entries, Looks
 from ..state.nic_addresses import is_dynamic
 from ..state.reserves import Reserves
 from ..state.settings import Settings
+from ..state.site_gateways import SiteGateways
 from ..update.changes import list_changes
 from .changes import entry_changes, way_back
 from .clashes import check_bases, check_leaving, check_names, look_at_names
@@ -88,6 +89,7 @@ from .other_origins import change_fault, deletion_fault, kept_origin_warnings, o
 from .parse_cache import ParseCache
 from .renaming import OPTION as RENAMED_FROM
 from .renaming import default_base, names_to_change, renamed
+from .site_defaults import SiteUpdate, add_site_gateways, site_hosts
 from .takeover import take_over
 from .traffic_warnings import traffic_warnings
 from .unintended import check_unintended
@@ -114,7 +116,7 @@ class DocumentChange:
 
     present: list[Entry] = field(default_factory=list)
     absent: list[Entry] = field(default_factory=list)
-    # Uplinks that go with the last network on them.
+    # Uplinks that go with the last network on them, unless they belong to the site.
     unused: list[Entry] = field(default_factory=list)
     # All other entries of this owner go.
     purge: str | None = None
@@ -143,10 +145,14 @@ class DocumentChange:
     # The listed uplinks that get the shared switch because of the number of their networks.
     crowded_uplinks: frozenset[str] = frozenset()
     drain: Drain | None = None
-    hosts: HostAddresses = NO_HOSTS
+    # None stands for the addresses that the site playbook has stored.
+    hosts: HostAddresses | None = None
     reserved_ranges: dict[str, list[IPv4Network]] = field(default_factory=dict)
     # The encap_* options to store as the defaults of new networks.
     underlay: dict[str, Any] | None = None
+    site: SiteUpdate = field(default_factory=SiteUpdate)
+    # The gateways of the uplinks for which the site has stored none.
+    inferred_gateways: dict[str, SiteGateways] = field(default_factory=dict)
     # Whether the database cannot be read, so that any resource may be deployed already.
     is_blind: bool = False
     # Whether the task is part of a recovery, which misleading input must not block if it is deployed already.
@@ -243,6 +249,7 @@ class _Compiler:
     def __init__(self, change: DocumentChange, memory: list[Remembered], observed: Observed, known: Known, made: ParseCache):
         self.change = change
         self.observed = observed
+        self.hosts = change.hosts or site_hosts(observed, is_protected=not change.force)
         self.looks = Looks(known)
         self.made = made
         self.renames, self.faults = names_to_change(change.present, change.absent, memory, change.in_place)
@@ -255,6 +262,7 @@ class _Compiler:
         self.orphans: list[Orphan] = []
         self.new_routes: list[NewRoute] = []
         self.address_guards: list[Guard] = []
+        self.site_rows = change.site.rows(observed)
         # The configuration that each resource stores after this change, as JSON.
         self.written: dict[Address, str] = {}
         # The resources of an older format that this change rewrites.
@@ -290,7 +298,7 @@ class _Compiler:
             rows, scopes = self._rows(document, former, touched)
             rows += self._told_rows(document, former, touched)
             rows += self._drain_rows(document)
-            rows += underlay_rows(self.change.underlay, self.observed)
+            rows += [*underlay_rows(self.change.underlay, self.observed), *self.site_rows]
             self.looks.require()
         guards = Guards(document, former, self.homes, touched, self.looks).all() + self._pools() + origin_guards(self.orphans, self.homes)
         self.looks.require()
@@ -322,6 +330,9 @@ class _Compiler:
     def _way_back(self, effective: dict[Address, Reading], document: Document, former: Document, touched: list[Address]) -> dict:
         """With the addresses that routers and NICs lose, which no entry has."""
         back: dict = way_back(effective, self.removed, self.homes, self.renames, partial(self._gateways_back, document, former))
+        for entry in back.get("networks", ()):
+            if before := dict.get(former.networks, entry.get(RENAMED_FROM) or entry["name"]):
+                entry.update(no_gateways(before, self.observed))
         for kind, identity in (*touched, *self.removed):
             if kind == "networks" and (settings := document.former_network(identity)):
                 has = () if (kind, identity) in self.removed else document.networks[identity[0]].outer.values()
@@ -335,7 +346,7 @@ class _Compiler:
     def _gateways_back(self, document: Document, former: Document, name: str) -> dict:
         if ("networks", (name,)) in self.removed:
             network = former.networks[name]
-            away = [each for each, left in self.observed.evacuated.items() if network.names.chassis_group in left.ha_chassis_groups]
+            away = self.observed.away(network.names)
             return {"chassis": sorted({*network.members, *away}), **self.observed.reserves(network.names).options(Reserves())}
         before = document.former_network((name,))
         return undo_options(document.networks[name], before, self.observed) if before else {}
@@ -376,6 +387,8 @@ class _Compiler:
         touched = self._touched(document, former, formats)
         check_router_ranges(touched, self.readings, document)
         self._raise(touched)
+        listed_networks = [identity[0] for kind, identity in self.given if kind == "networks" and not self.change.in_place]
+        self.site_rows += add_site_gateways(listed_networks, document, self.change.inferred_gateways)
         self._allocate(document, touched)
         self.address_guards = allocate_nics(document, touched, self.readings, self._restored_addresses(document), former)
         report_abandoned(document, (*touched, *self.removed))
@@ -509,7 +522,7 @@ class _Compiler:
             self._take_out_dependents()
         for name, options, path in self.change.unused:
             address = name, KINDS[name].identity(options)
-            if address not in self._uplinks_but_for([]):
+            if address not in self._uplinks_but_for([]) and options["name"] not in self.observed.site_gateways:
                 self.readings.pop(address, None)
                 self.removed[address] = Reading(options, path)
 
@@ -636,7 +649,7 @@ class _Compiler:
                     entries[name][identity] = self.made.of(kind, reading, entries)
         networks = Entries("networks", self.looks, by_name=True)
         document = Document(entries, observed=self.observed, networks=networks, looks=self.looks, references_of=references_of,
-                            inside=INSIDE, force=self.change.force, hosts=self.change.hosts,
+                            inside=INSIDE, force=self.change.force, hosts=self.hosts,
                             reserved_ranges=self.change.reserved_ranges)
         for (name,), settings in dict.items(entries["networks"]):
             document.networks[name] = Network(settings, present_addresses(settings, self.observed), self._members(settings))

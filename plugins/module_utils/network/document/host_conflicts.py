@@ -39,7 +39,8 @@ def check_host_conflicts(listed: Iterable[Resource], readings: Mapping[Resource,
                 published = " To publish ports of the host of a managed bridge, set the host option." if kind in LISTENERS else ""
                 message = (
                     f"{value} takes a host's own address ({document.hosts.describe(new)}), which can make that host unreachable. "
-                    f"Choose another address.{published} If the host has the address on an unrelated link, pass -e ovn_networks_force=true."
+                    f"Choose another address.{published} If the host has the address on an unrelated link, set force: true "
+                    "on the networks module (-e ovn_networks_force=true)."
                 )
                 readings[kind, identity].fault(option, message)
 

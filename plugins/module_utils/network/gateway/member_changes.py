@@ -22,7 +22,7 @@ def member_changes(network: Network, former: Settings | None, evacuated: Contain
     if not settings.has_gateway:
         return [], sorted(members)
     named = {name for name in settings.chassis if name not in evacuated}
-    leaving = members - named if _has_moved(settings, former) and named else members & set(settings.chassis_absent)
+    leaving = members - named if has_moved(settings, former) and named else members & set(settings.chassis_absent)
     is_served = named or members - leaving or settings.may_have_no_chassis
     return sorted(named - members), sorted(leaving) if is_served else []
 
@@ -32,7 +32,7 @@ def desired_reserves(settings: Settings, former: Settings | None, observed: Obse
     if not settings.has_gateway:
         return Reserves()
     stored = observed.reserves(settings.names)
-    standby = () if _has_moved(settings, former) else stored.standby
+    standby = () if has_moved(settings, former) else stored.standby
     return Reserves(
         standby if settings.chassis_standby is None else settings.chassis_standby,
         stored.witnesses if settings.chassis_witnesses is None else settings.chassis_witnesses,
@@ -40,7 +40,8 @@ def desired_reserves(settings: Settings, former: Settings | None, observed: Obse
     )
 
 
-def _has_moved(settings: Settings, former: Settings | None) -> bool:
+def has_moved(settings: Settings, former: Settings | None) -> bool:
+    """Return whether a network changes from one uplink to another."""
     return bool(former and former.uplink and settings.uplink and former.uplink.name != settings.uplink.name)
 
 
@@ -57,15 +58,21 @@ def kept(network: Network, former: Settings | None, evacuated: Container[str]) -
     )
 
 
+def no_gateways(network: Network, observed: Observed) -> dict[str, list[str]]:
+    """Return the option that keeps a network without gateways, if it has none."""
+    has_none = network.settings.has_gateway and not (network.members or observed.away(network.names))
+    return {"chassis": []} if has_none else {}
+
+
 def undo_options(network: Network, former: Settings, observed: Observed) -> dict[str, list[str]]:
     """Return the network options that undo this change to the gateways, or nothing if the gateways do not change."""
     joining, leaving = member_changes(network, former, observed.evacuated)
-    has_moved = (former.uplink and former.uplink.name) != (network.settings.uplink and network.settings.uplink.name)
+    is_moved = (former.uplink and former.uplink.name) != (network.settings.uplink and network.settings.uplink.name)
     back = {"chassis_absent": joining} if joining else {}
-    if has_moved or leaving or joining and not network.members:
-        back["chassis"] = sorted(network.members) if has_moved else leaving
+    if is_moved or leaving or joining and not network.members:
+        back["chassis"] = sorted(network.members) if is_moved else leaving
     stored = observed.reserves(former.names)
-    if has_moved and stored.standby:
+    if is_moved and stored.standby:
         back["chassis_standby"] = list(stored.standby)
     return {**back, **stored.options(desired_reserves(network.settings, former, observed))}
 

@@ -15,8 +15,9 @@ from ...model.edits import Merge
 from ...model.rows import Guard, Ref, Row, Want, row
 from ..base.names import Names
 from ..state.document import Notes
-from ..state.evacuation import Left, mark
+from ..state.evacuation import Left, note_row
 from ..state.reserves import Reserves
+from ..state.site_gateways import stored_gateways
 from .priorities import priorities, standby_priorities
 from .witness import witness_member_rows, witness_rows
 
@@ -168,10 +169,18 @@ class Leaving:
         before = gateways.evacuated.get(self.name)
         if self.noted:
             groups, ports = ({place.name: place.members[self.name] for place in left if place.is_group is kind} for kind in (True, False))
-            rows.append(_note(self.name, Left(groups, ports).beside(before or Left()).text()))
+            rows.append(note_row(self.name, Left(groups, ports).beside(before or Left())))
         elif before:
-            rows.append(_note(self.name, self._rest(before, gateways)))
+            rows.append(note_row(self.name, self._rest(before, gateways)))
+        rows += self._site_rows(gateways)
         return Want(rows, guards=gateways.unchanged(self.name, [*left, *backed])), faults
+
+    def _site_rows(self, gateways: Gateways) -> list[Row]:
+        """Return the changes that keep new networks from getting a chassis that leaves permanently."""
+        is_permanent = not self.noted and self.networks is None
+        stored = stored_gateways(dict(gateways.notes.marks)) if is_permanent and gateways.notes else {}
+        remaining = {uplink: site.without(self.name, keep_witness=self.keep_witness) for uplink, site in stored.items()}
+        return [site.row(uplink) for uplink, site in remaining.items() if site != stored[uplink]]
 
     def standbys(self, place: GatewayGroup, gateways: Gateways) -> list[str]:
         """Return the cold standbys that can take over, if no registered member would be left."""
@@ -196,11 +205,11 @@ class Leaving:
                         tuple(name for name in self.witnesses.get(place.network or "", stored.witnesses) if name != self.name or stays),
                         tuple(name for name in stored.last if name != self.name or stays))
 
-    def _rest(self, before: Left, gateways: Gateways) -> str | None:
+    def _rest(self, before: Left, gateways: Gateways) -> Left | None:
         """The note of a chassis that stays evacuated, and will not come back to these networks."""
         if self.networks is None:
             return None
-        return before.without({place.name for place in gateways.places if place.is_group and self.is_meant(place)}).text()
+        return before.without({place.name for place in gateways.places if place.is_group and self.is_meant(place)})
 
     def places(self, before: Gateways, after: Gateways) -> list[GatewayGroup]:
         """What it left, now or earlier, as it is now."""
@@ -252,7 +261,7 @@ class Joining:
         rows = [each for place in joined for each in self._member_rows(place, left)]
         witnessed = [place for place in gateways.places if self.name in place.reserves.witnesses]
         rows += [each for place in witnessed for each in place.reserve_rows(place.reserves, gateways.evacuated.keys() - {self.name})]
-        notes = [] if before is None else [_note(self.name, None)]
+        notes = [] if before is None else [note_row(self.name, None)]
         return Want([*rows, *notes], guards=gateways.unchanged(self.name, [*joined, *witnessed])), faults
 
     def _joins(self, place: GatewayGroup, left: Left) -> bool:
@@ -288,10 +297,6 @@ class Joining:
         if place.network or not previous:
             return {self.name: priorities(place.name, [self.name], place.members, place.order, place.reserves.last)[self.name]}
         return previous
-
-
-def _note(name: str, text: str | None) -> Row:
-    return row(nb.NB_GLOBAL, (), {"external_ids": Merge({mark(name): text})})
 
 
 def _listed(names) -> str:

@@ -32,6 +32,7 @@ from ..nic.dns_bypass import dns_bypass_rows
 from ..nic.dns_claims import has_irregular_names
 from ..nic.host_witnesses import additional_chassis_rows
 from ..nic.port_security import port_security_rows, port_security_scopes
+from ..nic.reserved_ranges import reserved_range_rows
 from ..nic.resolvers import resolver_rows
 from ..nic.route_nat import route_nat_rows
 from ..nic.shared_addresses import shared_addresses
@@ -72,6 +73,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *network_acl_rows(network, document),
         *resolver_rows(settings, document),
         Row(refs.internal_switch, {"external_ids": Merge(probe_source_marks(network, document))}),
+        *reserved_range_rows(settings, document),
         *port_security_rows(settings, document),
         *source_guard_rows(network, document),
         *monitor_mac_rows(network, document),

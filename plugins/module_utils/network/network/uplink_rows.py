@@ -15,6 +15,7 @@ from ...model.marks import UPLINK_MARK
 from ...model.rows import Ref, Row, Scope, row
 from ..base.memory import remembered
 from ..state.document import Document
+from ..state.site_gateways import SiteGateways
 from ..state.uplink import Uplink
 from .shared_switch import shared_switch_rows
 
@@ -33,7 +34,8 @@ def uplink_scopes(uplink: Uplink, document: Document) -> list[Scope]:
 
 
 def uplink_absent(uplink: Uplink, document: Document) -> list[Row]:
-    return [Row(uplink_home(uplink.options), state="absent"), *shared_switch_rows(None, uplink)]
+    gateways = [SiteGateways().row(uplink.name)] if uplink.name in document.observed.site_gateways else []
+    return [Row(uplink_home(uplink.options), state="absent"), *shared_switch_rows(None, uplink), *gateways]
 
 
 def uplink_home(options: dict) -> Ref:

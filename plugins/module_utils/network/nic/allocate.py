@@ -19,6 +19,7 @@ from ..state.nic_addressing import addressing, former_addressing
 from ..state.settings import Settings
 from ..state.switch_port import SwitchPort
 from .references import Reference, all_references, service_references
+from .reserved_ranges import reserved_ranges
 from .shared_addresses import shared_addresses
 
 # A resource's type and identity.
@@ -187,7 +188,7 @@ def _allocate(nics: list[Nic], settings: Settings, used: set[Address], document:
     stored = {each.address for each in all_references(settings.name, former) if each.grants} if former and references else set()
     withheld = {each.address: each for each in references if each.grants and each.address in stored}
     users = {each.address: each.user for each in references}
-    blocks = document.reserved_ranges.get(settings.name, [])
+    blocks = reserved_ranges(settings, document)
     free = (
         each
         for is_reserved in (False, True)

@@ -28,6 +28,7 @@ from .nic import Nic
 from .peer import Peer
 from .reserves import Reserves
 from .settings import Settings
+from .site_gateways import SiteGateways
 from .switch_port import SwitchPort
 
 Some = TypeVar("Some", bound=Listener)
@@ -58,6 +59,8 @@ class Switch:
     is_trunk: bool = False
     # The stored source address of health checks, by IP version.
     probe_sources: dict[int, str] = field(default_factory=dict, compare=False)
+    # The value of RESERVED_MARK.
+    reserved_ranges: str = field(default="", compare=False)
 
     def unchanged(self) -> Guard:
         ports = ("set", tuple(("uuid", each) for each in sorted(self.ports)))
@@ -98,6 +101,8 @@ class Observed:
     notes: Notes | None = None
     # The chassis that were taken out of their groups, and what of each.
     evacuated: dict[str, Left] = field(default_factory=dict)
+    # The gateways that the site playbook has stored, by uplink.
+    site_gateways: dict[str, SiteGateways] = field(default_factory=dict)
     # The internal switches and their ports, each by the name of its row.
     internal_switches: dict[str, Switch] = field(default_factory=dict)
     switch_ports: dict[str, SwitchPort] = field(default_factory=dict)
@@ -128,6 +133,10 @@ class Observed:
         """Return the stored cold standbys and witness candidates of a network."""
         group = self.groups.get(names.chassis_group)
         return Reserves.stored(dict(group.marks)) if group else Reserves()
+
+    def away(self, names: Names) -> list[str]:
+        """Return the evacuated chassis that become gateways of a network when they return."""
+        return [name for name, left in self.evacuated.items() if left.has(True, names.chassis_group)]
 
     def supported(self, options: dict[str, Any]) -> dict[str, Any]:
         """Return the options that this release of OVN supports."""

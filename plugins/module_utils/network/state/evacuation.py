@@ -12,7 +12,10 @@ import json
 from collections.abc import Collection
 from dataclasses import dataclass, field
 
+from ...model import northbound as nb
+from ...model.edits import Merge
 from ...model.marks import EVACUATED_MARK
+from ...model.rows import Row, row
 
 
 @dataclass(frozen=True)
@@ -40,6 +43,11 @@ class Left:
     def text(self) -> str:
         parts = {"ha_chassis_groups": self.ha_chassis_groups, "router_ports": self.router_ports}
         return json.dumps(parts, sort_keys=True, separators=(",", ":"))
+
+
+def note_row(name: str, left: Left | None) -> Row:
+    """Return the change that records what a chassis has left, or that ends its evacuation."""
+    return row(nb.NB_GLOBAL, (), {"external_ids": Merge({mark(name): left and left.text()})})
 
 
 def mark(name: str) -> str:

@@ -18,8 +18,7 @@ def new_cold_standbys(update: Update) -> Iterator[str]:
     observed = update.document.observed
     leaving: dict[str, list[str]] = defaultdict(list)
     for network in update.networks:
-        away = [name for name, left in observed.evacuated.items() if left.has(True, network.names.chassis_group)]
-        gateways = {*network.members, *away}.difference(observed.reserves(network.names).standby)
+        gateways = {*network.members, *observed.away(network.names)}.difference(observed.reserves(network.names).standby)
         for name in gateways.intersection(network.settings.chassis_standby or ()):
             leaving[name].append(network.name)
     for name, networks in sorted(leaving.items()):

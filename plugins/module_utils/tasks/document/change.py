@@ -26,6 +26,7 @@ from .alone import judge_alone
 from .assumed_resources import assumed_result, only_lacks_references
 from .confirmation import require_confirmation
 from .oldest_release import require_supported_options
+from .omitted_options import compile_complete
 from .other_routes import check_other_routes, report_site_peerings
 from .prune_protection import protected_networks
 from .replaced_switches import check_replaced_switches
@@ -85,14 +86,19 @@ def _apply_in_stages(options: TaskOptions, change: DocumentChange, adopt: bool, 
         return planned, _apply(options, change, adopt, whole)[1]
 
 
+def _compile(database: Database, change: DocumentChange, adopt: bool, whole: bool) -> Compiled:
+    return compile_complete(database, change, lambda completed: compile_within_capacity(database, completed, adopt, whole))
+
+
 def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: bool, stops_for_staging: bool = False) -> tuple[dict, Compiled]:
     seen: dict[str, Compiled] = {}
     attempts = count(1)
 
     def program(database: Database):
-        seen["last"] = compile_within_capacity(database, change, adopt, whole=whole or next(attempts) > NARROW_ATTEMPTS)
+        reads_all = whole or next(attempts) > NARROW_ATTEMPTS
+        seen["last"] = _compile(database, change, adopt, reads_all)
         if change.prune and (occupied := protected_networks(database, seen["last"])):
-            seen["last"] = compile_within_capacity(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
+            seen["last"] = _compile(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
         require_supported_options(database.schema, change, seen["last"])
         # A prediction only lists the format update, and can precede the task that gives the chassis their tunnel types.
         if not (options.check_mode or options.is_simulation):

@@ -34,6 +34,7 @@ from ...model.marks import (
     NIC_NETWORK_MARK,
     PEER_MARK,
     PROBE_SOURCE_MARKS,
+    RESERVED_MARK,
     TRUNK_MARK,
 )
 from ...model.rows import Ref
@@ -55,6 +56,7 @@ from ...network.network.options import uplink_of
 from ...network.state.document import Notes, Observed, Switch
 from ...network.state.evacuation import evacuated
 from ...network.state.known import Known, Missing, Needs
+from ...network.state.site_gateways import stored_gateways
 from ...network.state.switch_port import SwitchPort
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
@@ -200,6 +202,7 @@ class Recollection:
         return Observed(
             notes=Notes(settings["_uuid"], tuple(sorted(settings["external_ids"].items()))) if settings else None,
             evacuated=evacuated(settings["external_ids"]) if settings else {},
+            site_gateways=stored_gateways(settings["external_ids"]) if settings else {},
             internal_switches=self._internal_switches,
             switch_ports=self._ports,
             switches=self._switches,
@@ -295,7 +298,7 @@ class Recollection:
         for row in rows:
             marks = row["external_ids"]
             sources = {version: marks[key] for version, key in PROBE_SOURCE_MARKS.items() if key in marks}
-            self._internal_switches.setdefault(row["name"], Switch(row["_uuid"], row["ports"], TRUNK_MARK in marks, sources))
+            self._internal_switches.setdefault(row["name"], Switch(row["_uuid"], row["ports"], TRUNK_MARK in marks, sources, marks.get(RESERVED_MARK, "")))
 
     def _take_ports(self, rows: list[dict]) -> None:
         self._ports.update((row["name"], SwitchPort(row)) for row in rows)

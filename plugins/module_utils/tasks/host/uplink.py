@@ -17,6 +17,7 @@ from ...host.links.boot import unit_steps
 from ...host.links.links import Link, Links
 from ...host.ovs.apply import Notes, apply_host, host_database, require_interface
 from ...host.ovs.bridges import mapping_warnings
+from ...host.ovs.underlay import USERSPACE, uses_userspace
 from ...host.uplink.leaving import leaving_steps, require_unused
 from ...host.uplink.native import detachment_warnings, native_warnings, native_wire, trunk_warnings
 from ...host.uplink.network_managers import manager_warnings
@@ -61,6 +62,9 @@ def run_uplink(params: dict, check_mode: bool) -> dict:
     if faults:
         raise InvalidInput(faults)
     with host_database(params) as session, Links() as links:
+        if uplink.datapath_type is None and uses_userspace(session):
+            params = {**params, "datapath_type": USERSPACE}
+            uplink = read_uplink(params)
         work = _present if params["state"] == "present" else _absent
         return work(session, links, uplink, params, check_mode)
 

@@ -89,7 +89,7 @@ def test_status_judges_the_deployed_site(witness, instance, evacuated, down, saf
     assert availability.deployed(site("abc", "ab", "abd"), info, list(down)).impacts()[0].unexpected is not safe
 
 
-@pytest.mark.parametrize(("replaced", "witnesses"), [(["old"], ["c"]), ([], None)])
+@pytest.mark.parametrize(("replaced", "witnesses"), [(["old"], ["c"]), ([], [])])
 def test_the_former_name_of_a_gateway_is_not_a_third_gateway(replaced, witnesses):
     renamed = site("abc", "ab", "abc", __chassis_registered={"replaced": replaced})
     members = [{"name": "old", "priority": 2}, {"name": "b", "priority": 1}]

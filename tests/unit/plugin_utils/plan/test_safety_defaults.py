@@ -38,7 +38,8 @@ class ReportingSite(SurveyedSite):
 
     def _networks_info(self, host, arguments):
         result = super()._networks_info(host, arguments)
-        result["membership"]["gateways"] = [{"network": "net0", "chassis": [{"name": name, "priority": 1}]} for name in self.gateways]
+        group = {"network": "net0", "uplink": "UPLINK", "standby": []}
+        result["membership"]["gateways"] = [{**group, "chassis": [{"name": name, "priority": 1}]} for name in self.gateways]
         return result
 
     def add_unparsed_source(self, folder):

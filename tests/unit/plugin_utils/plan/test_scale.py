@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.plugin_utils.inventory.gateway_limit import GatewayLimit
+from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.limit import GatewayLimit
 from ansible_collections.overlay.ovn.plugins.plugin_utils.summary import journal
 
 from ....support.cloud import UPLINK

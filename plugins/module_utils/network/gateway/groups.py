@@ -6,9 +6,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.network.base.names import PREFIX
+from ..base.names import PREFIX
 
 Resource = Mapping[str, Any]
 
@@ -20,6 +21,14 @@ class GatewayGroups:
         self._groups: dict[str | None, Resource] = {each["network"]: each for each in membership.get("gateways", ()) if each["network"]}
         # The groups that each evacuated chassis has left.
         self.evacuated = {each["name"]: set(each.get("left", ())) for each in membership.get("chassis", ()) if each["evacuated"]}
+
+    @cached_property
+    def by_uplink(self) -> dict[str, set[str]]:
+        """The gateways and cold standbys of all networks, by uplink."""
+        found: dict[str, set[str]] = {}
+        for group in self._groups.values():
+            found.setdefault(group["uplink"], set()).update(group["standby"], (each["name"] for each in group["chassis"]))
+        return found
 
     def of(self, network: Resource) -> Resource:
         """Return the network's item of `gateways`, which is empty for a new network."""

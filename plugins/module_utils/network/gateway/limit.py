@@ -10,9 +10,8 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.priorities import priorities
-
-from .gateway_groups import GatewayGroups, Resource, listed, ranked
+from .groups import GatewayGroups, Resource, listed, ranked
+from .priorities import priorities
 
 
 @dataclass(frozen=True)
