@@ -752,6 +752,9 @@ def normal_entry(schema: Schema, table: Table, entry: dict) -> dict:
             value = normal_value(schema, option, column, entry[option.name])
             if value not in (None, "", [], {}) and (value != column.default or option.required or option.needed):
                 result[option.name] = value
+    for column, source in table.copied_from.items():
+        if column in result:
+            result.setdefault(source, result.pop(column))  # an export has only the source
     for column, (child, _parent) in children_of(table).items():
         if entry.get(column):
             result[column] = normal_entries(schema, child, entry[column])

@@ -38,10 +38,10 @@ def test_a_document_is_made_as_foretold_and_its_export_is_the_document(board, da
     assert normal(board.schema, export) == normal(board.schema, document)
     for state in STATES:
         assert board.topology(export, state=state) == UNCHANGED
-    rows = board.dump()
+    rows = board.settled()
     board.wipe()
     board.topology(export)
-    assert board.dump() == rows
+    assert board.settled() == rows
 
 
 @property_test(rounds(25, 400))
