@@ -82,7 +82,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 document:
-  description: The stored network configuration, as options for M(overlay.ovn.networks). Each resource type has a list, which may be empty.
+  description:
+    - The stored network configuration, as options for M(overlay.ovn.networks). Each resource type has a list, which may be empty.
+    - It omits the gateways. Unless O(document_only=true), a network that has none has an empty list as C(chassis).
   returned: success
   type: dict
   sample:

@@ -47,7 +47,7 @@ def test_a_recorded_trunk_and_migration_on_provider_networks_can_be_ended(releas
 
     release.load(northbound, "exclusive.db")
     recorded = release.facts["format_10"]
-    assert run("networks_info")["document"] == recorded["networks_info"]["document"]
+    assert run("networks_info", document_only=True)["document"] == recorded["networks_info"]["document"]
     run("networks", refresh=True)  # as the upgrade playbook does for a newer OVN
     assert not run("networks", **recorded["document"])["changed"]
     assert settings() == ("true", "host1,host2")

@@ -179,7 +179,7 @@ def test_a_nic_in_another_network_of_its_instance_needs_other_nics(site):
     for nics in (
         [{**second, "instance": "c2"}],
         [{**second, "name": "eth0"}],
-        [{**second, "network": "web"}],
+        [{**second, "network": "web", "nested": "eth0", "vlan": 10}],
         [{**first, "state": "absent"}, second],
     ):
         assert site.apply({"network_nics": nics}, check=True)["changed"]
