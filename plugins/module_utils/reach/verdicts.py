@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 
 from ..network.base.addresses import Address
 from ..system.progress import PROGRESS
-from .bridge_rules import metadata_obstacle
+from .bridge_rules import inbound_obstacle, metadata_obstacle
 from .detours import Detour, unknown_sender
 from .endpoints import ANYWHERE, Spot
 from .instance_routes import missing_route, unrouted_subnet
@@ -134,6 +134,8 @@ class VerdictEvaluator:
         published = self.topology.published.get((sent.target.address, sent.service.protocol, sent.service.port))
         if published and (pair.via or not pair.target.port) and (doors := self.topology.doors_to(published.backends[0][0])):
             return replace(self._through_host(pair, published, doors[0], tracer), pair=pair, to_be_answered=False)
+        if obstacle := inbound_obstacle(sent.source, sent.target.address, self.topology):
+            return Verdict(pair, obstacle)
         return self._traced(pair, tracer)
 
     def _detour(self, pair: Pair, tracer: Tracers) -> Detour:

@@ -1018,10 +1018,11 @@ argument_specs:
             version_added: 2.0.0
           host_routing:
             description:
-              - Whether the host may route between its physical interfaces, bonds and VLANs after a managed bridge has enabled IP
-                forwarding. Set it on every managed bridge of the host.
-              - By default, the host drops those packets unless NAT or IPsec applies to them. A host that already forwarded is not
-                restricted.
+              - Whether the host of a managed bridge is a router for the machines on its physical interfaces, bonds and VLANs. Set it on
+                every managed bridge of the host.
+              - By default, the host drops their connections to the bridge's NAT subnets, except for published ports and the uplink's
+                routes.
+              - Unless it forwarded before, the host also drops the packets between those interfaces that use neither NAT nor IPsec.
             type: bool
             version_added: 2.0.0
       ovn_system_id:

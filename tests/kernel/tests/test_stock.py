@@ -190,6 +190,15 @@ def test_the_host_does_not_route_between_physical_interfaces():
 
 
 @pytest.mark.usefixtures("_neighbors")
+def test_the_host_does_not_route_into_the_subnet_of_the_bridge():
+    router = "10.173.0.100"
+    assert not pings("public", router)
+    sh("nft flush chain $(nft list tables | sed -n 's/^table //; /overlay_ovn_bridge_/p') inbound")
+    assert pings("public", router)
+    sh("nft -f /etc/overlay-ovn/bridges/*.nft")
+
+
+@pytest.mark.usefixtures("_neighbors")
 def test_a_later_vlan_counts_as_a_physical_interface():
     for place, parent, number in (("", "eth1", 1), ("-n public", "eth2", 2)):
         sh(f"ip {place} link add link {parent} name vlan7 up type vlan id 7; ip {place} address add 198.18.7.{number}/24 dev vlan7")

@@ -101,6 +101,7 @@ def test_instances_do_not_reach_the_metadata_service(lab, options, public, priva
     for address, port, kind in ((service, 53, TCP), (service, 53, UDP), (service, 123, UDP), (public + NEIGHBOR, 80, TCP)):
         assert seen_as(lab.instance, lab.public, address, port, kind)
     assert seen_as(None, lab.public, service, 80, TCP)
+    lab.deploy(**options, host_routing=True)
     assert seen_as(lab.public, lab.instance, inner + NEIGHBOR, 80, TCP, (service, 0)) == service
 
 
@@ -161,7 +162,42 @@ def test_the_host_does_not_route_between_its_physical_interfaces(lab, public, pr
         assert seen_as(space, None, public + HOST, 22, TCP) and seen_as(None, space, prefix + NEIGHBOR, 22, TCP)
     assert seen_as(None, None, public + HOST, 22, TCP)
     assert seen_as(lab.instance, lab.private, private + NEIGHBOR, 22, TCP) == private + HOST
-    assert seen_as(lab.public, lab.instance, inner + NEIGHBOR, 22, TCP)
+
+
+@FAMILIES
+def test_the_lan_does_not_route_into_a_nat_subnet(lab, public, private, inner):
+    def enters():
+        return [bool(seen_as(lab.public, lab.instance, inner + NEIGHBOR, 5000, kind)) for kind in (TCP, UDP)]
+
+    ip = "ip6" if ":" in public else "ip"
+    lab.deploy()
+    assert enters() == [False, False]
+    assert seen_as(None, lab.instance, inner + NEIGHBOR, 22, TCP) and seen_as(lab.instance, lab.public, public + NEIGHBOR, 22, TCP)
+    dnat = f"tcp dport 8080 dnat {ip} to {inner}{NEIGHBOR}"
+    sh(f"nft 'table inet own {{ chain in {{ type nat hook prerouting priority -100; {dnat}; }}; }}'")
+    with socket_in(lab.public, public, TCP) as client, socket_in(lab.instance, inner, TCP) as server:
+        server.bind((inner + NEIGHBOR, 8080))
+        server.listen()
+        assert client.connect_ex((public + HOST, 8080)) == 0
+    routes = {"ipv4_routes": ["10.9.0.2/31"], "ipv6_routes": ["fd42:9::2/127"]}
+    for options in (routes, {"host_routing": True}, {"ipv4_nat": False, "ipv6_nat": False}):
+        lab.deploy(**options)
+        assert enters() == [True, True], options
+
+
+def test_a_postponed_update_keeps_the_route_into_the_subnet(lab, monkeypatch):
+    """Release 2.0.0 had the other isolation rules."""
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(plan, "inbound_rules", lambda _bridge: ())
+        lab.deploy()
+    path = Names("UP0").file("json")
+    path.write_text(re.sub(r' *"inbound_filter": true,\n', "", path.read_text()))
+    monkeypatch.setenv(ACCEPT_FORMAT, LATER)
+    assert not lab.host.run("uplink", **uplink(**IPV6))["changed"]
+    assert seen_as(lab.public, lab.instance, "10.9.0.2", 5000)
+    monkeypatch.delenv(ACCEPT_FORMAT)
+    lab.deploy()
+    assert not seen_as(lab.public, lab.instance, "10.9.0.2", 5001)
 
 
 @FAMILIES
@@ -182,6 +218,7 @@ def test_other_software_keeps_forwarding(lab, namespaces, public, private, inner
             attach(guest, "vnet0", prefixes, bridge=link)
         address = prefixes[":" in public] + NEIGHBOR
         assert seen_as(guest, lab.private, private + NEIGHBOR, 22, TCP) == address and seen_as(lab.public, guest, address, 22, TCP)
+        assert seen_as(guest, lab.instance, inner + NEIGHBOR, 22, TCP) == address
 
     ip = "ip6" if ":" in public else "ip"
     sh(f"""nft 'table inet own {{
@@ -230,7 +267,7 @@ def test_a_host_of_an_earlier_release_is_reported_and_updated(lab, monkeypatch):
     lab.host.run("uplink", **uplink())
     record = {"ipv4": {"bridges": [], "original": {"all/accept_redirects": "1", "all/forwarding": "0"}, "uplinks": ["UP0"]}}
     names.file("json").with_name("forwarding.json").write_text(json.dumps(record, indent=2, sort_keys=True))
-    own = {key: value for key, value in json.loads(names.file("json").read_text()).items() if key != "isolated"}
+    own = {key: value for key, value in json.loads(names.file("json").read_text()).items() if value is not True}
     names.file("json").write_text(json.dumps(own, indent=2, sort_keys=True))
     rule = 'ip saddr 10.9.0.0/24 ip daddr != 10.9.0.0/24 oifname != "br0" masquerade'
     names.file("nft").write_text(
@@ -260,7 +297,7 @@ def test_postponing_the_update_opens_no_current_bridge(lab, monkeypatch):
 def test_damaged_rules_are_repaired_and_a_listing_can_be_restored(lab):
     table, options = Names("UP0").table, {**uplink(**IPV6), "bgp_peer_addresses": ["198.18.0.79", "fd42:18::79"]}
     lab.host.run("uplink", **options)
-    for chain in ("forward", "translated", "physical"):
+    for chain in ("forward", "translated", "physical", "inbound"):
         sh(f"nft flush chain inet {table.name} {chain}")
         lab.host.four_steps("uplink", **options)
     listing = table.listing()

@@ -39,3 +39,19 @@ def test_a_managed_bridge_blocks_the_metadata_service(site: Site, monkeypatch: p
 
     site.networks(wait="sb", uplinks=[{**bridge, "host_metadata": True}])
     assert [each["met"] for each in site.expect(request, forbid("client", METADATA, 80))["expectations"]] == [True, False]
+
+
+def test_the_outside_reaches_a_nat_bridge_only_through_published_ports(site: Site) -> None:
+    bridge = {**BRIDGE, "ipv4_nat": True}
+    networks = [{**SITE["networks"][0], "volatile_network_ipv4_address": "10.9.0.100"}]
+    private = {**forward("81"), "host": None, "listen_address": "10.9.0.100"}
+    nics = [{"network": "net1", "instance": "www1"}]
+    site.networks(wait="sb", uplinks=[bridge], networks=networks, network_nics=nics, network_forwards=[forward(), private])
+    request = {"from": "outside", "to": "10.9.0.100", "port": 81}
+    result = site.expect({**request, "to": "198.18.0.11", "port": 80}, {**request, "from": "10.9.0.1"}, forbid("outside", "10.9.0.100", 81))
+    assert "failed" not in result, result["msg"]
+    (unmet,) = site.expect(request)["expectations"]
+    assert not unmet["met"] and "host_routing: true" in unmet["connections"][0]["remedy"]
+
+    site.networks(wait="sb", uplinks=[{**bridge, "host_routing": True}])
+    assert site.expect(request)["expectations"][0]["met"]

@@ -29,7 +29,7 @@ from ..links.steps import delete_step, set_steps, sysctl_steps
 from .conflicts import name_in_use
 from .dnsmasq import configuration, dnsmasq_steps
 from .firewall.docker import docker_steps
-from .firewall.isolation import isolation_rules
+from .firewall.isolation import inbound_rules, isolation_rules
 from .firewall.tables import nftables_steps, ruleset
 from .firewall.underlay import bridge_steps
 from .forwarding import DOCKER_WILL_DROP, former_routing, forwarding_steps
@@ -79,7 +79,7 @@ def expected_link(links: Links, bridge: Bridge) -> Link:
 def plan_bridge(links: Links, bridge: Bridge, userspace: bool, postpones_update: bool = False) -> BridgePlan:
     """Return the plan that creates or repairs a bridge. `userspace` says whether Open vSwitch uses the netdev datapath.
 
-    With `postpones_update`, a bridge that an earlier release created without the isolation rules does not get them.
+    With `postpones_update`, a bridge that an earlier release created does not get the isolation rules that it lacks.
     """
     names, settings, link = bridge.names, bridge.settings, links.get(bridge.name)
     if link and not settings.is_ovs and not _is_own(link, names):
@@ -87,11 +87,11 @@ def plan_bridge(links: Links, bridge: Bridge, userspace: bool, postpones_update:
     record = read_record(names.file("json"))
     applied, desired = IpConfig.from_record(record), bridge.ip_config
     identity = {"uplink": names.uplink, "name": bridge.name, "is_ovs": settings.is_ovs}
-    if record and postpones_update and not record.get("isolated"):
-        rules = ruleset(bridge, ())
-    else:
-        rules = ruleset(bridge, isolation_rules(bridge, former_routing(links, bridge.routed_versions)))
-        identity["isolated"] = True
+    # The groups of rules, by the key that records their installation.
+    filters = {"isolated": isolation_rules(bridge, former_routing(links, bridge.routed_versions)), "inbound_filter": inbound_rules(bridge)}
+    installed = [key for key in filters if record.get(key)] if record and postpones_update else list(filters)
+    rules = ruleset(bridge, (rule for key in installed for rule in filters[key]))
+    identity.update(dict.fromkeys(installed, True))
     recording = record_steps(names.file("json"), {**identity, **desired.to_record()})
     setup = _setup_actions(bridge, userspace)
     current = read_ip_config(links, link, with_routes=bool(applied.routes or desired.routes)) if link else IpConfig()

@@ -81,6 +81,12 @@ class ManagedBridge:
     blocked_metadata: tuple[Prefix, ...]
     host_routing: bool
 
+    @property
+    def closed_subnets(self) -> dict[int, Prefix]:
+        """The subnets into which the host does not route from its physical interfaces, by IP version."""
+        families = {} if self.host_routing else self.families
+        return {version: family.address.network for version, family in families.items() if family.nat and family.routing}
+
 
 def read_managed_bridge(reading: Reading, addresses: Mapping[int, Interface | None]) -> ManagedBridge | None:
     """Return the bridge of an uplink, or None if the uplink has no managed bridge. Validation errors are added to `reading`."""

@@ -27,7 +27,7 @@ from .forged_sources import guarded_sources, overridden_custom_rules
 from .guest_routes import changed_guest_routes, overridden_default_routes
 from .layout import new_cold_standbys, newly_shared_switches
 from .log_limits import limited_logs
-from .managed_bridges import closed_bridge_paths
+from .managed_bridges import closed_bridge_paths, closed_bridge_subnets
 from .proxy_method import replaced_arp_proxy
 from .translated_routes import newly_translated_routes
 from .update import Update
@@ -57,7 +57,7 @@ CHANGED_DEFAULTS: dict[int, tuple[Callable[[Update], Iterator[str]], ...]] = {
         newly_shared_switches,
         replaced_arp_proxy,
     ),
-    9: (overridden_default_routes, limited_logs),
+    9: (overridden_default_routes, limited_logs, closed_bridge_subnets),
 }
 
 

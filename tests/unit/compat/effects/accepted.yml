@@ -18,6 +18,9 @@
       - 'added row Meter\[overlay-log-'
       - 'added row Meter_Band\[.*in=Meter\[overlay-log-'
       - 'row ACL\[.* gained meter=overlay-log-'
+  - corrects: LAN machines could route into the NAT subnet of a managed bridge.
+    differences:
+      - '^update: \S+ /etc/overlay-ovn/bridges/(?!published)\S+\.nft gained '
 
 2.0.0:
   - corrects: The networks of earlier releases need the format update, so a verification finds changes, and status names them.

@@ -49,9 +49,24 @@ def _identity_rules(bridge: Bridge, version: int) -> Iterator[tuple[str, str]]:
             yield "translated", f"{outbound} ct status snat {ip} daddr {_set(peers)} tcp {side} {BGP_PORT} drop"
 
 
+def inbound_rules(bridge: Bridge) -> Iterator[tuple[str, str]]:
+    """Yield the rules that drop connections from physical interfaces to the bridge's NAT subnets, except for ipv4_routes and ipv6_routes.
+
+    Published ports are translated, and the host's containers and VPN clients arrive on other interfaces or with IPsec.
+    """
+    exemptions = ["ct state established,related", "ct status dnat", f"meta iifkind != {_physical_kinds()}", "meta ipsec exists"]
+    for version, subnet in bridge.settings.closed_subnets.items():
+        ip = "ip" if version == 4 else "ip6"
+        yield "forward", f'iifname != "{bridge.name}" oifname "{bridge.name}" {ip} daddr {subnet} jump inbound'
+        exemptions += [f"{ip} daddr {route}" for route in bridge.uplink.sides[version].routes if route.overlaps(subnet)]
+    if bridge.settings.closed_subnets:
+        yield from (("inbound", f"{match} return") for match in exemptions)
+        yield "inbound", "counter drop"
+
+
 def _routing_rules(routed_before: Mapping[int, Iterable[str]]) -> Iterator[tuple[str, str]]:
     """Drop what the host routes between physical interfaces without NAT or IPsec."""
-    kinds = _set(f'"{kind}"' for kind in PHYSICAL_KINDS)
+    kinds = _physical_kinds()
     exemptions = [
         f"meta iifkind != {kinds}",
         f"meta oifkind != {kinds}",
@@ -69,6 +84,10 @@ def _routing_rules(routed_before: Mapping[int, Iterable[str]]) -> Iterator[tuple
     yield "physical", f"ct status & confirmed == 0 ct label set {NEEDS_NAT} return"
     yield "physical", "counter drop"
     yield "translated", f"ct label {NEEDS_NAT} ct status & (snat | dnat) == 0 counter drop"
+
+
+def _physical_kinds() -> str:
+    return _set(f'"{kind}"' for kind in PHYSICAL_KINDS)
 
 
 def _set(elements: Iterable[object]) -> str:
