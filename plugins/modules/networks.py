@@ -310,6 +310,9 @@ options:
         description: The list of addresses of each host.
         type: dict
         required: true
+      tunnels:
+        description: The list of tunnel addresses of each chassis, which the NICs of provider networks cannot use.
+        type: dict
       complete:
         description: The hosts whose stored addresses are replaced. Those of the others are extended.
         type: list

@@ -112,6 +112,8 @@ UNDERLAY_MARK = "overlay_underlay"
 GATEWAYS_MARK = "overlay_gateways_"
 # The addresses that no resource may take, by host, as JSON.
 HOSTS_MARK = "overlay_host_addresses"
+# The tunnel addresses of the chassis, in the same form.
+TUNNELS_MARK = "overlay_tunnel_addresses"
 
 # Set when all stored resources have USES_MARK, which older rows lack until rewritten. The value is the version of the required keys.
 MARKED = ("overlay_memory", "2")

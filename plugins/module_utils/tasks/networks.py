@@ -76,6 +76,7 @@ ARGUMENTS = merge(
         }},
         "site_addresses": {"type": "dict", "options": {
             "hosts": {"type": "dict", "required": True},
+            "tunnels": {"type": "dict"},
             "complete": {"type": "list", "elements": "str"},
         }},
         "rollback_since": {"type": "bool", "default": False},
@@ -306,7 +307,8 @@ def _site_update(params: dict) -> SiteUpdate:
         raise InvalidInput([Fault("site_gateways", "each value of witnesses must be a list of transport zones, such as [].")]) from None
     attached = {each["uplink"]: each.get("attached") or () for each in uplinks}
     by_host = _by_host("site_addresses.hosts", addresses["hosts"]) if addresses else None
-    return SiteUpdate(gateways, attached, by_host, addresses.get("complete") or ())
+    tunnels = None if addresses.get("tunnels") is None else _by_host("site_addresses.tunnels", addresses["tunnels"])
+    return SiteUpdate(gateways, attached, by_host, addresses.get("complete") or (), tunnels)
 
 
 def _by_host(path: str, given: dict | None) -> dict[str, list]:

@@ -37,25 +37,29 @@ class OwnAddresses(RoleSettings):
     @cached_property
     def declared(self) -> dict[str, set[Address]]:
         """The connection, tunnel and database addresses. Without facts, DNS and the registered chassis complete the inventory."""
-        tunnels = {
-            each["name"]: [tunnel.split()[-1] for tunnel in each["tunnels"]] for each in self.site.stored.networks.get("chassis", ())
-        }
         found, names = {}, {}
         for host, gathered in self.gathered.items():
             variables = self.site.hostvars[host]
-            connection, encap = str(reached_by(host, variables)), told(variables, "ovn_encap_ip", "")
-            found[host] = _usable(
-                [connection, told(variables, "ovn_central_address"), *(encap if isinstance(encap, list) else str(encap).split(","))]
-            )
-            if not gathered:
-                found[host] |= _usable(tunnels.get(system_id(host, variables), ()))
-                # For other connections, such as podman, the name is not a DNS name.
-                if not ADDRESS.fullmatch(connection) and str(told(variables, "ansible_connection", "ssh")).endswith(
-                    ("ssh", "paramiko", "smart")
-                ):
-                    names[host] = connection
+            connection = str(reached_by(host, variables))
+            found[host] = _usable([connection, told(variables, "ovn_central_address")]) | self._named_tunnels(host)
+            # For other connections, such as podman, the name is not a DNS name.
+            uses_ssh = str(told(variables, "ansible_connection", "ssh")).endswith(("ssh", "paramiko", "smart"))
+            if uses_ssh and not gathered and not ADDRESS.fullmatch(connection):
+                names[host] = connection
         resolved = _resolved(names.values())
         return {host: own | _usable(resolved[names[host]] if host in names else ()) for host, own in found.items()}
+
+    def _named_tunnels(self, host: str) -> set[Address]:
+        """Return the addresses in ovn_encap_ip, and without facts also those with which the chassis is registered."""
+        variables = self.site.hostvars[host]
+        encap = told(variables, "ovn_encap_ip", "")
+        registered = () if self.gathered[host] else self._registered.get(system_id(host, variables), ())
+        return _usable([*(encap if isinstance(encap, list) else str(encap).split(",")), *registered])
+
+    @cached_property
+    def _registered(self) -> dict[str, list[str]]:
+        chassis = self.site.stored.networks.get("chassis", ())
+        return {each["name"]: [tunnel.split()[-1] for tunnel in each["tunnels"]] for each in chassis}
 
     @cached_property
     def argument(self) -> dict[str, list[str]]:
@@ -82,7 +86,11 @@ class OwnAddresses(RoleSettings):
         for host, own in self._of_ovn_hosts.items():
             on_uplinks = {each for each in self._on_uplinks.get(host, ()) if each.version == 4}
             hosts[host] = sorted(map(str, own | on_uplinks))
-        return {"hosts": hosts, "complete": [host for host in hosts if self.gathered[host]]}
+        tunnels = {
+            host: sorted(map(str, self._named_tunnels(host) | _usable(tunnel_addresses(host, self.site.hostvars[host]))))
+            for host in self.site.hosts.chassis
+        }
+        return {"hosts": hosts, "tunnels": tunnels, "complete": [host for host in hosts if self.gathered[host]]}
 
     @cached_property
     def _of_ovn_hosts(self) -> dict[str, set[Address]]:

@@ -11,7 +11,6 @@ from typing import Any
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
-from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import ACCEPT_FORMAT
 
 from ...support.servers import Server
 from ..document.conftest import Site
@@ -38,11 +37,14 @@ def names_in(site: Site, network: str) -> dict[str, str]:
     return {name: answer.split()[0] for uuid in own for name, answer in rows[uuid]["records"].items()}
 
 
-def test_the_same_input_needs_no_confirmation(release: Release, site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.delenv(ACCEPT_FORMAT)
+def test_the_same_input_lists_only_the_changes_since_its_release(release: Release, site: Site) -> None:
     assert site.info()["older_networks"]
-    result = site.apply(release.facts["document"], origin="inventory", underlay=release.facts["format_11"]["underlay"])
-    assert "format_changes" not in result and site.info()["older_networks"] == []
+    options = {"origin": "inventory", "underlay": release.facts["format_11"]["underlay"]}
+    lines = site.apply(release.facts["document"], check=True, **options)["format_changes"]
+    remedies = ["log_rate_limit", "host_routing: true", "port_security: false"]
+    assert len(lines) == len(remedies) and all(f"set {remedy}" in line for remedy, line in zip(remedies, lines)), lines
+    site.apply(release.facts["document"], **options)
+    assert site.info()["older_networks"] == []
 
 
 def test_a_peer_keeps_the_recorded_names_and_learns_a_new_one(site: Site) -> None:

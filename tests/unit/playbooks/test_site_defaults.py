@@ -42,3 +42,18 @@ def test_an_unreachable_dns_server_does_not_stop_an_undo(cloud: Cloud) -> None:
     cloud.variables.update(ovn_dns_group="others", ovn_dns_zones=[], scale_lost={"ns": ""})
     run = cloud.play("undo.yml", "-e", "ovn_undo=last", "-e", "ovn_undo_confirm=true")
     assert run.status == 0 and "DNS zones of ns may be outdated" in run.text, run.text
+
+
+def test_the_provider_network_of_a_module_follows_the_chassis(cloud: Cloud) -> None:
+    def guarded() -> set[str]:
+        sets = site.rows("Address_Set")["Address_Set"].values()
+        return {address for row in sets if row["name"].startswith("tunnel_guard_") for address in row["addresses"]}
+
+    site = Site(cloud.northbound)
+    assert cloud.play("site.yml").status == 0
+    site.apply({"networks": [{"name": "lan", "provider": "UPLINK"}]})
+    assert guarded() == {f"198.18.4.{number}" for number in (1, 2, 3)}
+    cloud.hosts.append("h3")
+    cloud.variables["scale_converged"].append("h3")
+    run = cloud.play("site.yml")
+    assert run.status == 0 and guarded() == {f"198.18.4.{number}" for number in (1, 2, 3, 4)}, run.text

@@ -89,7 +89,7 @@ from .other_origins import change_fault, deletion_fault, kept_origin_warnings, o
 from .parse_cache import ParseCache
 from .renaming import OPTION as RENAMED_FROM
 from .renaming import default_base, names_to_change, renamed
-from .site_defaults import SiteUpdate, add_site_gateways, site_hosts
+from .site_defaults import SiteUpdate, add_site_gateways, renumbered_rows, site_hosts
 from .takeover import take_over
 from .traffic_warnings import traffic_warnings
 from .unintended import check_unintended
@@ -298,12 +298,14 @@ class _Compiler:
             rows, scopes = self._rows(document, former, touched)
             rows += self._told_rows(document, former, touched)
             rows += self._drain_rows(document)
+            renumbered = renumbered_rows(document, {*touched, *formats.marked})
+            rows += [row for address, own in renumbered.items() for row in _owned_by(own, self.homes[address][0].owner)]
             rows += [*underlay_rows(self.change.underlay, self.observed), *self.site_rows]
             self.looks.require()
         guards = Guards(document, former, self.homes, touched, self.looks).all() + self._pools() + origin_guards(self.orphans, self.homes)
         self.looks.require()
         want = Want(self._adopted(rows), scopes, guards=list(dict.fromkeys(guards + self.address_guards)), closed=True)
-        want.co_owners = frozenset(owner for address in self.converted if (owner := self.homes[address][0].owner))
+        want.co_owners = frozenset(owner for address in (*self.converted, *renumbered) if (owner := self.homes[address][0].owner))
         effective = {address: self._effective(address, document, former) for address in self.given}
         self._check_origins(effective, document)
         want.entries = entry_changes(effective, self.removed, self.homes)
@@ -650,7 +652,7 @@ class _Compiler:
         networks = Entries("networks", self.looks, by_name=True)
         document = Document(entries, observed=self.observed, networks=networks, looks=self.looks, references_of=references_of,
                             inside=INSIDE, force=self.change.force, hosts=self.hosts,
-                            reserved_ranges=self.change.reserved_ranges)
+                            tunnel_addresses=self.change.site.tunnel_addresses(self.observed), reserved_ranges=self.change.reserved_ranges)
         for (name,), settings in dict.items(entries["networks"]):
             document.networks[name] = Network(settings, present_addresses(settings, self.observed), self._members(settings))
         return document

@@ -12,12 +12,14 @@ from ipaddress import ip_address
 
 from ...model import northbound as nb
 from ...model.edits import Merge
-from ...model.marks import HOSTS_MARK
+from ...model.marks import HOSTS_MARK, TUNNELS_MARK
 from ...model.rows import Row, row
 from ..base.addresses import Address
 from ..base.host_addresses import HostAddresses
+from ..base.uses import Address as ResourceAddress
 from ..gateway.selection import needs_gateways, with_gateways, with_reserves
 from ..listener.published import publishing_hosts
+from ..nic.tunnel_guard import tunnel_guard_rows
 from ..state.document import Document, Network, Observed
 from ..state.evacuation import Left, note_row
 from ..state.site_gateways import SiteGateways
@@ -33,10 +35,19 @@ class SiteUpdate:
     # The addresses by host, and the hosts that have no others.
     addresses: Mapping[str, Collection[Address]] | None = None
     complete: Collection[str] = ()
+    tunnels: Mapping[str, Collection[Address]] | None = None
 
     def rows(self, observed: Observed) -> list[Row]:
         """Return the changes to the stored values."""
-        return [*self._gateway_rows(observed), *self._address_rows(observed)] if observed.notes else []
+        if not observed.notes:
+            return []
+        addresses = self._address_rows(HOSTS_MARK, self.addresses, observed)
+        return [*self._gateway_rows(observed), *addresses, *self._address_rows(TUNNELS_MARK, self.tunnels, observed)]
+
+    def tunnel_addresses(self, observed: Observed) -> frozenset[Address]:
+        """Return the tunnel addresses that are stored after this update."""
+        by_host = self._merged(self.tunnels, _stored_addresses(TUNNELS_MARK, observed)) if observed.notes else {}
+        return frozenset(address for own in by_host.values() for address in own)
 
     def _gateway_rows(self, observed: Observed) -> list[Row]:
         rows = []
@@ -48,31 +59,42 @@ class SiteUpdate:
                 rows.append(wanted.row(uplink))
         return rows
 
-    def _address_rows(self, observed: Observed) -> list[Row]:
-        if self.addresses is None:
-            return []
-        stored = _stored_addresses(observed)
+    def _merged(self, given: Mapping[str, Collection[Address]] | None, stored: dict[str, set[Address]]) -> dict[str, set[Address]]:
         kept = {host: own for host, own in stored.items() if host not in self.complete}
-        wanted = {host: {*own, *kept.get(host, ())} for host, own in self.addresses.items()}
+        return stored if given is None else {host: {*own, *kept.get(host, ())} for host, own in given.items()}
+
+    def _address_rows(self, mark: str, given: Mapping[str, Collection[Address]] | None, observed: Observed) -> list[Row]:
+        if given is None:
+            return []
+        stored = _stored_addresses(mark, observed)
+        wanted = self._merged(given, stored)
         if wanted == stored:
             return []
         text = json.dumps({host: sorted(map(str, own)) for host, own in wanted.items()}, sort_keys=True, separators=(",", ":"))
-        return [row(nb.NB_GLOBAL, (), {"external_ids": Merge({HOSTS_MARK: text})})]
+        return [row(nb.NB_GLOBAL, (), {"external_ids": Merge({mark: text})})]
 
 
 def site_hosts(observed: Observed, *, is_protected: bool) -> HostAddresses:
     """Return the stored addresses of the hosts."""
-    addresses = _stored_addresses(observed)
+    addresses = _stored_addresses(HOSTS_MARK, observed)
     return HostAddresses(addresses, addresses if is_protected else None)
 
 
-def _stored_addresses(observed: Observed) -> dict[str, set[Address]]:
+def _stored_addresses(mark: str, observed: Observed) -> dict[str, set[Address]]:
     """Return nothing if a manual edit has made the value unreadable."""
     try:
-        stored = json.loads(dict(observed.notes.marks)[HOSTS_MARK]) if observed.notes else {}
+        stored = json.loads(dict(observed.notes.marks)[mark]) if observed.notes else {}
         return {host: set(map(ip_address, texts)) for host, texts in stored.items()}
     except (AttributeError, KeyError, TypeError, ValueError):
         return {}
+
+
+def renumbered_rows(document: Document, skipped: Collection[ResourceAddress]) -> dict[ResourceAddress, list[Row]]:
+    """Return the rows that a change of the tunnel addresses affects, by network. Nothing else of these networks is validated or written."""
+    if document.tunnel_addresses == SiteUpdate().tunnel_addresses(document.observed):
+        return {}
+    providers = {("networks", (name,)): each.settings for name, each in document.networks.items() if each.settings.provider}
+    return {address: tunnel_guard_rows(settings, document) for address, settings in providers.items() if address not in skipped}
 
 
 def add_site_gateways(names: Collection[str], document: Document, inferred: Mapping[str, SiteGateways]) -> list[Row]:

@@ -17,6 +17,7 @@ from ..listener.kinds import LISTENERS
 from ..listener.peers import listeners_in
 from ..listener.uplink_use import provider_networks
 from ..nic.guest_routes import route_dependents
+from ..nic.tunnel_guard import tunnel_address_guards
 from ..state import peer
 from ..state.document import Document
 from ..state.kind import Kind, acls_of, by_name, is_same
@@ -110,7 +111,8 @@ def _published_by_nics(settings: Settings, document: Document) -> list[tuple]:
 
 
 def _network_guards(settings: Settings, document: Document) -> list[Guard]:
-    return [*outer_guards(document.networks[settings.name], document), *gateway_guards(settings, document.observed)]
+    guards = [*outer_guards(document.networks[settings.name], document), *gateway_guards(settings, document.observed)]
+    return [*guards, *tunnel_address_guards(settings.name, document)]
 
 
 UPLINKS = Kind(

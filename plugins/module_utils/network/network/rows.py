@@ -37,6 +37,7 @@ from ..nic.resolvers import resolver_rows
 from ..nic.route_nat import route_nat_rows
 from ..nic.shared_addresses import shared_addresses
 from ..nic.source_guard import source_guard_rows
+from ..nic.tunnel_guard import tunnel_guard_rows
 from ..nic.unfiltered import unfiltered_rows
 from ..state.document import Document, Network, Observed
 from ..state.nic_addressing import addressing
@@ -81,6 +82,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *dns_bypass_rows(settings, document),
         Row(refs.internal_switch, {"external_ids": Merge({IRREGULAR_NAMES_MARK: "true" if has_irregular_names(settings, document) else None})}),
         *unfiltered_rows(network, document),
+        *tunnel_guard_rows(settings, document),
         *meter_rows(settings, document, network_marks(settings.names)),
         *binding_absent_rows(former, settings),
         *own_switch_absent(settings, former),

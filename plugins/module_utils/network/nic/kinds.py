@@ -34,6 +34,7 @@ from .read import network_around, read_nic
 from .resolvers import diverted_servers
 from .route_nat import translated_routes
 from .rows import nic_absent, nic_rows, nic_scopes
+from .tunnel_guard import tunnel_address_guards
 
 
 def _nic(options: dict) -> tuple:
@@ -202,6 +203,7 @@ NICS = Kind(
     rows=nic_rows,
     scopes=nic_scopes,
     absent=nic_absent,
+    guards=lambda nic, document: tunnel_address_guards(nic.network, document),
     followers=_of_nic,
     networks=its_network,
     neighbours=tuple(LISTENERS),

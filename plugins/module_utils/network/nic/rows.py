@@ -34,6 +34,7 @@ from .provider import exclusive_options, has_migrated, tunnel_error_rows
 from .publish import may_be_translated, publication_rows, withdrawal_rows
 from .routes import route_rows, source_rows
 from .source_guard import guarded_nic_rows
+from .tunnel_guard import tunnel_guard_member_rows
 from .unfiltered import unfiltered_rows
 
 UNLIMITED = Bandwidth()
@@ -55,6 +56,7 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
         *guarded_nic_rows(nic, document),
         *dns_bypass_member_rows(nic, document),
         *unfiltered_rows(network, document),
+        *tunnel_guard_member_rows(nic, document),
         *tunnel_error_rows(nic, document),
         *route_rows(here, refs),
         *source_rows(here.prefixes, _left(before, here.prefixes, document), refs),

@@ -207,6 +207,8 @@ class Document:
     # Warnings about the effects of valid input. The option strict does not turn them into errors.
     notices: list[str] = field(default_factory=list)
     hosts: HostAddresses = NO_HOSTS
+    # The tunnel addresses of the chassis, as the site playbook stores them.
+    tunnel_addresses: frozenset[IpAddress] = frozenset()
     # By network, the blocks from which a NIC gets an automatic address only if no other is free.
     reserved_ranges: dict[str, list[IPv4Network]] = field(default_factory=dict)
     # The network and instance of each NIC that the task lists as absent. Targets may keep naming it, even on a new site.

@@ -30,6 +30,7 @@ from .log_limits import limited_logs
 from .managed_bridges import closed_bridge_paths, closed_bridge_subnets
 from .proxy_method import replaced_arp_proxy
 from .translated_routes import newly_translated_routes
+from .tunnel_addresses import closed_tunnel_addresses
 from .update import Update
 
 # The functions by the format that changed their defaults.
@@ -57,7 +58,7 @@ CHANGED_DEFAULTS: dict[int, tuple[Callable[[Update], Iterator[str]], ...]] = {
         newly_shared_switches,
         replaced_arp_proxy,
     ),
-    9: (overridden_default_routes, limited_logs, closed_bridge_subnets),
+    9: (overridden_default_routes, limited_logs, closed_bridge_subnets, closed_tunnel_addresses),
 }
 
 

@@ -18,6 +18,12 @@
       - 'added row Meter\[overlay-log-'
       - 'added row Meter_Band\[.*in=Meter\[overlay-log-'
       - 'row ACL\[.* gained meter=overlay-log-'
+  - corrects: A provider NIC could send packets into any network, with the tunnel address of a chassis.
+    differences:
+      - 'row NB_Global\S* gained external_ids\.overlay_tunnel_addresses='
+      - 'added row (Port_Group|Address_Set)\[tunnel_guard_'
+      - 'gained in=Port_Group\[tunnel_guard_'
+      - 'added row ACL\[from-lport (1|32767) inport == @tunnel_guard_'
   - corrects: LAN machines could route into the NAT subnet of a managed bridge.
     differences:
       - '^update: \S+ /etc/overlay-ovn/bridges/(?!published)\S+\.nft gained '

@@ -69,6 +69,8 @@ def test_sources_of_addresses(lookups):
             "container": [],
         }
     assert lookups == ["alias", "named.test"]
+    tunnels = OwnAddresses(inventory.site()).stored["tunnels"]
+    assert (tunnels["literal"], tunnels["alias"]) == (["198.18.0.3", "fd42::3"], ["198.18.0.6"])
 
 
 @pytest.mark.parametrize(("connection", "count"), [("198.18.7.1", 0), ("198.18.0.1", 1)])
