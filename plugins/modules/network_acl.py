@@ -21,7 +21,7 @@ notes:
   - B(Default actions.) A NIC has a default action for each direction, set by C(security_acls_default_ingress_action) and
     C(security_acls_default_egress_action) on the NIC, or else on its network. If neither sets it, the action is V(reject) for a NIC with an
     ACL, and V(allow) for a NIC without one.
-  - B(Empty values.) An omitted source, destination or port matches everything. An empty string, an empty list and a null are errors.
+  - B(Empty values.) An omitted condition of a rule matches everything. An empty string, an empty list and a null are errors.
     To match nobody, disable the rule, or reference an address set, which may be empty.
   - B(Precedence.) Among the matching rules, V(drop) wins over V(reject), and V(reject) wins over V(allow) and V(allow-stateless). The rules of
     an ACL with O(flavor=incus) are reversed for a NIC whose default action in their direction is V(allow). The full order, highest first, is
@@ -157,13 +157,14 @@ options:
         elements: str
       protocol:
         description:
-          - The protocol that the rule matches. If omitted, the rule matches any protocol.
+          - The protocol that the rule matches. If omitted, the rule matches any protocol. Only a disabled rule can have V("").
         type: str
         choices:
           - icmp4
           - icmp6
           - tcp
           - udp
+          - ""
       source_port:
         description:
           - The source ports and port ranges that the rule matches, such as V(443) or V(8000-8010).
@@ -245,13 +246,14 @@ options:
         elements: str
       protocol:
         description:
-          - The protocol that the rule matches. If omitted, the rule matches any protocol.
+          - The protocol that the rule matches. If omitted, the rule matches any protocol. Only a disabled rule can have V("").
         type: str
         choices:
           - icmp4
           - icmp6
           - tcp
           - udp
+          - ""
       source_port:
         description:
           - The source ports and port ranges that the rule matches, such as V(443) or V(8000-8010).

@@ -22,6 +22,7 @@ from ansible.module_utils.common.validation import check_type_bool, check_type_d
 
 from ..errors import Fault, InvalidInput, path_to
 from ..model.spelling import canonical_choice, canonical_mac, fold, similar_options
+from ..model.values import EMPTY_NUMBER
 from ..model.vlans import TRUNK_REMEDY
 from .lxd_keys import convert_values, is_read_only, unsupported_error
 
@@ -89,8 +90,8 @@ class Normalizer:
         result: dict[str, Any] = {}
         for name, value in given.items():
             option = spec.get(name, {"type": "raw"})
-            if _is_empty_condition(spec, option, value):
-                result[name] = []
+            if _is_empty_condition(spec, name, value):
+                result[name] = {"list": [], "int": EMPTY_NUMBER, "str": ""}[option["type"]]
             elif not _is_unset(name, option, value, resource):
                 result[name] = self.value(name, option, value, path_to(path, name), resource)
         self._deleting = was_deleting
@@ -289,9 +290,9 @@ def _pool_member(item: Any) -> Any:
     return {"name": item} if is_name else item
 
 
-def _is_empty_condition(spec: Spec, option: Spec, value: Any) -> bool:
-    """Return whether an ACL rule's address or port list is null or blank. Omitting it would match everything, whereas [] is rejected."""
-    is_condition = "icmp_code" in spec and option.get("type") == "list"
+def _is_empty_condition(spec: Spec, name: str, value: Any) -> bool:
+    """Return whether a condition of an ACL rule is null or blank. The compiler rejects it, so that a deletion or an undo still works."""
+    is_condition = "icmp_code" in spec and name in spec and name not in ("action", "state", "description")
     return is_condition and (value is None or isinstance(value, str) and not value.strip())
 
 

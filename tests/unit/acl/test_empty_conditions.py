@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""An address or port condition that evaluates to nothing is an error, except in stored ACLs."""
+"""A condition of a rule that evaluates to nothing is an error, except in stored ACLs."""
 
 from __future__ import annotations
 
@@ -45,14 +45,32 @@ def rejected(**variables: Any) -> list[str]:
 @pytest.mark.parametrize("option", CONDITIONS)
 def test_an_empty_value_is_rejected_unless_the_rule_is_disabled(northbound: Server, option: str) -> None:
     site = Site(northbound)
-    for value in (None, "", " ", [], [""], ",", [" ", ""]):
+    empty_lists = () if option.startswith(("protocol", "icmp")) else ([], [""], ",", [" ", ""])
+    for value in (None, "", " ", *empty_lists):
         with pytest.raises(InvalidInput) as error:
             site.apply({"network_acls": [acl(**{option: value})]})
         assert [fault.path for fault in error.value.faults] == [f"network_acls[0].ingress[0].{option}"]
     with pytest.raises(InvalidInput, match=rf"egress\[0\]\.{option}"):
-        site.apply({"network_acls": [{"name": "ssh", "egress": acl(**{option: []}, action="drop")["ingress"]}]})
+        site.apply({"network_acls": [{"name": "ssh", "egress": acl(**{option: ""}, action="drop")["ingress"]}]})
     assert not any(site.rows().values())
-    assert site.apply({"network_acls": [acl(**{option: []}, state="disabled")]})["changed"]
+    assert site.apply({"network_acls": [acl(**{option: ""}, state="disabled")]})["changed"]
+    assert option not in site.info()["document"]["network_acls"][0]["ingress"][0]
+
+
+@pytest.mark.parametrize("option", CONDITIONS)
+def test_a_deployed_rule_blocks_neither_a_recovery_nor_a_deletion(northbound: Server, option: str) -> None:
+    """Earlier releases stored such a rule without the option."""
+    site, rule = Site(northbound), {"action": "allow"}
+    listed = {"name": "any", "ingress": [{**rule, option: ""}]}
+    with pytest.raises(InvalidInput):
+        site.apply({"network_acls": [listed]}, accept_deployed=True)
+    for deletion in ({"network_acls": [listed], "state": "absent"}, {"network_acls": [{**listed, "state": "absent"}]}):
+        site.apply({"network_acls": [{"name": "any", "ingress": [rule]}]})
+        with pytest.raises(InvalidInput):
+            site.apply({"network_acls": [listed]})
+        recovery = site.apply({"network_acls": [listed]}, accept_deployed=True)
+        assert not recovery["changed"] and f"ingress[0].{option}" in str(recovery["warnings"])
+        assert site.apply({"network_acls": deletion.pop("network_acls")}, **deletion)["changed"] and not any(site.rows().values())
 
 
 def test_a_stored_empty_list_blocks_neither_other_tasks_nor_a_rollback(
@@ -60,7 +78,7 @@ def test_a_stored_empty_list_blocks_neither_other_tasks_nor_a_rollback(
 ) -> None:
     site = Site(northbound)
     with monkeypatch.context() as earlier_release:
-        earlier_release.setattr(compiler, "empty_conditions", lambda _acl: ())
+        earlier_release.setattr(compiler, "drop_empty_conditions", lambda _acl, **_options: ())
         site.apply({"networks": [network(network="none", security_acls=["ssh"])], "network_acls": [acl(source=[])]})
     assert site.apply({"network_nics": [nic("c1", 11)]})["changed"]
     before = site.info()["document"]
@@ -80,6 +98,12 @@ def test_the_validate_playbook_rejects_an_empty_condition(source: Any, is_valid:
     assert rejected(admins=[], team_acls=acls, ovn_network_acls=listed) == ([] if is_valid else ["ovn_network_acls[0].ingress[0].source"])
 
 
+@pytest.mark.parametrize("option", ["protocol", "icmp_type", "icmp_code"])
+def test_the_validate_playbook_rejects_a_blank_template_for_a_single_value(option: str) -> None:
+    acls = [acl(**{"protocol": "icmp4", option: trusted(JOINED)})]
+    assert rejected(admins=[], ovn_network_acls=acls) == [f"ovn_network_acls[0].ingress[0].{option}"]
+
+
 def test_an_empty_condition_is_rejected_wherever_it_comes_from(northbound: Server, tmp_path: Path) -> None:
     connection = {"nb_connection": northbound.endpoint}
     template = tmp_path / "acls.j2"
@@ -91,6 +115,7 @@ def test_an_empty_condition_is_rejected_wherever_it_comes_from(northbound: Serve
     ]
     invalid: list[dict[str, Any]] = [
         *({"overlay.ovn.network_acl": {**acl(source=each), **connection}} for each in (JOINED, "", None)),
+        *({"overlay.ovn.network_acl": {**acl(**{each: JOINED}), **connection}} for each in ("protocol", "icmp_type")),
         *({"overlay.ovn.networks": {"network_acls": each, **connection}} for each in computed),
         {"include_role": {"name": "overlay.ovn.network"}, "vars": {"ovn_network_acls": computed[0]}},
     ]
@@ -98,7 +123,7 @@ def test_an_empty_condition_is_rejected_wherever_it_comes_from(northbound: Serve
     tasks = [
         {"set_fact": {"acl_fact": [acl(source=JOINED)]}},
         *({"block": [task], "rescue": rescue} for task in invalid),
-        {"assert": {"that": f"errors | select('search', 'source.*the value is empty') | length == {len(invalid)}"}},
+        {"assert": {"that": f"errors | select('search', 'ingress.*the value is empty') | length == {len(invalid)}"}},
         {"overlay.ovn.network_acl": {**acl(source="{{ missing | default(omit) }}"), "name": "any", **connection}},
     ]
     test_role_network.Site(northbound, tmp_path).play(tasks, admins=[], errors=[], team_acls=[acl(source=JOINED)])

@@ -62,8 +62,8 @@ AS_TYPED = {
             "state": None,
             "egress": None,
             "ingress": [
-                {"action": "Allow", "protocol": "TCP ", "destination_port": 22, "icmp_type": "", "icmp_code": ""},
-                {"action": "drop", "protocol": ""},
+                {"action": "Allow", "protocol": "TCP ", "destination_port": 22, "description": ""},
+                {"action": "drop", "state": ""},
             ],
         }
     ],

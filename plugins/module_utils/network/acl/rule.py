@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from itertools import product
 
 from ...errors import Fault
 from ...model import values
@@ -15,7 +14,11 @@ from ..state.acl import Rule, Subject
 from .subjects import read_subject, without_host_bits
 
 DIRECTIONS = ("ingress", "egress")
-CONDITIONS = ("source", "destination", "source_port", "destination_port")
+# The options that restrict a rule, with their names in messages.
+CONDITIONS = {
+    "source": "source", "destination": "destination", "protocol": "protocol", "source_port": "source port",
+    "destination_port": "destination port", "icmp_type": "ICMP type", "icmp_code": "ICMP code",
+}
 # The side of a rule that may speak of names: the one that is not the instance itself.
 NAMED_SIDE = {"ingress": "source", "egress": "destination"}
 ICMP = {"icmp4": 4, "icmp6": 6}
@@ -47,18 +50,38 @@ def read_rule(reading: Reading, direction: str, index: int) -> Rule | None:
     return rule if len(reading.faults) == known else None
 
 
-def empty_conditions(acl: Reading) -> Iterator[Fault]:
-    """Yield an error for each condition of an enabled rule that is set but empty, and so would match everything."""
-    rules = [rule for direction in DIRECTIONS for rule in acl.each(direction) if rule.get("state") != "disabled"]
-    for rule, option in product(rules, CONDITIONS):
-        value = rule.get(option)
-        if value is None or _text(value).replace(",", "").strip():
-            continue
-        nobody = "" if option.endswith("_port") else f", or use an address set ({option}: $NAME), which may be empty"
-        yield Fault(rule.where(option), (
-            f"the value is empty, so this {rule.get('action')} rule would match every {option.replace('_', ' ')}. "
-            f"To match nothing, set state: disabled on the rule{nobody}. To match everything, omit the option."
-        ))
+def drop_empty_conditions(acl: Reading, *, accepts_deployed: bool, is_blind: bool) -> list[Fault]:
+    """Remove the conditions that are set but empty, and return an error for each one of an enabled rule, which would match everything.
+
+    A recovery only warns about a rule that is deployed already, or may be.
+    """
+    faults: list[Fault] = []
+    for direction in filter(acl.get, DIRECTIONS):
+        deployed = [_without_empty(rule) for rule in acl.stored.get(direction, ())] if accepts_deployed else []
+        for rule in acl.each(direction):
+            is_tolerated = accepts_deployed and (is_blind or _without_empty(rule.options) in deployed)
+            found = list(_empty_condition_faults(rule)) if rule.get("state") != "disabled" else []
+            (acl.warnings if is_tolerated else faults).extend(found)
+        acl.options = {**acl.options, direction: [_without_empty(rule) for rule in acl.get(direction)]}
+    return faults
+
+
+def _empty_condition_faults(rule: Reading) -> Iterator[Fault]:
+    for option, noun in CONDITIONS.items():
+        if _is_empty(rule.get(option)):
+            nobody = f", or use an address set ({option}: $NAME), which may be empty" if option in NAMED_SIDE.values() else ""
+            yield Fault(rule.where(option), (
+                f"the value is empty, so this {rule.get('action')} rule would match every {noun}. "
+                f"To match nothing, set state: disabled on the rule{nobody}. To match everything, omit the option."
+            ))
+
+
+def _without_empty(rule: dict) -> dict:
+    return {option: value for option, value in rule.items() if value is not None and not (option in CONDITIONS and _is_empty(value))}
+
+
+def _is_empty(value: object) -> bool:
+    return not _text(value).replace(",", "").strip() if isinstance(value, list) else value in ("", values.EMPTY_NUMBER)
 
 
 def _each(reading: Reading, option: str, read: Callable) -> tuple:

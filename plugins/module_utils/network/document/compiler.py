@@ -33,7 +33,7 @@ from ...model.marks import (
 from ...model.purge import PurgeLimits
 from ...model.rows import Guard, Row, Scope, Want
 from ..acl.rows import check_anchors, known_acls
-from ..acl.rule import empty_conditions
+from ..acl.rule import drop_empty_conditions
 from ..acl.takeover import superseded
 from ..base.addresses import Address as IpAddress
 from ..base.host_addresses import HostAddresses
@@ -487,7 +487,9 @@ class _Compiler:
             if address in self.homes:
                 self.readings[address].stored = self.homes[address][0].options
             if name == "network_acls" and not self.change.in_place:
-                self.faults += empty_conditions(self.readings[address])
+                self.faults += drop_empty_conditions(
+                    self.readings[address], accepts_deployed=self.change.accepts_deployed, is_blind=self.change.is_blind
+                )
 
     def _with_base(self, address: Address, options: dict) -> dict:
         """A renamed network or ACL keeps the names of its rows, which need not be said where they follow from its name again."""

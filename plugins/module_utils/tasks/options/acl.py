@@ -12,7 +12,7 @@ RULE = {
     "state": {"type": "str", "choices": ["enabled", "disabled", "logged"], "default": "enabled"},
     "source": TEXTS,
     "destination": TEXTS,
-    "protocol": {"type": "str", "choices": ["icmp4", "icmp6", "tcp", "udp"]},
+    "protocol": {"type": "str", "choices": ["icmp4", "icmp6", "tcp", "udp", ""]},
     "source_port": TEXTS,
     "destination_port": TEXTS,
     "icmp_type": NUMBER,

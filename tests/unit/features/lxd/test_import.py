@@ -19,6 +19,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd import info as lxd_info
 from ansible_collections.overlay.ovn.plugins.module_utils.features.lxd.client import Client, Json, sql_string
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import instance_nics
+from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rule import CONDITIONS
 from ansible_collections.overlay.ovn.plugins.module_utils.network.base.filters import sets_filters
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.bgp.keys import without_bgp
 from ansible_collections.overlay.ovn.plugins.plugin_utils.features.lxd.deployment import Deployment, unique_names
@@ -221,6 +222,13 @@ def test_an_unknown_security_key_blocks_the_takeover(info: Json) -> None:
 def test_the_acls_of_a_bridge_block_only_its_own_takeover(info: Json, managed: bool) -> None:
     use_bridge(info, {"security.acls": "iweb"})
     assert convert(info, managed_bridges=managed)["blockers"] == (["uplink default/UPLINK"] if managed else [])
+
+
+def test_empty_conditions_of_the_daemon_are_omitted(info: Json) -> None:
+    expected = convert(info)["vars"]["ovn_network_acls"]
+    info["acls"][0]["ingress"] = [dict.fromkeys(CONDITIONS, "") | rule for rule in info["acls"][0]["ingress"]]
+    result = convert(info)
+    assert result["vars"]["ovn_network_acls"] == expected and not result["blockers"]
 
 
 def test_an_invalid_zone_is_listed(info: Json) -> None:
