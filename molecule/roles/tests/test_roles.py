@@ -40,10 +40,12 @@ def test_site_plans_only_the_origin_the_mtu_and_the_backup_timer():
     (result,) = [each for each in run.results if "networks" in each]
     assert (result["plan"]["add"], result["plan"]["destroy"]) == (0, 0)
     settings = re.findall(r"-- (\w+) \w+ \S+ (.*)", "\n".join(result["commands"]))
-    assert {(verb, re.sub(r"[\"'\\ ]", "", value)) for verb, value in settings} == {
-        ("set", "external_ids:overlay_origin=inventory"),
-        ("set", "external_ids:overlay_underlay={encap_mtu:1500}"),
-    }
+    assert {verb for verb, _values in settings} == {"set"}
+    text = re.sub(r"[\"'\\ ]", "", "".join(values for _verb, values in settings))
+    # The gateways of each uplink are stored too.
+    values = dict(each.split("=", 1) for each in text.split("external_ids:overlay_")[1:] if not each.startswith("gateways_"))
+    assert set(values) == {"origin", "underlay", "host_addresses", "tunnel_addresses"}
+    assert (values["origin"], values["underlay"]) == ("inventory", "{encap_mtu:1500}")
 
 
 def test_the_readme_plays_keep_the_agents_and_add_switches():
