@@ -611,11 +611,13 @@ options:
     type: str
   ipv6_dhcp:
     description:
-      - Whether OVN answers DHCPv6 requests from instances. Router advertisements are controlled separately by O(ipv6_ra).
-      - Stateless DHCPv6 requires a /64 subnet. Stateful DHCPv6 (O(ipv6_dhcp_stateful=true)) also works in larger subnets. For a subnet
-        smaller than a /64, set this option to V(false).
+      - Whether OVN answers DHCPv6 requests from instances. By default, it does only with O(ipv6_dhcp_stateful=true) or
+        O(ipv6_dhcp_options). Otherwise, router advertisements (O(ipv6_ra)) announce the prefix, the search list and the first IPv6 DNS
+        server.
+      - With V(false), a NIC that has a static IPv4 address, or is in an IPv6-only network, also gets no automatic IPv6 address in OVN.
+      - SLAAC requires a /64 subnet. Stateful DHCPv6 also works in larger subnets. For a subnet smaller than a /64, set this option to
+        V(false).
     type: bool
-    default: true
   ipv6_dhcp_stateful:
     description:
       - Whether instances get their IPv6 addresses through stateful DHCPv6 instead of stateless address autoconfiguration (SLAAC).
@@ -629,8 +631,8 @@ options:
     version_added: 0.4.0
   ipv6_l3only:
     description:
-      - Whether IPv6 traffic between instances goes through the router (layer 3 only mode). Requires O(ipv6_dhcp_stateful=true) if
-        O(ipv6_dhcp) is enabled.
+      - Whether IPv6 traffic between instances goes through the router (layer 3 only mode). Requires O(ipv6_dhcp_stateful=true) or
+        O(ipv6_dhcp=false).
     type: bool
     default: false
   ipv6_nat:

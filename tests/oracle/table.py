@@ -71,6 +71,11 @@ BESIDE = [
     ("Logical_Router_Policy", "For a network that uses ACLs, routers drop packets from the uplink that have one of the network's source "
      "addresses, and packets to link-local addresses."),
     ("ACL, Logical_Router_Policy", "Without `allow_direct_routing`, the uplink cannot route to NAT subnets or through a router to its peers."),
+    ("DHCP_Options, Logical_Router_Port", "A stateless network has DHCPv6 only with `ipv6_dhcp: true` or `ipv6_dhcp_options`. A takeover "
+     "detaches the daemon's DHCPv6 row from the NICs, but keeps it, because the daemon needs it if you cancel."),
+    ("QoS", "Each switch has a meter that drops ICMP errors to the unspecified address (CVE-2026-5265)."),
+    ("Logical_Router_Policy, QoS", "OVN's own DNS answers do not reach the uplink. Routers forward no unicast packet that arrives from the "
+     "uplink in a multicast frame."),
     ("ACL, QoS", "On OVN releases whose standby gateways refresh MAC bindings, filters on the external switch drop those requests."),
     ("Logical_Router_Policy", "Policies at priorities 1 and 2 drop packets for the uplink's routes that the router would send back to the uplink."),
     ("ACL, Address_Set, Port_Group, QoS", "In a network with ACLs, extra rows drop forged source addresses that an allow rule trusts, the "
@@ -92,7 +97,7 @@ BESIDE = [
     ("Logical_Router_Port", "Router MAC addresses and automatic subnets are derived from the network name instead of being random."),
     ("Load_Balancer", "A forward's default target has its own load balancer. It forwards every protocol but is declared as `sctp`, because "
      "LXD's `tcp` blocks outbound TCP from the same address on some OVN releases."),
-    ("ACL", "Rules at priority 700 allow health checks from the router, and hide the internal listen addresses of NAT networks from the uplink."),
+    ("ACL, QoS", "Rules at priority 700 allow health checks from the router, and hide the internal listen addresses of NAT networks from the uplink."),
     ("DNS", "Before OVN 24.03, an IPv4-only name also has an IPv4-mapped IPv6 address if the router is the DNS server."),
     ("Logical_Router", "A network without the `network` option has no uplink. LXD uses the uplink if exactly one exists."),
     ("Logical_Switch", "A network can refer to a DNS zone that does not exist yet, because zones are stored on the name servers instead "
@@ -103,7 +108,7 @@ BESIDE = [
     ("Static_MAC_Binding", "A bridge uplink accepts `ovn_ingress_mode`, `dns_nameservers` and the gateway's MAC address. LXD supports "
      "those settings only on physical uplinks."),
     ("Logical_Router_Port", "A network with an IPv6 prefix longer than /64 requires `ipv6_dhcp: false`, whereas LXD enables SLAAC, "
-     "which cannot work there. A shorter prefix with stateless DHCPv6 causes a warning. NICs get automatic IPv6 addresses only in a /64."),
+     "which cannot work there. A shorter prefix without stateful DHCPv6 causes a warning. NICs get automatic IPv6 addresses only in a /64."),
     ("Logical_Router_Port", "Unlike LXD and Incus, the collection rejects multicast, loopback, link-local IPv6 and 0.0.0.0/8 subnets, "
      "and a broadcast address as the router address. A router is never allocated its uplink's network or broadcast address, except in a "
      "/31 or /127."),

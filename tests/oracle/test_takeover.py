@@ -11,10 +11,13 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.apply import TaskOptions
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+from ansible_collections.overlay.ovn.plugins.module_utils.network.document.compiler import DocumentChange
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.document.change import run_change
 
 from ..support.recorded import insertions
+from ..unit.health.conftest import run
 from .cases import cases
+from .commands.document import DEFAULTS
 from .deviations import by_ports
 from .guards import unguarded
 from .hushed import unhushed
@@ -104,6 +107,35 @@ def test_taking_over_from_incus_replaces_arp_proxy_by_default(northbound, monkey
     after = rows(northbound)
     assert proxied and {row["external_ip"] for row in after["NAT"] if row["type"] == "dnat_and_snat"} == proxied
     assert not _proxied(after) and "l2proxy" not in str(done.get("format_changes"))
+
+
+@pytest.mark.parametrize("daemon", ["lxd", "incus"])
+def test_taking_over_lists_and_ends_stateless_dhcpv6_by_default(daemon, northbound, monkeypatch):
+    monkeypatch.setenv("OVN_ACCEPT_FORMAT", "9")
+    monkeypatch.delitem(DEFAULTS, "networks")
+    phases = next(case for case in cases(daemon) if case.path.stem == "51-nic-static").document["phases"]
+    replay, theirs = replay_of(daemon), phases["b-started"]["northbound"]
+    for name in list(phases)[: list(phases).index("b-started") + 1]:
+        for command in phases[name]["commands"]:
+            replay.run(command)
+    # A static IPv6 address needs stateful DHCPv6 in LXD.
+    replay.get("networks", "net1").pop("ipv6_dhcp_stateful", None)
+    for entry in replay.of("network_nics").values():
+        entry.pop("ipv6_address", None)
+    northbound.session().commit(insertions(northbound.session().schema, _with_real_eui64(theirs)))
+    before = rows(northbound)
+    options = TaskOptions.of({**parameters(northbound), "wait": "none"}, False)
+    change = taken_over(replay, daemon, theirs).change()
+    done, _compiled = run_change(options, change, adopt=True)
+    after = rows(northbound)
+    assert all(each in str(done["format_changes"]) for each in ("ipv6_dhcp: true", "dns_mode: none"))
+    assert [any(row["dhcpv6_options"] for row in each["Logical_Switch_Port"]) for each in (before, after)] == [True, False]
+    assert len(after["DHCP_Options"]) == len(before["DHCP_Options"])
+    assert not run_change(options, change, adopt=True)[0]["changed"]
+    info = run("networks_info", nb_connection=[northbound.endpoint], strangers=True)
+    assert info["drift"] == [] and "DHCP_Options" not in str(info["strangers"])
+    run_change(options, DocumentChange(absent=change.present))
+    assert rows(northbound)["DHCP_Options"] == []
 
 
 def _proxied(tables: dict) -> set[str]:

@@ -12,6 +12,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.document.kinds
 
 from .typed import OPTIONS, filled
 
+# A deviation: this is not our default.
+DEFAULTS = {"networks": {"ipv6_dhcp": True}}
+
 
 class Document:
     """Entries by kind and identity, and those that have gone since a change was asked for last."""
@@ -25,7 +28,10 @@ class Document:
 
     def change(self) -> DocumentChange:
         """All that is there now, and what has gone since this was asked last."""
-        present = [(kind, filled(OPTIONS[kind], entry), f"{kind} {entry}") for (kind, _identity), entry in self.entries.items()]
+        present = [
+            (kind, filled(OPTIONS[kind], {**DEFAULTS.get(kind, {}), **entry}), f"{kind} {entry}")
+            for (kind, _identity), entry in self.entries.items()
+        ]
         absent = [(kind, filled(OPTIONS[kind], entry), kind) for (kind, _identity), entry in self.removed.items()]
         self.removed = {}
         return DocumentChange(present, absent)

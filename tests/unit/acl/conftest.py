@@ -9,6 +9,8 @@ from dataclasses import dataclass
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.network.network.dns_replies import OWN_ANSWER
+from ansible_collections.overlay.ovn.plugins.module_utils.network.network.error_meter import UNADDRESSED_ERRORS
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.dns_bypass import is_dns_bypass_row
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks import network_acl, network_address_set, networks
@@ -59,6 +61,10 @@ class Site:
     def rows(self, table: str) -> list[dict]:
         session = self.server.session()
         return session.read([op.select(table, [], ["_uuid", *session.schema[table].columns])])[0]
+
+    def meters(self) -> list[dict]:
+        """Return the QoS rows that a network has because of its NICs."""
+        return [row for row in self.rows("QoS") if not row["match"].startswith((UNADDRESSED_ERRORS, OWN_ANSWER))]
 
     def dump(self) -> dict[str, list[dict]]:
         return {table: sorted(self.rows(table), key=lambda row: row["_uuid"]) for table in TABLES}

@@ -91,7 +91,7 @@ def test_disabling_the_options_restores_the_rows(site: Site, kind: str) -> None:
     enabled = {**config, kind: [{**each, **options} for each in config[kind]]}
     for resource in enabled[kind]:
         assert site.document(**{kind: [resource]})["changed"]
-    assert len(site.rows("QoS")) == 1 and not site.document(**enabled)["changed"]
+    assert len(site.meters()) == 1 and not site.document(**enabled)["changed"]
     for resource in config[kind]:
         site.document(**{kind: [resource]})
     assert (site.dump(), site.rows("Logical_Switch")) == before
@@ -100,7 +100,7 @@ def test_disabling_the_options_restores_the_rows(site: Site, kind: str) -> None:
 def test_deleting_the_last_secured_nic_deletes_the_filters(site: Site) -> None:
     site.document(networks=[network("a1")], network_nics=[nic("a1", 10, port_security=True)])
     site.document(network_nics=[nic("a1", 10, state="absent")])
-    assert site.rows("QoS") == [] and site.groups() == {"overlay_a1"}
+    assert site.meters() == [] and site.groups() == {"overlay_a1"}
 
 
 def test_port_security_of_another_tool_is_kept(site: Site) -> None:

@@ -78,24 +78,24 @@ def test_an_exclusive_nic_is_alone_and_rejects_nothing(site: Site, feature: dict
     assert {key for row in site.rows("Logical_Switch_Port") for key in row["options"]} == {"network_name", "requested-chassis"}
     assert pending(site) == ([], [])
     site.document(uplinks=[], network_nics=[{**PLAIN, "state": "absent"}])
-    assert not site.rows("QoS")
+    assert not site.meters()
 
 
 @pytest.mark.each_release
 @pytest.mark.parametrize("feature", FEATURES[1:], ids=lambda feature: next(iter(feature)))
 def test_the_meter_for_tunnel_errors_outlasts_a_migration(site: Site, feature: dict) -> None:
     site.document(**SITE, network_nics=[{**PLAIN, **feature}, TV])
-    meters = site.rows("QoS")
+    meters = site.meters()
     if not meters:
         pytest.skip("requires OVN 24.03")
     moved = {**PLAIN, "requested_chassis": "hv1"}
     for nic in (moved, {**moved, "security_acls": []}, {**PLAIN, **feature}, moved):
         assert site.document(uplinks=[], network_nics=[nic])["changed"]
         assert not site.document(**SITE, network_nics=[nic, TV])["changed"]
-        assert site.rows("QoS") == meters and pending(site) == ([], [])
+        assert site.meters() == meters and pending(site) == ([], [])
     site.document(uplinks=[], network_nics=[{**moved, "state": "absent"}])
     site.document(uplinks=[], network_nics=[moved])
-    assert not site.rows("QoS")
+    assert not site.meters()
 
 
 def test_the_advice_keeps_the_mac_address_of_an_existing_nic(site: Site) -> None:
@@ -174,7 +174,7 @@ def test_an_upgrade_of_ovn_adds_the_settings_that_it_supports(site: Site, monkey
     with monkeypatch.context() as patch:
         patch.setattr(recollection, "is_older", lambda *_arguments: True)
         assert "destroy FDB" in str(site.document(**SITE, network_nics=nics)["warnings"])
-        assert "Before OVN" not in str(site.document(**SITE, network_nics=nics).get("warnings")) and not site.rows("QoS")
+        assert "Before OVN" not in str(site.document(**SITE, network_nics=nics).get("warnings")) and not site.meters()
     assert not site.document(refresh=True).get("warnings") and pending(site) == ([], [])
 
 

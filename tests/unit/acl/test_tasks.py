@@ -232,4 +232,4 @@ def test_a_nic_of_another_owner_leaves_no_obsolete_rules(site):
     site.document(network_nics=[nic("c3", 13)])
     site.document(network_nics=[nic("c2", 12, state="absent")], owner="guest")
     site.document(network_nics=[nic("c3", 13, state="absent")])
-    assert site.dump() == before and site.rows("QoS") == []
+    assert site.dump() == before and site.meters() == []

@@ -66,6 +66,12 @@ class Release:
         return copy
 
 
+def without_dhcpv6_default(document: dict) -> dict:
+    """Return an export without ipv6_dhcp: true, which releases before 3.0.0 stored as the default, also in their rollback data."""
+    networks = [{key: value for key, value in each.items() if (key, value) != ("ipv6_dhcp", True)} for each in document["networks"]]
+    return {**document, "networks": networks}
+
+
 @pytest.fixture(autouse=True)
 def _no_wait_for_northd(monkeypatch):
     """An ovn-northd has written to the recorded databases, but none runs here."""

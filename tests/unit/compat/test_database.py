@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.databases impo
 
 from ...support.northd import Northd
 from ..document.conftest import Site
-from .conftest import FIRST, LATER, OLDER_FORMAT, WITH_CONTAINERS, WITH_HANDOVER, WITH_NAMES, WITH_RESERVES
+from .conftest import FIRST, LATER, OLDER_FORMAT, WITH_CONTAINERS, WITH_HANDOVER, WITH_NAMES, WITH_RESERVES, without_dhcpv6_default
 
 
 @pytest.fixture
@@ -33,7 +33,12 @@ def assert_as_recorded(release, run) -> None:
     for network in new["document"]["networks"]:
         if network["name"] in without_gateways:
             assert network.pop("chassis", []) == []
-    assert new["document"] == old["document"] and new["findings"] == []
+    assert without_dhcpv6_default(new["document"]) == without_dhcpv6_default(old["document"]) and new["findings"] == []
+    stateless = {each["name"] for each in new["document"]["networks"] if not (each.get("ipv6_dhcp") or each["ipv6_dhcp_stateful"])}
+    services = {each["name"]: each["services"] for each in old["networks"] if "services" in each}
+    for each in (each for each in new["networks"] if each["name"] in stateless.intersection(services)):
+        assert each["services"]["dhcp"] == [version for version in services[each["name"]]["dhcp"] if version == 4]
+        each["services"]["dhcp"] = services[each["name"]]["dhcp"]
     for kind, key in (("networks", "name"), ("nics", "lsp")):
         expected = sorted(old[kind], key=lambda each, key=key: each[key])
         fields = expected[0].keys() - {"up"}

@@ -41,7 +41,7 @@ def test_the_same_input_lists_only_the_changes_since_its_release(release: Releas
     assert site.info()["older_networks"]
     options = {"origin": "inventory", "underlay": release.facts["format_11"]["underlay"]}
     lines = site.apply(release.facts["document"], check=True, **options)["format_changes"]
-    remedies = ["log_rate_limit", "host_routing: true", "port_security: false"]
+    remedies = ["log_rate_limit", "host_routing: true", "port_security: false", "ipv6_dhcp: true", "dns_mode: none", "it to the router's"]
     assert len(lines) == len(remedies) and all(f"set {remedy}" in line for remedy, line in zip(remedies, lines)), lines
     site.apply(release.facts["document"], **options)
     assert site.info()["older_networks"] == []

@@ -16,7 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format im
 
 from ...support.chassis import Vswitchd
 from ...support.host_system import forwarding, sh, start
-from .conftest import WITH_CONTAINERS, WITH_HANDOVER, WITH_NAMES, WITH_POOLS, WITH_RESERVES, WITHOUT_DATABASE
+from .conftest import WITH_CONTAINERS, WITH_HANDOVER, WITH_NAMES, WITH_POOLS, WITH_RESERVES, WITHOUT_DATABASE, without_dhcpv6_default
 from .test_host import interfaces
 
 pytestmark = pytest.mark.once
@@ -47,7 +47,7 @@ def test_a_recorded_trunk_and_migration_on_provider_networks_can_be_ended(releas
 
     release.load(northbound, "exclusive.db")
     recorded = release.facts["format_10"]
-    assert run("networks_info", document_only=True)["document"] == recorded["networks_info"]["document"]
+    assert run("networks_info", document_only=True)["document"] == without_dhcpv6_default(recorded["networks_info"]["document"])
     run("networks", refresh=True)  # as the upgrade playbook does for a newer OVN
     assert not run("networks", **recorded["document"])["changed"]
     assert settings() == ("true", "host1,host2")

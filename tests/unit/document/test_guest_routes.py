@@ -46,7 +46,7 @@ def test_single_changes_update_the_routes(site, database):
     assert routes(network_nics=[{**direct, "state": "absent"}]) == (["10.10.4.0/24"], advertised)
     assert routes(network_nics=[{**APP, "other_nics": "isolated"}]) == (["10.10.4.0/24", "0.0.0.0/0"], advertised)
     assert routes(network_nics=[{**APP, "other_nics": None}]) == ([""], None)
-    assert lease(database)["router"] == "10.10.2.1" and len(database.rows("DHCP_Options")) == 4
+    assert lease(database)["router"] == "10.10.2.1" and len(database.rows("DHCP_Options")) == 2
     assert routes(network_nics=[APP]) == (["10.10.4.0/24"], advertised)
     assert routes(network_peers=[{**PEERING, "state": "absent"}]) == ([""], None)
 

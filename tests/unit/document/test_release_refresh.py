@@ -103,6 +103,24 @@ def test_the_filters_for_standby_gateways_follow_the_release(site, shared):
     assert not standby_filters(site)
 
 
+def test_the_filter_for_dns_answers_follows_a_rollback_and_an_upgrade(site, monkeypatch):
+    def filters():
+        rows = site.rows("QoS")["QoS"].values()
+        return {"mark" if row["action"] else row["priority"] for row in rows if row["match"].startswith("flags.loopback")}
+
+    site.apply(WHOLE)
+    before = filters()
+    with monkeypatch.context() as patch:
+        patch.setattr(recollection, "is_older", lambda _schema, release: release == "24.03")
+        assert "warnings" not in site.apply({}, refresh=True)
+        assert filters() == {32766, 32767} and not site.apply(WHOLE)["changed"]
+        site.apply({"network_peers": WHOLE["network_peers"]}, state="absent")
+        assert filters() == {32766}
+        site.apply(WHOLE)
+    assert "warnings" not in site.apply({}, refresh=True)
+    assert filters() == before
+
+
 def test_options_that_became_available_are_set(site, monkeypatch):
     resources = {
         **WHOLE,

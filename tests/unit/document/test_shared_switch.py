@@ -21,7 +21,7 @@ from ..traffic.random_sites import UPLINK
 
 SEPARATE = {**UPLINK, "ipv4_routes": ["198.18.7.0/24", "10.0.0.0/8"], "shared_switch": False}
 SHARED, SWITCH = {**SEPARATE, "shared_switch": True}, "overlay-uplink-UPLINK-ls-shared"
-TABLES = ("Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port", "ACL", "NAT", "HA_Chassis")
+TABLES = ("Logical_Switch", "Logical_Switch_Port", "Logical_Router", "Logical_Router_Port", "ACL", "QoS", "NAT", "HA_Chassis")
 
 
 def forward(address, **options):
@@ -31,7 +31,7 @@ def forward(address, **options):
 CONFIG = {
     "networks": [network("a1", **uplinked(nat=True)), network("a2", **uplinked(nat=False), flavor="incus")],
     "network_nics": [nic("a1", 10), nic("a2", 10)],
-    "network_forwards": [forward(each) for each in ("198.18.7.9", "fd42:18:7::9", "10.0.1.200")],
+    "network_forwards": [forward(each) for each in ("198.18.7.9", "fd42:18:7::9", "10.0.1.200", "fd42:10:1::200")],
 }
 
 
@@ -64,7 +64,7 @@ def test_on_and_undo(site, tmp_path):
     assert rows(site) == before
     result = site.document(uplinks=[SHARED], backup=True, backup_dir=str(tmp_path), return_bgp_routes=True, return_stale_udp=True)
     assert result["plan"]["kinds"] == predicted["plan"]["kinds"] and not result.keys() & {"gateway_moves", "stale_udp", "warnings"}
-    assert external_switches(site) == {SWITCH: (3, 3)} and not drift(site)
+    assert external_switches(site) == {SWITCH: (3, 5)} and not drift(site)
     assert not any("arp_proxy" in row["options"] for row in site.rows("Logical_Switch_Port"))
     assert site.document(return_bgp_routes=True)["bgp_routes"] == routes
     assert run("topology_graph", nb_connection=[site.server.endpoint], format="mermaid") == graph
@@ -89,7 +89,7 @@ def test_networks_move_and_are_pruned(site):
     site.document(uplinks=[SHARED, other], **CONFIG, origin="inventory")
     site.document(uplinks=[{**SHARED, "dns_nameservers": ["198.18.1.53"]}])
     site.document(uplinks=[], networks=[{**CONFIG["networks"][0], "network": "OTHER"}])
-    assert external_switches(site) == {SWITCH: (2, 0), "overlay-uplink-OTHER-ls-shared": (2, 3)} and not drift(site)
+    assert external_switches(site) == {SWITCH: (2, 0), "overlay-uplink-OTHER-ls-shared": (2, 5)} and not drift(site)
     site.document(uplinks=[other], origin="inventory", prune={"delete": True}, allow_empty=True, max_deletes="100")
     assert external_switches(site) == {"overlay-uplink-OTHER-ls-shared": (1, 0)}
 
@@ -98,7 +98,7 @@ def test_the_networks_of_another_owner_follow_the_uplink(site):
     site.document(uplinks=[SEPARATE])
     site.document(uplinks=[], **CONFIG, owner="tenant")
     site.document(uplinks=[SHARED])
-    assert external_switches(site) == {SWITCH: (3, 3)}
+    assert external_switches(site) == {SWITCH: (3, 5)}
     site.document(uplinks=[], **CONFIG, owner="tenant", state="absent")
     assert external_switches(site) == {SWITCH: (1, 0)}
 

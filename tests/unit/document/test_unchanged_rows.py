@@ -58,7 +58,7 @@ def test_only_the_changed_nic_of_a_large_configuration_is_planned(site, planned,
     [
         ("Logical_Switch_Port", ["name", "==", PORT], {"addresses": "unknown"}),
         ("Logical_Switch_Port", ["name", "==", PORT], {"options": ["map", [["requested-chassis", "other"]]]}),
-        ("Logical_Switch_Port", ["name", "==", PORT], {"dhcpv6_options": ["set", []]}),
+        ("Logical_Switch_Port", ["name", "==", PORT], {"dhcpv4_options": ["set", []]}),
         ("DNS", ["external_ids", "includes", ["map", [["overlay_nic", PORT]]]], {"records": ["map", [["other", "10.0.0.1"]]]}),
         ("ACL", ["match", "==", f'inport == "{PORT}"'], {"action": "allow"}),
         ("Port_Group", ["name", "==", "overlay_acl_web"], {"ports": ["set", []]}),

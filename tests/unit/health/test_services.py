@@ -111,7 +111,10 @@ def works(report):
 @pytest.mark.each_release
 def test_services_work_behind_a_default_deny_acl_and_the_instance_gets_no_reply(cloud):
     cloud.serve(*SERVERS)
-    cloud.start(network(1, security_acls=["web"]), network_acls=[{"name": "web", "ingress": [{"action": "allow", "protocol": "tcp"}]}])
+    cloud.start(
+        network(1, security_acls=["web"], ipv6_dhcp=True),
+        network_acls=[{"name": "web", "ingress": [{"action": "allow", "protocol": "tcp"}]}],
+    )
     # DHCP in two families, the name, two resolvers, and two pings that the ACL rejects.
     assert works(cloud.check()) == [*[True] * 5, None, None] * 2
     received = (cloud.fabric.chassis_of("far").folder / "far.pcap").read_bytes()
@@ -152,7 +155,7 @@ def test_healthy_networks(cloud, options):
     cloud.serve(*SERVERS)
     cloud.upstream.run("ip route add 10.10.1.0/24 via 198.18.1.100", "ip route add fd42:10:1::/64 via fd42:18:1::100")
     cloud.start(network(1, **options))
-    assert works(cloud.check()) == [True] * 14
+    assert works(cloud.check()) == [True] * (14 if options.get("ipv6_dhcp_stateful") else 12)
 
 
 @pytest.mark.long
@@ -169,7 +172,8 @@ def test_the_severity_of_a_silent_resolver(cloud):
 @pytest.mark.long
 def test_only_declared_rules_excuse_a_loss(cloud):
     cloud.serve(*SERVERS)
-    cloud.start(network(1, security_acls=["closed"]), network_acls=[{"name": "closed", "egress": [{"action": "drop"}]}])
+    closed = {"name": "closed", "egress": [{"action": "drop"}]}
+    cloud.start(network(1, security_acls=["closed"], ipv6_dhcp=True), network_acls=[closed])
     run(
         "acl",
         switch="overlay-net1-ls-int",

@@ -39,7 +39,7 @@ def test_names_resolve_forward_and_backward(tasks):
 def test_a_nic_is_in_its_networks_groups(tasks):
     tasks.nic(**FIXED)
     assert port(tasks)["_uuid"] in tasks.rows("Port_Group")[0]["ports"]
-    assert port(tasks)["dhcpv4_options"] and port(tasks)["dhcpv6_options"]
+    assert port(tasks)["dhcpv4_options"] and not port(tasks)["dhcpv6_options"]
 
 
 def test_a_network_in_use_is_not_removed_unless_forced(tasks):

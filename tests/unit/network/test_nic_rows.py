@@ -47,7 +47,7 @@ def wishes(world: Document, table: str, column: str) -> list:
 # The port
 
 def test_a_port_says_where_its_dhcp_options_are():
-    port = row(make_world(nic()), "Logical_Switch_Port", PORT)
+    port = row(make_world(nic(), network={"ipv6_dhcp": True}), "Logical_Switch_Port", PORT)
     assert [str(port[f"dhcpv{version}_options"]) for version in (4, 6)] == [
         "DHCP_Options overlay-net1-ls-int-ip4", "DHCP_Options overlay-net1-ls-int-ip6"]
     silent = row(make_world(nic(), network={"ipv4_dhcp": False, "ipv6_dhcp": False}), "Logical_Switch_Port", PORT)

@@ -83,7 +83,7 @@ def test_an_interface_of_a_host_has_a_port():
 
 def test_a_network_without_addresses_that_reaches_no_other_is_a_switch():
     found = compiled({"network": "none", "ipv4_address": "none", "ipv6_address": "none"}).want.rows
-    assert {row.ref.table.name for row in found} == {"Logical_Switch", "ACL", "Address_Set", "Port_Group", "Copp"}
+    assert {row.ref.table.name for row in found} == {"Logical_Switch", "ACL", "Address_Set", "Port_Group", "Copp", "QoS"}
 
 
 def test_zones_and_names_make_no_rows():
@@ -91,7 +91,7 @@ def test_zones_and_names_make_no_rows():
         found = compiled(options).want.rows
         return [(row.ref, {name: value for name, value in row.columns.items() if name != "external_ids"}) for row in found]
 
-    assert plain(dns_zone_forward=["lab.example"], user={"a": "b"}, dns_mode="none") == plain()
+    assert plain(dns_zone_forward=["lab.example"], user={"a": "b"}) == plain()
 
 
 def test_the_database_remembers_the_network_and_its_uplink():

@@ -16,6 +16,8 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import Places, places
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.meters import NEVER_REFILLED
+from ansible_collections.overlay.ovn.plugins.module_utils.network.network.dns_replies import PACKET_MARK
 from ansible_collections.overlay.ovn.plugins.module_utils.system import units
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import databases, info, packages, steps, tunnels
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.daemons import Daemon
@@ -57,6 +59,26 @@ def test_conversion_keeps_the_rows(server: Places) -> None:
     databases.convert(server)
     assert not databases.needs_conversion(server)
     assert sorted(map(str, databases.transact(server, SWITCHES))) == before
+
+
+def test_a_rollback_replaces_the_marks_on_dns_answers_with_meters(server: Places) -> None:
+    schema = json.loads(server.schema.read_text())
+    key = schema["tables"]["QoS"]["columns"]["action"]["type"]["key"]
+    if "mark" not in key["enum"][1]:
+        pytest.skip("requires OVN 24.03")
+    rule = {"direction": "to-lport", "match": "1", "action": ["map", [["mark", PACKET_MARK]]]}
+    databases.transact(
+        server,
+        {"op": "insert", "table": "QoS", "row": rule, "uuid-name": "rule"},
+        {"op": "insert", "table": "Logical_Switch", "row": {"qos_rules": ["named-uuid", "rule"]}},
+    )
+    key["enum"] = ["set", ["dscp"]]
+    server.schema.write_text(json.dumps({**schema, "version": "99.0.0"}))
+    select = {"op": "select", "table": "QoS", "where": [], "columns": ["action", "bandwidth"]}
+    assert databases.conversion_problems(server) == [] and databases.transact(server, select)[0]["action"] == rule["action"]
+    databases.convert(server)
+    (row,) = databases.transact(server, select)
+    assert (row["action"][1], dict(row["bandwidth"][1])) == ([], NEVER_REFILLED)
 
 
 def test_trial_conversion_reports_data_that_the_target_lacks(server: Places) -> None:

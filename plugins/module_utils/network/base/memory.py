@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from ...model.marks import CONFIG_MARK, KIND_MARK, OWNER_MARK
+from ...model.stored_format import is_older
 from ...sendable import unsendable
 
 # The types of Ansible's argument specifications.
@@ -30,7 +31,7 @@ class Remembered:
 
     @property
     def text(self) -> str:
-        return self.marks[CONFIG_MARK]
+        return _stored_text(self.marks)
 
     @property
     def owner(self) -> str | None:
@@ -59,7 +60,7 @@ def recalled(marks: dict[str, str], shape: dict) -> dict | None:
 
     C(shape) is the argument specification that they once went through. Somebody may have written the row by hand since.
     """
-    written = marks.get(CONFIG_MARK, "")
+    written = _stored_text(marks)
     try:
         options = json.loads(written)
     except (ValueError, RecursionError):
@@ -68,6 +69,15 @@ def recalled(marks: dict[str, str], shape: dict) -> dict | None:
         return None
     # JSON can say what no database takes.
     return None if "\\u" in written and unsendable(options, "") else options
+
+
+def _stored_text(marks: dict[str, str]) -> str:
+    """Return a stored configuration without ipv6_dhcp: true, if it has a format that also stored this value as the default."""
+    written = marks.get(CONFIG_MARK, "")
+    if marks.get(KIND_MARK) == "networks" and is_older(marks, 9):
+        # The keys are sorted, and those formats always stored ipv6_dhcp_stateful.
+        return written.replace('"ipv6_dhcp":true,"ipv6_dhcp_', '"ipv6_dhcp_', 1)
+    return written
 
 
 def has_form(options: dict, shape: dict) -> bool:

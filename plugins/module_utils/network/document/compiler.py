@@ -839,7 +839,7 @@ class _Compiler:
         kind = KINDS[name]
         if dict.keys(former.networks) >= set(kind.networks(identity)):
             return []
-        return [Scope(kind.home, ((KIND_MARK, name), (CONFIG_MARK, home.text))) for home in self.homes.get((name, identity), ())]
+        return [Scope(kind.home, ((KIND_MARK, name), (CONFIG_MARK, home.marks[CONFIG_MARK]))) for home in self.homes.get((name, identity), ())]
 
 
 def _owned_by(rows: list[Row], owner: str | None) -> list[Row]:

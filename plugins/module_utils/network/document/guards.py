@@ -149,7 +149,7 @@ def _unchanged(home: Remembered) -> Guard:
     # A NIC that is deleted and created again has the same UUID and configuration, but may have another address.
     # A network's audiences stand for its peers, which are not read.
     derived = [(key, home.marks[key]) for key in (ADDRESSES_MARK, AUDIENCES_MARK) if key in home.marks]
-    where = (("_uuid", "==", ("uuid", home.uuid)), ("external_ids", "includes", ("map", ((CONFIG_MARK, home.text), *derived))))
+    where = (("_uuid", "==", ("uuid", home.uuid)), ("external_ids", "includes", ("map", ((CONFIG_MARK, home.marks[CONFIG_MARK]), *derived))))
     flags = [("external_ids", "includes" if home.marks.get(flag) == "true" else "excludes", ("map", ((flag, "true"),)))
              for flag in FLAGS.get(home.kind, ())]
     return Guard(home.table, (*where, *flags), frozenset([home.uuid]))

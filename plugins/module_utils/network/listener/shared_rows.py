@@ -11,6 +11,7 @@ from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.rows import Ref, Row, row
 from ..base.addresses import Address
+from ..base.meters import NEVER_REFILLED
 from ..base.names import PROBE_MATCH
 from ..base.refs import derived_marks, refs_of
 from ..state.document import Document, Network
@@ -34,9 +35,9 @@ def shared_rows(network: Network, document: Document) -> list[Row]:
         flood = "true" if any(_is_solicited_off_subnet(each, network) for each in own) else None
         rows.append(Row(Ref(nb.LOGICAL_SWITCH_PORT, (network.names.external_switch_port,)), {"options": Merge({"mcast_flood": flood})}))
     if network.outer:
-        rows += [
-            _uplink_drop_row(address, network) for address in sorted((each.address for each in own if _is_private(each, network)), key=str)
-        ]
+        private = sorted((each.address for each in own if _is_private(each, network)), key=str)
+        rows += [_uplink_drop_row(address, network) for address in private]
+        rows += _neighbor_rows(private, network)
     return rows
 
 
@@ -93,6 +94,31 @@ def _uplink_drop_row(address: Address, network: Network) -> Row:
         {"action": "drop", "external_ids": derived_marks(network.names)},
         parent=Ref(nb.LOGICAL_SWITCH, (switch,)),
     )
+
+
+def _neighbor_rows(private: list[Address], network: Network) -> list[Row]:
+    """Keep the router from announcing its internal listen addresses on the uplink, and from answering neighbor solicitations for them."""
+    settings, marks = network.settings, {"external_ids": derived_marks(network.names)}
+    switch, port = (
+        Ref(nb.LOGICAL_SWITCH, (settings.shared_switch or network.names.external_switch,)),
+        json.dumps(settings.external_switch_port),
+    )
+    rows = [
+        row(
+            nb.ACL,
+            ("from-lport", SHARED_PRIORITY, f"inport == {port} && arp.spa == {each}", None),
+            {"action": "drop", **marks},
+            parent=switch,
+        )
+        for each in private
+        if each.version == 4
+    ]
+    subnet, outer = settings.sides[6].subnet, network.outer.get(6)
+    if subnet and any(each.version == 6 for each in private) and not (outer and outer.network.overlaps(subnet)):
+        # OVN accepts neighbor discovery before any ACL. The first guess in the subnet uses up what the meter passes.
+        match = f"outport == {port} && nd_ns && nd.target == {subnet}"
+        rows.append(row(nb.QOS, ("to-lport", SHARED_PRIORITY, match), {"bandwidth": NEVER_REFILLED, **marks}, parent=switch))
+    return rows
 
 
 def _is_solicited_off_subnet(listener: Listener, network: Network) -> bool:

@@ -90,6 +90,7 @@ class _NetworkReader:
             advertised=self.get("ipv6_ra", True),
             lease=self._lease(sides[4]),
             dhcp_options={version: read_dhcp_options(self.reading, version) for version in (4, 6)},
+            wants_dhcpv6=any(self.get(option) for option in ("ipv6_dhcp", "ipv6_dhcp_stateful", "ipv6_dhcp_options")),
             snooping=self.get("bridge_multicast_snooping"),
             relay=self.get("bridge_multicast_relay"),
             l2proxy=self.get("l2proxy") or DNAT_AND_SNAT,
@@ -285,9 +286,9 @@ def _check_dhcpv6(settings: Settings, reading: Reading) -> None:
     side = settings.sides[6]
     if 6 in settings.auto:
         return
-    if side.subnet and side.dhcp and not settings.dhcpv6():
+    if side.subnet and side.dhcp and side.subnet.prefixlen > 64:
         reading.fault("ipv6_dhcp", (
-            f"DHCPv6 needs a prefix of /64 or shorter to derive instance addresses, but the subnet is {side.subnet}. "
+            f"autoconfiguration needs a prefix of /64 or shorter to derive instance addresses, but the subnet is {side.subnet}. "
             "Choose another subnet, or set ipv6_dhcp: false."
         ))
     if side.l3only and side.dhcp and not settings.stateful:

@@ -13,7 +13,7 @@ from ...model import northbound as nb
 from ...model import values
 from ...model.edits import Merge
 from ...model.marks import DERIVED_MARK, PEER_MARK
-from ...model.rows import Row, Scope, row
+from ...model.rows import Link, Row, Scope, row
 from ..acl.members import own_prefixes
 from ..acl.rows import acls_in_force
 from ..acl.spoofing import SPOOFING_PRIORITY, transit_matches
@@ -23,6 +23,7 @@ from ..base.refs import Refs, refs_of
 from ..state.document import Document, Network
 from ..state.nic_addressing import addressing
 from ..state.peer import Peer
+from .dns_replies import peer_reply_rows
 from .router import DROP_PRIORITY
 
 TABLES = (nb.LOGICAL_ROUTER_PORT, nb.STATIC_ROUTE, nb.ROUTER_POLICY)
@@ -80,6 +81,7 @@ def _side(peer: Peer, local: Network, remote: Network, document: Document) -> It
         }, parent=router)
     for match in _spoofed(local, remote, port):
         yield row(nb.ROUTER_POLICY, (DROP_PRIORITY, match), {"action": "drop", "external_ids": Merge(mark)}, parent=router)
+    yield from peer_reply_rows(local, remote, document.observed, Merge(mark))
     if not remote.settings.allows_direct_routing or acls_in_force(remote, document):
         for match in transit_matches(local, own_prefixes(local, document), own_prefixes(remote, document)):
             yield row(nb.ROUTER_POLICY, (SPOOFING_PRIORITY, f"{match} // {port}"), {
@@ -104,7 +106,9 @@ def peer_scopes(peer: Peer, document: Document) -> list[Scope]:
     if any(name not in document.networks for name in peer.identity):
         return []
     one, two = (refs_of(document.networks[name].names) for name in peer.identity)
-    return [Scope(table, tuple(_mark(peer, document).items()), sure(one.at_router(table)) + sure(two.at_router(table))) for table in TABLES]
+    places = {table: sure(one.at_router(table)) + sure(two.at_router(table)) for table in TABLES}
+    places[nb.QOS] = Link(one.internal_switch, "qos_rules"), Link(two.internal_switch, "qos_rules")
+    return [Scope(table, tuple(_mark(peer, document).items()), links) for table, links in places.items()]
 
 
 def peer_absent(peer: Peer, document: Document) -> list[Row]:

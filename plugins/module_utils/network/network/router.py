@@ -28,6 +28,7 @@ def router_rows(settings: Settings, refs: Refs, outer: dict[int, Interface], obs
     rows = [_router(settings, refs, observed), internal_port(settings, refs, former), *_policies(settings, refs)]
     if outer:
         rows += [_external_port(settings, refs, outer), *_routes(settings, refs), *_translations(settings, refs, outer)]
+        rows.append(_multicast_frame_policy(settings, refs))
         rows += [_binding(port, gateway, mac) for (port, gateway), mac in bindings(settings).items()]
     return rows
 
@@ -147,6 +148,16 @@ def _policies(settings: Settings, refs: Refs) -> list[Row]:
             parent=refs.router)
         for priority, match, action in [*own, (DROP_PRIORITY, f"({inside})", "drop")]
     ]
+
+
+def _multicast_frame_policy(settings: Settings, refs: Refs) -> Row:
+    """Forward no unicast packet that arrives in a broadcast or multicast frame (RFC 1812, section 5.3.4).
+
+    Such a frame skips the MTU check of the external port. The internal port's error would quote the private address behind a forward.
+    """
+    names = settings.names
+    match = f'inport == "{names.external_router_port}" && outport == "{names.internal_router_port}" && eth.mcast'
+    return row(nb.ROUTER_POLICY, (DROP_PRIORITY, match), {"action": "drop", "external_ids": network_marks(names)}, parent=refs.router)
 
 
 def address_set_rows(settings: Settings, refs: Refs, behind: Iterable[Prefix]) -> list[Row]:

@@ -27,7 +27,7 @@ from ..listener.health import probe_source_marks
 from ..listener.port_addresses import port_address_rows
 from ..listener.published import publishing_hosts
 from ..listener.shared_rows import shared_rows
-from ..nic.dhcp import dhcp_rows
+from ..nic.dhcp import dhcp_rows, unused_dhcp_rows
 from ..nic.dns_bypass import dns_bypass_rows
 from ..nic.dns_claims import has_irregular_names
 from ..nic.host_witnesses import additional_chassis_rows
@@ -45,11 +45,12 @@ from ..state.settings import Settings
 from .advertised_routes import advertised_route_rows
 from .baseline import baseline_rows, hushed_rows
 from .direct_routing import direct_routing_rows
+from .dns_replies import dns_reply_rows
 from .loops import loop_rows
 from .provider import provider_rows
 from .router import address_set_rows, binding_absent_rows, internal_port, router_rows
 from .shared_switch import own_switch_absent, shared_switch_scopes
-from .standby_filter import standby_filter_rows, standby_filter_scopes
+from .standby_filter import standby_filter_rows
 from .switch import external_switch, switch_rows
 
 
@@ -64,7 +65,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         rows += [*router_rows(settings, refs, network.outer, document.observed, former), *dhcp_rows(settings, refs, former),
                  *shared_rows(network, document), *route_nat_rows(network, document), *loop_rows(network, document),
                  *advertised_route_rows(settings, document),
-                 *direct_routing_rows(network, document)]
+                 *direct_routing_rows(network, document), *dns_reply_rows(network, document.observed)]
     return [
         *rows,
         *_reserve_rows(settings, refs, former, document.observed),
@@ -84,6 +85,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *unfiltered_rows(network, document),
         *tunnel_guard_rows(settings, document),
         *meter_rows(settings, document, network_marks(settings.names)),
+        *unused_dhcp_rows(settings, refs, document.observed),
         *binding_absent_rows(former, settings),
         *own_switch_absent(settings, former),
         *port_address_rows(network, document),
@@ -136,7 +138,6 @@ def network_scopes(settings: Settings, document: Document) -> list[Scope]:
     if settings.identity not in document.entries["networks"]:
         own.append(Scope(nb.DNS, ((NETWORK_MARK, settings.names.base),)))
     own += meter_scopes(document.former_network(settings.identity), document, (NETWORK_MARK, settings.names.base))
-    own += standby_filter_scopes(settings, document.former_network(settings.identity))
     own += shared_switch_scopes(settings, document.former_network(settings.identity))
     return [*own, *port_security_scopes(settings, document), *acl_network_scopes(Network(settings), document)]
 

@@ -18,18 +18,19 @@ from ..base.memory import remembered
 from ..base.refs import refs_of
 from ..state.settings import Settings
 from ..state.uplink import Uplink
+from .error_meter import error_meter
 
 # The most networks with separate switches on one gateway: by default, and before some may not answer ARP. See the sizing guide.
 SEPARATE_SWITCHES, ANSWERING_NETWORKS = 50, 57
 
 
 def shared_switch_rows(uplink: Uplink | None, former: Uplink | None) -> list[Row]:
-    """Return the switch and its localnet port, or the deletion of a switch that the uplink had before."""
+    """Return the switch with its localnet port and meter, or the deletion of a switch that the uplink had before."""
     if not (uplink and uplink.shared_switch):
         return [row(nb.LOGICAL_SWITCH, (former.shared_switch,), state="absent")] if former and former.shared_switch else []
     marks = {UPLINK_MARK: uplink.name}
     switch = row(nb.LOGICAL_SWITCH, (uplink.shared_switch,), {"external_ids": Merge({**marks, **remembered("uplinks", uplink.options)})})
-    return [switch, localnet_port(switch.ref, uplink, Merge(marks))]
+    return [switch, localnet_port(switch.ref, uplink, Merge(marks)), error_meter(switch.ref, Merge(marks))]
 
 
 def localnet_port(switch: Ref, uplink: Uplink, marks: Merge) -> Row:
@@ -50,5 +51,5 @@ def shared_switch_scopes(settings: Settings, former: Settings | None) -> list[Sc
     return [
         Scope(table, ((NETWORK_MARK, settings.names.base),), (Link(Ref(nb.LOGICAL_SWITCH, (name,)), column),))
         for name in names
-        for table, column in ((nb.LOGICAL_SWITCH_PORT, "ports"), (nb.ACL, "acls"))
+        for table, column in ((nb.LOGICAL_SWITCH_PORT, "ports"), (nb.ACL, "acls"), (nb.QOS, "qos_rules"))
     ]

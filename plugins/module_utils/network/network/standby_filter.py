@@ -12,12 +12,11 @@ from __future__ import annotations
 
 from ...errors import sure
 from ...model import northbound as nb
-from ...model.marks import NETWORK_MARK
-from ...model.rows import Link, Ref, Row, Scope, row
+from ...model.rows import Ref, Row, row
 from ...model.versions import is_on_branches
+from ..base.meters import NEVER_REFILLED
 from ..base.refs import derived_marks
 from ..listener.health import northd_release
-from ..nic.port_security import NEVER_REFILLED
 from ..state.document import Network, Observed
 from ..state.settings import Settings
 
@@ -39,13 +38,6 @@ def standby_filter_rows(network: Network, observed: Observed) -> list[Row]:
     if 6 in network.outer:
         rows.append(_solicitation_filter(network))
     return rows
-
-
-def standby_filter_scopes(settings: Settings, former: Settings | None) -> list[Scope]:
-    """Return the scopes that delete an obsolete meter. The network's own scopes cover the ACLs."""
-    switches = {_switch(each) for each in (settings, former) if each and each.uplink and each.uplink.sides[6].gateway}
-    marks = ((NETWORK_MARK, settings.names.base),)
-    return [Scope(nb.QOS, marks, (Link(switch, "qos_rules"),)) for switch in sorted(switches, key=lambda each: each.key)]
 
 
 def _arp_filter(network: Network) -> list[Row]:

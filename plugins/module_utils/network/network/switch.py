@@ -19,6 +19,7 @@ from ..state.document import Network
 from ..state.nic_addresses import pools
 from ..state.settings import Settings
 from .baseline import baseline_rows
+from .error_meter import error_meter
 from .shared_switch import localnet_port
 
 # Query sources that lose the election against any other querier (RFC 4541, section 2.1.1; RFC 3810, section 7.6.2).
@@ -32,6 +33,7 @@ def switch_rows(network: Network, refs: Refs, reserved: Collection[Address], for
     """
     settings, names = network.settings, network.names
     rows = [_internal(settings, refs, reserved, former), *_external_ports(settings, refs), *baseline_rows(settings, refs)]
+    rows.append(error_meter(refs.internal_switch, network_marks(names)))
     if settings.has_router:
         rows.append(_router_port(network_marks(names), refs.internal_switch, names.internal_switch_port, names.internal_router_port))
     return [*rows, *_external(settings, refs)] if network.outer else rows
@@ -95,6 +97,7 @@ def _external(settings: Settings, refs: Refs) -> list[Row]:
         external_switch(settings, refs),
         _router_port(network_marks(names), refs.external_switch, names.external_switch_port, names.external_router_port),
         localnet_port(refs.external_switch, sure(settings.uplink), network_marks(names)),
+        error_meter(refs.external_switch, network_marks(names)),
     ]
 
 

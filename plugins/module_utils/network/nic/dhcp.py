@@ -17,7 +17,7 @@ from ...model.rows import Row, row
 from ..base.addresses import Address, Prefix
 from ..base.reading import Reading
 from ..base.refs import Refs, network_marks, nic_marks
-from ..state.document import Document
+from ..state.document import Document, Observed
 from ..state.nic import Nic
 from ..state.settings import Settings, served
 from .guest_routes import ANYWHERE, guest_settings, offers_dns, specific_routes
@@ -54,6 +54,12 @@ def _value(key: str, value: object, version: int) -> str:
 def dhcp_rows(settings: Settings, refs: Refs, former: Settings | None = None) -> list[Row]:
     """One row for each family that has DHCP on."""
     return [row(nb.DHCP_OPTIONS, refs.dhcp[version].key, _columns(settings, former, version, network_marks(settings.names))) for version in served(settings)]
+
+
+def unused_dhcp_rows(settings: Settings, refs: Refs, observed: Observed) -> list[Row]:
+    """Name a daemon's unused DHCPv6 row, so that it is deleted with the network. LXD and Incus need it if a takeover is canceled."""
+    is_unused = refs.dhcp[6] in observed.adopted and not settings.dhcpv6()
+    return [Row(refs.dhcp[6], {"external_ids": Merge({})})] if is_unused else []
 
 
 def nic_dhcp_rows(nic: Nic, document: Document, former: Settings | None = None) -> dict[int, Row]:

@@ -16,12 +16,13 @@ from ...model.rows import Ref, Row, row
 from ..acl.default_actions import is_filtered
 from ..acl.rule_rows import UNTRACKED_PRIORITY
 from ..acl.selectors import FROM_PORT, TO_PORT, nobody
+from ..base.meters import NEVER_REFILLED
 from ..base.names import Names
 from ..base.refs import derived_marks, refs_of
 from ..state.document import Document
 from ..state.nic import Nic
 from ..state.settings import Settings
-from .port_security import NEVER_REFILLED, PRIORITY
+from .port_security import PRIORITY
 
 GROUP_PREFIX = "dns_bypass_"
 FROM_PORT_53 = "udp.src == 53"

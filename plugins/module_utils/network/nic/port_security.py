@@ -10,6 +10,7 @@ from ...model.edits import Members
 from ...model.marks import NETWORK_MARK
 from ...model.rows import Link, Ref, Row, Scope, row
 from ..base.addresses import eui64
+from ..base.meters import NEVER_REFILLED
 from ..base.names import Names
 from ..base.reading import Reading
 from ..base.refs import derived_marks, refs_of
@@ -23,10 +24,8 @@ PRIORITY = 32767
 # With a MAC address alone, OVN 23.03 drops neighbor advertisements.
 ANY_ADDRESS = {4: ["0.0.0.0/0"], 6: ["::/0", "fe80::/64"]}
 DHCP_REPLIES = "(ip4 && udp.dst == 68) || (ip6 && udp.dst == 546)"
-# OVN accepts router advertisements before any ACL, so only a meter can drop them. Open vSwitch refills a meter for at most burst / rate
-# whole milliseconds, which is zero here, so the meter passes 125 bytes in its lifetime.
-NEVER_REFILLED = {"rate": 1_000_000, "burst": 1}
-# An MLD report without a source address uses up those bytes when an instance starts. The instance repeats it once it has an address.
+# OVN accepts router advertisements before any ACL, so only a meter can drop them.
+# An MLD report without a source address uses up what it passes when an instance starts. The instance repeats it once it has an address.
 ADVERTISEMENTS = "icmp6.type == 134 || (icmp6.type == 143 && ip6.src == ::)"
 
 

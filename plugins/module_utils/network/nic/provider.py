@@ -17,6 +17,7 @@ from ...model.rows import Row, row
 from ...model.values import spelt
 from ...model.vlans import TRUNK_REMEDY
 from ..base.addresses import Address, is_host
+from ..base.meters import NEVER_REFILLED
 from ..base.reading import Reading
 from ..base.refs import nic_marks, refs_of
 from ..listener.uplink_use import alone, uses
@@ -26,7 +27,7 @@ from ..state.nic_addressing import addressing
 from ..state.settings import Settings
 from .migration import check_migration
 from .neighbours import link_neighbours, neighbours
-from .port_security import NEVER_REFILLED, PRIORITY, check_port_security
+from .port_security import PRIORITY, check_port_security
 
 # OVN sets this field for the ICMP errors that the kernel generates at a tunnel.
 TUNNEL_ERROR = "flags.tunnel_rx"

@@ -10,7 +10,7 @@ from ipaddress import ip_network
 from ...model import values
 from ..base.addresses import Address, Prefix, eui64, is_host, last_usable
 from .nic import Nic
-from .settings import Settings, served
+from .settings import Settings, autoconfigured
 from .switch_port import DYNAMIC
 
 UNKNOWN = "unknown"
@@ -96,9 +96,9 @@ def _demanded(nic: Nic) -> set[int]:
 
 
 def _needed(nic: Nic, settings: Settings) -> set[int]:
-    """The families in which the NIC must have an address: the network has DHCP on in them, or something of the NIC needs one."""
+    """The families in which the NIC must have an address: the network configures them, or something of the NIC needs one."""
     demanded = () if settings.is_incus else _demanded(nic)
-    return {version for version in (*served(settings), *demanded) if settings.sides[version].subnet}
+    return {version for version in (*autoconfigured(settings), *demanded) if settings.sides[version].subnet}
 
 
 def is_assignable(address: Address, settings: Settings) -> bool:

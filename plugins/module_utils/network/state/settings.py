@@ -115,6 +115,8 @@ class Settings:
     lease: Lease = Lease()
     # Additional DHCP options in OVN's syntax, by IP version.
     dhcp_options: dict[int, dict[str, str]] = field(default_factory=dict)
+    # Whether an option asks for DHCPv6. Its replies can leak memory (CVE-2026-5367), and SLAAC does not need them.
+    wants_dhcpv6: bool = False
     # None: as OVN does it unasked.
     snooping: bool | None = None
     relay: bool | None = None
@@ -218,14 +220,18 @@ class Settings:
         return servers + [side.router for side in self.sides.values() if side.version in missing and side.router]
 
     def dhcpv6(self) -> bool:
-        side = self.sides[6]
-        return side.dhcp and side.subnet is not None and side.subnet.prefixlen <= 64
+        return self.wants_dhcpv6 and 6 in autoconfigured(self)
+
+
+def autoconfigured(settings: Settings) -> list[int]:
+    """Return the IP versions in which instances learn an address from the network, through DHCP or SLAAC."""
+    sides = settings.sides.values()
+    return [side.version for side in sides if side.dhcp and side.subnet and side.subnet.prefixlen <= 64]
 
 
 def served(settings: Settings) -> list[int]:
     """The address families in which instances get a DHCP row."""
-    four = settings.sides[4]
-    return [version for version, on in ((4, four.dhcp and four.subnet), (6, settings.dhcpv6())) if on]
+    return [version for version in autoconfigured(settings) if version == 4 or settings.wants_dhcpv6]
 
 
 def overlay_mtu(underlay: int | None, encap: Address | None, ipsec: bool = False) -> int:

@@ -28,6 +28,7 @@ from .guest_routes import changed_guest_routes, overridden_default_routes
 from .layout import new_cold_standbys, newly_shared_switches
 from .log_limits import limited_logs
 from .managed_bridges import closed_bridge_paths, closed_bridge_subnets
+from .own_answers import closed_multicast_frames, hidden_names, removed_dhcpv6
 from .proxy_method import replaced_arp_proxy
 from .translated_routes import newly_translated_routes
 from .tunnel_addresses import closed_tunnel_addresses
@@ -58,7 +59,15 @@ CHANGED_DEFAULTS: dict[int, tuple[Callable[[Update], Iterator[str]], ...]] = {
         newly_shared_switches,
         replaced_arp_proxy,
     ),
-    9: (overridden_default_routes, limited_logs, closed_bridge_subnets, closed_tunnel_addresses),
+    9: (
+        overridden_default_routes,
+        limited_logs,
+        closed_bridge_subnets,
+        closed_tunnel_addresses,
+        removed_dhcpv6,
+        hidden_names,
+        closed_multicast_frames,
+    ),
 }
 
 

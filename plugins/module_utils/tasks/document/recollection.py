@@ -80,8 +80,8 @@ Choose = Callable[[Remembered], bool]
 # The option keys that are omitted on older servers, and the release that introduced each.
 OPTIONAL_KEYS = {"mac_binding_age_threshold": "22.09", "ct_flush": "23.03", "northd-backoff-interval-ms": "23.09", "ovn-owned": "24.03",
                  "fdb_age_threshold": "23.09", "disable_garp_rarp": "24.09", "lsp_learn_fdb": "26.03"}
-# The values of selection_fields and the match fields that older servers reject.
-OPTIONAL_FIELDS = {"ipv6_src": "25.03", "flags.tunnel_rx": "24.03"}
+# The values of selection_fields, the match fields and the QoS actions that older servers reject.
+OPTIONAL_FIELDS = {"ipv6_src": "25.03", "flags.tunnel_rx": "24.03", "mark": "24.03"}
 # The first releases that fix CVE-2025-0650.
 DNS_FIXED = "22.03.8 24.03.5 24.09.2"
 

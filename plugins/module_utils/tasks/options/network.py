@@ -67,7 +67,7 @@ OPTIONS = {
     "ipv4_nat_address": TEXT,
     "ipv4_nat_routes": FLAG,
     "ipv6_address": TEXT,
-    "ipv6_dhcp": {"type": "bool", "default": True},
+    "ipv6_dhcp": FLAG,
     "ipv6_dhcp_stateful": {"type": "bool", "default": False},
     "ipv6_dhcp_options": {"type": "dict"},
     "ipv6_l3only": {"type": "bool", "default": False},

@@ -27,6 +27,17 @@
   - corrects: LAN machines could route into the NAT subnet of a managed bridge.
     differences:
       - '^update: \S+ /etc/overlay-ovn/bridges/(?!published)\S+\.nft gained '
+  - corrects: OVN's ICMP errors and DHCPv6 replies could leak memory of ovn-controller.
+    differences:
+      - 'added row QoS\[to-lport 32767 \(icmp4 && ip4\.dst == 0\.0\.0\.0\)'
+      - 'removed row DHCP_Options\[[0-9a-f:]+/64\]'
+      - 'row Logical_Router_Port\S+ (lost ipv6_ra_configs\.address_mode=dhcpv6_stateless|gained ipv6_ra_configs\.address_mode=slaac)$'
+  - corrects: OVN's own packets showed private names and addresses to the uplink.
+    differences:
+      - 'added row QoS\[to-lport 3276[67] flags\.loopback == 1 && udp\.src == 53 '
+      - 'added row Logical_Router_Policy\[32767 outport == "\S+-lrp-ext" && pkt\.mark == '
+      - 'added row Logical_Router_Policy\[500 inport == "\S+-lrp-ext" && outport == "\S+-lrp-int" && eth\.mcast\]'
+      - 'added row (ACL|QoS)\[\S+ 700 \S+ == \S+ && (arp\.spa|nd_ns && nd\.target) == '
 
 2.0.0:
   - corrects: The networks of earlier releases need the format update, so a verification finds changes, and status names them.
