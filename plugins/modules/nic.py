@@ -251,16 +251,16 @@ EXAMPLES = r"""
     instance: c1
     configure_netns: true
   delegate_to: central1
-  register: port
+  register: c1_eth0
 
 - name: Create the network namespace c1 on its host, with an interface and addresses
   overlay.ovn.nic:
-    iface_id: "{{ port.lsp }}"
+    iface_id: "{{ c1_eth0.lsp }}"
     netns: c1
     guest_name: eth0
-    hwaddr: "{{ port.hwaddr }}"
-    mtu: "{{ port.mtu }}"
-    guest_config: "{{ port.guest_config }}"
+    hwaddr: "{{ c1_eth0.hwaddr }}"
+    mtu: "{{ c1_eth0.mtu }}"
+    guest_config: "{{ c1_eth0.guest_config }}"
 
 - name: Create a TAP device that the QEMU user can open
   overlay.ovn.nic:
@@ -272,7 +272,7 @@ EXAMPLES = r"""
 
 - name: Detach the NIC from the host
   overlay.ovn.nic:
-    iface_id: "{{ port.lsp }}"
+    iface_id: "{{ c1_eth0.lsp }}"
     state: absent
 """
 

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import subprocess
+
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.nics import NOT_OF_NETWORK
@@ -54,6 +56,7 @@ SITES = [
 
 def observe(site):
     """Return the rows, with the external_ids that the descriptions omit and that decide a failover."""
+    subprocess.run(["ovn-nbctl", f"--db={site.northbound.endpoint}", "--wait=sb", "--timeout=120", "sync"], check=True)
     rows = {uuid: each for uuid, each in read_rows(site.northbound).items() if each[0] != "NB_Global"}
     for _table, row in rows.values():
         row["layout"] = {key: value for key, value in row.get("external_ids", {}).items() if key in LAYOUT_MARKS}
@@ -67,6 +70,7 @@ def tasks(inventory, stored):
 
     def listed(kind):
         present = [each for each in variables.get(f"ovn_{kind}", ()) if each.get("state") != "absent"]
+        present = [{key: value for key, value in each.items() if key != "origin"} for each in present]
         return sorted(present, key=lambda each: each["name"]) if kind == "networks" else present
 
     def as_stored(kind, identity, *options):
