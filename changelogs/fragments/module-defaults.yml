@@ -16,8 +16,10 @@ breaking_changes:
     choice. To prevent that, set ``chassis_witnesses`` and ``chassis_last`` to ``[]``.
   - network modules - like ``site``, a task fails if a resource would newly take a host's own address on its uplink. Choose another
     address, or use the ``networks`` module with ``force``.
-  - network_nic, networks - a task that adds a NIC in another network to an instance needs ``other_nics``, because the default routes of
-    the NICs would compete. Set it on each NIC of the instance. The value ``none`` gives the earlier result.
+  - network_nic, networks, instance_nic - a task or role that adds a NIC in another network to an instance needs ``other_nics``, because
+    the default routes of the NICs would compete. The roles derive it only if their list has all NICs of the instance.
+    Set it on each NIC of the instance. The value ``none`` gives the earlier result.
   - site - an uplink with valid addresses is stored even if no network of the inventory uses it, so that a module can create the first
     one. The inventory then owns it, so ``site`` validates it like a used uplink and applies its changes to the networks of other tasks,
-    and ``ovn_prune`` deletes it once it is no longer listed. If your tasks define the uplink differently, make both definitions equal.
+    and ``ovn_prune`` deletes it once it is no longer listed. Remove it from the ``uplinks`` option of your tasks. A second inventory
+    must define it identically.

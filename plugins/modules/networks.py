@@ -270,6 +270,7 @@ options:
   site_gateways:
     description:
       - The gateways to store for the networks that later tasks create. This option is internal to the C(site) playbook.
+      - Without O(force), those of another O(origin) stay.
     type: list
     elements: dict
     version_added: 3.0.0

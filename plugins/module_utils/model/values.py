@@ -23,9 +23,9 @@ USUAL = re.compile(rf"(?!00:00:00:00:00:00)[0-9a-f][02468ace](:[0-9a-f]{{2}}){{5
 LEXABLE = re.compile(r"[a-zA-Z_.][a-zA-Z_.0-9]*")
 DOMAIN = re.compile(r"[a-zA-Z0-9_-]{1,63}(\.[a-zA-Z0-9_-]{1,63})*\.?")
 LINK = re.compile(r"[^\s/]{1,15}")
-# Python's own idea of a digit is a wider one.
 # The canonical form of an empty integer that must not count as omitted. Ansible's argument validation rejects an empty string.
 EMPTY_NUMBER = -(2**31)
+# Python's own idea of a digit is a wider one.
 NUMBER = re.compile(r"[0-9]{1,18}")
 
 

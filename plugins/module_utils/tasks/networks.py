@@ -31,9 +31,10 @@ from ..network.state.site_gateways import SiteGateways
 from ..picture.formats import FORMATS
 from ..run import uncollected
 from . import backup, network, nic
-from .backup import is_wanted, later_documents, record_rollback, require_backup_dir, rollback_records
+from .backup import later_documents, record_rollback, require_backup_dir, rollback_records
 from .document.alone import judge_alone
 from .document.change import run_change
+from .document.omitted_options import as_previous
 from .document.staging import can_stage
 from .document.stale_udp import flush_arguments
 from .document.unprobed_backends import drop_unprobed
@@ -123,8 +124,7 @@ def _apply(params: dict, check_mode: bool) -> dict:
         require_backup_dir(params)
 
     def landed(compiled: Compiled) -> None:
-        if is_wanted(params):
-            kept.update(record_rollback(params, compiled.back()))
+        kept.update(_record_change(params, compiled))
 
     whole = bool(params.get("return_bgp_routes") or params.get("return_published_ports") or params.get("delete_wrong_mac_bindings"))
     run = partial(run_change, change=_change(params), adopt=params["adopt"], whole=whole)
@@ -160,6 +160,14 @@ def _apply(params: dict, check_mode: bool) -> dict:
     result = monitors.finish(result)
     result = repair_multicast_groups(options, result) if params["state"] == "present" else result
     return delete_wrong_bindings(options.connection, compiled, check_mode, result) if params.get("delete_wrong_mac_bindings") else result
+
+
+def _record_change(params: dict, compiled: Compiled) -> dict:
+    """Save the rollback data if requested, unless only the site's defaults have changed. Return the keys for the result."""
+    kept = {"previous": as_previous(compiled)} if params["return_previous"] else {}
+    if params["backup"] and ((back := compiled.back()) or not compiled.stores_defaults):
+        kept |= record_rollback({**params, "return_previous": False}, back)
+    return kept
 
 
 def _remove_temporary_rows(params: dict, options: TaskOptions) -> None:
@@ -302,13 +310,13 @@ def _hosts(params: dict) -> HostAddresses | None:
 def _site_update(params: dict) -> SiteUpdate:
     uplinks, addresses = params.get("site_gateways") or (), params.get("site_addresses") or {}
     try:
-        gateways = {each["uplink"]: SiteGateways.of(each) for each in uplinks}
+        gateways = {each["uplink"]: SiteGateways.of({**each, "origin": params["origin"]}) for each in uplinks}
     except TypeError:
         raise InvalidInput([Fault("site_gateways", "each value of witnesses must be a list of transport zones, such as [].")]) from None
     attached = {each["uplink"]: each.get("attached") or () for each in uplinks}
     by_host = _by_host("site_addresses.hosts", addresses["hosts"]) if addresses else None
     tunnels = None if addresses.get("tunnels") is None else _by_host("site_addresses.tunnels", addresses["tunnels"])
-    return SiteUpdate(gateways, attached, by_host, addresses.get("complete") or (), tunnels)
+    return SiteUpdate(gateways, attached, by_host, addresses.get("complete") or (), tunnels, params["force"])
 
 
 def _by_host(path: str, given: dict | None) -> dict[str, list]:

@@ -306,7 +306,7 @@ def prepare(context: Context) -> NetworkWork:
         context.lines.append(f"The northbound database on {site.db.central_host} is not set up yet, so this run skips the networks.")
         return {"arguments": {}, "changed": not site.run.removing and _predict(networks)}
     uplinks = {each.get("network") or "none" for each in site.resources.networks if "chassis" not in each}
-    needed = len(site.hosts.chassis) > 1 or not uplinks <= {"none", *networks.attached_gateways}
+    needed = bool(networks.work.play_name) or len(site.hosts.chassis) > 1 or not uplinks <= {"none", *networks.attached_gateways}
     has_gateways = networks.work.plan and networks.work.plan.stored_is_current or stored.networks_and_gateways(context, needed)
     if not has_gateways and _needs_memberships(site):
         stored.membership(context)

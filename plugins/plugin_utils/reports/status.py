@@ -149,7 +149,7 @@ def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[st
 
 def _older_networks(info: dict) -> Iterator[str]:
     if names := info.get("older_networks"):
-        yield f"Networks that still have the rules of an earlier release: {', '.join(names)}. The site playbook updates them."
+        yield f"Networks that still have the rules of an earlier release: {', '.join(names)}. To update them, run the playbook or task that defines them."
 
 
 def overview(info: dict, chassis: Iterable[str]) -> Iterator[str]:

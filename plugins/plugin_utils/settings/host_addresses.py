@@ -82,15 +82,20 @@ class OwnAddresses(RoleSettings):
     @property
     def stored(self) -> dict[str, Any]:
         """The option site_addresses of the networks module. It omits IPv6 addresses on uplinks, which can be temporary."""
-        hosts = {}
+        site = self.site
+        # A chassis keeps its addresses while it is registered, because it may belong to another inventory.
+        registered = [each["name"] for each in site.stored.membership.get("chassis", ()) if each["registered"] and not each["remote"]]
+        hosts: dict[str, list[str]] = {name: [] for name in registered}
+        tunnels, complete = dict(hosts), []
         for host, own in self._of_ovn_hosts.items():
+            name = site.hosts.system_ids.get(host, host)
             on_uplinks = {each for each in self._on_uplinks.get(host, ()) if each.version == 4}
-            hosts[host] = sorted(map(str, own | on_uplinks))
-        tunnels = {
-            host: sorted(map(str, self._named_tunnels(host) | _usable(tunnel_addresses(host, self.site.hostvars[host]))))
-            for host in self.site.hosts.chassis
-        }
-        return {"hosts": hosts, "tunnels": tunnels, "complete": [host for host in hosts if self.gathered[host]]}
+            hosts[name] = sorted(map(str, own | on_uplinks))
+            if host in site.hosts.system_ids:
+                tunnels[name] = sorted(map(str, self._named_tunnels(host) | _usable(tunnel_addresses(host, site.hostvars[host]))))
+            if self.gathered[host]:
+                complete.append(name)
+        return {"hosts": hosts, "tunnels": tunnels, "complete": complete}
 
     @cached_property
     def _of_ovn_hosts(self) -> dict[str, set[Address]]:

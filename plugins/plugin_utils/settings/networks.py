@@ -120,8 +120,13 @@ class Networks(RoleSettings):
 
     @property
     def listed_uplinks(self) -> list[Resource]:
-        """The uplinks to store. The inventory of a user's play may define others than its own incompletely."""
-        return self.site_uplinks if self.work.play_name else self.used_uplinks
+        """The uplinks to store. A user's play may define unused ones incompletely, and an error in one must not block a repair."""
+        repairs = self.accepts_deployed and self.site.stored.document.get("networks")
+        return self.site_uplinks if self.work.play_name and not repairs else self.used_uplinks
+
+    @property
+    def accepts_deployed(self) -> bool:
+        return run_state.load(IS_REPAIR, False) or self.site.db.accepted_format == LATER
 
     @cached_property
     def free_uplinks(self) -> list[Any]:
@@ -213,7 +218,7 @@ class Networks(RoleSettings):
             "origin": self.origin,
             "state": value("ovn_state"),
             "adopt": self.site.resources.has_base_names,
-            "accept_deployed": run_state.load(IS_REPAIR, False) or self.site.db.accepted_format == LATER or None,
+            "accept_deployed": self.accepts_deployed or None,
             "wait": "none",
             "wait_timeout": value("ovn_wait_timeout"),
             "host_addresses": {} if self.site.run.removing else self.own_addresses.argument,

@@ -376,8 +376,8 @@ argument_specs:
                 description:
                   - Where the other NICs of the instance lead, which decides the routes and DNS servers that this NIC gets through DHCP and
                     C(configure_netns). The roles derive it from C(ovn_instances). Set it if the instance has a NIC outside OVN.
-                  - A module cannot see which NICs share a routing table, so it requires this option when it adds a NIC in another network
-                    to an instance.
+                  - A module cannot see which NICs share a routing table, so it requires this option when it adds a NIC other than V(eth0)
+                    to an instance that has one in another network.
                   - With V(none) or no value, the NIC has a default route.
                   - With V(isolated), no other NIC leads outside. The NIC also gets routes to its network's peers and to the routes of other
                     NICs.

@@ -104,6 +104,28 @@ def test_a_run_that_sees_some_hosts_keeps_the_others_of_the_inventory(site):
     assert layout(site) == (["h2"], [], [])
 
 
+def test_another_inventory_replaces_the_stored_gateways_only_with_force(site):
+    site.apply({"uplinks": [UPLINK]}, site_gateways=[record("h1", "h2")], origin="a")
+    assert not site.apply({"uplinks": [UPLINK]}, site_gateways=[record("h1")], origin="b")["changed"]
+    site.apply({"uplinks": [UPLINK]}, site_gateways=[record("h1")], origin="b", force=True)
+    site.apply({"networks": [network()]})
+    assert layout(site) == (["h1"], [], [])
+
+
+def test_storing_the_defaults_leaves_no_empty_change_to_undo(site, tmp_path):
+    history = {"backup": True, "backup_dir": str(tmp_path / "history")}
+    assert "backup_file" in site.apply({"uplinks": [UPLINK]}, site_gateways=[record("h1")], **history)
+    result = site.apply({"uplinks": [UPLINK]}, site_gateways=[record("h1", "h2")], **history)
+    assert result["changed"] and "backup_file" not in result
+
+
+def test_a_listed_standby_or_witness_is_no_gateway(site):
+    site.apply({"uplinks": [UPLINK]}, site_gateways=[record(*HOSTS)])
+    site.apply({"networks": [network(chassis_standby=["h2", "h3"]), network("db", chassis_witnesses=["h3"])]})
+    assert layout(site) == (["h1"], ["h2", "h3"], []) and layout(site, "db") == (["h1", "h2"], [], ["h3"])
+    assert rejected(site, {"networks": [network("none_left", chassis_absent=HOSTS)]}) == ["networks[0].chassis"]
+
+
 def test_an_evacuated_gateway_joins_when_it_returns(site, hosts):
     site.apply({"uplinks": [UPLINK]}, site_gateways=[record("h1", "h2", witnesses=dict.fromkeys(HOSTS, []))])
     hosts.run("membership", name="h1", state="evacuated")
@@ -185,3 +207,6 @@ def test_a_nic_in_another_network_of_its_instance_needs_other_nics(site):
         assert site.apply({"network_nics": nics}, check=True)["changed"]
     site.apply({"network_nics": [{**second, "other_nics": "none"}]})
     assert site.apply({"network_nics": [second]})["changed"]
+    for deleted in ([second], [first, second]):
+        previous = site.apply({"network_nics": deleted}, state="absent", return_previous=True)["previous"]
+        assert site.apply(previous)["changed"] and site.apply({"network_nics": [first, second]})["changed"]

@@ -36,6 +36,26 @@ def test_a_site_without_networks_stores_its_mtu_once(cloud: Cloud) -> None:
     assert Site(cloud.northbound).apply({"networks": [{"name": "own"}]})["networks"][0]["mtu"] == 1342
 
 
+def test_one_run_stores_the_defaults_of_a_single_host(cloud: Cloud) -> None:
+    cloud.hosts = ["h0"]
+    cloud.variables.update(ovn_networks=[], ovn_instances=[], ovn_network_acls=[], ovn_prune_ignore=["chassis *"], scale_converged=[])
+    assert cloud.play("site.yml").status == 0
+    site = Site(cloud.northbound)
+    site.apply({"networks": [{"name": "own", "network": "UPLINK"}]})
+    assert [each["name"] for each in site.info()["networks"][0]["chassis"]] == ["h0"]
+
+
+def test_a_second_inventory_with_fewer_hosts_keeps_the_defaults(cloud: Cloud) -> None:
+    assert cloud.play("site.yml").status == 0
+    before = Site(cloud.northbound).rows("NB_Global")["NB_Global"]
+    cloud.hosts = ["h0", "h1"]
+    cloud.variables.update(ovn_origin="b", ovn_networks=[], ovn_instances=[], ovn_network_acls=[], ovn_prune_ignore=["chassis *"])
+    run = cloud.play("site.yml")
+    after = Site(cloud.northbound).rows("NB_Global")["NB_Global"]
+    assert run.status == 0, run.text
+    assert [row["external_ids"] for row in after.values()] == [row["external_ids"] for row in before.values()]
+
+
 def test_an_unreachable_dns_server_does_not_stop_an_undo(cloud: Cloud) -> None:
     assert cloud.play("site.yml").status == 0
     cloud.strangers = ["ns"]

@@ -30,6 +30,7 @@ from ...model.marks import (
     SOURCE_GUARD_MARK,
     USES_MARK,
 )
+from ...model.northbound import NB_GLOBAL
 from ...model.purge import PurgeLimits
 from ...model.rows import Guard, Row, Scope, Want
 from ..acl.rows import check_anchors, known_acls
@@ -188,6 +189,11 @@ class Compiled:
     def lists_networks(self) -> bool:
         """Whether the task's input has a network."""
         return any(kind == "networks" for kind, _identity in self.given)
+
+    @property
+    def stores_defaults(self) -> bool:
+        """Whether the change updates what is stored about the site, which no rollback restores."""
+        return any(row.ref.table is NB_GLOBAL for row in self.want.rows)
 
 
 def compile_change(change: DocumentChange, memory: list[Remembered], observed: Observed, known: Known = WHOLE, made: ParseCache | None = None) -> Compiled:

@@ -36,6 +36,8 @@ class SiteUpdate:
     addresses: Mapping[str, Collection[Address]] | None = None
     complete: Collection[str] = ()
     tunnels: Mapping[str, Collection[Address]] | None = None
+    # Whether to replace the gateways that another origin has stored.
+    takes_over: bool = False
 
     def rows(self, observed: Observed) -> list[Row]:
         """Return the changes to the stored values."""
@@ -53,6 +55,8 @@ class SiteUpdate:
         rows = []
         for uplink, given in self.gateways.items():
             stored = observed.site_gateways.get(uplink, SiteGateways())
+            if stored.origin not in ("", given.origin) and not self.takes_over:
+                continue
             chassis = tuple(sorted({*stored.chassis, *self.attached[uplink]}.intersection(given.chassis)))
             wanted = replace(given, chassis=chassis) if chassis else SiteGateways()
             if wanted != stored:
@@ -61,7 +65,7 @@ class SiteUpdate:
 
     def _merged(self, given: Mapping[str, Collection[Address]] | None, stored: dict[str, set[Address]]) -> dict[str, set[Address]]:
         kept = {host: own for host, own in stored.items() if host not in self.complete}
-        return stored if given is None else {host: {*own, *kept.get(host, ())} for host, own in given.items()}
+        return stored if given is None else {host: {*own, *kept.get(host, ())} for host, own in given.items() if own or host in kept}
 
     def _address_rows(self, mark: str, given: Mapping[str, Collection[Address]] | None, observed: Observed) -> list[Row]:
         if given is None:

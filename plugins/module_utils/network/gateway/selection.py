@@ -27,8 +27,9 @@ def needs_gateways(network: Network, former: Settings | None, observed: Observed
 
 
 def with_gateways(settings: Settings, site: SiteGateways, evacuated: Collection[str], publishers: Collection[str]) -> Settings:
-    """Return a network with the site's gateways, unless all of them are evacuated. `publishers` are the hosts that publish its ports."""
-    eligible = [name for name in site.chassis if name not in settings.chassis_absent]
+    """Return a network with the site's gateways, unless all are evacuated or excluded. `publishers` publish its ports."""
+    excluded = {*settings.chassis_absent, *(settings.chassis_standby or ()), *(settings.chassis_witnesses or ())}
+    eligible = [name for name in site.chassis if name not in excluded]
     chosen = [name for name in eligible if name not in evacuated]
     standby: list[str] = []
     if site.limit:

@@ -28,13 +28,15 @@ class SiteGateways:
     last: tuple[str, ...] = ()
     # The transport zones of each chassis that can be a witness.
     witnesses: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    # The inventory that stored them. Another one may list only some of the hosts.
+    origin: str = ""
 
     @classmethod
     def of(cls, values: Mapping[str, Any]) -> SiteGateways:
         """Read the stored form, which an item of the option site_gateways also has."""
         chassis, preferred, last = (tuple(map(str, values.get(key) or ())) for key in ("chassis", "preferred", "last"))
         witnesses = {str(name): tuple(map(str, zones)) for name, zones in (values.get("witnesses") or {}).items()}
-        return cls(chassis, max(int(values.get("limit") or 0), 0) or None, preferred, last, witnesses)
+        return cls(chassis, max(int(values.get("limit") or 0), 0) or None, preferred, last, witnesses, str(values.get("origin") or ""))
 
     def without(self, name: str, *, keep_witness: bool) -> SiteGateways:
         witnesses = {each: zones for each, zones in self.witnesses.items() if each != name or keep_witness}

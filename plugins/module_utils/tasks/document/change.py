@@ -26,7 +26,7 @@ from .alone import judge_alone
 from .assumed_resources import assumed_result, only_lacks_references
 from .confirmation import require_confirmation
 from .oldest_release import require_supported_options
-from .omitted_options import compile_complete
+from .omitted_options import as_previous, compile_complete
 from .other_routes import check_other_routes, report_site_peerings
 from .prune_protection import protected_networks
 from .replaced_switches import check_replaced_switches
@@ -146,7 +146,7 @@ def run_one(entry: Entry, params: dict, check_mode: bool, change: DocumentChange
 
     def landed(last: Compiled) -> None:
         if params.get("return_previous"):
-            previous["previous"] = last.back()
+            previous["previous"] = as_previous(last)
 
     try:
         options = TaskOptions.of(params, check_mode)

@@ -9,7 +9,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
-from ...errors import Fault, InvalidInput, Lack, sure
+from ...errors import Fault, InvalidInput, Lack, first_few, sure
 from ...model import northbound as nb
 from ...network.base.memory import recalled
 from ...network.document.compiler import Compiled, DocumentChange
@@ -73,12 +73,13 @@ def _inferred_gateways(database: Database, document: Document) -> dict[str, Site
 
 def _no_gateway(network: Network, document: Document) -> str:
     uplink = sure(network.settings.uplink).name
-    returning = ", end the evacuation of a gateway" if document.observed.evacuated else ""
-    return Lack(
-        f"no gateway of uplink {uplink} is known and in service, so network {network.name} would not reach the outside. Set this option "
-        f"to the system IDs of hosts that are attached to the uplink{returning}, or add the uplink to ovn_uplinks and run the site "
-        "playbook. For a network without a gateway, set chassis: []."
-    )
+    if site := document.observed.site_gateways.get(uplink):
+        problem = f"all gateways of uplink {uplink} ({first_few(site.chassis)}) are evacuated, or excluded by the network's other options"
+        remedy = "Return a gateway to service, or list one in this option"
+    else:
+        problem = f"no gateway of uplink {uplink} is known"
+        remedy = "Add the uplink to ovn_uplinks and run the site playbook, or list the system IDs of its attached hosts in this option"
+    return Lack(f"{problem}, so network {network.name} would not reach the outside. {remedy}. For no gateway, set chassis: [].")
 
 
 def _competing_nics(database: Database, compiled: Compiled) -> Iterator[tuple[Nic, str]]:
@@ -103,6 +104,18 @@ def _competing_nics(database: Database, compiled: Compiled) -> Iterator[tuple[Ni
         others = [network for network, device in places[_instance(nic.options)] if network != nic.network and device != nic.device]
         if others:
             yield nic, min(others)
+
+
+def as_previous(compiled: Compiled) -> dict:
+    """Return the input that undoes a change. It states other_nics for the deleted NICs that would need it when they are added again."""
+    previous = compiled.back()
+    restored = [nic for nic in previous.get(NICS, ()) if nic.get("state") != "absent"]
+    deleted = [nic for nic in restored if KINDS[NICS].identity(nic) not in dict.keys(compiled.document.entries[NICS])]
+    instances = {_instance(nic) for nic in restored if nic["name"] != FIRST_NIC}
+    for nic in deleted:
+        if _instance(nic) in instances:
+            nic.setdefault("other_nics", "none")
+    return previous
 
 
 def _instance(options: dict) -> str:

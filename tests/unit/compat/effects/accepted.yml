@@ -6,6 +6,9 @@
 #   differences   regular expressions for the lines that compare-effects, the update part and test_returned_keys.py print
 
 3.0.0:
+  - corrects: A module could not create the first network on an uplink of the inventory.
+    differences:
+      - 'added row Copp\[overlay-uplink-\S+\]'
   - corrects: Chassis with a later point release than ovn-northd 25.03.0 sent neighbor solicitations from standby gateways.
     differences:
       - 'added row QoS\[from-lport 20 !is_chassis_resident\('
