@@ -95,6 +95,8 @@ def flows(southbound) -> dict[str, dict]:
 def test_no_chassis_gets_another_flow(renamed, southbound):
     """Not one row changes of which chassis make flows, so packets go on as they went."""
     site = {"wait": "sb", "wait_timeout": 30}
+    renamed.apply({}, **site, network_acls=[{"name": "wait"}])
+    renamed.apply({"networks": SITE["networks"]})  # some rows depend on the version of ovn-northd, which had not run before
     # Twice: what ovn-northd writes to the northbound database in its first round, it takes up in the next.
     for number in (98, 99):
         renamed.apply({"network_nics": [nic(f"c{number}", number)]}, **site)
