@@ -87,9 +87,11 @@ class OwnAddresses(RoleSettings):
         registered = [each["name"] for each in site.stored.membership.get("chassis", ()) if each["registered"] and not each["remote"]]
         hosts: dict[str, list[str]] = {name: [] for name in registered}
         tunnels, complete = dict(hosts), []
+        # The facts have the address of a managed bridge only from the second run on.
+        bridges = _usable(str(each.get("ipv4_address")).partition("/")[0] for each in site.resources.uplinks)
         for host, own in self._of_ovn_hosts.items():
             name = site.hosts.system_ids.get(host, host)
-            on_uplinks = {each for each in self._on_uplinks.get(host, ()) if each.version == 4}
+            on_uplinks = {each for each in self._on_uplinks.get(host, ()) if each.version == 4} - bridges
             hosts[name] = sorted(map(str, own | on_uplinks))
             if host in site.hosts.system_ids:
                 tunnels[name] = sorted(map(str, self._named_tunnels(host) | _usable(tunnel_addresses(host, site.hostvars[host]))))

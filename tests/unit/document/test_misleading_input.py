@@ -21,9 +21,9 @@ EXTERNAL = {4: "198.18.1.50", 6: "fd42:18::50"}
 WITH_ROUTES = {**UPLINK, "ipv4_routes": ["10.1.0.0/16", "198.18.1.48/28"], "ipv6_routes": ["fd42:1::/48", "fd42:18::40/123"]}
 
 
-def resources(uplink=UPLINK, network=None, nic=None):
+def resources(uplink=None, network=None, nic=None):
     return {
-        "uplinks": [uplink],
+        "uplinks": [uplink or UPLINK],
         "networks": [{**NETWORK, "ipv6_dhcp_stateful": True, **(network or {})}],
         "network_nics": [{**NIC, **(nic or {})}],
     }

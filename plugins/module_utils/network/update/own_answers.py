@@ -60,8 +60,8 @@ def _is_routed(network: Network, document: Document) -> bool:
 
 
 def _receives_queries(network: Network, document: Document) -> bool:
-    forwards = cast("list[Forward]", document.forwards_of(network.name))
-    balancers = cast("list[LoadBalancer]", document.load_balancers_of(network.name))
+    forwards = cast(list[Forward], document.forwards_of(network.name))
+    balancers = cast(list[LoadBalancer], document.load_balancers_of(network.name))
     targets = [target for each in forwards for target in all_forward_targets(each, document)]
     targets += [target for each in balancers for target in all_load_balancer_targets(each, document)]
     return _is_routed(network, document) or any(

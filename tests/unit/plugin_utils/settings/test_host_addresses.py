@@ -80,6 +80,12 @@ def test_a_bridge_does_not_conflict_with_itself(connection, count):
     assert len(list(OwnAddresses(inventory.site()).bridge_warnings([BRIDGE]))) == count
 
 
+def test_the_stored_addresses_omit_that_of_a_managed_bridge():
+    inventory = Inventory({"h": {"ansible_host": "198.18.7.1"}}, ovn_uplinks=[BRIDGE, UPLINK])
+    inventory.manager.set_host_facts("h", {"all_ipv4_addresses": ["198.18.7.1", "198.18.0.1", "198.18.1.9"]})
+    assert OwnAddresses(inventory.site()).stored["hosts"] == {"h": ["198.18.1.9", "198.18.7.1"]}
+
+
 def test_validate_warns(lookups):
     given = example_variables()
     assert errors(given) == [] and not warned("own address") and not lookups
