@@ -248,7 +248,9 @@ def test_document_only_returns_the_same_configuration_and_reads_no_rules(cloud, 
     alone = cloud.info(document_only=True, **chosen)
     assert "ACL" not in passes and "DNS" not in passes
     del alone["northd_options"]
-    assert alone == {"changed": False, "pending": [], "document": cloud.info(**chosen)["document"]}
+    whole = cloud.info(**chosen)["document"]
+    assert all(network.pop("chassis") == [] for network in whole["networks"])
+    assert alone == {"changed": False, "pending": [], "document": whole}
 
 
 def test_document_only_cannot_list_unmanaged_rows(cloud):

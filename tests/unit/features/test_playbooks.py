@@ -95,7 +95,9 @@ def test_a_rollback_publishes_the_stored_ports_although_a_gateway_is_down(cloud:
     stored = {
         "nb_connection": [cloud.northbound.endpoint],
         "uplinks": [bridge],
-        "networks": [{"name": "web", "network": "br0", "ipv4_address": "10.173.1.1/24", "ipv4_nat": True, "ipv6_address": "none"}],
+        "networks": [
+            {"name": "web", "network": "br0", "chassis": [], "ipv4_address": "10.173.1.1/24", "ipv4_nat": True, "ipv6_address": "none"}
+        ],
         "network_forwards": [{"network": "web", "host": f"h{n}", "listen_address": f"198.18.4.{n + 1}", "ports": ports} for n in (0, 1)],
     }
     play = yaml.safe_load((PLACE / "playbooks/undo.yml").read_text())[2]

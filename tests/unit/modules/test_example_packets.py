@@ -188,7 +188,7 @@ def test_uplink(site, www, monkeypatch):
     site.run("networks", uplinks=[{"name": "UPLINK", "type": "bridge", "managed": True, "parent": "ovnbr0", **settings}])
     assert www.ask("198.18.0.1") == ["outside", "80", "198.18.0.11"]
 
-    # For some time after its start, ovn-controller deletes no patch port.
-    sh(f"ovs-appctl -t {site.host.folder}/ovn-controller.{site.controller.process.pid}.ctl debug/ignore-startup-delay")
+    # For some time after its start, ovn-controller deletes no patch port. Newer releases have neither that delay nor the command.
+    sh(f"ovs-appctl -t {site.host.folder}/ovn-controller.{site.controller.process.pid}.ctl debug/ignore-startup-delay || true")
     site.run("network", name="web", state="absent", force=True)
     assert remove()["changed"] and "ovnbr0" not in sh("ip link")

@@ -6,6 +6,9 @@
 #   differences   regular expressions for the lines that compare-effects, the update part and test_returned_keys.py print
 
 3.0.0:
+  - corrects: The stored default of ipv6_dhcp enabled DHCPv6, whose replies can leak memory, in every network with IPv6.
+    differences:
+      - '^module network\w* lost (previous|document)\.networks\[\]\.ipv6_dhcp$'
   - corrects: A module could not create the first network on an uplink of the inventory.
     differences:
       - 'added row Copp\[overlay-uplink-\S+\]'
