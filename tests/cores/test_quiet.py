@@ -113,7 +113,7 @@ def test_a_slow_task_is_named_while_it_runs(tmp_path: Path) -> None:
 
 def test_the_reports_of_the_playbooks_are_short_and_plain(cloud: Cloud) -> None:
     cloud.variables |= {"scale_converged": ["central", *cloud.hosts], "ovn_instances": []}
-    first = cloud.play("site.yml", "--tags", "networks")
+    first = cloud.play("site.yml", "--tags", "uplinks,networks")
     assert first.status == 0 and "\nNetworks: 3 to add" in first.text, first.text
 
     unchanged = cloud.play("site.yml")

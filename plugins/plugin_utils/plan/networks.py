@@ -202,7 +202,8 @@ def _arguments(networks: Networks) -> dict[str, Any]:
     layout = GatewayLayout(networks.site)
     # The inventory of a user's play may list only the host that runs it.
     knows_chassis = networks.work.play_name or len(networks.site.hosts.chassis) > 1 or layout.scale.max_gateways
-    entries = ServingGateways(networks.site).complete(networks.site_arguments["networks"])
+    serving = ServingGateways(networks.site)
+    entries = serving.complete(networks.site_arguments["networks"])
     if networks.site.stored.membership and knows_chassis:
         entries = layout.complete(entries)
     elif layout.scale.requested_limit:
@@ -210,7 +211,8 @@ def _arguments(networks: Networks) -> dict[str, Any]:
     # A network whose listed gateways were all rejected must not get those of the site instead.
     entries = [each if each.get("chassis_absent") else {"chassis": [], **each} for each in entries]
     stores = networks.work.play_name and networks.site.stored.membership and not networks.site.run.removing
-    return {**networks.site_arguments, "networks": entries, "site_gateways": layout.site_gateways(networks.gateways) if stores else None}
+    gateways = layout.site_gateways(serving.by_uplink(networks.gateways)) if stores else None
+    return {**networks.site_arguments, "networks": entries, "site_gateways": gateways}
 
 
 def _needs_memberships(site: Site) -> bool:

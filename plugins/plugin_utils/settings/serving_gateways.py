@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from functools import cached_property
 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.groups import GatewayGroups, listed
@@ -26,6 +27,10 @@ class ServingGateways(RoleSettings):
             chassis = [name for name in serving if name not in listed(entry, "chassis_absent")]
             completed.append({**entry, "chassis": chassis} if chassis else entry)
         return completed
+
+    def by_uplink(self, attached: Mapping[str, list[str]]) -> dict[str, list[str]]:
+        """Return the gateways that a new network would get on each uplink. `attached` has those that this run attaches."""
+        return {name: attached.get(name) or self._serving(name) for name in self._eligible}
 
     def is_unserved(self, entry: Resource, given: Resource) -> bool:
         """Return whether a network needs a gateway on its uplink, and neither has nor gets one. `given` is the network in the inventory."""

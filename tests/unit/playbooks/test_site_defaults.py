@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -43,6 +44,15 @@ def test_one_run_stores_the_defaults_of_a_single_host(cloud: Cloud) -> None:
     site = Site(cloud.northbound)
     site.apply({"networks": [{"name": "own", "network": "UPLINK"}]})
     assert [each["name"] for each in site.info()["networks"][0]["chassis"]] == ["h0"]
+
+
+def test_the_stage_networks_stores_the_gateways_that_an_earlier_run_attached(cloud: Cloud) -> None:
+    for host in cloud.hosts:
+        command = ["set", "Chassis", host, 'other_config:ovn-bridge-mappings="UPLINK:br-ex"']
+        subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", *command], check=True)
+    cloud.variables["ovn_instances"] = []
+    first, second = cloud.play("site.yml", "--tags", "networks"), cloud.play("site.yml")
+    assert (first.status, second.status) == (0, 0) and "Networks: No changes." in second.text, first.text + second.text
 
 
 def test_a_second_inventory_with_fewer_hosts_keeps_the_defaults(cloud: Cloud) -> None:
