@@ -70,8 +70,12 @@ def tasks(inventory, stored):
 
     def listed(kind):
         present = [each for each in variables.get(f"ovn_{kind}", ()) if each.get("state") != "absent"]
-        present = [{key: value for key, value in each.items() if key != "origin"} for each in present]
+        present = [without_history(kind, each) for each in present]
         return sorted(present, key=lambda each: each["name"]) if kind == "networks" else present
+
+    def without_history(kind, options):
+        base = as_stored(kind, (options["name"],), "base_name") if "renamed_from" in options else {}
+        return {**{key: value for key, value in options.items() if key not in ("origin", "renamed_from")}, **base}
 
     def as_stored(kind, identity, *options):
         found = next(each for each in stored[kind] if KINDS[kind].identity(each) == identity)
@@ -82,6 +86,8 @@ def tasks(inventory, stored):
     yield from (("network", {**as_stored("networks", (each["name"],), *CONTAINER_OPTIONS), **each}) for each in listed("networks"))
     yield from (("network_peer", each) for each in listed("network_peers"))
     yield "networks", {"network_nics": [each for each in stored["network_nics"] if each["name"].startswith("pool")]}
+    external = {nic.get(f"ipv{version}_address_external") for nic in stored["network_nics"] for version in (4, 6)}
+    yield from (("network_forward", each) for each in listed("network_forwards") if each["listen_address"] in external)
     for instance in listed("instances"):
         for nic in (each for each in instance["nics"] if each.get("state") != "absent"):
             identity = nic["network"], instance["name"], nic.get("name", "eth0")
