@@ -136,7 +136,9 @@ def free_subnet(version: int, seed: str, taken: Iterable[Prefix]) -> Interface:
     """A router's address in a subnet that overlaps no other. It follows from C(seed), as far as it is free: LXD's
     automatic subnets, 10.x.y.0/24 and fd42:x:y:z::/64."""
     taken = [each for each in taken if each.version == version]
-    for attempt in range(SUBNET_ATTEMPTS):
+    pool = ipaddress.ip_network("10.0.0.0/8" if version == 4 else "fd42::/16")
+    is_exhausted = any(lies_in(pool, each) for each in taken)
+    for attempt in range(0 if is_exhausted else SUBNET_ATTEMPTS):
         digest = hashlib.sha256(f"{seed}/{version}/{attempt}".encode()).hexdigest()
         text = f"10.{int(digest[:2], 16)}.{int(digest[2:4], 16)}.1/24"
         if version == 6:
@@ -145,7 +147,7 @@ def free_subnet(version: int, seed: str, taken: Iterable[Prefix]) -> Interface:
         if not any(found.network.overlaps(each) for each in taken):
             return found
     raise ValueError(
-        f"cannot find an unused IPv{version} subnet in {'10.0.0.0/8' if version == 4 else 'fd42::/16'}, because other networks or the "
+        f"cannot find an unused IPv{version} subnet in {pool}, because other networks or the "
         "uplink's subnet and DNS servers occupy it. Set the subnet explicitly, or set this option to none."
     )
 
