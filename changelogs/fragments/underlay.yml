@@ -9,4 +9,5 @@ breaking_changes:
   - >-
     network_nic - a NIC of a provider network can no longer send from a chassis's tunnel address, with which it could inject packets into
     any network. Promiscuous NICs, and NICs that declare such an address, are exempt. If an instance routes packets of the hosts, or is a
-    chassis that uses DHCP, set ``port_security: false`` on its NIC.
+    chassis that uses DHCP, set ``port_security: false`` on its NIC. This gives every provider network an ACL, so a site with OVN's
+    ``default_acl_drop`` needs its own allow rules there.
