@@ -25,33 +25,32 @@ notes:
     To match nobody, disable the rule, or reference an address set, which may be empty.
   - B(Precedence.) Among the matching rules, V(drop) wins over V(reject), and V(reject) wins over V(allow) and V(allow-stateless). The rules of
     an ACL with O(flavor=incus) are reversed for a NIC whose default action in their direction is V(allow). The full order, highest first, is
-    drop, reversed allow, reject, reversed drop, allow. A reversed egress rule that blocks a broadcast or multicast has no exceptions.
-  - B(The receiver) gets a packet only if its own ingress rules allow it, or if none matches and its default ingress action is V(allow).
-    No rule or default action of the sender changes that.
-  - B(The sender) can block a packet with an egress rule. If none matches, its default egress action applies, unless the packet goes directly
-    to a NIC of the same network whose ingress rule allows it. If both default actions block a direct packet, that of the receiver decides and logs.
-  - B(Routed packets,) as with peer networks, forwards, routed prefixes and C(ipv4_l3only), must pass two checks. First the sender's egress
-    rules and default action apply, and then the receiver's ingress rules and default action. Traffic to or from the uplink has only the check of its NIC.
-  - B(Between peer networks,) the second check also includes the blocking egress rules of each ACL that both NICs have, unless they are
+    drop, reversed allow, reject, reversed drop, allow.
+  - B(Both ends) must allow a connection. First the sender's egress rules and default action decide, and then the receiver's ingress rules and
+    default action. Neither overrides the other. A NIC that reaches itself through a forward or load balancer needs only the ingress rule.
+  - B(ACL names as destination) identify a neighbor by its MAC address. An allow rule that names an ACL with NICs in the network also passes
+    broadcasts and multicasts, unless it is for TCP, and their receivers decide. It does not match other MAC addresses behind a promiscuous
+    NIC. A blocking rule drops such packets to the named NICs, without exceptions. A provider network matches only unicasts by name.
+  - B(Between peer networks,) the receiver's check also includes the blocking egress rules of each ACL that both NICs have, unless they are
     reversed. In this check the destinations V(@internal) and V(@external) do not match, unless one rule lists both.
-  - B(Infrastructure traffic) is allowed regardless of default actions. This covers ARP, neighbor discovery, router advertisements, DHCP,
-    multicast membership reports, DNS to the network's name servers, ping to the router, ICMP errors with a TTL of 255, and TCP resets.
-    Explicit rules take precedence over these exceptions, so a V(drop) rule without conditions can block some of them. If a rule blocks the
-    reset or ICMP error of a V(reject), the sender sees a timeout instead.
+  - B(Infrastructure traffic) is allowed regardless of default actions. This covers ARP, neighbor discovery, router advertisements, DHCP requests,
+    multicast membership reports, DNS to the network's name servers, ping to the router, and the TCP resets and ICMP errors of V(reject).
+    Explicit rules take precedence over these exceptions, so a V(drop) rule without conditions can block some of them, but never health
+    checks or OVN's own DHCP. If a rule blocks the reset or ICMP error of a V(reject), the sender sees a timeout instead.
   - B(DNS servers) in C(dns_nameservers) can be instances, forwards or load balancers of the same network. All of its instances can then
     reach port 53 of that address, or the targets of that port. Clients in other networks need a rule. So does a server that has an ACL or a listen
     address in another network, or an automatically chosen listen address. Replies pass through connection tracking, which every network
     with ACLs and a DNS server uses.
-  - B(Addresses.) A NIC's rules and default actions apply to its port, whatever addresses it uses. ACL names and V(@internal) also identify
-    the other end by port if a packet goes directly from NIC to NIC. Behind the router, a NIC is identified by its assigned addresses, shared
+  - B(Addresses.) A NIC's rules and default actions apply to its port, whatever addresses it uses. ACL names and V(@internal) do not depend on
+    IP addresses either if a packet goes directly from NIC to NIC. Behind the router, a NIC is identified by its assigned addresses, shared
     addresses and routed prefixes. V(@external) matches only routed packets whose other end is outside the network's subnets and routed prefixes.
   - B(Spoofing.) The router of a network that uses ACLs drops packets from the uplink whose source address belongs to the network.
     If an ingress allow rule names an address, an address set or an ACL, no NIC of the network or its peers can send to the network with
     another NIC's address, or with an outside address that the rule lists, unless that NIC sets C(port_security) to V(false).
     These C(from-lport) rows have the priorities 2 to 7, so give your own C(from-lport) rules higher ones.
   - B(Stateless rules.) A NIC's port does not track a packet if the packet, or a reply to it, matches one of the NIC's V(allow-stateless)
-    rules. Allow both directions. The port at the other end still tracks the connection and admits its replies. If both NICs are on one
-    chassis, OVN also passes that port's direct replies regardless of the rules, so the result can change when an instance moves.
+    rules. Allow both directions. The port at the other end still tracks the connection, and needs no rule for replies. If both NICs
+    are on one chassis, OVN also passes that port's direct replies regardless of the ingress rules, so the result can change when an instance moves.
   - With O(flavor=lxd), OVN stores the ACL as one port group that holds all NICs that use the ACL. With O(flavor=incus), the ACL also has
     two port groups for ingress rules and two for egress rules.
   - When you take over an ACL from LXD or Incus, take over all networks and NICs that use the ACL in the same task. A NIC that is left out
@@ -320,6 +319,10 @@ EXAMPLES = r"""
     egress:
       - action: allow
         destination: "@external"
+      - action: allow
+        protocol: tcp
+        destination_port: 5432
+        destination: "@internal"
 
 - name: Allow PostgreSQL from web servers in the same network or a peer network
   overlay.ovn.network_acl:

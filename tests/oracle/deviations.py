@@ -234,7 +234,7 @@ DEVIATIONS = [
     Deviation(
         "ACL",
         # Upstream report: lxc/incus#1423
-        "Egress rules, ACL names and `@internal` list the ports of the NICs, and use addresses only for routed packets. LXD uses port "
+        "ACL names and `@internal` list the NICs, and use IP addresses only for routed packets. LXD uses port "
         "groups, which miss senders on other chassis. Incus uses addresses, which an instance can change.",
         lambda row: row.update(match=by_ports(row["match"])),
     ),

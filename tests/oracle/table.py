@@ -56,7 +56,7 @@ BESIDE = [
      "gateways attract inbound traffic."),
     ("Port_Group, ACL", "Egress rules, stateless rules and rules that name an ACL have a copy for each network, in the port group "
      "`GROUP__NETWORK`. A copy matches only the addresses of NICs in its own network and its peers, and the fallback rule at priority 0 "
-     "matches logical ports. Incus matches the addresses of all NICs that use the ACL, which can select the wrong NIC if unrelated "
+     "matches only the receiver's port. Incus matches the addresses of all NICs that use the ACL, which can select the wrong NIC if unrelated "
      "networks overlap."),
     ("ACL", "With `flavor: incus`, each ACL rule has a second copy for NICs that allow traffic by default. The collection gives these "
      "copies priority 499 for allow rules and 301 for drop rules. Incus uses 500 and 300, so an allow rule and a drop rule can have the "
@@ -65,8 +65,8 @@ BESIDE = [
      "reached through the router. In Incus, it includes link-local, broadcast and multicast traffic."),
     ("ACL", "An `allow-stateless` rule has extra rows at priority 1 that disable connection tracking in both directions at the NIC's own port. "
      "In Incus, a stateful rule of another NIC makes OVN drop the replies."),
-    ("ACL", "Egress rules that allow have priority 130, and default ingress actions that block have 150. In LXD and Incus, an egress rule or "
-     "default action that allows also opens the receiver. Between NICs, reversed egress rules use `from-lport`."),
+    ("ACL", "Egress rules that allow have priority 130, and default ingress actions that block have 150. Both ends must allow a packet, so "
+     "egress rules and default actions apply in `from-lport`, except at the router's port. In LXD 5.0.2 and Incus 7.0.2, one end is enough."),
     ("ACL", "An explicit default action also applies to a NIC without ACLs."),
     ("Logical_Router_Policy", "For a network that uses ACLs, routers drop packets from the uplink that have one of the network's source "
      "addresses, and packets to link-local addresses."),

@@ -10,7 +10,9 @@ ovn_instances:
 ovn_network_acls:
   - name: web
     ingress: [{action: allow, protocol: tcp, destination_port: "80"}]
-    egress: [{action: allow, destination: "@external"}]
+    egress:
+      - {action: allow, destination: "@external"}
+      - {action: allow, protocol: tcp, destination_port: "80,6379", destination: [web, db]}
   - name: db                      # only web can connect to the database
     ingress: [{action: allow, protocol: tcp, destination_port: "6379", source: web}]
 ovn_network_forwards:             # publish port 80 on the address of host1

@@ -23,7 +23,9 @@ all:
     ovn_network_acls:
       - name: apps
         ingress: [{action: allow, protocol: tcp, destination_port: "80"}]
-        egress: [{action: allow, destination: "@external"}]
+        egress:
+          - {action: allow, destination: "@external"}
+          - {action: allow, protocol: tcp, destination_port: "80,6379", destination: [apps, db]}
       - name: db                      # only apps can connect to the database
         ingress: [{action: allow, protocol: tcp, destination_port: "6379", source: apps}]
     ovn_network_forwards:             # publish port 80 on the address of host1

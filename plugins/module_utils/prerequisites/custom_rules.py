@@ -6,9 +6,10 @@
 from __future__ import annotations
 
 from ..model.marks import ENTRY_MARKS
-from ..network.acl.default_actions import BLOCKING_INGRESS_PRIORITY
+from ..network.acl.default_actions import BLOCKING_INGRESS_PRIORITY, EGRESS_PRIORITY
 from ..network.base.filters import BLOCKING
 from ..network.base.flavors import ORDINARY
+from ..network.network.sender_stage import SERVICES_PRIORITY
 from ..network.nic import source_guard
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
@@ -37,6 +38,22 @@ def rules_below_source_guard(database: Database) -> tuple[str, ...]:
     (rules,) = database.read([op.select("ACL", below, ["priority", "match", "action", "external_ids"])])
     blocking = [rule for rule in rules if rule["action"] in BLOCKING and not _is_generated(rule)]
     return tuple(sorted(f"{rule['priority']} ({rule['match']}) {rule['action']}" for rule in blocking))
+
+
+def rules_beside_senders(database: Database) -> tuple[str, ...]:
+    """Return the rules whose rank changes where egress rules move from to-lport to the from-lport stage after load balancing."""
+    (rules,) = database.read([op.select("ACL", [], ["direction", "priority", "match", "action", "options", "external_ids"])])
+    found = [rule for rule in rules if not _is_generated(rule) and _competes_with_senders(rule)]
+    return tuple(sorted(f"{rule['direction']} {rule['priority']} ({rule['match']}) {rule['action']}" for rule in found))
+
+
+def _competes_with_senders(rule: dict) -> bool:
+    is_before = rule["direction"] == "from-lport"
+    if is_before and rule["options"].get("apply-after-lb", "").lower() != "true":
+        return False
+    if rule["action"] not in BLOCKING:
+        return rule["priority"] >= EGRESS_PRIORITY
+    return rule["priority"] <= (SERVICES_PRIORITY if is_before else ORDINARY["egress"]["allow"])
 
 
 def _is_generated(rule: dict) -> bool:

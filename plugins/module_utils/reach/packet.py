@@ -23,6 +23,8 @@ HIGHEST_PORT = 65535
 EXTERNAL_MAC = "02:00:00:00:00:01"
 # The ICMP types of echo request and echo reply, by IP version.
 ECHO = {4: (8, 0), 6: (128, 129)}
+# With this register, OVN passes a reply through the ACLs after load balancing (ovn-northd(8), "from-lport ACLs after LB").
+SKIPS_SENDER_RULES = "reg0[17] == 1"
 
 
 class Unsendable(Exception):
@@ -61,6 +63,8 @@ class Packet:
     is_answer: bool = False
     # A load balancer sends the packet back to its sender, with the listen address as the source.
     is_hairpin: bool = False
+    # The sender's port knows the packet as a reply. That decides only the sender's rules.
+    is_known_to_sender: bool = False
 
     @property
     def is_flooded(self) -> bool:
@@ -73,6 +77,7 @@ class Packet:
             f"eth.src == {self.source_mac} && eth.dst == {self.target_mac} && ip{version}.src == {self.source} && "
             f"ip{version}.dst == {self.target} && ip.ttl == 64 && {self.service.words(version, is_answer=self.is_answer)}"
             f"{' && flags.loopback == 1' if self.is_hairpin else ''}"
+            f"{f' && {SKIPS_SENDER_RULES}' if self.is_hairpin or self.is_known_to_sender else ''}"
         )
 
 

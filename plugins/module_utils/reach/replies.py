@@ -78,7 +78,7 @@ class ReplyCheck:
         """Return what stops the reply in the first switch. ACLs treat an untracked packet like the first packet of a connection."""
         # A pipeline that does not track keeps the state of the previous one, and may then commit without a lookup.
         committed = {each.port for each in self.request.pipelines if each.is_tracked and each.is_committed}
-        unknown = self.tracers.follow(reply, FIRST)[0]
+        unknown = self.tracers.follow(replace(reply, is_known_to_sender=reply.inport in committed), FIRST)[0]
         is_blocked = unknown.is_metered or bool(not unknown.outputs and unknown.last and "_acl" in unknown.last.stage)
         blocked_at = len(unknown.pipelines) - 1 if is_blocked else None
         pipelines = (self.tracers.follow(reply, ANSWER)[0] if blocked_at == 0 else unknown).pipelines[:2]

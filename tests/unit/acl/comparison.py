@@ -14,7 +14,6 @@ from ansible_collections.overlay.ovn.plugins.module_utils.reach.endpoints import
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.expectations import DNS_BYPASS, in_words
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.packet import Service
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.paths import Path
-from ansible_collections.overlay.ovn.plugins.module_utils.reach.reasons import UNDECIDED
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.survey import Survey
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.verdicts import Pair
 
@@ -187,8 +186,6 @@ class Comparison:
         verdicts = survey.verdicts(list({pair for _case, pair in pairs}))
         for each, pair in pairs:
             verdict, is_blocked = verdicts[pair], bool(each.accepted & {"drop", "reject"})
-            if verdict.caveat == UNDECIDED and not (is_blocked or self.model.is_traceable(each.probe)):
-                continue
             if (verdict.is_as(False), verdict.is_as(True)) != (is_blocked, not is_blocked if pair.via else "answered" in each.accepted):
                 yield f"{each.probe}: trace {verdict.reason or 'reached'}, model {' or '.join(sorted(each.accepted))}"
 

@@ -21,6 +21,8 @@ STATELESS = "allow-stateless"
 # Highest precedence first: the action, and whether the rule is reversed (flavor incus, on a NIC whose default action is allow).
 PRECEDENCE = [("drop", False), ("allow", True), ("reject", False), ("reject", True), ("drop", True), ("allow", False)]
 BLOCKING = ("drop", "reject")
+# The receiver of a broadcast or multicast, as the sender's rules see it.
+EVERYBODY: Resource = {"instance": "everybody"}
 
 
 @dataclass(frozen=True)
@@ -95,11 +97,6 @@ class Model:
         if not (probe.sender["network"] or "network" in self.named("networks", probe.receiver["network"])):
             return False  # the receiver has no route to the uplink
         return all(map(self._passes_as_reply, self._checks(probe.reversed())))
-
-    def is_traceable(self, probe: Probe) -> bool:
-        """Return whether ovn-trace can follow the reply. It cannot if only the server's tracking saves it from a reversed rule."""
-        reply = self._checks(probe.reversed())[0]
-        return not (self._at_sender(reply) and self._is_tracked(reply, reply.entry) and not self._arrives_tracked(reply))
 
     def may_lose_reset(self, probe: Probe) -> bool:
         """Return whether an explicit rule can block the TCP reset of a rejection, so that the sender sees a drop."""
@@ -196,21 +193,30 @@ class Model:
         return self._at_sender(check) or self._at_exit(check)
 
     def _at_sender(self, check: Check) -> str | None:
-        """Return how the sender's reversed rules block a unicast to another NIC, before the receiver's rules count."""
-        verdict = self._strongest(rule for rule in self._egress(check) if rule[1]) if check.probe.way == DIRECT else None
+        """Return how the sender blocks a direct packet, before the receiver's rules count."""
+        if check.probe.way == ROUTED:
+            return None
+        verdict = self._strongest(self._egress(check._replace(exit=EVERYBODY) if check.probe.way == FLOODED else check))
+        verdict = verdict or self._default(check.entry, "egress")
         return verdict if verdict in BLOCKING else None
 
     def _at_exit(self, check: Check) -> str:
-        """Nothing that the sender allows wins over the receiver's rules or its blocking default action."""
-        egress = [rule for rule in self._egress(check) if not (rule[1] and check.probe.way == DIRECT)]
+        """Return the sender's verdict at the router, and the receiver's at a NIC."""
+        egress = self._egress(check)
         if not check.exit:
             return self._strongest(egress) or self._default(check.entry, "egress")
-        blocking = [rule for rule in egress if rule[0] in BLOCKING]
-        if verdict := self._strongest([*blocking, *self._ingress(check)]):
-            return verdict
-        if (verdict := self._default(check.exit, "ingress")) in BLOCKING:
-            return verdict
-        return "allow" if egress else self._default(check.entry, "egress")
+        if check.probe.way == FLOODED and self._blocks_by_name(check):
+            return "drop"
+        from_peer = [] if check.entry else egress
+        return self._strongest([*from_peer, *self._ingress(check)]) or self._default(check.exit, "ingress")
+
+    def _blocks_by_name(self, check: Check) -> bool:
+        """Return whether a blocking egress rule names an ACL of the receiver."""
+        rules = [rule for name in self._acls(check.probe.sender) for rule in self.named("network_acls", name).get("egress", ())]
+        named = [
+            rule for rule in rules if rule["action"] in BLOCKING and self._acls(check.probe.receiver) & set(rule.get("destination", ()))
+        ]
+        return any(_covers_service(rule, check.probe) and self._covers_ends(rule, check, False) for rule in named)
 
     def _passes_as_reply(self, check: Check) -> bool:
         leaves = self._is_tracked(check, check.entry) or not self._at_sender(check)
@@ -266,6 +272,11 @@ class Model:
         for option, nic, address in (("source", check.entry, check.probe.source), ("destination", check.exit, check.probe.destination)):
             subjects = set(rule.get(option, ()))
             ignored = {"@internal"} if in_peer and "@external" not in subjects else set()
+            if nic is EVERYBODY and (names := {each for each in subjects if self.named("network_acls", each)}):
+                has_members = any(names & self._acls(each) for each in self.nics(check.network))
+                if has_members and rule["action"] not in BLOCKING:
+                    continue
+                ignored = names
             if subjects and not any(self._includes(subject, nic, address, check.network) for subject in subjects - ignored):
                 return False
         return True

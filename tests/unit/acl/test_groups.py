@@ -42,14 +42,14 @@ def test_an_acl_without_rules_lets_nothing_through():
     world = make_world(acls=[{"name": "web"}])
     rows = acl_rows(world.acls["web"], world)
     assert list(groups(rows)) == ["overlay_acl_web"]
-    assert failsafes(rows) == ["(inport == @overlay_acl_web || outport == @overlay_acl_web)"]
+    assert failsafes(rows) == ["outport == @overlay_acl_web"]
 
 
 def test_incus_has_a_group_for_each_direction_and_default():
     world = make_world(acls=[{"name": "web", "flavor": "incus", "base_name": "incus_acl1"}])
     rows = acl_rows(world.acls["web"], world)
     assert list(groups(rows)) == [f"incus_acl1_{each}" for each in INCUS_GROUPS]
-    assert failsafes(rows)[0] == "(inport == @incus_acl1_all || outport == @incus_acl1_all)"
+    assert failsafes(rows)[0] == "outport == @incus_acl1_all"
     assert len(failsafes(rows)) == 5
 
 
@@ -86,7 +86,7 @@ def test_what_a_network_makes_of_its_acls_is_what_the_acls_make_of_it():
     both = combine([*rows, *acl_rows(world.acls["web"], world), *acl_rows(world.acls["db"], world)])
     members = {f"overlay_acl_{each}__overlay_net1" for each in ("web", "db_all", "db_egress", "db_egress_reversed")}
     assert set(groups(rows)) == {"overlay_acl_web_net1", "overlay_acl_db_net1", *members}
-    assert len([row for row in rows if row.ref.table.name == "ACL"]) == 6
+    assert len([row for row in rows if row.ref.table.name == "ACL"]) == 5
     assert len(both) == len(combine([*acl_rows(world.acls["web"], world), *acl_rows(world.acls["db"], world)]))
     assert {scope.marks for scope in acl_network_scopes(network, world)} == {(("overlay_acl_network", "overlay-net1"),)}
 
@@ -144,6 +144,11 @@ def defaults(nic, settings=None) -> list[tuple]:
 
 
 OUT, IN = 'inport == "overlay-net1-instance-c1-eth0"', 'outport == "overlay-net1-instance-c1-eth0"'
+ROUTED = f'{OUT} && outport == "overlay-net1-ls-int-lsp-router"'
+
+
+def egress(*columns) -> list[tuple]:
+    return [("overlay_net1", 111, match, *columns) for match in (ROUTED, OUT)]
 
 
 def test_without_an_acl_nothing_is_refused():
@@ -152,13 +157,13 @@ def test_without_an_acl_nothing_is_refused():
 
 def test_an_explicit_default_action_needs_no_acl():
     assert defaults(make_nic("c1"), make_settings("net1", ingress=("drop", False))) == [
-        ("overlay_net1", 111, OUT, "allow-related", None, False), ("overlay_net1", 150, IN, "drop", None, False)]
+        *egress("allow-related", None, False), ("overlay_net1", 150, IN, "drop", None, False)]
     assert defaults(make_nic("c1", security_acls_default_ingress_action="allow"), make_settings("net1", ingress=("drop", False))) == []
 
 
 def test_what_no_rule_names_is_rejected():
     assert defaults(make_nic("c1", ["web"])) == [
-        ("overlay_net1", 111, OUT, "reject", None, False), ("overlay_net1", 150, IN, "reject", None, False)]
+        *egress("reject", None, False), ("overlay_net1", 150, IN, "reject", None, False)]
 
 
 def test_a_nics_defaults_go_before_its_networks():
@@ -166,12 +171,12 @@ def test_a_nics_defaults_go_before_its_networks():
     nic = make_nic("c1", ["web"], security_acls_default_egress_action="allow", security_acls_default_ingress_logged=False,
                    security_acls_default_ingress_action=None, security_acls_default_egress_logged=True)
     assert defaults(nic, settings) == [
-        ("overlay_net1", 111, OUT, "allow-related", "c1-eth0-egress", True), ("overlay_net1", 150, IN, "drop", None, False)]
+        *egress("allow-related", "c1-eth0-egress", True), ("overlay_net1", 150, IN, "drop", None, False)]
 
 
 def test_the_rows_of_defaults_are_the_nics():
     nic = make_nic("c1", ["web"])
-    assert [row.columns["external_ids"].items for row in default_rows(nic)] == 2 * [{"overlay_nic_network": "overlay-net1", "overlay_nic": nic.port}]
+    assert [row.columns["external_ids"].items for row in default_rows(nic)] == 3 * [{"overlay_nic_network": "overlay-net1", "overlay_nic": nic.port}]
 
 
 def test_who_names_whom():

@@ -193,7 +193,7 @@ def test_port_security_stops_forged_replies(site: Site, fabric: Fabric) -> None:
         for receiver in (stateless, OUTSIDE_HOST):
             forged = probe(guest, receiver, not is_secured)
             assert misdelivered(fabric, [probe(guest, receiver, False)]) == []
-            assert misdelivered(fabric, [as_reply(fabric, forged, forged.segment.destination_mac)]) == []
+            assert misdelivered(fabric, [as_reply(fabric, forged, network("a1")["bridge_hwaddr"])]) == []
 
 
 def test_the_routers_copy_of_a_broadcast_does_not_decide_for_a_nic(site, fabric):

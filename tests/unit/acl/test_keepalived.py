@@ -79,7 +79,7 @@ def test_keepalived_fails_over_between_two_chassis(site: Site, fabric: Fabric, p
         networks=[network("a1", **uplinked(nat=True), ipv6_dhcp_stateful=False, port_security=is_secured)],
         network_nics=nics,
         network_acls=[
-            {"name": "lb", "ingress": [{**ALLOW, "source": ["lb", "client", "@external"]}]},
+            {"name": "lb", "ingress": [{**ALLOW, "source": ["lb", "client", "@external"]}], "egress": [{**ALLOW, "destination": ["lb"]}]},
             {"name": "client", "egress": [{**ALLOW, "destination": ["lb" if is_secured else "@internal"]}]},
         ],
         network_forwards=[{"network": "a1", "listen_address": listen, "target_address": target} for target, listen in FORWARDS.items()],

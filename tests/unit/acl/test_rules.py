@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rows import acl_rows
-from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rule_rows import EXEMPT_PRIORITY, UNTRACKED_PRIORITY, fitted
+from ansible_collections.overlay.ovn.plugins.module_utils.network.acl.rule_rows import UNTRACKED_PRIORITY, fitted
 
 from .conftest import FROM_ROUTER, internal, routed_from
 from .worlds import make_world
@@ -23,7 +23,7 @@ def rows(direction: str, rule: dict, flavor: str = "lxd", name: str = "web") -> 
                        peers=[("net1", "net2")])
     return [
         (row.link.parent.key[0], row.ref.key[1], row.ref.key[2], row.columns["action"], row.columns["name"])
-        for row in acl_rows(world.acls[name], world) if row.ref.table.name == "ACL" and UNTRACKED_PRIORITY < (row.ref.key[1] or 0) < EXEMPT_PRIORITY
+        for row in acl_rows(world.acls[name], world) if row.ref.table.name == "ACL" and (row.ref.key[1] or 0) > UNTRACKED_PRIORITY
     ]
 
 
@@ -46,11 +46,24 @@ DESTINATIONS = {name: source.replace(".src", ".dst").replace("inport", "outport"
 NAMED = ["db", "cache", "@internal", "@external"]
 
 
-def sender(group: str, destination: str) -> str:
-    """Return the condition for the senders of an egress rule."""
-    if destination in ("@external", "@net1/net2"):
-        return f"inport == @{group}"
-    return f"(!eth.src[40] && (inport == @{group}))"
+TO_ROUTER = 'outport == "overlay-net1-ls-int-lsp-router"'
+# The destinations as the sender's stage sees them. The ACLs have no NICs here.
+DIRECT = {
+    **{name: match for name, match in DESTINATIONS.items() if name[0] in "1f$"},
+    "10.0.0.1,db": "ip4.dst == 10.0.0.1 || 0 /* overlay_acl_db */",
+    "db": "0 /* overlay_acl_db */",
+    "cache": "0 /* overlay_acl_cache_all */",
+    "web": "0 /* overlay_acl_web */",
+    "@internal": "!eth.src[40]",
+}
+
+
+def egress_matches(group: str, destination: str) -> list[str]:
+    """Return the matches of an egress rule at the router's port and, if it can match them, for direct packets."""
+    routed = f"(inport == @{group}) && ({DESTINATIONS[destination]})"
+    if destination not in DIRECT:
+        return [routed]
+    return [f"{routed} && (ip && {TO_ROUTER})", f"((!eth.src[40] && (inport == @{group}))) && ({DIRECT[destination]})"]
 
 
 def home(subject: str, *, otherwise: str) -> str:
@@ -68,8 +81,8 @@ def test_where_packets_come_from(source):
 @pytest.mark.parametrize("destination", DESTINATIONS)
 def test_where_packets_go(destination):
     group = home(destination, otherwise="overlay_acl_web__overlay_net1")
-    match = f"({sender('overlay_acl_web', destination)}) && ({DESTINATIONS[destination]})"
-    assert rows("egress", {"destination": [destination]}) == [(group, 130, match, "allow-related", None)]
+    expected = [(group, 130, match, "allow-related", None) for match in egress_matches("overlay_acl_web", destination)]
+    assert rows("egress", {"destination": [destination]}) == expected
 
 
 @pytest.mark.parametrize("source", NAMED)
@@ -82,12 +95,13 @@ def test_incus_writes_each_ingress_rule_twice(source):
 
 
 @pytest.mark.parametrize("destination", NAMED)
-def test_a_reversed_egress_rule_is_evaluated_before_the_receivers_rules(destination):
+def test_incus_writes_each_egress_rule_twice(destination):
     group = home(destination, otherwise="overlay_acl_web_all__overlay_net1")
-    ordinary, routed, *direct = rows("egress", {"destination": [destination]}, "incus")
-    assert ordinary[:3] == (group, 130, f"({sender('overlay_acl_web_egress', destination)}) && ({DESTINATIONS[destination]})")
-    assert routed[:2] == (group, 499) and 'outport == "overlay-net1-ls-int-lsp-router"' in routed[2]
-    assert [row[:2] for row in direct] == ([] if destination == "@external" else [(group, 499)])
+    assert rows("egress", {"destination": [destination]}, "incus") == [
+        (group, priority, match, "allow-related", None)
+        for variant, priority in (("egress", 130), ("egress_reversed", 499))
+        for match in egress_matches(f"overlay_acl_web_{variant}", destination)
+    ]
 
 
 CONDITIONS = {
@@ -126,9 +140,9 @@ def test_a_disabled_rule_is_no_row():
 
 
 def test_a_logged_rule_has_a_name_that_tells_which_one_it_is():
-    assert [row[4] for row in rows("egress", {"state": "logged"})] == ["overlay_acl_web-egress-0"]
+    assert [row[4] for row in rows("egress", {"state": "logged"})] == 2 * ["overlay_acl_web-egress-0"]
     assert [row[4] for row in rows("egress", {"state": "logged"}, "incus")] == [
-        "overlay_acl_web_egress-egress-0", *2 * ["overlay_acl_web_egress_reversed-egress-0"]]
+        *2 * ["overlay_acl_web_egress-egress-0"], *2 * ["overlay_acl_web_egress_reversed-egress-0"]]
     assert rows("ingress", {"state": "logged", "source": ["@internal"]})[0][4] == "overlay_acl_web-ingress-0"
 
 

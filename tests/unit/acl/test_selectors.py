@@ -103,5 +103,5 @@ def test_stateless_connections_work_beside_stateful_rules(site: Site, fabric: Fa
     for protocol in ("tcp", "udp", "icmp"):
         for other in (*others, OUTSIDE_HOST):
             assert is_answered(other, fast, protocol, 10) and is_answered(fast, other, protocol, 10)
-        assert is_answered(others[0], mute, protocol, 10), "the client's port tracks the connection"
+        assert not is_answered(others[0], mute, protocol, 0.1), "the replies need an egress rule"
         assert not is_answered(OUTSIDE_HOST, mute, protocol, 0.1)

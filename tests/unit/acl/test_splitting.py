@@ -35,7 +35,7 @@ def rule_matches(site):
     return {row["match"] for row in site.rows("ACL") if row["priority"] in (130, 300)}
 
 
-@pytest.mark.parametrize("rules, routed", [(FROM_WEB, False), (TO_WEB, False), ({"egress": [ALLOW]}, False), (FROM_WEB, True)])
+@pytest.mark.parametrize("rules, routed", [(FROM_WEB, False), (TO_WEB, False), (FROM_WEB, True)])
 def test_a_new_nic_changes_one_bucket_of_each_list(site, rules, routed):
     site.document(**config(rules, routed))
     before, added = rule_matches(site), [member(99, routed)]
@@ -44,6 +44,13 @@ def test_a_new_nic_changes_one_bucket_of_each_list(site, rules, routed):
     assert len(changed) == (4 if routed else 2) and all("$" not in match and match.count(",") < splitting.BUCKET_SIZE for match in changed)
     site.document(network_nics=added, state="absent")
     assert rule_matches(site) == before
+
+
+def test_a_new_nic_changes_no_egress_rule_that_names_no_acl(site):
+    site.document(**config({"egress": [ALLOW, {"action": "drop", "destination": ["@internal"], "protocol": "udp"}]}))
+    before = {row["_uuid"] for row in site.rows("ACL")}
+    site.document(network_nics=[member(99)])
+    assert before < {row["_uuid"] for row in site.rows("ACL")}
 
 
 def test_buckets_are_limited_and_do_not_repeat_address_sets():
@@ -69,6 +76,8 @@ def test_splitting_existing_rows_keeps_connections(site, fabric, database, monke
     client, server = given["network_nics"][:2]
     if "egress" in rules:
         server["security_acls_default_ingress_action"] = "allow"
+    else:
+        client["security_acls_default_egress_action"] = "allow"
     with monkeypatch.context() as earlier_release:
         earlier_release.setattr(splitting, "LONGEST_LIST", 1000)
         site.document(**given)
@@ -83,7 +92,8 @@ def test_splitting_existing_rows_keeps_connections(site, fabric, database, monke
     expected = [{"from": [client["instance"]], "to": [server["instance"]], "port": 80}]
     assert snapshot(fabric).evaluate(expected)[0].is_met
 
-    bucket = next(row for row in site.rows("ACL") if row["priority"] in (130, 300) and client["instance"] in row["match"])
+    listed = server["hwaddr"] if "egress" in rules else client["instance"]
+    bucket = next(row for row in site.rows("ACL") if row["priority"] in (130, 300) and listed in row["match"])
     database.nbctl("--wait=sb", "remove", "Port_Group", "overlay_acl_web__overlay_a1", "acls", bucket["_uuid"])
     info = Site(site.server).info()
     assert len(info["drift"]) == 1 and not info["format_updates"]

@@ -30,7 +30,7 @@ def rows():
 
 def test_what_is_no_rule_of_ours_goes_by_its_uuid(rows):
     gone = superseded(rows, theirs("lxd_acl1"))
-    assert [(row.ref.pinned, row.state, str(row.ref.scope)) for row in gone] == [("1", "absent", "Port_Group lxd_acl1")]
+    assert [(row.ref.pinned, row.state, str(row.ref.scope)) for row in gone] == [(uuid, "absent", "Port_Group lxd_acl1") for uuid in "12"]
 
 
 @pytest.mark.parametrize(("group", "marks"), [("lxd_acl2", {}), ("lxd_net1", {}), ("lxd_acl1", {"overlay_owner": "ansible"})])

@@ -83,7 +83,7 @@ def in_use(site, **options) -> None:
 
 def default_actions(site, name: str) -> set[str]:
     """Return the matches in a network's port group, without the rows against forgery and broadcast queries."""
-    return {match for match in site.group(f"overlay_{name}")["rules"] if ".src" not in match and "eth.mcast" not in match}
+    return {match.partition(" && outport")[0] for match in site.group(f"overlay_{name}")["rules"] if ".src" not in match and "eth.mcast" not in match}
 
 
 def test_a_networks_acl_is_in_force_on_its_nics(site):

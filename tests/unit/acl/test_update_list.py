@@ -179,4 +179,5 @@ def test_the_update_stops_for_a_closed_path_and_for_custom_rules_that_change_ran
     monkeypatch.delenv("OVN_ACCEPT_FORMAT", raising=False)
     with pytest.raises(InvalidInput, match=r"ACL out \(egress\[0\]\)") as refusal:
         site.document(**config)
-    assert re.findall(r"tcp.dst == (\d)", str(refusal.value)) == ["1", "3"]
+    listed = re.search("change their effect(.*?)To keep", str(refusal.value), re.DOTALL)[1]
+    assert re.findall(r"tcp.dst == (\d)", listed) == ["1", "3"]

@@ -25,7 +25,10 @@ ISOLATED = {"from": "a1", "to": "a2", "port": 22, "reachable": False}
 WEB = {
     "name": "web",
     "ingress": [{"action": "allow", "source": ["web"], "protocol": "tcp", "destination_port": "443"}],
-    "egress": [{"action": "allow", "destination": ["@external"]}],
+    "egress": [
+        {"action": "allow", "destination": ["@external"]},
+        {"action": "allow", "destination": ["web"], "protocol": "tcp", "destination_port": "443"},
+    ],
 }
 SSH = {"name": "ssh", "ingress": [{"action": "allow", "protocol": "tcp", "destination_port": "22"}]}
 SENDER, RECEIVER = "overlay-a1-instance-a1h12-eth0", "overlay-a2-instance-a2h13-eth0"
@@ -160,7 +163,7 @@ def test_acls_that_tie_are_traced_for_each_nic(site, database, both_ways):
 
 
 def test_a_rule_that_depends_on_the_chassis_is_traced_for_each_nic(site, database, both_ways):
-    build(site)
+    build(site, security_acls_default_egress_action="allow")
     database.nbctl("--wait=sb", *allow("inport == @overlay_a1", "a1"))
     assert both_ways(lambda: site.expect({"from": "a1", "to": "a1", "port": 22})).broken_count == 24
 

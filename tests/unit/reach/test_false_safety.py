@@ -121,13 +121,14 @@ def test_an_outage_is_no_isolation(site: Site) -> None:
 
 
 def test_a_lost_reply_meets_no_expectation(site: Site) -> None:
-    """Only the requests to c3 bypass connection tracking, so its TCP and ping replies are invalid. Only a NIC admits those of www."""
+    """Only the requests to c3 bypass connection tracking, so its TCP and ping replies are invalid. No rule allows those of www."""
     site.networks(network_acls=[{"name": "web", "ingress": [{"action": "allow-stateless"}]}])
     nbctl(site, to_c3("ip", "allow-stateless"), to_c3("sctp", "allow-related"))
     one_way = [forbid("c1", "c3", 80), forbid("c1", "c3"), forbid("outside", "203.0.113.5", 80)]
     assert [ONE_WAY in each for each in failures(site, *one_way)] == [True] * 3
     assert all(failures(site, *({**each, "reachable": True} for each in one_way)))
-    assert failures(site, *({"from": "c1", "to": name, "protocol": "udp", "port": 514} for name in ("c3", "www"))) == ["", ""]
+    answered, lost = failures(site, *({"from": "c1", "to": name, "protocol": "udp", "port": 514} for name in ("c3", "www")))
+    assert not answered and "the reply does not return" in lost
 
 
 def test_a_port_group_does_not_block_a_sender_on_another_chassis(site: Site) -> None:

@@ -13,10 +13,10 @@ from ..state.nic import Nic
 from ..state.settings import Settings
 from .log_meter import meter_name
 from .rule import DIRECTIONS
-from .rule_rows import acl_row, default_log_name, stage_of
+from .rule_rows import AFTER_LB, acl_row, default_log_name, stage_of
+from .selectors import FROM_PORT, TO_PORT
 
-# Between two NICs, a receiver that blocks wins over the sender's default action and its allow rules (base/flavors.py).
-# A receiver that allows leaves the decision to the sender.
+# Below all rules (base/flavors.py). Users choose the priorities of their low-level rules to fit between these.
 BLOCKING_INGRESS_PRIORITY, EGRESS_PRIORITY, ALLOWING_INGRESS_PRIORITY = 150, 111, 100
 
 
@@ -53,10 +53,16 @@ def nic_default_rows(nic: Nic, network: Network) -> list[Row]:
         if settings.provider and nic.exclusive_feature and (direction, action) == ("ingress", "reject"):
             action = "drop"  # the port also gets packets for other machines, or for its own guest on another host
         priority, stage = _priority(direction, action), stage_of(direction, network)
-        rows.append(acl_row(group, priority, f'{side} == "{nic.port}"', action, marks, log_name, stage, meter=meter))
+        match = f'{side} == "{nic.port}"'
+        if direction == "egress" and not settings.provider:
+            routed = f'{match} && outport == "{network.names.internal_switch_port}"'
+            rows.append(acl_row(group, priority, routed, action, marks, log_name, TO_PORT, meter=meter))
+            rows.append(acl_row(group, priority, match, action, marks, log_name, FROM_PORT, meter=meter, options=AFTER_LB))
+        else:
+            rows.append(acl_row(group, priority, match, action, marks, log_name, stage, meter=meter))
         if settings.provider and (direction, action) == ("ingress", "reject"):
             # Otherwise ovn-controller would build an error for every broadcast of the physical network.
-            rows.append(acl_row(group, priority + 1, f'{side} == "{nic.port}" && eth.mcast', "drop", marks, log_name, stage, meter=meter))
+            rows.append(acl_row(group, priority + 1, f"{match} && eth.mcast", "drop", marks, log_name, stage, meter=meter))
     return rows
 
 

@@ -21,7 +21,7 @@ from .acl import concerns_networks, read_acl
 from .default_actions import has_filters
 from .log_meter import meter_rows, meter_scopes
 from .members import joined_groups, member_group_rows, network_marks_of
-from .rule_rows import exempt_rows, failsafe_row, rule_rows, tracking_rows
+from .rule_rows import failsafe_row, rule_rows, tracking_rows
 from .spoofing import spoofing_rows
 
 
@@ -84,7 +84,7 @@ def acl_network_rows(acl: Acl, network: Network, document: Document) -> list[Row
         router = Ref(nb.LOGICAL_SWITCH_PORT, (names.internal_switch_port,))
         group = row(nb.PORT_GROUP, (acl.network_group(names),), {"ports": frozenset([router]), "external_ids": marks})
         members = member_group_rows(acl, network)
-        rules = [*_rule_rows(acl, document, marks, network), *exempt_rows(acl, network, marks), *tracking_rows(acl, network, marks)]
+        rules = [*_rule_rows(acl, document, marks, network), *tracking_rows(acl, network, marks)]
         document.cache[key] = [*([] if network.settings.provider else [group]), *members, *rules]
     return document.cache[key]
 

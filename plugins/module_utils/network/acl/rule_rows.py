@@ -3,9 +3,8 @@
 
 """Rules of ACLs as rows: precedence, match, name in the log.
 
-One to-lport stage evaluates both ends of a packet. In it, the sender's blocking rule beats the receiver's allow rule, which beats the
-receiver's default action, which beats the sender's allow rule. A reversed allow rule must also beat the sender's blocking rule, which
-closes a cycle. Between NICs, reversed egress rules are therefore evaluated earlier, in a from-lport stage.
+Both ends must allow a packet, so no stage decides for both. Ingress rules apply where a packet leaves the switch for the NIC. Egress rules
+apply where it leaves for the router, and to all other packets in the from-lport stage after load balancing (network/sender_stage.py).
 """
 
 from __future__ import annotations
@@ -19,14 +18,14 @@ from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.rows import Ref, Row, row
 from ...model.strings import quote
-from ..base.flavors import Variant
+from ..base.flavors import PRIORITIES, Variant
 from ..state.acl import Acl, Rule, Subject, member_group
 from ..state.document import Document, Network
 from ..state.nic import Nic
 from .log_meter import meter_name
 from .members import member_nics, networks_using, peer_networks
 from .rule import ICMP
-from .selectors import DIRECT, FROM_PORT, ROUTED, TO_PORT, Selectors, nobody, within
+from .selectors import DIRECT, FLOODED, FROM_PORT, ROUTED, TO_PORT, Selectors, nobody, within
 from .splitting import Condition, any_of, fixed, split_matches, value_set
 
 # Rules look at packets that leave the switch, for only there it is known through which port.
@@ -34,9 +33,7 @@ STAGE = TO_PORT
 FAILSAFE_PRIORITY = 0
 # A stateless row disables connection tracking at any priority. Below the default actions, it never decides a verdict.
 UNTRACKED_PRIORITY = 1
-# The stage of the reversed egress rules between NICs, and the priority of the row that exempts other packets from it.
 AFTER_LB = {"apply-after-lb": "true"}
-EXEMPT_PRIORITY = 501
 # The ICMP types that connection tracking treats as the two directions of a ping.
 ECHO_TYPES = {"icmp4": {8: 0, 0: 8}, "icmp6": {128: 129, 129: 128}}
 # A connection that was allowed is allowed both ways.
@@ -64,9 +61,8 @@ def acl_row(
 
 
 def failsafe_row(group: str, marks: Merge) -> Row:
-    """What no rule says anything about, nor a default of the port, does not pass."""
-    match = f"(inport == @{group} || outport == @{group})"
-    return acl_row(Ref(nb.PORT_GROUP, (group,)), FAILSAFE_PRIORITY, match, "drop", marks)
+    """Return the row that closes a port whose default ingress action is missing."""
+    return acl_row(Ref(nb.PORT_GROUP, (group,)), FAILSAFE_PRIORITY, f"outport == @{group}", "drop", marks)
 
 
 def rule_rows(acl: Acl, rule: Rule, document: Document, marks: Merge, network: Network | None) -> Iterator[Row]:
@@ -77,11 +73,12 @@ def rule_rows(acl: Acl, rule: Rule, document: Document, marks: Merge, network: N
     action = "allow" if rule.is_stateless and rule.direction == "egress" else rule.action
     for variant in acl.flavor.variants(acl.group, rule.direction):
         log_name = rule_log_name(variant, rule) if rule.state == "logged" else None
-        priority = variant.priorities[rule.action]
         for each, group, conditions in _verdicts(acl, variant, selectors):
             columns = {**meter, "options": AFTER_LB} if each.path == DIRECT else meter
+            # No rule of the receiver may override the sender's.
+            priority, verdict = (PRIORITIES["drop"], "drop") if each.path == FLOODED else (variant.priorities[rule.action], action)
             for match in split_matches(conditions, rule_log_name(variant, rule), acl.network_rule_count):
-                yield acl_row(Ref(nb.PORT_GROUP, (group,)), priority, match, action, marks, log_name, each.stage, **columns)
+                yield acl_row(Ref(nb.PORT_GROUP, (group,)), priority, match, verdict, marks, log_name, each.stage, **columns)
         if rule.is_stateless:
             yield from _untracked_rows(acl, variant, selectors, marks)
 
@@ -91,22 +88,6 @@ def tracking_rows(acl: Acl, network: Network, marks: Merge) -> list[Row]:
     if not any(rule.is_stateless for rule in acl.enabled_rules):
         return []
     return [acl_row(Ref(nb.PORT_GROUP, (member_group(acl.everybody, network.names),)), UNTRACKED_PRIORITY, "0", "allow", marks)]
-
-
-def exempt_rows(acl: Acl, network: Network, marks: Merge) -> list[Row]:
-    """Return the row that limits the from-lport rows of reversed egress rules to unicasts between NICs.
-
-    That stage precedes OVN's DHCP, DNS and neighbor discovery, and does not know the receivers of a multicast.
-    """
-    if network.settings.provider or not any(rule.direction == "egress" for rule in acl.enabled_rules):
-        return []
-    exempt = f"eth.dst == {network.settings.mac} || eth.mcast || nd"
-    variants = [variant for variant in acl.flavor.variants(acl.group, "egress") if variant.is_reversed]
-    rows = []
-    for variant in variants:
-        group, match = Ref(nb.PORT_GROUP, (member_group(variant.group, network.names),)), f"inport == @{variant.group} && ({exempt})"
-        rows.append(acl_row(group, EXEMPT_PRIORITY, match, "allow", marks, stage=FROM_PORT, options=AFTER_LB))
-    return rows
 
 
 def rule_log_name(variant: Variant, rule: Rule) -> str:
@@ -134,29 +115,30 @@ def _verdicts(acl: Acl, variant: Variant, selectors: Selectors) -> Iterator[tupl
     home = _home(acl, rule, variant, network)
     if network is None or network.settings.provider or rule.direction == "ingress":
         yield selectors, home, _match(acl, variant, selectors)
-    elif variant.is_reversed:
-        yield from ((each, home, [*_match(acl, variant, each), *limits]) for each, limits in _reversed_paths(selectors))
-    else:
-        yield selectors, home, _match(acl, variant, selectors)
-        if not rule.allows and (from_peers := _from_peers(acl, rule, variant, selectors)):
-            yield selectors, member_group(acl.everybody, network.names), from_peers
+        return
+    yield from ((each, home, [*_match(acl, variant, each), *limits]) for each, limits in _egress_paths(selectors))
+    if not (rule.allows or variant.is_reversed) and (from_peers := _from_peers(acl, rule, variant, selectors)):
+        yield selectors, member_group(acl.everybody, network.names), from_peers
 
 
-def _reversed_paths(selectors: Selectors) -> Iterator[tuple[Selectors, list[Condition]]]:
-    """Yield the selectors and the additional conditions of a reversed egress rule for each path of a packet."""
+def _egress_paths(selectors: Selectors) -> Iterator[tuple[Selectors, list[Condition]]]:
+    """Yield the selectors and the additional conditions of an egress rule for each path of a packet."""
     rule, document = selectors.rule, selectors.document
     if rule.only_leaves_network:
         yield selectors, []
         return
     yield replace(selectors, path=ROUTED), [fixed(f"ip && {selectors.router('dst')}", to_router=True)]
     yield replace(selectors, stage=FROM_PORT, path=DIRECT), []
-    if rule.allows:
+    if rule.allows or not rule.named_acls:
         return
     # A MAC address does not identify the receivers of a multicast, or a promiscuous NIC.
     named = [document.acls[name] for name in rule.named_acls]
     nics = [nic for acl in named for nic in member_nics(acl, acl.everybody, sure(selectors.network), document)]
     promiscuous = sorted({quote(nic.port) for nic in nics if nic.promiscuous})
-    yield selectors, [fixed(f"eth.mcast || outport == {value_set(promiscuous)}" if promiscuous else "eth.mcast")]
+    flooded = f"eth.mcast || outport == {value_set(promiscuous)}" if promiscuous else "eth.mcast"
+    by_name = replace(rule, destination=tuple(subject for subject in rule.destination if subject.kind == "acl"))
+    if nics:
+        yield replace(selectors, rule=by_name, path=FLOODED), [fixed(flooded)]
 
 
 def _untracked_rows(acl: Acl, variant: Variant, selectors: Selectors, marks: Merge) -> Iterator[Row]:

@@ -4,7 +4,7 @@
 """Translate the two ends of an ACL rule into OVN match conditions.
 
 An instance chooses its addresses, but not its port. A NIC on the switch is therefore matched by port, and only what is behind the router
-by address. Rules run on the receiver's chassis, where a port group has only its local ports, so senders are also listed by name.
+by address. A to-lport row runs on the receiver's chassis, where a port group has only its local ports, so it also lists senders by name.
 
 Each alternative is a separate AND with one set per field. OVN then uses conjunctive flows instead of a cross product.
 """
@@ -28,8 +28,8 @@ from .members import member_nics, networks_using, own_prefixes, peer_networks
 from .splitting import Condition, Term, any_of, fixed, value_set
 
 TO_PORT, FROM_PORT = "to-lport", "from-lport"
-# The paths of a packet from a NIC: to the router, or as a unicast to another port.
-ROUTED, DIRECT = "routed", "direct"
+# The paths of a packet from a NIC: to the router, to any other port, or to a port that its destination MAC address does not identify.
+ROUTED, DIRECT, FLOODED = "routed", "direct", "flooded"
 PORT = {"src": "inport", "dst": "outport"}
 OPPOSITE = {"src": "dst", "dst": "src"}
 VERSIONS = (4, 6)
@@ -77,12 +77,14 @@ class Selectors:
         """Match the ports of one of the ACL's own groups."""
         if self._is_output(end):
             return fixed(f"outport == @{group}")
+        frames = ANY_FRAME if self.rule.allows or acl.flavor.blocks_all_frames else "ip"
+        local = fixed(f"({frames} && (inport == @{group}))")
+        if self.stage == FROM_PORT and not self._lacks_port(end):
+            return local
         field, values = self._list(end, member_nics(acl, group, sure(self.network), self.document))
         if self._lacks_port(end):
             return _listing(f"{ANY_FRAME} && {field}", values) if values else fixed(nobody(group))
-        frames = ANY_FRAME if self.rule.allows or acl.flavor.blocks_all_frames else "ip"
-        local = fixed(f"({frames} && (inport == @{group}))")
-        if self.stage == FROM_PORT or not values:
+        if not values:
             return local
         return Condition(
             f"({frames} && (inport == @{group} || inport == {value_set(values)}))",
@@ -123,6 +125,8 @@ class Selectors:
         if subject.version:
             return fixed(within(f"ip{subject.version}.{field}", *subject.words))
         self._require_stored(subject)
+        if self.path == DIRECT and subject.is_behind_router:
+            return fixed(nobody(subject.kind))
         if subject.kind == "set":
             base = document.address_sets[subject.words[0]].base
             return fixed(f"ip6.{field} == ${set_name(base, 6)} || ip4.{field} == ${set_name(base, 4)}", is_unbounded=True)
@@ -168,11 +172,17 @@ class Selectors:
             macs = tuple(sorted(nic.mac for nic in member_nics(acl, acl.everybody, network, document)))
             return _listing(f"{ANY_FRAME} && eth.{end}", macs) if macs else fixed(nobody(acl.everybody))
         direct = self._ports(end, member_group(acl.everybody, network.names), member_nics(acl, acl.everybody, network, document))
-        return any_of([self.routed_members(end, acl, acl.everybody, nearby), *direct])
+        if self.path not in (DIRECT, FLOODED):
+            return any_of([self.routed_members(end, acl, acl.everybody, nearby), *direct])
+        if not direct:
+            return fixed(nobody(acl.everybody))
+        # The receivers of a multicast are not known yet, so their own rules decide.
+        passes_multicast = self.rule.allows and self.rule.protocol != "tcp"
+        return any_of([*direct, fixed("eth.mcast")] if passes_multicast else direct)
 
     def _internal(self, end: str) -> Condition:
         if self.path == DIRECT:
-            return fixed("ip")
+            return fixed(ANY_FRAME if self.rule.allows else "ip")
         network = sure(self.network)
         direct = self._ports(end, network.names.port_group, self.document.nics_of(network.name), network.settings.host_ports())
         return any_of([fixed(self._in_network(end, network)), *direct])

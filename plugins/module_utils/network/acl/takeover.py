@@ -22,13 +22,13 @@ def superseded(rows: list[Row], rules: list[dict]) -> list[Row]:
         return []
     groups = {row.ref.key[0] for row in rows if _is_group(row)}
     wanted = {(row.ref.scope.key[0], *row.ref.key[:3]) for row in rows if row.ref.table is nb.ACL and row.ref.scope}
-    # A default action of a NIC can have the same match as ours at another priority.
-    matches = {(group, direction, match) for group, direction, _priority, match in wanted}
+    # A default action of a NIC can have the same match as ours at another priority, or in another direction.
+    matches = {(group, match) for group, _direction, _priority, match in wanted}
     return _wide_dhcp_rules(rows, rules) + [
         Row(Ref(nb.ACL, (rule["direction"], rule["priority"] or None, rule["match"], None), Ref(nb.PORT_GROUP, (group,)), rule["_uuid"]),
             state="absent")
         for rule in rules
-        if (group := _their_group(rule)) in groups or (group, rule["direction"], rule["match"]) in matches
+        if (group := _their_group(rule)) in groups or (group, rule["match"]) in matches
         if (group, rule["direction"], rule["priority"] or None, rule["match"]) not in wanted
     ]
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 PRIORITIES = {"allow": 300, "allow-stateless": 300, "reject": 400, "drop": 500}
-# An egress rule that allows ranks below the receiver's default action (acl/default_actions.py), so it opens no port of a neighbor.
+# Users choose the priorities of their low-level rules to fit between these.
 ORDINARY = {"ingress": PRIORITIES, "egress": {**PRIORITIES, "allow": 130, "allow-stateless": 130}}
 # Where all is allowed by default, what is allowed explicitly goes before what is refused.
 # Incus uses 500 and 300, which tie with the opposite action in PRIORITIES; OVN's choice is then undefined. Here the drop rule wins.

@@ -15,6 +15,8 @@ from ..state.settings import DNAT_AND_SNAT, Settings
 BASELINE_PRIORITY = 200
 # Above all rules that users make.
 HUSHED_PRIORITY = 600
+# OVN itself accepts neighbor discovery, router advertisements and MLD.
+LINK_PROTOCOLS = "arp || eth.type == 0x8035 || (igmp && ip.ttl == 1 && ip4.mcast)"
 ECHO = {4: ("icmp4", 8, 0), 6: ("icmp6", 128, 129)}
 
 
@@ -53,6 +55,11 @@ def dhcp_requests(servers: Address | Prefix | None) -> str:
     """Match requests to the DHCP servers on the link. Any other destination would let a closed NIC exchange datagrams with the Internet."""
     ipv4 = value_set(filter(None, ["255.255.255.255", servers]))
     return f"(ip4.dst == {ipv4} && udp.dst == 67) || (ip6.dst == {{ff02::1:2, fe80::/10}} && udp.dst == 547)"
+
+
+def client_requests(subnet: Prefix | None) -> str:
+    """Match what a DHCP client sends to any server of its subnet."""
+    return f"udp.src == {{68, 546}} && ({dhcp_requests(subnet)})"
 
 
 def _matches(settings: Settings) -> list[str]:

@@ -18,7 +18,7 @@ from ..base.reading import Reading
 from ..base.refs import derived_marks, network_marks, refs_of
 from ..state.document import Document, Network
 from ..state.settings import ETHERNET_MTU, Settings, Side
-from .baseline import BASELINE_PRIORITY, dhcp_requests
+from .baseline import BASELINE_PRIORITY, LINK_PROTOCOLS, client_requests
 from .shared_switch import localnet_port
 
 # The prefixes of the unsupported options, with the alternative.
@@ -33,14 +33,10 @@ UNSUPPORTED = {
     ),
 }
 
-# OVN itself accepts neighbor discovery, router advertisements and MLD.
-LINK_PROTOCOLS = "arp || eth.type == 0x8035 || (igmp && ip.ttl == 1 && ip4.mcast)"
 DHCP_REPLIES = "(ip4 && udp.src == 67 && udp.dst == 68) || (ip6 && udp.src == 547 && udp.dst == 546)"
 BASELINE = (
     (FROM_PORT, BASELINE_PRIORITY, LINK_PROTOCOLS, "allow-related"),
     (TO_PORT, BASELINE_PRIORITY, f"{LINK_PROTOCOLS} || {DHCP_REPLIES}", "allow"),
-    # The sender's rules have already been applied, so this overrides the failsafe rows of its ACLs.
-    (TO_PORT, 2, "1", "allow"),
     # A reject rule answers a broadcast or multicast from the group's address.
     (TO_PORT, 32767, "eth.src[40]", "drop"),
 )
@@ -103,7 +99,7 @@ def check_provider(settings: Settings, document: Document, reading: Reading) -> 
 def provider_rows(network: Network, document: Document) -> list[Row]:
     """Return the localnet port, the baseline rules and what a promiscuous NIC needs. A network without ACLs tracks no connections."""
     names, switch, uplink = network.names, refs_of(network.names).internal_switch, sure(network.settings.provider)
-    requests = f"udp.src == {{68, 546}} && ({dhcp_requests(network.settings.instance_subnet(4))})"
+    requests = client_requests(network.settings.instance_subnet(4))
     rules = [*BASELINE, (FROM_PORT, BASELINE_PRIORITY, requests, "allow-related")] if has_filters(network, document) else []
     stored, is_promiscuous = document.observed.internal_switches.get(names.internal_switch), has_promiscuous_nic(network, document)
     trunk = "true" if is_promiscuous and uplink.tagged_vlans else None

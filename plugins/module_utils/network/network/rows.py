@@ -49,6 +49,7 @@ from .dns_replies import dns_reply_rows
 from .loops import loop_rows
 from .provider import provider_rows
 from .router import address_set_rows, binding_absent_rows, internal_port, router_rows
+from .sender_stage import sender_stage_rows
 from .shared_switch import own_switch_absent, shared_switch_scopes
 from .standby_filter import standby_filter_rows
 from .switch import external_switch, switch_rows
@@ -73,6 +74,7 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         *(provider_rows(network, document) if settings.provider else address_set_rows(settings, refs, _behind(settings, document))),
         row(nb.PORT_GROUP, refs.port_group.key, {"external_ids": network_marks(settings.names)}),
         *network_acl_rows(network, document),
+        *sender_stage_rows(network, document),
         *resolver_rows(settings, document),
         Row(refs.internal_switch, {"external_ids": Merge(probe_source_marks(network, document))}),
         *reserved_range_rows(settings, document),

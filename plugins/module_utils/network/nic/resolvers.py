@@ -10,6 +10,8 @@ from typing import cast
 from ...model import northbound as nb
 from ...model.rows import Row, row
 from ..acl.default_actions import has_filters
+from ..acl.rule_rows import AFTER_LB
+from ..acl.selectors import FROM_PORT, TO_PORT
 from ..base.addresses import Address
 from ..base.refs import derived_marks, refs_of
 from ..listener.forward import Forward, forward_targets
@@ -35,9 +37,10 @@ def resolver_rows(settings: Settings, document: Document) -> list[Row]:
     names = settings.names
     # Replies need connection tracking. One allow-related row enables it for the whole switch, even if it matches nothing.
     matches = ["0"]
+    direct = []
     for server in servers:
         if _is_reached_through_switch(server, settings, document):
-            matches.append(f"{_from_network_to(server, settings)} && {QUERY}")
+            direct.append(f"{_from_network_to(server, settings)} && {QUERY}")
         elif not settings.uplink:  # in a peer network
             matches.append(f'outport == "{names.internal_switch_port}" && ip{server.version}.dst == {server} && {QUERY}')
     # The switch translates a listen address before it evaluates the rules.
@@ -45,15 +48,12 @@ def resolver_rows(settings: Settings, document: Document) -> list[Row]:
         matches += [
             f"{_from_network_to(address, settings)} && {protocol}.dst == {port}" for protocol, address, port in _targets(listener, document)
         ]
-    return [
-        row(
-            nb.ACL,
-            ("to-lport", RESOLVER_PRIORITY, match, None),
-            {"action": "allow-related", "external_ids": derived_marks(names)},
-            parent=refs_of(names).internal_switch,
-        )
-        for match in dict.fromkeys(matches)
-    ]
+    columns = {"action": "allow-related", "external_ids": derived_marks(names)}
+    switch = refs_of(names).internal_switch
+    rows = [row(nb.ACL, (TO_PORT, RESOLVER_PRIORITY, match, None), columns, parent=switch) for match in dict.fromkeys(matches + direct)]
+    for match in dict.fromkeys(direct):
+        rows.append(row(nb.ACL, (FROM_PORT, RESOLVER_PRIORITY, match, None), {**columns, "options": AFTER_LB}, parent=switch))
+    return rows
 
 
 def _targets(listener: Listener, document: Document) -> list[tuple[str, Address, int]]:

@@ -37,6 +37,11 @@ class Subject:
         """Whether the subject is @internal or @external."""
         return self.kind in ("internal", "external")
 
+    @property
+    def is_behind_router(self) -> bool:
+        """Whether the subject is @external or a peer network."""
+        return self.kind in ("external", "peer")
+
 
 @dataclass(frozen=True)
 class Rule:
@@ -87,7 +92,7 @@ class Rule:
     @property
     def only_leaves_network(self) -> bool:
         """Whether all destinations are in other networks."""
-        return bool(self.destination) and all(subject.kind in ("external", "peer") for subject in self.destination)
+        return bool(self.destination) and all(subject.is_behind_router for subject in self.destination)
 
     @property
     def is_per_network(self) -> bool:
@@ -140,8 +145,8 @@ class Acl:
 
     @cached_property
     def matched_acls(self) -> set[str]:
-        """Return the ACLs whose members the rules list: the named ones, and this one if it has egress rules."""
-        own = {self.name for rule in self.enabled_rules if rule.direction == "egress"}
+        """Return the ACLs whose members the rules list: the named ones, and this one if it has egress rules that block."""
+        own = {self.name for rule in self.enabled_rules if rule.direction == "egress" and not rule.allows}
         return own.union(*(rule.named_acls for rule in self.enabled_rules))
 
     @cached_property

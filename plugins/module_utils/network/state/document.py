@@ -125,6 +125,7 @@ class Observed:
     # The low-level ACL rules whose rank the format update changes. Read only with a network of an older format.
     reordered_rules: tuple[str, ...] = ()
     rules_below_source_guard: tuple[str, ...] = ()
+    rules_beside_senders: tuple[str, ...] = ()
     # By internal switch, the names in DNS rows of low-level tasks and other tools, each with a description of its row.
     # Read only for a network of an older format, or one in which the task lists dns_names.
     custom_names: dict[str, dict[str, str]] = field(default_factory=dict)

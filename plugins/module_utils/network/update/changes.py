@@ -20,6 +20,7 @@ from .acl_evaluation import (
 )
 from .acl_exceptions import closed_broadcast_queries, closed_dhcp_ports, closed_source_port
 from .closed_receivers import closed_receivers
+from .closed_senders import changed_destinations, closed_senders, enforced_reject_rules, reranked_custom_rules
 from .direct_routing import closed_direct_routes
 from .dns_answers import changed_dns_answers, changed_reverse_lookups
 from .dns_duplicates import ambiguous_dns_names
@@ -60,6 +61,10 @@ CHANGED_DEFAULTS: dict[int, tuple[Callable[[Update], Iterator[str]], ...]] = {
         replaced_arp_proxy,
     ),
     9: (
+        closed_senders,
+        enforced_reject_rules,
+        changed_destinations,
+        reranked_custom_rules,
         overridden_default_routes,
         limited_logs,
         closed_bridge_subnets,

@@ -60,7 +60,7 @@ from ...network.state.site_gateways import stored_gateways
 from ...network.state.switch_port import SwitchPort
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
-from ...prerequisites.custom_rules import reordered_rules, rules_below_source_guard
+from ...prerequisites.custom_rules import reordered_rules, rules_below_source_guard, rules_beside_senders
 from ...prerequisites.releases import is_older
 from ...prerequisites.tracking import custom_tracked
 from ...reconcile.state.size import is_large
@@ -149,6 +149,7 @@ class Recollection:
         self.known = Known(places=places, whole=whole)
         self.questions = Questions(database)
         self.around = Surroundings(self.questions)
+        self._rules_beside_senders: tuple[str, ...] | None = None
         self._custom_tracked: frozenset[str] | None = None
         self._reordered_rules: tuple[str, ...] | None = None
         self._rules_below_source_guard: tuple[str, ...] = ()
@@ -212,6 +213,7 @@ class Recollection:
             unsupported=unsupported_keys(self.database),
             unread=tuple(each for each in self._all() if not each.options),
             stray_listeners=self._stray_listeners,
+            rules_beside_senders=self._rules_beside_senders or (),
             custom_tracked=self._custom_tracked or frozenset(),
             reordered_rules=self._reordered_rules or (),
             rules_below_source_guard=self._rules_below_source_guard,
@@ -338,6 +340,8 @@ class Recollection:
             self._take_switches([row])
             if home.options.get("provider") and self._custom_tracked is None:
                 self._custom_tracked = custom_tracked(self.database)
+            if self._rules_beside_senders is None and has_older_format(home.marks, 9):
+                self._rules_beside_senders = rules_beside_senders(self.database)
             if self._reordered_rules is None and has_older_format(home.marks, 8):
                 self._reordered_rules = reordered_rules(self.database)
                 self._rules_below_source_guard = rules_below_source_guard(self.database)

@@ -62,6 +62,11 @@ def lxd_import(
             f"After a takeover, machines on an uplink can no longer route to the private addresses of these networks: {', '.join(closed)}. "
             "Where you rely on such a route, add allow_direct_routing: true to the network."
         )
+    if _has_ingress_allow_rules(shared):
+        report.append(
+            "After a takeover, both ends must allow a connection. Before Incus 7.8 and LXD's fix for GHSA-6p7x-8hf4-q9c9, an ingress rule "
+            "alone admitted a neighbor. The preview of the takeover lists the egress rules to add."
+        )
     conflicts = sorted(
         {
             name
@@ -80,6 +85,11 @@ def lxd_import(
         **{f"release-{host}.sh": release_script(source, host, converter.blockers) for host in hosts},
     }
     return {"files": files, "unmapped": converter.unmapped, "blockers": converter.blockers, "report": report}
+
+
+def _has_ingress_allow_rules(variables: Json) -> bool:
+    rules = [rule for acl in variables.get("ovn_network_acls", ()) for rule in acl.get("ingress", ())]
+    return any(rule.get("action", "").startswith("allow") for rule in rules)
 
 
 def _closed_networks(variables: Json) -> list[str]:

@@ -44,6 +44,13 @@
       - 'added row Logical_Router_Policy\[32767 outport == "\S+-lrp-ext" && pkt\.mark == '
       - 'added row Logical_Router_Policy\[500 inport == "\S+-lrp-ext" && outport == "\S+-lrp-int" && eth\.mcast\]'
       - 'added row (ACL|QoS)\[\S+ 700 \S+ == \S+ && (arp\.spa|nd_ns && nd\.target) == '
+  - corrects: An ingress rule also opened the sender, and an egress rule could fail health checks.
+    differences:
+      - '(added|removed) row ACL\[\S+ 111 inport == "'
+      - '(added|removed) row ACL\[\S+ (130|301|400|499|500|501) \(*(ip && |!eth.src\[40\] && )?\(?inport == @'
+      - '(added|removed) row ACL\[to-lport 0 \(?(in|out)port == @'
+      - 'added row ACL\[from-lport (200 \(arp |201 ip[46]\.src |501 \(eth\.dst )'
+      - 'removed row ACL\[to-lport 2 1\]'
 
 2.0.0:
   - corrects: The networks of earlier releases need the format update, so a verification finds changes, and status names them.

@@ -367,3 +367,10 @@ def test_the_domain_none_is_reported_and_replaced(info: Json, value: str) -> Non
     result = convert(info, managed_bridges=True)
     domains = {each["dns_domain"] for kind in ("ovn_uplinks", "ovn_networks") for each in result["vars"][kind] if "dns_domain" in each}
     assert domains == {"incus"} and not result["blockers"] and "dns.domain" in result["keys"]
+
+
+def test_the_report_says_that_an_ingress_rule_is_not_enough(info: Json) -> None:
+    assert "both ends" in str(convert(info)["report"])
+    for acl in info["acls"]:
+        acl["ingress"] = []
+    assert "both ends" not in str(convert(info)["report"])
