@@ -18,5 +18,5 @@ security_fixes:
     ACLs - a NIC whose default egress action is ``reject`` or ``drop`` could reach every port that an ingress rule of a neighbor allowed.
 bugfixes:
   - >-
-    ACLs - an egress rule with ``flavor: incus`` that blocked ``@internal`` could fail the health checks of a load balancer. No ACL of a
-    backend does that now.
+    ACLs - an egress rule with ``flavor: incus`` that blocked ``@internal`` could fail the health checks of a load balancer, and so
+    could an ingress ``drop`` rule without conditions on OVN 26.03. No ACL of a backend does that now.

@@ -64,17 +64,18 @@ def _probe_rows(versions: set[int], network: Network, document: Document) -> lis
 
     Only a packet that ovn-controller injects has no input port, so an instance cannot imitate a probe.
     """
-    routers = {version: network.settings.sides[version].router for version in sorted(versions)}
-    return [
-        row(
-            nb.ACL,
-            ("to-lport", SHARED_PRIORITY, f"{PROBE_MATCH} && ip{version}.src == {router}", None),
-            {"action": "allow", "external_ids": derived_marks(network.names)},
-            parent=refs_of(network.names).internal_switch,
-        )
-        for version, router in routers.items()
-        if router and probe_source(network, version, document) == router
-    ]
+    matches = []
+    for version in sorted(versions):
+        router = network.settings.sides[version].router
+        if not router or probe_source(network, version, document) != router:
+            continue
+        matches.append(f"{PROBE_MATCH} && ip{version}.src == {router}")
+        if version == 4:  # the backend must resolve that address, and an ingress rule can block ARP
+            from_ovn = f'flags.loopback == 1 || inport == "{network.names.internal_switch_port}"'
+            matches.append(f"arp.op == 2 && arp.spa == {router} && ({from_ovn})")
+    columns = {"action": "allow", "external_ids": derived_marks(network.names)}
+    switch = refs_of(network.names).internal_switch
+    return [row(nb.ACL, ("to-lport", SHARED_PRIORITY, match, None), columns, parent=switch) for match in matches]
 
 
 def _is_private(listener: Listener, network: Network) -> bool:
