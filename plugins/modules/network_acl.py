@@ -45,9 +45,7 @@ notes:
     IP addresses either if a packet goes directly from NIC to NIC. Behind the router, a NIC is identified by its assigned addresses, shared
     addresses and routed prefixes. V(@external) matches only routed packets whose other end is outside the network's subnets and routed prefixes.
   - B(Spoofing.) The router of a network that uses ACLs drops packets from the uplink whose source address belongs to the network.
-    If an ingress allow rule names an address, an address set or an ACL, no NIC of the network or its peers can send to the network with
-    another NIC's address, or with an outside address that the rule lists, unless that NIC sets C(port_security) to V(false).
-    These C(from-lport) rows have the priorities 2 to 7, so give your own C(from-lport) rules higher ones.
+    Port security keeps a NIC from using the addresses of others. See C(port_security) in M(overlay.ovn.network_nic).
   - B(Stateless rules.) A NIC's port does not track a packet if the packet, or a reply to it, matches one of the NIC's V(allow-stateless)
     rules. Allow both directions. The port at the other end still tracks the connection, and needs no rule for replies. If both NICs
     are on one chassis, OVN also passes that port's direct replies regardless of the ingress rules, so the result can change when an instance moves.

@@ -89,7 +89,8 @@ options:
   ipv4_gateway:
     description:
       - The IPv4 default gateway of the instance, or V(none) for no default route through this NIC. The default is the network's gateway.
-      - The gateway is announced through DHCP, and is also applied by O(configure_netns).
+      - The gateway is announced through DHCP, and is also applied by O(configure_netns). If it is an instance, its NIC needs
+        O(port_security=false).
     type: str
   ipv6_gateway:
     description:
@@ -230,11 +231,14 @@ options:
     version_added: 0.2.0
   port_security:
     description:
-      - Whether to limit the NIC to its MAC address, assigned addresses, shared addresses and routed prefixes, and to drop its DHCP replies
+      - Port security limits the NIC to its MAC address, assigned addresses, shared addresses and routed prefixes, and drops its DHCP replies
         and router advertisements. The default is the network's setting.
-      - The instance must derive its IPv6 link-local and SLAAC addresses from its MAC address (EUI-64). A NIC without an IPv6 address cannot use IPv6.
-      - The NIC must have an address and must not be promiscuous.
-      - An explicit V(false) also lets the NIC send with addresses that ACL rules trust, such as those of other NICs.
+      - If neither is set, the NIC has port security, and can also use random IPv6 addresses that no NIC is assigned. This default does not
+        apply in a provider network or in a network without a subnet.
+      - V(false) turns it off. An instance needs that if it is a default gateway, bridges, serves DHCP, is promiscuous, or gets no address
+        from the network.
+      - V(true) also forbids random addresses, so the instance must derive its IPv6 link-local and SLAAC addresses from its MAC address
+        (EUI-64). A NIC without an IPv6 address then cannot use IPv6.
     type: bool
     version_added: 0.2.0
   security_acls:
@@ -266,6 +270,7 @@ options:
   security_promiscuous:
     description:
       - Whether the NIC also receives packets for unknown destination MAC addresses.
+      - Outside a provider network, this requires O(port_security=false).
       - In a provider network, the NIC can then use any MAC address and the uplink's tagged VLANs, except VLAN 1. It must be the only NIC of
         its network, and its ACLs cannot have ingress rules with the action C(reject). The same two limits apply to a NIC that migrates or has
         several hosts.

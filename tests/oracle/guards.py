@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Deviations that span several rows: the guards against forged sources, leaks and standby gateways, and the narrower rule for DHCP."""
+"""Deviations that span several rows: port security, the guards against leaks and standby gateways, and the narrower rule for DHCP."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.network.dns_re
 from ansible_collections.overlay.ovn.plugins.module_utils.network.network.error_meter import UNADDRESSED_ERRORS
 from ansible_collections.overlay.ovn.plugins.module_utils.network.network.standby_filter import ON_STANDBY
 from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.dns_bypass import FROM_PORT_53, is_dns_bypass_row
-from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.source_guard import PRIORITIES
+from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.port_security import ADVERTISEMENTS, DHCP_REPLIES
 
-METERS = ON_STANDBY, OWN_ANSWER, UNADDRESSED_ERRORS
+METERS = ADVERTISEMENTS, ON_STANDBY, OWN_ANSWER, UNADDRESSED_ERRORS
 DHCP_SERVERS = re.compile(r"(ip[46])\.dst == \{[^}]*\}(?= && udp\.dst == (?:67|547)\))")
 
 
@@ -32,8 +32,8 @@ def unguarded(tables: dict[str, list[dict]]) -> dict[str, list[dict]]:
         "QoS": [row for row in tables["QoS"] if row["_uuid"] not in meters],
         "Logical_Router_Policy": [row for row in tables["Logical_Router_Policy"] if row["_uuid"] not in policies],
         "Logical_Router": [{**row, "policies": row["policies"] - policies} for row in tables["Logical_Router"]],
-        "Address_Set": [row for row in tables["Address_Set"] if not row["name"].startswith("assigned_")],
-        "Port_Group": [{**row, "acls": row["acls"] - rules} for row in tables["Port_Group"] if not is_dns_bypass_row(row["name"])],
+        "Logical_Switch_Port": [{**row, "port_security": frozenset()} for row in tables["Logical_Switch_Port"]],
+        "Port_Group": [{**row, "acls": row["acls"] - rules} for row in tables["Port_Group"] if not _is_guard_group(row["name"])],
         "Logical_Switch": [
             {**row, "acls": row["acls"] - rules, "qos_rules": row["qos_rules"] - meters} for row in tables["Logical_Switch"]
         ],
@@ -46,8 +46,8 @@ def _unlimited(rule: dict) -> dict:
 
 def _is_guard(rule: dict) -> bool:
     match = rule["match"]
-    return (
-        rule["priority"] in PRIORITIES
-        or any(each in match for each in (FROM_MONITOR, BROADCAST_QUERY, ON_STANDBY))
-        or is_dns_bypass_row(match)
-    )
+    return any(each in match for each in (FROM_MONITOR, BROADCAST_QUERY, ON_STANDBY, DHCP_REPLIES)) or is_dns_bypass_row(match)
+
+
+def _is_guard_group(name: str) -> bool:
+    return is_dns_bypass_row(name) or name.startswith("port_security_")

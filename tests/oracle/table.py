@@ -78,14 +78,15 @@ BESIDE = [
      "uplink in a multicast frame."),
     ("ACL, QoS", "On OVN releases whose standby gateways refresh MAC bindings, filters on the external switch drop those requests."),
     ("Logical_Router_Policy", "Policies at priorities 1 and 2 drop packets for the uplink's routes that the router would send back to the uplink."),
-    ("ACL, Address_Set, Port_Group, QoS", "In a network with ACLs, extra rows drop forged source addresses that an allow rule trusts, the "
+    ("ACL, Port_Group, QoS", "In a network with ACLs, extra rows drop frames from the "
      "MAC address of health checks, broadcast DNS queries, and new connections from UDP port 53 on releases with CVE-2025-0650."),
     ("ACL, Meter", "Each logged rule and default action logs at most 100 packets per second by default. LXD and Incus log every packet."),
     ("ACL", "The baseline rule for DHCP allows only servers on the link. In LXD and Incus, it allows any destination."),
     ("ACL", "A network that uses ACLs has rules at priority 201 that enable connection tracking and allow queries to DNS servers inside the network."),
     ("NAT", "On a managed bridge, or with `ipv4_nat_routes` and `ipv6_nat_routes`, the internal routes of NICs have SNAT rules."),
     ("Logical_Router_Port", "A router without an IPv6 uplink advertises a low preference if its network has external interfaces or tunnels."),
-    ("Logical_Switch_Port", "`port_security` and `shared_addresses` have no equivalent on the OVN networks of LXD and Incus."),
+    ("Logical_Switch_Port, ACL, Port_Group, QoS", "By default, port security limits a NIC to its own addresses, and drops its DHCP replies and "
+     "router advertisements. LXD has no port security, that of Incus is off by default, and neither has `shared_addresses`."),
     ("Logical_Switch", "A forward or load balancer is also attached to the switch of a peer that cannot reach it through the uplink."),
     ("Load_Balancer, NAT", "With `flavor: incus`, a forward's `target_address` normally uses a NAT rule. That would never match a "
      "listen address inside the network's own subnet, so such a forward uses a load balancer."),

@@ -8,7 +8,7 @@ from __future__ import annotations
 import importlib
 import sys
 
-SECTIONS = ("nbctl", "sizing", "recomputes", "deletions", "growth", "names", "uplink")
+SECTIONS = ("nbctl", "sizing", "recomputes", "deletions", "growth", "names", "security", "uplink")
 
 
 def main(names: list[str]) -> None:

@@ -6,7 +6,9 @@ ovn_networks:
   - {name: net2, network: none, ipv4_address: 10.173.2.1/24, ipv6_address: "fd42:173:2::1/64", ipv6_dhcp_stateful: true, bridge_mtu: 1400,
      ipv4_dhcp_routes: ["10.99.0.0/16,10.173.2.2"]}
 ovn_instances:
-  - {name: client, host: host1, nics: [{network: net2, netns: client, configure_netns: true, ipv4_address: 10.173.2.2}]}
+  - name: client
+    host: host1
+    nics: [{network: net2, netns: client, configure_netns: true, ipv4_address: 10.173.2.2, ipv4_routes: [10.99.0.0/16]}]
   - {name: docker1, host: host1, nics: [{network: net2, type: docker, ipv4_address: 10.173.2.11, ipv6_address: "fd42:173:2::11"}]}
   - name: docker2
     host: host1

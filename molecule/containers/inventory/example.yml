@@ -13,8 +13,7 @@ all:
       - {name: ovnbr0, type: bridge, managed: true, ipv4_address: 10.173.0.1/24, ipv4_nat: true,
          ipv4_ovn_ranges: [10.173.0.100-10.173.0.199]}
     ovn_networks:
-      - {name: net1, network: ovnbr0, ipv4_address: 10.173.1.1/24, ipv4_nat: true, ipv6_address: none,
-         port_security: true}
+      - {name: net1, network: ovnbr0, ipv4_address: 10.173.1.1/24, ipv4_nat: true, ipv6_address: none}
     ovn_container_pools:
       - {name: apps, host: host1, network: net1, ipv4_range: 10.173.1.64/26, size: 10, security_acls: [apps],
          fixed_addresses: [{name: proxy, ipv4_address: 10.173.1.200}]}

@@ -10,7 +10,7 @@ import re
 
 import pytest
 from container_lab import CGROUPS, RUN, error, load, play, put, reboot_hosts, sh
-from lab import comes_true, host
+from lab import comes_true, host, pings_from
 
 NAMED = {"ovn_networks": load("inventory/example.yml")["all"]["vars"]["ovn_networks"], **load("files/named_nics.yml")}
 EXTENDED = {**NAMED, **{name: NAMED[name] + items for name, items in load("files/dual_stack.yml").items()}}
@@ -65,6 +65,13 @@ def test_container_settings(runtime: str) -> None:
     settings = sh(f"{runtime} exec {name} sh -c 'ip link; ip route; ip route get 198.19.0.1; ip route get fd42:99::1; ping -c 1 client'")
     for expected in ("mtu 1400", "via 10.173.2.1 ", "via fd42:173:2::1 ", "10.99.0.0/16 via 10.173.2.2"):
         assert expected in settings
+
+
+@EACH_RUNTIME
+def test_container_cannot_use_an_undeclared_address(runtime: str) -> None:
+    inside = "nsenter --net --target " + sh(f"{runtime} inspect --format {{{{.State.Pid}}}} {runtime}1")
+    assert not pings_from("host1", inside, "10.173.2.99", "10.173.2.2")
+    assert answers(f"{runtime}1")
 
 
 def test_container_with_own_resolver() -> None:

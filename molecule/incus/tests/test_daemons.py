@@ -183,6 +183,8 @@ def test_import_changes_nothing(daemon: Daemon) -> None:
 def test_takeover_keeps_traffic_flowing(daemon: Daemon) -> None:
     ports = rows("ovn-nbctl", "Logical_Switch_Port", "_uuid")
     remaining = "lxd_only" if daemon.product == "incus" else "nobody"
+    client, undeclared, web = daemon.instance("client"), f"10.{daemon.number}.1.99", f"10.{daemon.number}.1.10"
+    assert comes_true(lambda: client.pings_from(undeclared, web))
     with daemon.pings("takeover") as loss:
         play("site", *daemon.inventory, "--diff", ovn_accept_format=9)
         assert daemon.release() == 0
@@ -192,6 +194,7 @@ def test_takeover_keeps_traffic_flowing(daemon: Daemon) -> None:
     assert "network.ovn" not in daemon.run("config show")
     assert ",ovn," not in daemon.run("network list --format csv")
     daemon.check_traffic()
+    assert not client.pings_from(undeclared, web)
     assert daemon.release() == 0
     imported = (daemon.imported / "inventory.yml").read_text()
     play("import_lxd", fails=True, ovn_hosts=daemon.host, ovn_lxd_import_dir=str(daemon.imported))

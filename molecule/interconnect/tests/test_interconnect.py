@@ -99,6 +99,12 @@ def test_the_second_site_completes_the_peering() -> None:
     assert learned_routes("host2") == ["10.10.1.0/24", "fd42:10:1::/64"]
 
 
+def test_only_declared_and_random_ipv6_sources_reach_the_other_site() -> None:
+    assert not EAST.pings_from("10.10.1.99", WEST.address("inet"))
+    assert not EAST.pings_from("fd42:10:1::99", WEST.address("inet6"))
+    assert comes_true(lambda: EAST.pings_from("fd42:10:1:0:abcd:1:2:3", WEST.address("inet6")))
+
+
 def test_the_underlay_firewalls_protect_the_gateways_of_the_other_site() -> None:
     play("east", "site")
     assert protected_hosts("host1") >= {"host2", "host3"}

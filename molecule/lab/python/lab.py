@@ -122,6 +122,21 @@ class Instance:
     def pings(self, address: str, options: str = "") -> bool:
         return self.run(f"ping -n -q -c 3 -i 0.2 -W 2 {options} {address}").rc == 0
 
+    def pings_from(self, source: str, target: str) -> bool:
+        return pings_from(self.host, f"ip netns exec {self.netns}", source, target)
+
+
+def pings_from(on: str, inside: str, source: str, target: str) -> bool:
+    """Return whether a guest gets answers with an additional address. `inside` is the prefix for commands in its network namespace."""
+    there = host(on)
+    there.check_output(f"{inside} ip address add {source} dev eth0" + (" nodad" if ":" in source else ""))
+    try:
+        status = there.run(f"{inside} ping -n -q -c 3 -i 0.2 -W 2 -I {source} {target}").rc
+    finally:
+        there.check_output(f"{inside} ip address delete {source}/{128 if ':' in source else 32} dev eth0")
+    assert status in (0, 1), f"ping failed with {status}"
+    return status == 0
+
 
 def comes_true(check: Callable[[], Any], seconds: float = 30) -> Any:
     """What the check says once it says yes; its last no, when it has not by then."""

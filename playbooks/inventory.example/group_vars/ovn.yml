@@ -43,8 +43,6 @@ ovn_networks:
     ipv4_nat: true
     ipv6_address: fd42:10:1::1/64
     ipv6_nat: true
-    # Limit each NIC to its own addresses. IPv6 addresses must be derived from the MAC address (EUI-64). A NIC can opt out.
-    port_security: true
     # Gateway failover order: the first chassis that is up is active. By default, networks are spread across the gateways.
     # chassis_order: [host2, host1]
     # MTU of the network. By default, it is derived from the MTU of the tunnel interfaces minus the encapsulation overhead.
@@ -58,7 +56,6 @@ ovn_networks:
   - name: quiet
     ipv4_address: 10.10.9.1/24
     ipv6_address: none
-    port_security: true
 
 # ACLs are firewall rules for NICs. Apply an ACL to a network or NIC with security_acls: [web].
 ovn_network_acls:
@@ -93,17 +90,19 @@ ovn_instances:
   - name: c1
     host: host1
     nics:
-      - {name: eth0, network: net1, netns: c1}
+      - {name: eth0, network: net1, netns: c1, ipv4_address: 10.10.1.21}
   - name: c2
     host: host2
     nics:
       - name: eth0
         network: net1
         netns: c2
+        ipv4_address: 10.10.1.22
         # hwaddr: "00:16:3e:00:00:02"
-        # ipv4_address: 10.10.1.22
         # Virtual IP addresses that several NICs may hold, for example with keepalived.
         # shared_addresses: [10.10.1.250]
+        # A NIC can use only its own addresses. Lift that for an instance that routes or serves DHCP.
+        # port_security: false
   # The target of the forward above. Its ACL admits only web traffic.
   - name: web1
     host: host3

@@ -86,7 +86,7 @@ ORIGIN_MARK = "overlay_origin"
 EXTRA_ORIGIN = "ovn_extra"
 # On a provider network for whose promiscuous NIC the collection has enabled vlan-passthru. Otherwise, that key belongs to the user.
 TRUNK_MARK = "overlay_trunk"
-# On a network whose NICs cannot send with each other's addresses (network/nic/source_guard.py).
+# On a network of format 8 with ACL rows against forged source addresses (network/update/port_security.py).
 SOURCE_GUARD_MARK = "overlay_source_guard"
 # On a network with DNS names that can equal those of another network (network/nic/dns_claims.py): "true".
 IRREGULAR_NAMES_MARK = "overlay_irregular_names"
@@ -95,7 +95,7 @@ AUDIENCES_MARK = "overlay_name_audiences"
 # On a network of an older format whose NAT does not cover the routes of NICs by default (network/update/translated_routes.py).
 UNTRANSLATED_MARK = "overlay_untranslated_routes"
 # The keys that the format update deletes.
-OBSOLETE_MARKS = (UNTRANSLATED_MARK, "overlay_tunnel_ports", "overlay_acl_layout")
+OBSOLETE_MARKS = (UNTRANSLATED_MARK, SOURCE_GUARD_MARK, "overlay_tunnel_ports", "overlay_acl_layout")
 # On rows that are computed from several resources. Like those with ACL_NETWORK_MARK, any owner's task replaces them when they are obsolete.
 DERIVED_MARK = "overlay_derived"
 # Name prefix of the derived port group that exempts the NICs without ACLs in a provider network from connection tracking.

@@ -9,6 +9,7 @@ import ipaddress
 import re
 import socket
 from collections.abc import Callable, Iterator
+from functools import lru_cache
 
 from .spelling import canonical_mac
 
@@ -238,6 +239,7 @@ def _virtual_mac(value: str) -> str:
     return f"{text}{slash}{length}"
 
 
+@lru_cache(maxsize=4096)  # the ports of a network list the same prefixes
 def _masked(value: str) -> str:
     return interface(value) if "/" in value else ip(value)
 

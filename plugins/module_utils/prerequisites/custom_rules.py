@@ -10,7 +10,6 @@ from ..network.acl.default_actions import BLOCKING_INGRESS_PRIORITY, EGRESS_PRIO
 from ..network.base.filters import BLOCKING
 from ..network.base.flavors import ORDINARY
 from ..network.network.sender_stage import SERVICES_PRIORITY
-from ..network.nic import source_guard
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
 
@@ -30,14 +29,6 @@ def reordered_rules(database: Database) -> tuple[str, ...]:
         if changes_rank and not _is_generated(rule):
             found.append(f"{priority} ({rule['match']}) {action}")
     return tuple(sorted(found))
-
-
-def rules_below_source_guard(database: Database) -> tuple[str, ...]:
-    """Return the priority, match and action of each blocking rule that the allow rows of a source guard would override."""
-    below = [["direction", "==", "from-lport"], ["priority", "<=", source_guard.OWN]]
-    (rules,) = database.read([op.select("ACL", below, ["priority", "match", "action", "external_ids"])])
-    blocking = [rule for rule in rules if rule["action"] in BLOCKING and not _is_generated(rule)]
-    return tuple(sorted(f"{rule['priority']} ({rule['match']}) {rule['action']}" for rule in blocking))
 
 
 def rules_beside_senders(database: Database) -> tuple[str, ...]:

@@ -94,8 +94,6 @@ def spoofed(source: Spot, target: Spot, service: Service, topology: Topology) ->
     sender = source.port
     if not sender or not (sender.acls or (target.port and target.port.acls)):
         return []
-    if sender.security and not (sender.provider and sender.permits(ANYWHERE[source.address.version])):
-        return []
     neighbors = {port.acls: port for port in topology.members[sender.switch] if port.instance and port not in (sender, target.port)}
     candidates = [
         *(
@@ -111,11 +109,16 @@ def spoofed(source: Spot, target: Spot, service: Service, topology: Topology) ->
     addresses = [
         each
         for each in dict.fromkeys(candidates)
-        if each.version == source.address.version and each not in (source.address, target.address)
+        if each.version == source.address.version and each not in (source.address, target.address) and _can_forge(sender, each)
     ]
     routers = topology.gateways.get(sender.switch, []) if target.port and target.port.switch == sender.switch else []
     paths = [Path(f"source address {address}", target.address, service, source=address) for address in addresses[:MAX_SPOOFED]]
     return [*paths, *(replace(path, label=f"the router with {path.label}", hop=router.mac) for path in paths for router in routers)]
+
+
+def _can_forge(sender: Port, address: Address) -> bool:
+    """Return whether port security permits an address that the sender does not declare. By default, that is a random IPv6 address."""
+    return not sender.is_strict(address.version) and sender.permits(address)
 
 
 def _from_uplink(source: Address, usual: list[Path], topology: Topology) -> Iterator[Path]:

@@ -214,7 +214,7 @@ class Evaluation:
         if found := example(self._spoofed):
             yield (
                 f"The expectation '{self.expectation.text}' holds only while the sender uses its own addresses: {found}. "
-                "Enable port_security on the sender's NIC or network."
+                "Set port_security: true on the sender's NIC or network."
             )
 
 
@@ -239,7 +239,9 @@ def _spoofed(pairs: list[Pair], topology: Topology) -> tuple[Pair, ...]:
     """Return copies with spoofed source addresses, for one connection of each combination of networks and ACLs."""
 
     def profile(end: Spot) -> tuple[object, ...]:
-        return (end.port.switch, end.port.acls, bool(end.port.security), end.address.version) if end.port else (end.address,)
+        return (
+            (end.port.switch, end.port.acls, end.port.is_strict(end.address.version), end.address.version) if end.port else (end.address,)
+        )
 
     samples = {(profile(pair.source), profile(pair.target)): pair for pair in pairs}
     return tuple(replace(pair, via=path) for pair in samples.values() for path in spoofed(pair.source, pair.target, pair.service, topology))

@@ -13,7 +13,6 @@ from functools import cached_property
 from typing import NamedTuple
 
 from ..model.marks import ACL_MARK, DERIVED_MARK, NIC_MARK
-from ..network.nic import source_guard
 from ..network.nic.dns_bypass import is_dns_bypass_row
 from .direct_routing import closed_peer, closed_subnet
 from .endpoints import Spot
@@ -27,20 +26,29 @@ RULE_LABEL = re.compile(r"\) /\* \S+ \*/")
 # The router policy against loops (network/network/loops.py).
 RETURNS_TO_UPLINK = re.compile(r'inport == ("[^"]+") && outport == \1')
 REFUSED = {"drop": "drops", "reject": "rejects"}
-NOBODY = ("no port in the network has the destination address", "Check that the destination address is assigned to a NIC.")
+DECLARE = "add it to the shared_addresses, ipv4_routes or ipv6_routes of its NIC, or set port_security: false on that NIC."
+NOBODY = (
+    "no port in the network has the destination address",
+    f"Check the address. Port security drops undeclared addresses, so if an instance uses this one, {DECLARE}",
+)
 FROM_PORT_53 = (
     "on this OVN release, a NIC with ACLs cannot open or accept a UDP connection from source port 53",
     "Use another source port.",
 )
-FORGED = (
-    "the source address does not belong to the sending NIC, and an allow rule trusts it",
-    "Add the address to shared_addresses or the routes of that NIC, or set port_security: false on it.",
-)
 # The drop reason and remedy for each pipeline stage, by stage name suffix (ovn-northd(8), Logical Flow Table Structure).
 STAGES = {
-    ("port_sec",): (
-        "port security does not allow the source or destination address",
-        "Set the address that the instance uses in the NIC's options.",
+    ("in_apply_port_sec",): (
+        "the sender's port security drops the packet, because its NIC does not declare the source address",
+        f"If the instance may use that address, {DECLARE}",
+    ),
+    ("out_apply_port_sec",): (
+        "the receiver's port security drops the packet, because its NIC does not declare the destination address",
+        f"If the instance uses or routes that address, {DECLARE}",
+    ),
+    # OVN 22.03 has several stages.
+    ("port_sec", "port_sec_l2", "port_sec_ip", "port_sec_nd"): (
+        "port security drops the packet, because a NIC does not declare the source or destination address",
+        f"If the instance may use that address, {DECLARE}",
     ),
     ("ip_routing", "ip_routing_ecmp"): (
         "the router has no route to the destination",
@@ -49,7 +57,7 @@ STAGES = {
     ("policy", "policy_ecmp"): ("a router policy drops the packet", "List the policies with ovn-nbctl lr-policy-list ROUTER."),
     ("arp_resolve",): (
         "the router cannot resolve the destination MAC address",
-        "Check that the destination IP address is assigned to a NIC.",
+        NOBODY[1],
     ),
     ("l2_lkup", "l2_unknown"): NOBODY,
     ("admission", "ip_input"): (
@@ -174,8 +182,6 @@ class Reasons:
         does, marks = REFUSED.get(row["action"], "blocks"), row["external_ids"]
         if DERIVED_MARK in marks and is_dns_bypass_row(row["match"]):
             return Obstacle(*FROM_PORT_53)
-        if DERIVED_MARK in marks and row["priority"] in source_guard.PRIORITIES:
-            return Obstacle(*FORGED)
         if NIC_MARK in marks:
             owner, direction = (
                 self.topology.ports.get(marks[NIC_MARK]) or marks[NIC_MARK],

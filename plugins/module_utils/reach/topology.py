@@ -14,7 +14,7 @@ from functools import cached_property
 from typing import Any
 
 from ..model.marks import ACL_MARK, ACL_NETWORK_MARK, BFD_OWNER, CONFIG_MARK, FORWARD_MARK, KIND_MARK, LISTENER_MARK, NIC_MARK, OWNER_MARK
-from ..network.base.addresses import Address, Interface, Prefix, address_and_port, eui64
+from ..network.base.addresses import Address, Interface, Prefix, address_and_port, eui64, parse_interface
 from ..network.base.dns_names import extra_labels, qualified_name
 from ..network.base.filters import sets_filters
 from ..network.base.memory import recalled
@@ -49,6 +49,8 @@ COLUMNS = {
 }
 ROUTER, REMOTE, NORMAL = "router", "remote", ""
 LINK_LOCAL = ipaddress.ip_network("fe80::/64")
+# Addresses that no NIC declares.
+UNDECLARED = {4: ipaddress.ip_address("240.0.0.1"), 6: ipaddress.ip_address("fe80::8000:0:0:1")}
 NAMED = {"name": {"type": "str", "required": True}}
 PUBLISHED = {"host": {"type": "str", "required": True}, "listen_address": {"type": "str", "required": True}}
 WITH_DNS_NAMES = {"network": {"type": "str", "required": True}, "dns_names": {"type": "list", "required": True}}
@@ -118,9 +120,17 @@ class Port:
         """Return whether another port is in a different provider network of the same uplink, and thus on the same link."""
         return bool(other and self.provider and self.provider == other.provider and self.switch != other.switch)
 
+    @cached_property
+    def _secured_addresses(self) -> list[list[Interface]]:
+        return [list(_read(parse_interface, entry.replace(",", " ").split())) for entry in self.security]
+
+    def is_strict(self, version: int) -> bool:
+        """Return whether port security limits the port to its declared addresses in an IP version."""
+        return not self.permits(UNDECLARED[version])
+
     def permits(self, address: Address) -> bool:
         """Return whether port security lets the port use a unicast address (ovn-nb(5), Logical_Switch_Port:port_security)."""
-        entries = [list(_read(ipaddress.ip_interface, entry.replace(",", " ").split())) for entry in self.security]
+        entries = self._secured_addresses
         return not (entries and all(entries)) or any(
             address in (each.ip, self.link_local) or (each.ip == each.network.network_address and address in each.network)
             for entry in entries

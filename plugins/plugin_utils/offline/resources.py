@@ -32,6 +32,7 @@ class Remaining:
         self.complete = True
         self._names: set[str] = set()
         self._has_unnamed = False
+        self._lacks_instances = False
         self._dependents: list[str] = []
 
     @property
@@ -76,6 +77,7 @@ class Remaining:
         name = _text(item, "name")
         self._names.add(name)
         self._has_unnamed |= item is None and variable != "ovn_expectations" or variable == "ovn_container_pools"
+        self._lacks_instances |= variable == "ovn_instances"
         if variable not in ("ovn_uplinks", "ovn_networks"):
             return
         known = {"", "none", *(_text(each, "name") for each in self.items.get(variable, {}).values())}
@@ -90,7 +92,9 @@ class Remaining:
         self.discard(paths)
 
     def _is_consequence(self, fault: Fault) -> bool:
-        words = (word.strip(".") for word in re.findall(r"[\w.-]+", fault.message))
+        words = [word.strip(".") for word in re.findall(r"[\w.-]+", fault.message)]
+        if self._lacks_instances and isinstance(fault.message, Lack) and "port_security" in words:
+            return True  # a removed instance may declare the address
         return isinstance(fault.message, Lack) and bool(
             self._has_unnamed or REFERENCE.fullmatch(fault.path) or self._names.intersection(filter(None, words))
         )

@@ -434,6 +434,7 @@ argument_specs:
           ipv4_dhcp_gateway:
             description:
               - The default gateway that DHCP advertises to instances, or V(none) for no gateway. The default is the router's address.
+              - If the gateway is an instance, its NIC needs C(port_security=false).
             type: str
           ipv4_dhcp_ranges:
             description:
@@ -445,6 +446,7 @@ argument_specs:
               - Static routes that DHCP advertises to instances, each as a prefix and its next hop, such as V(10.20.0.0/16,10.10.1.9).
               - Instances keep their default route, unless the list has its own or C(ipv4_dhcp_gateway=none). The C(ipv4_gateway) of a NIC
                 overrides both.
+              - If a next hop is an instance, its NIC needs the prefix in C(ipv4_routes), or C(port_security=false).
             type: list
             elements: str
           ipv4_l3only:
@@ -638,8 +640,10 @@ argument_specs:
             type: bool
           port_security:
             description:
-              - Whether NICs are limited to their own addresses, unless they set C(port_security) themselves. Disabled by default.
-              - See P(overlay.ovn.network_nic#module) for the effects.
+              - The port security of the NICs that do not set C(port_security) themselves. See P(overlay.ovn.network_nic#module) for the
+                effects.
+              - By default, they are limited to their own addresses and random IPv6 addresses. V(true) forbids the latter, and V(false)
+                allows any.
             type: bool
             version_added: 0.2.0
           dns_ipv4_mapped:

@@ -476,6 +476,7 @@ argument_specs:
           ipv4_dhcp_gateway:
             description:
               - The default gateway that DHCP advertises to instances, or V(none) for no gateway. The default is the router's address.
+              - If the gateway is an instance, its NIC needs C(port_security=false).
             type: str
           ipv4_dhcp_ranges:
             description:
@@ -487,6 +488,7 @@ argument_specs:
               - Static routes that DHCP advertises to instances, each as a prefix and its next hop, such as V(10.20.0.0/16,10.10.1.9).
               - Instances keep their default route, unless the list has its own or C(ipv4_dhcp_gateway=none). The C(ipv4_gateway) of a NIC
                 overrides both.
+              - If a next hop is an instance, its NIC needs the prefix in C(ipv4_routes), or C(port_security=false).
             type: list
             elements: str
           ipv4_l3only:
@@ -680,8 +682,10 @@ argument_specs:
             type: bool
           port_security:
             description:
-              - Whether NICs are limited to their own addresses, unless they set C(port_security) themselves. Disabled by default.
-              - See P(overlay.ovn.network_nic#module) for the effects.
+              - The port security of the NICs that do not set C(port_security) themselves. See P(overlay.ovn.network_nic#module) for the
+                effects.
+              - By default, they are limited to their own addresses and random IPv6 addresses. V(true) forbids the latter, and V(false)
+                allows any.
             type: bool
             version_added: 0.2.0
           dns_ipv4_mapped:
@@ -989,6 +993,7 @@ argument_specs:
               security_promiscuous:
                 description:
                   - Whether the NIC also receives packets for unknown destination MAC addresses.
+                  - Outside a provider network, this requires C(port_security=false).
                   - In a provider network, the NIC can then use any MAC address and the uplink's tagged VLANs, except VLAN 1. It must be the
                     only NIC of its network, and its ACLs cannot have ingress rules with the action C(reject). The same two limits apply to
                     a NIC that migrates or has several hosts.
@@ -1024,7 +1029,8 @@ argument_specs:
                 description:
                   - The IPv4 default gateway of the instance, or V(none) for no default route through this NIC. The default is the network's
                     gateway.
-                  - The gateway is announced through DHCP, and is also applied by C(configure_netns).
+                  - The gateway is announced through DHCP, and is also applied by C(configure_netns). If it is an instance, its NIC needs
+                    C(port_security=false).
                 type: str
               ipv6_gateway:
                 description:
@@ -1034,12 +1040,14 @@ argument_specs:
                 type: str
               port_security:
                 description:
-                  - Whether to limit the NIC to its MAC address, assigned addresses, shared addresses and routed prefixes, and to drop its
+                  - Port security limits the NIC to its MAC address, assigned addresses, shared addresses and routed prefixes, and drops its
                     DHCP replies and router advertisements. The default is the network's setting.
-                  - The instance must derive its IPv6 link-local and SLAAC addresses from its MAC address (EUI-64). A NIC without an IPv6
-                    address cannot use IPv6.
-                  - The NIC must have an address and must not be promiscuous.
-                  - An explicit V(false) also lets the NIC send with addresses that ACL rules trust, such as those of other NICs.
+                  - If neither is set, the NIC has port security, and can also use random IPv6 addresses that no NIC is assigned. This
+                    default does not apply in a provider network or in a network without a subnet.
+                  - V(false) turns it off. An instance needs that if it is a default gateway, bridges, serves DHCP, is promiscuous, or gets
+                    no address from the network.
+                  - V(true) also forbids random addresses, so the instance must derive its IPv6 link-local and SLAAC addresses from its MAC
+                    address (EUI-64). A NIC without an IPv6 address then cannot use IPv6.
                 type: bool
                 version_added: 0.2.0
               shared_addresses:

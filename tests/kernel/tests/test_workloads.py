@@ -79,6 +79,14 @@ def test_port_of_an_instance_on_another_host() -> None:
     sh("host2", "systemctl stop published")
 
 
+def test_undeclared_source_address() -> None:
+    target = sh("host2", "ip -n c1 -4 -brief address show eth0").split()[2].partition("/")[0]
+    source, ping = f"{target.rpartition('.')[0]}.99", f"ip netns exec client ping -c 2 -W 2 {target}"
+    sh("host1", f"ip -n client address add {source}/32 dev eth0 && {ping}")
+    assert run("host1", f"{ping} -I {source}").returncode == 1
+    sh("host1", f"ip -n client address delete {source}/32 dev eth0")
+
+
 def test_ansible_reaches_instances_as_in_the_manual(tmp_path: Path) -> None:
     names = ("c1", "open", "closed")
     sh("host2", "systemctl mask ssh.service ssh.socket && apt-get -qy install --no-install-recommends openssh-server && mkdir -p /run/sshd")

@@ -34,7 +34,8 @@ class Document:
         ]
         absent = [(kind, filled(OPTIONS[kind], entry), kind) for (kind, _identity), entry in self.removed.items()]
         self.removed = {}
-        return DocumentChange(present, absent)
+        # The daemons accept promiscuous NICs and undeclared targets, for which the collection requires port_security: false.
+        return DocumentChange(present, absent, accepts_deployed=True)
 
     def put(self, kind: str, **entry) -> None:
         address = kind, KINDS[kind].identity(entry)

@@ -68,6 +68,14 @@ def inventory(name: str, release: str | None = None) -> dict[str, Any]:
     return reduce(merged, (section for since, section in sections.items() if includes(release, since)))
 
 
+def ported(deployed: dict[str, Any], name: str, release: str) -> dict[str, Any]:
+    """Return a deployed inventory with the amendments that the porting guide of a release requires."""
+    section = load(f"inventories/{name}").get(Version(release).base_version, {})
+    variables = section.get("all", {}).get("vars", {})
+    amendments = {key: [each for each in items if "amends" in each] for key, items in variables.items() if isinstance(items, list)}
+    return merged(deployed, {"all": {"vars": {key: items for key, items in amendments.items() if items}}})
+
+
 def merged(base: Any, addition: Any) -> Any:
     """Merge dictionaries recursively, and concatenate lists."""
     if isinstance(base, dict) and isinstance(addition, dict):

@@ -142,5 +142,6 @@ def deploy(tree: Path, inventory: dict[str, Any]) -> Deployment:
 
 def run_case(tree: Path, deployment: Deployment, case: inputs.Case) -> Outcome:
     """Run a case on a new copy of a deployment."""
-    with _site(tree, deployment, case) as site:
+    inventory = inputs.ported(deployment.inventory, case.inventory, inputs.version_of(tree))
+    with _site(tree, Deployment(inventory, deployment.files), case) as site:
         return site.run()

@@ -116,9 +116,7 @@ class Model:
         return [nic for nic in self.config["network_nics"] if nic["network"] == network]
 
     def _steps(self, probe: Probe) -> Iterator[str]:
-        if self._option(probe.sender, "port_security") and (probe.forged_mac or not owns(probe.sender, probe.source)):
-            yield "drop"
-        if self._is_guarded(probe) and self._uses_trusted_source(probe):
+        if self._is_secured(probe.sender) and (probe.forged_mac or not owns(probe.sender, probe.source)):
             yield "drop"
         if probe.destination in ROUTABLE_GROUPS and self.named("networks", probe.sender["network"]).get("flavor") == "incus":
             yield "drop"  # this flavor enables multicast snooping, and no instance has joined the group
@@ -127,42 +125,12 @@ class Model:
         if probe.way == ROUTED and not self._is_routed(probe):
             yield "drop"
         yield from (self._decide(check) for check in checks if not check.entry)
-        if probe.way != FLOODED and self._option(probe.receiver, "port_security") and not owns(probe.receiver, probe.destination):
+        if probe.way != FLOODED and self._is_secured(probe.receiver) and not owns(probe.receiver, probe.destination):
             yield "drop"
 
-    def depends_on_tracking(self, probe: Probe) -> bool:
-        """Return whether a forged packet is dropped only if the sender's port tracks it, because it could prepare a forged reply."""
-        network = probe.sender["network"]
-        if not self._is_guarded(probe) or probe.way != DIRECT:
-            return False
-        return any(self._trusted(peer) and self._is_inside(probe.source, peer) for peer in self._peers(network))
-
-    def _is_guarded(self, probe: Probe) -> bool:
-        sender = probe.sender
-        return bool(sender["network"]) and sender.get("port_security") is not False and not owns(sender, probe.source)
-
-    def _uses_trusted_source(self, probe: Probe) -> bool:
-        """Return whether the sender uses an address that is not its own where an allow rule could trust it."""
-        network = probe.sender["network"]
-        trusted = self._trusted(network)
-        named = [each for each in trusted if not self.named("network_acls", each)]
-        is_assigned = any(owns(nic, probe.source) for nic in self.nics(network))
-
-        def is_named(address: str) -> bool:
-            return any(self._includes(subject, None, address, network) for subject in named)
-
-        if probe.way == ROUTED:
-            trusting = filter(self._trusted, [network, *self._peers(network)])
-            return is_assigned and (is_named(probe.destination) or any(self._is_inside(probe.destination, each) for each in trusting))
-        is_on_link = _within(probe.source, [*prefixes(self.named("networks", network)), "fe80::/10"])
-        return bool(trusted) and (is_assigned or (is_named(probe.source) and not is_on_link))
-
-    def _trusted(self, network: str) -> set[str]:
-        """Return the addresses, sets and ACL names from which the ACLs of a network admit packets."""
-        names = set(self.named("networks", network).get("security_acls", ())).union(*map(self._acls, self.nics(network)))
-        rules = [rule for name in names for rule in self.named("network_acls", name).get("ingress", ())]
-        allowing = [rule for rule in rules if rule["action"] not in BLOCKING and rule.get("state") != "disabled"]
-        return {subject for rule in allowing for subject in rule.get("source", ()) if not subject.startswith("@")}
+    def _is_secured(self, nic: Resource) -> bool:
+        """Return whether a NIC has port security. No probe has a random IPv6 address, which the default would permit."""
+        return bool(nic["network"]) and self._option(nic, "port_security") is not False
 
     def _checks(self, probe: Probe) -> list[Check]:
         sender, receiver = probe.sender, probe.receiver

@@ -90,8 +90,7 @@ class RandomSite:
             [each for each in (forged if self.random.random() < 0.4 else own_addresses(sender, version)) if each != destination]
         )
         forged_mac = choice((near["hwaddr"], "02:00:00:00:00:99")) if sender["network"] and self.random.random() < 0.1 else ""
-        probe = Probe(sender, receiver, source, destination, way, protocol, port, "" if forged_mac == sender["hwaddr"] else forged_mac)
-        return self.probe() if model.depends_on_tracking(probe) else probe
+        return Probe(sender, receiver, source, destination, way, protocol, port, "" if forged_mac == sender["hwaddr"] else forged_mac)
 
     def _ends(self, model: Model) -> tuple[Resource, Resource]:
         while True:
@@ -116,7 +115,7 @@ class RandomSite:
 
     def _security(self, network_name: str, rate: float) -> Resource:
         options = {
-            "port_security": self.random.random() < 0.6,
+            "port_security": self.random.random() < 0.3,
             **{f"security_acls_default_{side}_action": self.random.choice(ACTIONS) for side in ("ingress", "egress")},
         }
         acls = [name for name in ((*ACLS, A2_ONLY) if network_name == "a2" else ACLS) if self.random.random() < rate]

@@ -188,7 +188,7 @@ def test_port_security_stops_forged_replies(site: Site, fabric: Fabric) -> None:
         network_acls=[{"name": "closed"}, {"name": "stateless", "egress": [{"action": "allow-stateless"}]}],
     )
     for is_secured in (False, True):
-        site.document(network_nics=[{**each, "port_security": is_secured or None} for each in nics])
+        site.document(network_nics=[{**each, "port_security": None if is_secured else False} for each in nics])
         fabric.attach(nics)
         for receiver in (stateless, OUTSIDE_HOST):
             forged = probe(guest, receiver, not is_secured)
@@ -210,17 +210,16 @@ def test_the_routers_copy_of_a_broadcast_does_not_decide_for_a_nic(site, fabric)
     assert Comparison(fabric, model).disagreements([replace(plain(model, sender, receiver, 4), protocol="udp")]) == []
 
 
-@pytest.mark.parametrize("trusted", [[], [{**ALLOW, "source": ["198.18.1.0/24"]}]], ids=["plain", "source guard"])
-def test_reachability_agrees_with_hairpin_packets(site: Site, fabric: Fabric, trusted: list[dict]) -> None:
+def test_reachability_agrees_with_hairpin_packets(site: Site, fabric: Fabric) -> None:
     """Each NIC connects to its own forward, so the packet returns with the listen address as its source."""
     dropped = {10: "@internal", 11: "@external", 12: "10.0.1.0/24", 13: "198.18.1.0/24", 14: "acl14"}
-    nics = {host: nic("a1", host, f"acl{host}", port_security=host > 11) for host in dropped}
+    nics = {host: nic("a1", host, f"acl{host}", port_security=None if host > 11 else False) for host in dropped}
     site.document(
         uplinks=[WAN],
         networks=[network("a1", **uplinked(nat=True))],
         network_nics=list(nics.values()),
         network_acls=[
-            {"name": f"acl{host}", "ingress": [ALLOW, *trusted, {"action": "drop", "source": [source]}]} for host, source in dropped.items()
+            {"name": f"acl{host}", "ingress": [ALLOW, {"action": "drop", "source": [source]}]} for host, source in dropped.items()
         ],
         network_forwards=[
             {

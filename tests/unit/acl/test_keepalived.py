@@ -68,15 +68,18 @@ def wait_for_output(guest: Guest, command: str, expected: str) -> None:
         time.sleep(0.2)
 
 
-@pytest.mark.parametrize("is_secured", [True, False], ids=["port security", "undeclared addresses"])
-def test_keepalived_fails_over_between_two_chassis(site: Site, fabric: Fabric, programs: str, tmp_path: Path, is_secured: bool) -> None:
+@pytest.mark.parametrize("security", [None, True, False], ids=["default", "strict", "undeclared addresses"])
+def test_keepalived_fails_over_between_two_chassis(
+    site: Site, fabric: Fabric, programs: str, tmp_path: Path, security: bool | None
+) -> None:
+    is_secured = security is not False
     nics = [
         *(nic("a1", host, "lb", ipv6_address=None, shared_addresses=list(FORWARDS) if is_secured else []) for host in (10, 11)),
         nic("a1", 12, "client", ipv6_address=None),
     ]
     site.document(
         uplinks=[WAN],
-        networks=[network("a1", **uplinked(nat=True), ipv6_dhcp_stateful=False, port_security=is_secured)],
+        networks=[network("a1", **uplinked(nat=True), ipv6_dhcp_stateful=False, port_security=security)],
         network_nics=nics,
         network_acls=[
             {"name": "lb", "ingress": [{**ALLOW, "source": ["lb", "client", "@external"]}], "egress": [{**ALLOW, "destination": ["lb"]}]},
@@ -90,6 +93,11 @@ def test_keepalived_fails_over_between_two_chassis(site: Site, fabric: Fabric, p
             Guest(fabric.chassis_of(each["instance"]), each["instance"], each["hwaddr"], stack) for each in (*nics, OUTSIDE_HOST)
         ]
         outside.run("ip address add 198.18.1.1/24 dev eth0; ip address add fd42:18:1::1/64 dev eth0 nodad")
+        if security is None:  # random link-local and SLAAC addresses, and temporary ones
+            client.run(
+                "ip link set eth0 down; sysctl net.ipv6.conf.eth0.addr_gen_mode=3 net.ipv6.conf.eth0.use_tempaddr=2; ip link set eth0 up"
+            )
+            wait_for_output(client, "ip -6 address show -tentative", "temporary")
         for guest, each in zip(guests, nics):
             assert f"lease of {each['ipv4_address']}" in guest.run(f"{programs} busybox udhcpc -fnq -s /bin/true 2>&1")
             guest.run(f"ip address add {each['ipv4_address']}/24 dev eth0; ip route add default via 10.0.1.1")
@@ -111,5 +119,7 @@ def test_keepalived_fails_over_between_two_chassis(site: Site, fabric: Fabric, p
 
         wait_for_holder("first")
         assert not any(address in second.run("ip address") for address in FORWARDS)
+        client.run("ip address add 10.0.1.99/24 dev eth0")
+        assert ("1 packets received" in client.run(f"{programs} busybox ping -c1 -W1 -I 10.0.1.99 10.0.1.250", check=False)) != is_secured
         first.run("ip link set eth0 down")
         wait_for_holder("second")

@@ -84,7 +84,7 @@ def test_a_secured_nic_can_use_only_its_own_addresses(site: Site, fabric: Fabric
 
 @pytest.mark.parametrize("kind", ["networks", "network_nics"])
 def test_disabling_the_options_restores_the_rows(site: Site, kind: str) -> None:
-    config = {"networks": [network("a1")], "network_nics": [nic("a1", 10), nic("a1", 11)]}
+    config = {"networks": [network("a1", port_security=False)], "network_nics": [nic("a1", 10), nic("a1", 11)]}
     options = {"port_security": True, **({"shared_addresses": [VIP]} if kind == "network_nics" else {})}
     site.document(**config)
     before = site.dump(), site.rows("Logical_Switch")
@@ -98,13 +98,13 @@ def test_disabling_the_options_restores_the_rows(site: Site, kind: str) -> None:
 
 
 def test_deleting_the_last_secured_nic_deletes_the_filters(site: Site) -> None:
-    site.document(networks=[network("a1")], network_nics=[nic("a1", 10, port_security=True)])
+    site.document(networks=[network("a1", port_security=False)], network_nics=[nic("a1", 10, port_security=True)])
     site.document(network_nics=[nic("a1", 10, state="absent")])
     assert site.meters() == [] and site.groups() == {"overlay_a1"}
 
 
 def test_port_security_of_another_tool_is_kept(site: Site) -> None:
-    config = {"networks": [network("a1")], "network_nics": [nic("a1", 10)]}
+    config = {"networks": [network("a1")], "network_nics": [nic("a1", 10, port_security=False)]}
     site.document(**config)
     site.write(op.update("Logical_Switch_Port", [["type", "==", ""]], {"port_security": "02:00:00:00:a1:10"}))
     assert not site.document(**config)["changed"]

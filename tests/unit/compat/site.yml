@@ -58,7 +58,7 @@ document:
     - {network: blue, instance: d1, ipv4_address: 10.2.0.11, ipv6_address: "fd42:2::11", security_acls: [db]}
     - {network: green, instance: e1, ipv4_address: 10.3.0.11, ipv4_address_external: 198.18.2.30}
     - {network: grey, instance: f1, ipv4_address: 10.4.0.11}
-    - {network: isolated, instance: g1, security_promiscuous: true}
+    - {network: isolated, instance: g1, security_promiscuous: true, port_security: false}
     - {network: routed, instance: h1}
   network_forwards:
     - network: red

@@ -62,11 +62,11 @@ def test_applying_the_same_input_performs_only_the_format_updates(release, site,
     before, updates = site.rows(*tables), site.info(owner="ansible")["format_updates"]
     # Before 2.0.0, a managed bridge could omit ipv4_nat. Only a recovery still accepts that.
     omits_nat = release.name in WITH_CONTAINERS and release.name not in WITH_NAMES
-    if omits_nat:
-        with pytest.raises(InvalidInput) as caught:
-            site.apply(release.facts["document"])
-        assert [fault.path for fault in caught.value.faults] == ["uplinks[1].ipv4_nat"]
-    result = site.apply(release.facts["document"], strict=not omits_nat, accept_deployed=omits_nat)
+    with pytest.raises(InvalidInput) as caught:
+        site.apply(release.facts["document"])
+    # The same applies to a promiscuous NIC without port_security: false, before 3.0.0.
+    assert [fault.path.partition(".")[2] for fault in caught.value.faults] == [*["ipv4_nat"] * omits_nat, "port_security"]
+    result = site.apply(release.facts["document"], strict=not omits_nat, accept_deployed=True)
     assert sorted(each["after_header"] for each in result["diff"]) == sorted(each["after_header"] for each in updates)
     after = site.rows(*tables)
     assert all(before[table].keys() <= rows.keys() for table, rows in after.items())
@@ -172,7 +172,7 @@ def test_stored_values_that_newer_checks_reject_are_warnings(release, site):
     }
     assert {fault.path for fault in caught.value.faults} == paths
     exported = site.info()["document"]
-    assert sum(each.startswith(("uplinks[", "networks[")) for each in site.apply(exported)["warnings"]) == len(paths)
+    assert sum(each.startswith(("uplinks[", "networks[")) for each in site.apply(exported, accept_deployed=True)["warnings"]) == len(paths)
     assert site.info()["document"] == exported
 
 

@@ -30,6 +30,13 @@ def recorded_network(release: Release, name: str) -> dict[str, Any]:
     return next(each for each in release.facts["document"]["networks"] if each["name"] == name)
 
 
+def ported(release: Release) -> dict[str, Any]:
+    """Return the recorded input with port_security: false on its promiscuous NICs, as the porting guide of 3.0.0 requires."""
+    document = release.facts["document"]
+    nics = [{**each, "port_security": False} if each.get("security_promiscuous") else each for each in document["network_nics"]]
+    return {**document, "network_nics": nics}
+
+
 def names_in(site: Site, network: str) -> dict[str, str]:
     """Return the first address of each name that resolves in a network."""
     rows = site.rows("DNS")["DNS"]
@@ -40,10 +47,20 @@ def names_in(site: Site, network: str) -> dict[str, str]:
 def test_the_same_input_lists_only_the_changes_since_its_release(release: Release, site: Site) -> None:
     assert site.info()["older_networks"]
     options = {"origin": "inventory", "underlay": release.facts["format_11"]["underlay"]}
-    lines = site.apply(release.facts["document"], check=True, **options)["format_changes"]
-    remedies = ["log_rate_limit", "host_routing: true", "port_security: false", "ipv6_dhcp: true", "dns_mode: none", "it to the router's"]
-    assert len(lines) == len(remedies) and all(f"set {remedy}" in line for remedy, line in zip(remedies, lines)), lines
-    site.apply(release.facts["document"], **options)
+    lines = site.apply(ported(release), check=True, **options)["format_changes"]
+    remedies = [
+        "port_security: false",
+        "add to the egress rules",
+        "priority above",
+        "log_rate_limit",
+        "host_routing: true",
+        "port_security: false",
+        "ipv6_dhcp: true",
+        "dns_mode: none",
+        "it to the router's",
+    ]
+    assert len(lines) == len(remedies) and all(remedy in line for remedy, line in zip(remedies, lines)), lines
+    site.apply(ported(release), **options)
     assert site.info()["older_networks"] == []
 
 
@@ -62,9 +79,17 @@ def test_an_irregular_name_of_a_peer_stays_taken(site: Site) -> None:
     assert site.apply({"network_nics": [nic]})["changed"]
 
 
-def test_a_new_nic_joins_the_recorded_source_guard(site: Site) -> None:
-    site.apply({"network_nics": [{"network": "shop", "instance": "new", "ipv4_address": "10.15.0.12"}]})
-    assert {"10.15.0.11", "10.15.0.12"} <= set(site.row("Address_Set", "assigned_overlay_shop_ip4")["addresses"])
+def test_port_security_replaces_the_recorded_source_guard(release: Release, site: Site) -> None:
+    def guard_rows() -> list[dict]:
+        sets = [row for row in site.rows("Address_Set")["Address_Set"].values() if row["name"].startswith("assigned_")]
+        switches = [row for row in site.rows("Logical_Switch")["Logical_Switch"].values() if "overlay_source_guard" in row["external_ids"]]
+        rules = [row for row in site.rows("ACL")["ACL"].values() if 2 <= row["priority"] <= 7 and row["direction"] == "from-lport"]
+        return [*sets, *switches, *rules]
+
+    assert guard_rows()
+    site.apply(ported(release))
+    assert guard_rows() == []
+    assert "10.15.0.11" in min(site.row("Logical_Switch_Port", "overlay-shop-instance-web-eth0")["port_security"])
 
 
 def test_the_last_choice_of_gateway_survives_a_task_that_omits_it(release: Release, site: Site, run: Run) -> None:
@@ -76,7 +101,7 @@ def test_the_last_choice_of_gateway_survives_a_task_that_omits_it(release: Relea
 
 
 def test_health_checks_keep_the_source_addresses_of_the_smaller_subnets(release: Release, site: Site) -> None:
-    site.apply(release.facts["document"])
+    site.apply(ported(release))
     balancers = [row for row in site.rows("Load_Balancer")["Load_Balancer"].values() if row["name"].startswith("overlay-grown-")]
     sources = {mapping.partition(":")[2] for row in balancers for mapping in row["ip_port_mappings"].values()}
     assert sources == {"10.18.0.126", "[fd42:19::fe]"}

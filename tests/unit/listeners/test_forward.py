@@ -249,7 +249,7 @@ def test_a_chosen_address_is_kept(tasks, four_steps):
     first = tasks.forward(network="net2", listen_address="0.0.0.0", target_address="10.10.2.11")
     assert first["listen_address"] == "198.18.2.1"
     four_steps(tasks.forward, network="net1", listen_address="0.0.0.0", target_address="10.10.1.11")
-    again = tasks.forward(network="net2", listen_address="0.0.0.0", target_address="10.10.2.12")
+    again = tasks.forward(network="net2", listen_address="0.0.0.0", target_address="10.10.2.11", description="changed")
     assert again["changed"] and again["listen_address"] == "198.18.2.1"
     tasks.forward(network="net2", listen_address="0.0.0.0", state="absent")
     assert {row["name"] for row in tasks.rows("Load_Balancer")} == {"overlay-net1-lb-198.18.2.2-tcp", "overlay-net1-lb-198.18.2.2-default"}

@@ -35,7 +35,7 @@ BALANCER = {
 
 
 def test_listen_addresses_and_the_targets_of_the_manual(tasks):
-    tasks.networks({"network_forwards": FORWARDS, "network_load_balancers": [BALANCER]})
+    tasks.networks({"network_forwards": FORWARDS, "network_load_balancers": [BALANCER], "accept_deployed": True})
     info = run("networks_info", nb_connection=[tasks.server.endpoint])
     (allocated,) = [each["address"] for each in info["allocations"] if each["type"] == "load_balancer"]
     assert [(each["address"], each["type"], each["external"], each["targets"]) for each in info["listen_addresses"]] == [

@@ -36,7 +36,7 @@ def answered(northd, port: str, address: str) -> bool:
 
 
 def asked(port: str, address: str) -> str:
-    """As a host that has no address yet asks whether somebody has this one (RFC 5227)."""
+    """As a host that has no address yet asks whether somebody has this one (RFC 5227). Port security drops that."""
     mac = MAC if port == NIC else "00:16:3e:00:00:99"
     return (f'inport == "{port}" && eth.src == {mac} && eth.dst == ff:ff:ff:ff:ff:ff && arp.op == 1 && arp.sha == {mac} && arp.spa == 0.0.0.0 '
             f"&& arp.tpa == {address}")
@@ -48,7 +48,7 @@ def test_nobody_is_told_that_his_own_address_is_taken(tasks, answers, acls):
     web = {"name": "web", "ingress": [{"action": "allow", "state": "enabled"}]}
     networks.run_networks(tasks._params(networks.ARGUMENTS, {"network_acls": [web]}), False)
     tasks.network(**PLAIN, security_acls=acls)
-    tasks.nic(ipv4_address="10.10.1.50", ipv4_routes_external=["198.18.2.8/30"], hwaddr=MAC, wait="sb")
+    tasks.nic(ipv4_address="10.10.1.50", ipv4_routes_external=["198.18.2.8/30"], hwaddr=MAC, port_security=False, wait="sb")
     assert [address for address in ("10.10.1.50", "198.18.2.9", "10.10.1.77") if answers(NIC, address)] == []
     assert answers(NIC, "10.10.1.1")
     assert answers(WIRE, "10.10.1.50") and answers(WIRE, "198.18.2.9")
@@ -57,6 +57,6 @@ def test_nobody_is_told_that_his_own_address_is_taken(tasks, answers, acls):
 def test_an_address_that_is_listened_on_inside_is_answered_for(tasks, answers):
     tasks.network(**PLAIN)
     forward = {"network": "net1", "listen_address": "10.10.1.9", "target_address": "10.10.1.50"}
-    tasks.nic(ipv4_address="10.10.1.50", hwaddr=MAC)
+    tasks.nic(ipv4_address="10.10.1.50", hwaddr=MAC, port_security=False)
     networks.run_networks(tasks._params(networks.ARGUMENTS, {"network_forwards": [forward], "wait": "sb"}), False)
     assert answers(NIC, "10.10.1.9") and not answers(NIC, "10.10.1.50")

@@ -121,7 +121,7 @@ def document(tasks, **entries) -> dict:
     ({"ipv4_address": "10.91.0.1/24", "ipv6_address": "fd91::1/72", "ipv6_dhcp": False}, ("10.91.0.2", None)),
     ({"ipv4_address": "10.91.0.1/24", "ipv6_address": "fd92::1/60", "ipv6_dhcp_stateful": True}, ("10.91.0.2", None)),
     ({"flavor": "incus", "ipv4_address": "10.91.0.1/24", "ipv6_address": "fd93::1/72", "ipv6_dhcp": False}, ("10.91.0.2", None)),
-    ({"flavor": "incus", "ipv4_address": "none", "ipv6_address": "fd93::1/72", "ipv6_dhcp": False}, (None, None)),
+    ({"flavor": "incus", "ipv4_address": "none", "ipv6_address": "fd93::1/72", "ipv6_dhcp": False, "port_security": False}, (None, None)),
     ({"ipv4_address": "none", "ipv6_address": "fd94::1/64"}, (None, "fd94::216:3eff:fe00:50")),
 ])
 def test_ipv6_addresses_are_allocated_only_in_a_64(tasks, northd, options, addresses):

@@ -62,7 +62,7 @@ def test_unknown_addresses_behind_a_nic_or_in_a_peer_network(site):
     site.networks(
         wait="sb",
         network_peers=[{"network": "front", "target_network": "apart"}],
-        network_nics=[guest("hypervisor", security_promiscuous=True)],
+        network_nics=[guest("hypervisor", security_promiscuous=True, port_security=False)],
     )
     check(site, {"lonely 10.10.3.77": UNKNOWN, "c1 10.10.3.77": UNKNOWN, "outside c1": BLOCKED})
     site.networks(wait="sb", networks=[LAN])

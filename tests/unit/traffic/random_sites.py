@@ -50,7 +50,7 @@ class RandomSite:
     def __init__(self, seed: str, flavor: str):
         self.random = random = Random(seed)
         self.l3only = random.random() < 0.25
-        options = {"flavor": flavor, "port_security": random.random() < 0.5}
+        options = {"flavor": flavor, "port_security": random.random() < 0.5 or None}
         self.nics = [nic("a1", host, *["guard"] * (host > 11 and random.random() < 0.5)) for host in (10, 11, 12, 13)]
         self.kinds = {
             address: random.choice(["network_forwards"] * 3 + ["network_load_balancers"] * 2)

@@ -16,7 +16,7 @@ from ...support.probes import BROADCAST, misdelivered, probe
 from ...support.tenants import OUTSIDE_HOST, WAN, network, nic, uplinked
 from ..acl.comparison import snapshot
 from ..acl.conftest import ALLOW, Site
-from ..acl.test_source_guard import remedy
+from ..acl.test_default_port_security import remedy
 from ..document.conftest import Site as Tasks
 from ..document.test_format_update import make_older
 from . import world as world_module

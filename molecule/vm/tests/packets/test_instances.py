@@ -80,6 +80,27 @@ def test_libvirt_opens_our_tap() -> None:
     lives("10.10.1.12", "virsh create /srv/vm1.xml", "virsh destroy vm1", 300)
 
 
+def test_a_libvirt_guest_cannot_use_an_undeclared_address() -> None:
+    """The guest keeps its lease while its NIC is given other addresses."""
+    (domain,) = (each for each in variables(INVENTORY)["ovn_instances"] if each["name"] == "domain")
+
+    def renumber(**options: object) -> None:
+        changed = {**domain, "nics": [{**domain["nics"][0], "ipv4_address": "10.10.1.16", **options}]}
+        instances = [changed if each["name"] == "domain" else each for each in variables(INVENTORY)["ovn_instances"]]
+        run = playbook("instances.yml", "--inventory", str(INVENTORY), "-e", json.dumps({"ovn_instances": instances, "ovn_only": "domain"}))
+        assert run.rc == 0, run.text[-4000:]
+
+    host("host4").check_output("virsh create /srv/vm1.xml")
+    try:
+        assert comes_true(lambda: PINGER.pings("10.10.1.12"), 300)
+        renumber()
+        assert comes_true(lambda: not PINGER.pings("10.10.1.12"))
+        renumber(shared_addresses=["10.10.1.12"])
+        assert comes_true(lambda: PINGER.pings("10.10.1.12"), 60)
+    finally:
+        host("host4").run("virsh destroy vm1")
+
+
 def test_libvirt_makes_the_tap_for_our_port() -> None:
     name, mac, (dhcp,) = str(uuid.uuid4()), "52:54:00:00:00:02", rows("ovn-nbctl", "dhcp_options", "_uuid", where="cidr=10.10.1.0/24")
     port = {"name": name, "switch": "overlay-net1-ls-int", "wait": "hv"}

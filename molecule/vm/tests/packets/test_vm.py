@@ -96,3 +96,9 @@ def test_an_instance_on_another_host_reaches_a_machine(machine: list[str]) -> No
     (six,) = [line.split()[1].split("/")[0] for line in machine if line.startswith("address fd42:14:")]
     for address in (ADDRESS, six):
         assert comes_true(lambda: PEER.pings(address))
+
+
+def test_a_machine_answers_a_random_ipv6_address_but_no_undeclared_one(machine: list[str]) -> None:
+    (six,) = [line.split()[1].split("/")[0] for line in machine if line.startswith("address fd42:14:")]
+    assert comes_true(lambda: PEER.pings_from("fd42:14::abcd:1:2:3", six))
+    assert not PEER.pings_from("10.14.0.99", ADDRESS)

@@ -18,7 +18,6 @@ from .acl import check_acl, read_acl
 from .address_set import address_set_absent, address_set_home, address_set_rows, address_set_scopes, check_address_set, read_address_set
 from .rows import acl_absent, acl_home, acl_rows, acl_scopes
 from .shadowing import warn_in_acl
-from .trust import changed_trust_dependents, trust_dependents, trusted_sources
 
 
 def _check_acl(acl: Acl, document: Document, reading: Reading) -> None:
@@ -30,17 +29,10 @@ def _check_acl(acl: Acl, document: Document, reading: Reading) -> None:
 def _of_acl(identity: tuple, document: Document, former: Document) -> list[Address]:
     """Return the networks and ACLs that use an ACL, if its port groups change. An ACL writes changed rules to all its networks itself."""
     found = _exclusive_nics(identity[0], document, former)
-    if not is_same("network_acls", identity, document, former, trusted_sources):
-        found += changed_trust_dependents(_network_names([identity], document), document, former)
     if is_same("network_acls", identity, document, former, lambda acl: (acl.flavor, acl.group)):
         return found
     networks = [("networks", (network.name,)) for side in (document, former) for network in side.users_of(identity[0])]
     return [*networks, *found, *_acls_naming(("network_acls", identity), document)]
-
-
-def _network_names(acls: list[tuple], document: Document) -> list[str]:
-    """Return the names of the networks that use these ACLs."""
-    return [network.name for (name,) in acls for network in document.users_of(name)]
 
 
 def _exclusive_nics(name: str, document: Document, former: Document) -> list[Address]:
@@ -55,11 +47,10 @@ def _exclusive_nics(name: str, document: Document, former: Document) -> list[Add
 
 
 def _of_address_set(identity: tuple, document: Document, former: Document) -> list[Address]:
-    """Return the ACLs that use an address set, and the networks that guard its addresses, if the names of its rows change."""
+    """Return the ACLs that use an address set, if the names of its rows change."""
     if is_same("network_address_sets", identity, document, former, lambda each: each.base):
         return []
-    acls = _acls_naming(("network_address_sets", identity), document)
-    return [*acls, *trust_dependents(_network_names([each for _kind, each in acls], document), document, former)]
+    return _acls_naming(("network_address_sets", identity), document)
 
 
 def _acls_naming(address: Address, document: Document) -> list[Address]:

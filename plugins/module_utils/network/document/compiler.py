@@ -27,7 +27,6 @@ from ...model.marks import (
     OBSOLETE_MARKS,
     ORIGIN_MARK,
     OWNER_MARK,
-    SOURCE_GUARD_MARK,
     USES_MARK,
 )
 from ...model.northbound import NB_GLOBAL
@@ -52,6 +51,7 @@ from ..network.underlay import underlay_rows
 from ..nic.allocate import allocate_nics, released_addresses, report_abandoned
 from ..nic.dns_claims import has_irregular_names
 from ..nic.mac_collisions import resolve_mac_collisions
+from ..nic.security_conflicts import check_port_security_conflicts
 from ..state.document import Document, Network, Observed
 from ..state.known import Known, Missing
 from ..state.looks import WHOLE, Entries, Looks
@@ -184,6 +184,8 @@ class Compiled:
     older: tuple[Address, ...] = ()
     # What the conversion or a takeover closes or changes (update/changes.py).
     format_changes: tuple[str, ...] = ()
+    # The networks of that list.
+    updated_networks: tuple[Network, ...] = ()
 
     @property
     def lists_networks(self) -> bool:
@@ -298,7 +300,8 @@ class _Compiler:
                 self.looks.at_all(kind)
             formats = OlderFormats(self.homes, document, former)
             touched = self._judged(document, former, formats)
-            format_changes = list_changes(formats.update(self.converted, self.given))
+            update = formats.update(self.converted, self.given)
+            format_changes = list_changes(update)
             document.notices += input_warnings(self.given, document)
             document.notices += traffic_warnings(self.given, document)
             rows, scopes = self._rows(document, former, touched)
@@ -320,7 +323,8 @@ class _Compiler:
         back = partial(self._way_back, effective, document, former, touched)
         return Compiled(want, document, tuple(touched), frozenset(self.given), is_marked=self._is_marked(former, touched), back=back,
                         orphans=tuple(each for each in self.orphans if each.status == DELETED or each.address not in self.removed),
-                        new_routes=tuple(self.new_routes), older=tuple(self.converted), format_changes=format_changes)
+                        new_routes=tuple(self.new_routes), older=tuple(self.converted), format_changes=format_changes,
+                        updated_networks=update.networks)
 
     def _effective(self, address: Address, document: Document, former: Document) -> Reading:
         """Return the options of a listed resource in a form that differs from the stored ones only if the resource changes.
@@ -407,6 +411,7 @@ class _Compiler:
         self._check(document, touched)
         may_reject = not (self.change.in_place or self.change.is_blind)
         check_misleading_input(touched, self.readings, document, may_reject=may_reject, accepts_deployed=self.change.accepts_deployed)
+        check_port_security_conflicts(touched, self.readings, document, former, may_reject=may_reject and not self.change.accepts_deployed)
         check_host_conflicts(self.given if may_reject else (), self.readings, document)
         check_probe_sources(() if self.change.in_place else self.given, self.readings, document)
         self._check_dns_names(document, former, touched)
@@ -765,7 +770,6 @@ class _Compiler:
     def _rows(self, document: Document, former: Document, touched: list[Address]) -> tuple[list[Row], list[Scope]]:
         rows: list[Row] = []
         scopes: list[Scope] = []
-        document.guarded = self._guarded(touched)
         beside = replace(document, networks=self._all_networks(former, document))
         for (name, identity), reading in self.removed.items():
             kind = KINDS[name]
@@ -781,11 +785,6 @@ class _Compiler:
             network = "networks", (name,)
             rows += _owned_by(shared, self.homes[network][0].owner) if network in self.converted else shared
         return rows, list(dict.fromkeys(scopes))
-
-    def _guarded(self, touched: list[Address]) -> frozenset[str]:
-        """Return the names of the networks that keep their stored source guard."""
-        marked = {address for address, homes in self.homes.items() if SOURCE_GUARD_MARK in homes[0].marks}
-        return frozenset(identity[0] for _kind, identity in marked.difference(touched, self.removed))
 
     def _told(self, document: Document, former: Document) -> list[Address]:
         return [other for address in filter(self._is_news, self.given) for other in KINDS[address[0]].told(address[1], document, former)]

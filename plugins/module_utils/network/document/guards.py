@@ -23,7 +23,7 @@ from functools import cached_property
 from itertools import chain
 
 from ...errors import sure
-from ...model.marks import ADDRESSES_MARK, AUDIENCES_MARK, CONFIG_MARK, DRAINED_MARK, IRREGULAR_NAMES_MARK, KIND_MARK, SOURCE_GUARD_MARK
+from ...model.marks import ADDRESSES_MARK, AUDIENCES_MARK, CONFIG_MARK, DRAINED_MARK, IRREGULAR_NAMES_MARK, KIND_MARK
 from ...model.rows import Guard
 from ..base.memory import Remembered
 from ..base.uses import Address, use_mark
@@ -37,7 +37,7 @@ MANY = 50
 FEW_NEW = 3
 NETWORKS, NICS = "networks", "network_nics"
 # The external_ids keys that a compilation reads besides the stored configuration, by resource type.
-FLAGS = {NETWORKS: (SOURCE_GUARD_MARK, IRREGULAR_NAMES_MARK), NICS: (DRAINED_MARK,)}
+FLAGS = {NETWORKS: (IRREGULAR_NAMES_MARK,), NICS: (DRAINED_MARK,)}
 
 
 @dataclass(frozen=True)

@@ -51,8 +51,8 @@ class Forward(Listener):
         return [*([self.default] if self.default else []), *(each.target for each in self.mappings)]
 
     @property
-    def target_addresses(self) -> list[Address]:
-        return [each.address for each in self.targets if each.address]
+    def target_options(self) -> list[tuple[str, Address]]:
+        return [(each.option, each.address) for each in self.targets if each.address]
 
     @property
     def follows_nics(self) -> bool:
@@ -108,7 +108,7 @@ def check_forward(forward: Forward, document: Document, reading: Reading) -> Non
     """The rules that need the others."""
     network = check_listener(forward, document, reading)
     if network:
-        check_targets(forward, [(each.option, each.address) for each in forward.targets if each.address], network, reading)
+        check_targets(forward, forward.target_options, network, reading)
         former = document.former_listener(forward)
         for target in dict.fromkeys(forward.targets):
             check_named(target, forward, document, reading, is_stored=bool(former and target in former.targets))

@@ -8,8 +8,8 @@ from __future__ import annotations
 from functools import partial
 
 from ...model import northbound as nb
-from ..acl.trust import trust_dependents
 from ..base.uses import Address
+from ..nic.port_security import port_security_dependents
 from ..state.document import Document
 from ..state.kind import Kind, its_network, network_of
 from ..state.listener import identity as listener_identity
@@ -27,18 +27,12 @@ LISTENERS = ("network_forwards", "network_load_balancers")
 def _of_listener(kind: str, identity: tuple, document: Document, former: Document) -> list[Address]:
     """Return the network if its reserved or port addresses, the hosts that publish its ports, its DNS servers or its shared rows change.
 
-    A new or deleted listen address also changes the source guards of the network and its peers.
+    A reserved IPv6 address can also change the port security of the network's NICs.
     """
     name = identity[0]
-    own: list[Address] = [("networks", identity[:1])] if _change_network(name, document, former) else []
-    is_same_address = _listen_address(kind, identity, document) == _listen_address(kind, identity, former)
-    return own if is_same_address else [*own, *trust_dependents([name], document, former)]
-
-
-def _listen_address(kind: str, identity: tuple, document: Document) -> tuple[object, ...]:
-    """Return what the source guard knows about a forward or load balancer, if it exists."""
-    listener = document.entries[kind].get(identity)
-    return (listener.address, listener.picked, listener.host) if listener else ()
+    if not _change_network(name, document, former):
+        return []
+    return [("networks", (name,)), *port_security_dependents(name, document, former)]
 
 
 def _change_network(name: str, document: Document, former: Document) -> bool:

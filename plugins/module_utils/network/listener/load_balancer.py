@@ -91,8 +91,8 @@ class LoadBalancer(Listener):
         return self.is_probed or bool(self.pools)
 
     @property
-    def target_addresses(self) -> list[Address]:
-        return [backend.address for backend in self.backends]
+    def target_options(self) -> list[tuple[str, Address]]:
+        return [(backend.where, backend.address) for backend in self.backends]
 
     def listen_ports(self) -> dict[tuple[str, int] | None, object]:
         behavior = self.probe, bool(self.options.get("session_affinity"))
@@ -202,7 +202,7 @@ def check_load_balancer(balancer: LoadBalancer, document: Document, reading: Rea
     network = check_listener(balancer, document, reading)
     if network is None:
         return
-    check_targets(balancer, [(each.where, each.address) for each in balancer.backends], network, reading)
+    check_targets(balancer, balancer.target_options, network, reading)
     _check_instances(balancer, document, reading)
     if balancer.options.get("session_affinity") and AFFINITY_FIELDS[balancer.address.version] in document.observed.unsupported:
         reading.fault("session_affinity", f"true needs OVN 25.03 or newer for the IPv6 address {balancer.address}, because earlier releases "

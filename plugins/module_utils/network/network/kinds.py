@@ -10,7 +10,6 @@ from collections.abc import Hashable, Mapping
 from ...model import northbound as nb
 from ...model.rows import Guard
 from ..acl.dependents import network_dependents, peering_dependents
-from ..acl.trust import network_sources, trust_dependents
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.kinds import LISTENERS
@@ -78,7 +77,7 @@ def _of_network(identity: tuple, document: Document, former: Document) -> list[A
         if is_same("networks", identity, document, former, _path_to_peers)
         else [each.name for _peering, each in document.peers_of(identity[0])]
     )
-    for_acls = [*network_dependents(identity[0], document, former), *trust_dependents(identity, document, former)]
+    for_acls = network_dependents(identity[0], document, former)
     return [*inside, *for_acls, *listeners_in(peers, document), *route_dependents(peers, document)]
 
 
@@ -91,9 +90,7 @@ def _of_peering(identity: tuple, document: Document, former: Document) -> list[A
     """Return the networks, forwards and load balancers whose rows change when a peering is created or deleted."""
     if is_same("network_peers", identity, document, former, lambda peering: peering.identity):
         return []
-    is_guarded = any(network_sources(name, side) for name in identity for side in (document, former))
-    guarded: list[Address] = [("networks", (name,)) for name in identity] if is_guarded else []
-    return [*peering_dependents(identity, document), *guarded, *listeners_in(identity, document), *route_dependents(identity, document)]
+    return [*peering_dependents(identity, document), *listeners_in(identity, document), *route_dependents(identity, document)]
 
 
 def _uplink_of(settings: Settings) -> list[tuple]:

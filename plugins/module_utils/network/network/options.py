@@ -97,7 +97,7 @@ class _NetworkReader:
             allows_direct_routing=bool(self.get("allow_direct_routing")),
             external_ports=self._external_ports(),
             tunnel_ports=tuple(dict.fromkeys(port for each in self.get("tunnels", ()) for port in names.tunnel_ports(each))),
-            port_security=bool(self.reading.get("port_security")),
+            port_security=self.reading.get("port_security"),
             log_rate=read_log_rate(self.reading, "security_acls_default_log_rate_limit"),
             acls=tuple(dict.fromkeys(self.get("security_acls", ()))),
             defaults={direction: self._default(direction) for direction in ("ingress", "egress")},

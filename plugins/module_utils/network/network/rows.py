@@ -36,7 +36,6 @@ from ..nic.reserved_ranges import reserved_range_rows
 from ..nic.resolvers import resolver_rows
 from ..nic.route_nat import route_nat_rows
 from ..nic.shared_addresses import shared_addresses
-from ..nic.source_guard import source_guard_rows
 from ..nic.tunnel_guard import tunnel_guard_rows
 from ..nic.unfiltered import unfiltered_rows
 from ..state.document import Document, Network, Observed
@@ -79,7 +78,6 @@ def network_rows(settings: Settings, document: Document) -> list[Row]:
         Row(refs.internal_switch, {"external_ids": Merge(probe_source_marks(network, document))}),
         *reserved_range_rows(settings, document),
         *port_security_rows(settings, document),
-        *source_guard_rows(network, document),
         *monitor_mac_rows(network, document),
         *broadcast_query_rows(network, document),
         *dns_bypass_rows(settings, document),

@@ -12,7 +12,6 @@ from ...model import northbound as nb
 from ..acl.default_actions import has_filters, is_filtered
 from ..acl.dependents import member_dependents, usage_dependents
 from ..acl.log_meter import enables_logging, has_own_meter
-from ..acl.trust import changed_trust_dependents
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.addresses import listeners_by_address
@@ -29,7 +28,7 @@ from .dns_bypass import exposed_nics
 from .dns_claims import has_irregular_name
 from .guest_routes import route_dependents
 from .host_witnesses import additional_chassis
-from .port_security import uses_port_security
+from .port_security import port_security_dependents, uses_port_security
 from .read import network_around, read_nic
 from .resolvers import diverted_servers
 from .route_nat import translated_routes
@@ -50,7 +49,8 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     """Return the resources to recompute when a NIC changes.
 
     They include the network, if its active ACLs, port security filters, shared addresses, promiscuous NICs, or external or translated
-    routes change, the peerings that route to the NIC, and the forwards and load balancers whose targets are derived from NICs.
+    routes change, the peerings that route to the NIC, the NICs that lose or gain random addresses, and the forwards and load balancers
+    whose targets are derived from NICs.
     """
     nics = [side.entries["network_nics"].get(identity) for side in (document, former)]
     network = identity[0]
@@ -60,8 +60,8 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
     changed_acls = {acl for acl in acls if document.is_in_force(acl, network) != former.is_in_force(acl, network)}
     if changed_acls:
         found += [own_network, *usage_dependents(changed_acls, network, document)]
-        found += changed_trust_dependents([network], document, former)
     found += member_dependents(identity, document)
+    found += port_security_dependents(network, document, former)
     changes_regularity = _changes_regularity(nics, network, document)
     if _affects_network(nics, network, document, former) or changes_regularity:
         found.append(own_network)

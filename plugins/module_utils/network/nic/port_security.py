@@ -5,20 +5,25 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
+
 from ...model import northbound as nb
 from ...model.edits import Members
 from ...model.marks import NETWORK_MARK
 from ...model.rows import Link, Ref, Row, Scope, row
-from ..base.addresses import eui64
+from ..base.addresses import Address, Prefix, eui64
 from ..base.meters import NEVER_REFILLED
 from ..base.names import Names
 from ..base.reading import Reading
 from ..base.refs import derived_marks, refs_of
+from ..base.uses import Address as Resource
 from ..state.document import Document
 from ..state.nic import KIND
-from ..state.nic_addresses import extra_prefixes, has_port_security
+from ..state.nic_addresses import extra_prefixes, has_default_security, has_port_security, is_strict
 from ..state.nic_addressing import Addressing
 from ..state.settings import Settings
+from .guest_routes import ANYWHERE
+from .random_addresses import LINK_LOCAL, assigned_blocks, link_local_prefixes, subnet_prefixes
 
 PRIORITY = 32767
 # With a MAC address alone, OVN 23.03 drops neighbor advertisements.
@@ -30,8 +35,8 @@ ADVERTISEMENTS = "icmp6.type == 134 || (icmp6.type == 143 && ip6.src == ::)"
 
 
 def check_port_security(here: Addressing, reading: Reading) -> None:
-    """Record an error if port security would cut off a NIC, or could not limit it."""
-    if not _is_secured(here) or reading.faults:
+    """Record an error if port_security: true would cut off a NIC, or could not limit it. For the default, see security_conflicts.py."""
+    if not is_strict(here.nic, here.settings) or reading.faults:
         return
     nic = here.nic
     value = "true" if nic.port_security else f"true (the default of network {nic.network})"
@@ -41,7 +46,7 @@ def check_port_security(here: Addressing, reading: Reading) -> None:
             "port_security",
             f"{value} limits the NIC to one MAC address, which conflicts with security_promiscuous. Set one of them to false on the NIC.",
         )
-    elif not here.settings.provider and (lacks_ipv4 or not _allowed(here)):
+    elif not here.settings.provider and (lacks_ipv4 or not _declared(here)):
         reading.fault(
             "port_security",
             f"{value} limits the NIC to its assigned addresses, but it has no {'IPv4' if lacks_ipv4 else 'IP'} address. "
@@ -49,8 +54,8 @@ def check_port_security(here: Addressing, reading: Reading) -> None:
         )
 
 
-def port_security_columns(here: Addressing, before: Addressing | None) -> dict[str, list[str]]:
-    """Return the port_security column of a NIC's port. The column is not managed unless the option is or was enabled."""
+def port_security_columns(here: Addressing, before: Addressing | None, document: Document) -> dict[str, list[str]]:
+    """Return the port_security column of a NIC's port. The column is not managed unless the NIC has or had port security."""
     if here.settings.provider and here.nic.promiscuous:
         return {"port_security": []}
     if here.settings.provider:  # rules identify these NICs by MAC address, so that is always enforced
@@ -58,7 +63,7 @@ def port_security_columns(here: Addressing, before: Addressing | None) -> dict[s
         # If every entry has IP addresses, OVN drops all protocols but IP and ARP, including its own RARP announcement of the port.
         return {"port_security": [entry] if _is_secured(here) else [entry, here.nic.mac]}
     if _is_secured(here):
-        return {"port_security": [" ".join([here.nic.mac, *_allowed(here)])]}
+        return {"port_security": [" ".join([here.nic.mac, *_declared(here), *_spelled(_undeclared(here, document))])]}
     return {"port_security": []} if _is_secured(before) else {}
 
 
@@ -71,12 +76,39 @@ def secured_member_rows(here: Addressing, before: Addressing | None, port: Ref, 
     return []
 
 
+def own_addresses(here: Addressing) -> list[Address]:
+    """Return the single addresses that a NIC has or shares, including those that follow from its MAC address."""
+    singles = [prefix[0] for prefix in extra_prefixes(here.nic, here.settings) if prefix.num_addresses == 1]
+    return [*here.known, *singles, eui64(here.nic.mac, LINK_LOCAL)]
+
+
+def can_use(here: Addressing, address: Address, document: Document) -> bool:
+    """Return whether port security lets a NIC of an overlay network use an address."""
+    if not _is_secured(here) or address in own_addresses(here):
+        return True
+    return any(address in prefix for prefix in (*here.nic.all_routes, *_undeclared(here, document)))
+
+
+def port_security_dependents(name: str, document: Document, former: Document) -> list[Resource]:
+    """Return the NICs of a network whose random addresses change. Only the first of a task's changes gets them."""
+    key = "port security dependents", name
+    if key in document.cache or name not in document.networks:
+        return []
+    document.cache[key] = True
+    settings = document.networks[name].settings
+    if settings.port_security is not None or assigned_blocks(name, document) == assigned_blocks(name, former):
+        return []
+    return [(KIND, nic.identity) for nic in document.nics_of(name) if has_default_security(nic, settings)]
+
+
 def uses_port_security(name: str, document: Document) -> bool:
-    """Return whether any NIC of a network has port security."""
+    """Return whether a network needs the filters. With the default, it has them before its first NIC."""
     key = "port security", name
     if key not in document.cache:
         network = document.networks.get(name)
-        document.cache[key] = network is not None and any(has_port_security(nic, network.settings) for nic in document.nics_of(name))
+        document.cache[key] = network is not None and (
+            network.settings.secures_nics or any(nic.port_security for nic in document.nics_of(name))
+        )
     return document.cache[key]
 
 
@@ -104,7 +136,7 @@ def port_security_scopes(settings: Settings, document: Document) -> list[Scope]:
     if key not in document.cache:
         document.cache[key] = {nic.network for nic in dict.values(document.former.get(KIND, {})) if nic.port_security}
     former, names = document.former_network(settings.identity), settings.names
-    if not (former and former.port_security or settings.name in document.cache[key]):
+    if not (former and former.secures_nics or settings.name in document.cache[key]):
         return []
     return [Scope(nb.ACL, ((NETWORK_MARK, names.base),), (Link(_group(names), "acls"),))]
 
@@ -113,10 +145,30 @@ def _is_secured(here: Addressing | None) -> bool:
     return here is not None and has_port_security(here.nic, here.settings)
 
 
-def _allowed(here: Addressing) -> list[str]:
-    """Return the NIC's addresses and prefixes. If one is IPv6, OVN adds the link-local address."""
-    extras = [prefix if prefix.num_addresses > 1 else prefix[0] for prefix in extra_prefixes(here.nic, here.settings)]
-    return list(dict.fromkeys(map(str, [*here.known, *extras])))
+def _declared(here: Addressing) -> list[str]:
+    """Return the NIC's addresses and prefixes."""
+    extras = extra_prefixes(here.nic, here.settings)
+    allowed: list[Address | Prefix] = [*here.known, *(prefix if prefix.num_addresses > 1 else prefix[0] for prefix in extras)]
+    # With any IPv6 address, OVN adds the link-local one. However, 23.03 then drops the advertisements for it.
+    if not is_strict(here.nic, here.settings) or any(each.version == 6 for each in allowed):
+        allowed.append(eui64(here.nic.mac, LINK_LOCAL))
+    return list(dict.fromkeys(map(str, allowed)))
+
+
+def _undeclared(here: Addressing, document: Document) -> tuple[Prefix, ...]:
+    """Return what the default permits besides: random IPv6 addresses, and all addresses of a family that OVN does not manage."""
+    settings = here.settings
+    if is_strict(here.nic, settings):
+        return ()
+    ipv4 = () if settings.sides[4].subnet else (ANYWHERE[4],)
+    if not settings.sides[6].subnet and settings.host_ports():  # a router outside OVN may advertise a prefix
+        return (*ipv4, ANYWHERE[6], LINK_LOCAL)
+    return (*ipv4, *link_local_prefixes(settings), *(() if 6 in here.nic.denied else subnet_prefixes(settings, document)))
+
+
+@lru_cache(maxsize=16)
+def _spelled(prefixes: tuple[Prefix, ...]) -> tuple[str, ...]:
+    return tuple(map(str, prefixes))
 
 
 def _allowed_on_provider(here: Addressing, version: int) -> list[str]:
@@ -130,7 +182,8 @@ def _allowed_on_provider(here: Addressing, version: int) -> list[str]:
     # The prefix length admits the subnet's broadcasts. Without host bits, as in a /31, it would admit the whole subnet.
     own = f"{address}/{subnet.prefixlen}" if version == 4 and address != subnet[0] else address
     slaac = [eui64(nic.mac, subnet)] if subnet.prefixlen == 64 else []
-    return list(dict.fromkeys(map(str, [own, *slaac, *(each for each in nic.shared if each.version == version)])))
+    link_local = [eui64(nic.mac, LINK_LOCAL)] if version == 6 else []
+    return list(dict.fromkeys(map(str, [own, *slaac, *link_local, *(each for each in nic.shared if each.version == version)])))
 
 
 def _group(names: Names) -> Ref:

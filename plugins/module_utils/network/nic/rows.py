@@ -33,7 +33,6 @@ from .port_security import port_security_columns, secured_member_rows
 from .provider import exclusive_options, has_migrated, tunnel_error_rows
 from .publish import may_be_translated, publication_rows, withdrawal_rows
 from .routes import route_rows, source_rows
-from .source_guard import guarded_nic_rows
 from .tunnel_guard import tunnel_guard_member_rows
 from .unfiltered import unfiltered_rows
 
@@ -53,7 +52,6 @@ def nic_rows(nic: Nic, document: Document) -> list[Row]:
         *group_rows(nic, port.ref, network, refs, document),
         *relisted_rows(nic, document),
         *secured_member_rows(here, before, port.ref, document),
-        *guarded_nic_rows(nic, document),
         *dns_bypass_member_rows(nic, document),
         *unfiltered_rows(network, document),
         *tunnel_guard_member_rows(nic, document),
@@ -72,7 +70,7 @@ def _port(nic: Nic, here: Addressing, refs: Refs, dhcp: dict[int, Ref], document
     return row(nb.LOGICAL_SWITCH_PORT, (nic.port,), {
         # OVN answers ARP and ND for the addresses of a port, even if no instance uses them. It must not do so on a physical network.
         "addresses": port_addresses(nic, [] if here.settings.provider else here.addresses),
-        **port_security_columns(here, former_addressing(nic, document)),
+        **port_security_columns(here, former_addressing(nic, document), document),
         "dhcpv4_options": dhcp[4] if 4 in families else None,
         "dhcpv6_options": dhcp[6] if 6 in families else None,
         "parent_name": parent.port if parent else None,
@@ -144,6 +142,5 @@ def nic_absent(nic: Nic, document: Document) -> list[Row]:
     if before is None or (nic.network,) not in document.entries.get("networks", {}):
         return rows
     rows += source_rows((), _left(before, [], document), refs_of(nic.names))
-    rows += guarded_nic_rows(nic, document, is_deleted=True)
     rows += unfiltered_rows(document.networks[nic.network], document)
     return [*rows, *relisted_rows(nic, document), *withdrawal_rows(before, document.networks[nic.network].settings)]

@@ -124,7 +124,6 @@ class Observed:
     custom_tracked: frozenset[str] = frozenset()
     # The low-level ACL rules whose rank the format update changes. Read only with a network of an older format.
     reordered_rules: tuple[str, ...] = ()
-    rules_below_source_guard: tuple[str, ...] = ()
     rules_beside_senders: tuple[str, ...] = ()
     # By internal switch, the names in DNS rows of low-level tasks and other tools, each with a description of its row.
     # Read only for a network of an older format, or one in which the task lists dns_names.
@@ -216,8 +215,6 @@ class Document:
     absent_instances: frozenset[tuple[str, str]] = frozenset()
     # The identities of the NICs that get no new connections from load balancers with health checks (listener/drain.py).
     drained: frozenset[tuple] = frozenset()
-    # The networks with a source guard that the task does not rewrite, so that each NIC changes its own part (nic/source_guard.py).
-    guarded: frozenset[str] = frozenset()
     # The networks that have irregular DNS names after the change (nic/dns_claims.py).
     irregular: frozenset[str] = frozenset()
     # By network, the stored list of the kinds of peers that get its DNS names (document/dns_rows.py).

@@ -55,9 +55,14 @@ class Listener:
         return False
 
     @property
+    def target_options(self) -> list[tuple[str, Address]]:
+        """Return the targets that are given by address, each after the path of its option."""
+        return []
+
+    @property
     def target_addresses(self) -> list[Address]:
         """Return the targets that are given by address."""
-        return []
+        return [address for _option, address in self.target_options]
 
     def instances(self) -> set[str]:
         """Return the targets that are given by instance name."""

@@ -10,7 +10,7 @@ from ipaddress import ip_network
 from ...model import values
 from ..base.addresses import Address, Prefix, eui64, is_host, last_usable
 from .nic import Nic
-from .settings import Settings, autoconfigured
+from .settings import Settings, autoconfigured, served
 from .switch_port import DYNAMIC
 
 UNKNOWN = "unknown"
@@ -44,16 +44,54 @@ def assigned(nic: Nic, settings: Settings, allocated: Address | None) -> list[Ad
 def extra_prefixes(nic: Nic, settings: Settings) -> list[Prefix]:
     """Return what a NIC may use besides the addresses of its port: shared addresses, routed prefixes and an unassigned SLAAC address."""
     addresses, subnet = list(nic.shared), settings.sides[6].subnet
-    if subnet and subnet.prefixlen == 64 and 6 not in nic.denied and not (settings.stateful and settings.dhcpv6()):
+    if subnet and uses_slaac(settings) and 6 not in nic.denied:
         requested = _requested(nic, settings)
         if requested is not None and (slaac := eui64(nic.mac, subnet)) not in requested:
             addresses.append(slaac)
     return [*map(ip_network, addresses), *(nic.all_routes if nic.enabled else ())]
 
 
+def uses_slaac(settings: Settings) -> bool:
+    """Return whether instances choose their own addresses in the network's IPv6 subnet."""
+    subnet = settings.sides[6].subnet
+    return subnet is not None and subnet.prefixlen == 64 and not (settings.stateful and settings.dhcpv6())
+
+
+def is_strict(nic: Nic, settings: Settings) -> bool:
+    """Return whether a NIC has port_security: true, which also forbids random addresses."""
+    return bool(settings.port_security if nic.port_security is None else nic.port_security)
+
+
+def has_default_security(nic: Nic, settings: Settings) -> bool:
+    """Return whether the default applies to a NIC, because neither it nor its network sets port_security."""
+    return nic.port_security is None and settings.port_security is None and settings.secures_nics
+
+
 def has_port_security(nic: Nic, settings: Settings) -> bool:
-    """Return whether a NIC is limited to its own addresses."""
-    return settings.port_security if nic.port_security is None else nic.port_security
+    """Return whether a NIC is limited to its own addresses. Only a stored or restored NIC can have the default despite an obstacle."""
+    return is_strict(nic, settings) or (has_default_security(nic, settings) and not security_obstacle(nic, settings))
+
+
+def security_obstacle(nic: Nic, settings: Settings) -> str | None:
+    """Return why the default port security would cut off a NIC, and the remedy."""
+    if nic.promiscuous:
+        return "it has security_promiscuous. Set port_security: false on the NIC."
+    version = 4 if settings.sides[4].subnet else 6
+    if version in nic.denied or any(each.version == version for each in (*nic.fixed.values(), *nic.shared)):
+        return None
+    addresses = assigned(nic, settings, None)
+    if version == 4:
+        # The flavor incus allocates an address even if the guest cannot learn it.
+        is_unknown = settings.is_incus and 4 not in served(settings) and not nic.options.get("configure_netns")
+        has_address = addresses is None and not is_unknown
+    else:
+        has_address = bool(addresses) or uses_slaac(settings)
+    if has_address:
+        return None
+    return (
+        f"it gets no IPv{version} address from the network. Enable DHCP on the network, add the instance's address to the NIC's "
+        "shared_addresses, or set port_security: false on the NIC or the network."
+    )
 
 
 def unserved(nic: Nic, settings: Settings) -> set[int]:

@@ -129,8 +129,8 @@ class Settings:
     tunnel_ports: tuple[str, ...] = ()
     # The rate limit for logging the default actions.
     log_rate: int | None = None
-    # The default for its NICs.
-    port_security: bool = False
+    # The default for its NICs. None permits random IPv6 addresses besides their own.
+    port_security: bool | None = None
     acls: tuple[str, ...] = ()
     defaults: dict[str, Default] = field(default_factory=dict)
     # Address families whose subnet is still to be chosen.
@@ -149,6 +149,13 @@ class Settings:
     def has_router(self) -> bool:
         """A network that reaches no other and has no addresses is a switch alone."""
         return bool(self.subnets() or self.uplink)
+
+    @property
+    def secures_nics(self) -> bool:
+        """Whether its NICs have port security unless they opt out. Without a subnet, the network does not know their addresses."""
+        if self.port_security is not None:
+            return self.port_security
+        return not self.provider and bool(self.subnets() or self.auto)
 
     @property
     def has_gateway(self) -> bool:

@@ -24,12 +24,12 @@ from .closed_senders import changed_destinations, closed_senders, enforced_rejec
 from .direct_routing import closed_direct_routes
 from .dns_answers import changed_dns_answers, changed_reverse_lookups
 from .dns_duplicates import ambiguous_dns_names
-from .forged_sources import guarded_sources, overridden_custom_rules
 from .guest_routes import changed_guest_routes, overridden_default_routes
 from .layout import new_cold_standbys, newly_shared_switches
 from .log_limits import limited_logs
 from .managed_bridges import closed_bridge_paths, closed_bridge_subnets
 from .own_answers import closed_multicast_frames, hidden_names, removed_dhcpv6
+from .port_security import cut_references, lost_source_guards, secured_nics
 from .proxy_method import replaced_arp_proxy
 from .translated_routes import newly_translated_routes
 from .tunnel_addresses import closed_tunnel_addresses
@@ -45,8 +45,6 @@ CHANGED_DEFAULTS: dict[int, tuple[Callable[[Update], Iterator[str]], ...]] = {
         separated_reversed_rules,
         tracked_stateless_rules,
         reordered_custom_rules,
-        guarded_sources,
-        overridden_custom_rules,
         closed_dhcp_ports,
         closed_broadcast_queries,
         closed_source_port,
@@ -61,6 +59,9 @@ CHANGED_DEFAULTS: dict[int, tuple[Callable[[Update], Iterator[str]], ...]] = {
         replaced_arp_proxy,
     ),
     9: (
+        secured_nics,
+        cut_references,
+        lost_source_guards,
         closed_senders,
         enforced_reject_rules,
         changed_destinations,

@@ -25,6 +25,7 @@ from ..gateway.liveness import require_successors
 from .alone import judge_alone
 from .assumed_resources import assumed_result, only_lacks_references
 from .confirmation import require_confirmation
+from .learned_addresses import with_learned_addresses
 from .oldest_release import require_supported_options
 from .omitted_options import as_previous, compile_complete
 from .other_routes import check_other_routes, report_site_peerings
@@ -99,6 +100,7 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
         seen["last"] = _compile(database, change, adopt, reads_all)
         if change.prune and (occupied := protected_networks(database, seen["last"])):
             seen["last"] = _compile(database, replace(change, prune=replace(change.prune, occupied=occupied)), adopt, whole=True)
+        seen["last"] = with_learned_addresses(options.connection, seen["last"])
         require_supported_options(database.schema, change, seen["last"])
         # A prediction only lists the format update, and can precede the task that gives the chassis their tunnel types.
         if not (options.check_mode or options.is_simulation):

@@ -60,7 +60,7 @@ from ...network.state.site_gateways import stored_gateways
 from ...network.state.switch_port import SwitchPort
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
-from ...prerequisites.custom_rules import reordered_rules, rules_below_source_guard, rules_beside_senders
+from ...prerequisites.custom_rules import reordered_rules, rules_beside_senders
 from ...prerequisites.releases import is_older
 from ...prerequisites.tracking import custom_tracked
 from ...reconcile.state.size import is_large
@@ -152,7 +152,6 @@ class Recollection:
         self._rules_beside_senders: tuple[str, ...] | None = None
         self._custom_tracked: frozenset[str] | None = None
         self._reordered_rules: tuple[str, ...] | None = None
-        self._rules_below_source_guard: tuple[str, ...] = ()
         entries = (*change.present, *change.absent, *change.unused)
         self._given = {(kind, KINDS[kind].identity(options)): options for kind, options, _path in entries}
         self._homes: dict[str, dict[str, Remembered]] = {kind: {} for kind in KINDS}
@@ -216,7 +215,6 @@ class Recollection:
             rules_beside_senders=self._rules_beside_senders or (),
             custom_tracked=self._custom_tracked or frozenset(),
             reordered_rules=self._reordered_rules or (),
-            rules_below_source_guard=self._rules_below_source_guard,
             custom_names=self._custom_names,
             **self.around.facts(),
             **self._adopted,
@@ -344,7 +342,6 @@ class Recollection:
                 self._rules_beside_senders = rules_beside_senders(self.database)
             if self._reordered_rules is None and has_older_format(home.marks, 8):
                 self._reordered_rules = reordered_rules(self.database)
-                self._rules_below_source_guard = rules_below_source_guard(self.database)
         address = _address(home)
         if self.known.whole or address is None:
             return

@@ -358,6 +358,9 @@ class Converter(Mapper):
                 f"{label}: {', '.join(filters)} became port_security: true, which limits the NIC's MAC, IPv4 and IPv6 addresses "
                 "together, and keeps it from serving DHCP or sending router advertisements."
             )
+        elif reason := _unknown_addresses(device, network["config"]):
+            keys["port_security"] = False
+            self.notes.append(f"{label}: set port_security: false, because {reason}. The instance can send with any address.")
         for key in doubtful_overrides(device, network["config"]):
             self._block(
                 label,
@@ -368,6 +371,14 @@ class Converter(Mapper):
             if keys[key] == "allow":
                 del keys[key]
         return keys
+
+
+def _unknown_addresses(device: Json, network: Json) -> str | None:
+    """Return why a NIC uses addresses that its keys do not declare."""
+    if is_enabled(device.get("security.promiscuous")):
+        return "the NIC is promiscuous"
+    lacks_dhcp = network.get("ipv4.address", "none") != "none" and not is_enabled(network.get("ipv4.dhcp") or "true")
+    return "the NIC has neither DHCP nor ipv4.address" if lacks_dhcp and not device.get("ipv4.address") else None
 
 
 def _label(kind: str, resource: Json) -> str:

@@ -38,6 +38,15 @@
       - 'added row QoS\[to-lport 32767 \(icmp4 && ip4\.dst == 0\.0\.0\.0\)'
       - 'removed row DHCP_Options\[[0-9a-f:]+/64\]'
       - 'row Logical_Router_Port\S+ (lost ipv6_ra_configs\.address_mode=dhcpv6_stateless|gained ipv6_ra_configs\.address_mode=slaac)$'
+  - corrects: A NIC could use the addresses of its neighbors and of the router, serve DHCP, and skip ACLs with forged replies.
+    differences:
+      - 'row Logical_Switch_Port\[\S+-instance-\S+\].* (gained|lost) port_security='
+      - 'added row Port_Group\[port_security_'
+      - 'gained in=Port_Group\[port_security_'
+      - 'added row (ACL|QoS)\[from-lport 32767 inport == @port_security_'
+      - 'removed row ACL\[from-lport [2-7] inport == '
+      - 'removed row Address_Set\[assigned_\S+_ip[46]\]'
+      - 'lost external_ids\.overlay_source_guard='
   - corrects: OVN's own packets showed private names and addresses to the uplink.
     differences:
       - 'added row QoS\[to-lport 3276[67] flags\.loopback == 1 && udp\.src == 53 '

@@ -211,6 +211,13 @@ def test_spoofing_protection_becomes_port_security(info: Json, northbound: Any, 
     assert site.row("Logical_Switch_Port", f"incus-net2-instance-{info['instances'][-1]['uuid']}-eth0")["port_security"]
 
 
+def test_a_promiscuous_nic_is_imported_without_port_security(info: Json, northbound: Any) -> None:
+    info["instances"][-1]["nics"]["eth0"]["security.promiscuous"] = "true"
+    result = convert(info)
+    assert web_nic(result)["port_security"] is False and any("port_security: false" in line for line in result["report"])
+    apply(Site(northbound), result["vars"])
+
+
 def test_an_unknown_security_key_blocks_the_takeover(info: Json) -> None:
     info["instances"][0]["nics"]["eth0"]["security.future"] = "false"
     for network in (NETWORK, UPLINK):

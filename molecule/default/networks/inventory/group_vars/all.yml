@@ -195,6 +195,7 @@ document:
       instance: w2
       requested_chassis: host2
       ipv4_address: 10.11.0.12
+      port_security: false  # the next hop of ipv4_dhcp_routes
       ipv4_address_external: 198.18.1.211
       ipv6_address: fd42:11::12
       ipv6_address_external: fd42:18:1::2:211

@@ -435,3 +435,11 @@
       ovn_container_pools:
         - {name: named, host: h0, network: direct, ipv4_range: 10.15.0.64/28, size: 1,
            fixed_addresses: [{name: store, ipv4_address: 10.15.0.20, dns_names: [redis]}]}
+
+3.0.0:
+  all:
+    vars:
+      # A promiscuous NIC needs this option, and so does an instance that is a gateway.
+      ovn_networks: [{amends: extended, port_security: false}]
+      ovn_instances:
+        - {name: gateway, host: h0, nics: [{network: red, netns: gateway, ipv4_address: 10.1.0.254, port_security: false}]}
