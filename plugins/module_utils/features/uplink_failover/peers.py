@@ -8,7 +8,7 @@ from __future__ import annotations
 import math
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 from urllib.parse import quote, unquote
 
@@ -35,6 +35,10 @@ class Peers:
     delay: float = 0
     # The chassis that have not answered since Open vSwitch started on the gateway, as after a power cut.
     unseen: frozenset[str] = frozenset()
+    # The number of chassis with a session, whether any session is up, and whether any has expired.
+    count: int = 0
+    reachable: bool = False
+    has_expired: bool = False
 
 
 def read_peers(ports: Iterable[Any]) -> Peers:
@@ -46,11 +50,11 @@ def read_peers(ports: Iterable[Any]) -> Peers:
             for interface in (each for each in port.interfaces if each.bfd.get("enable") == "true"):
                 sessions[name].append(interface.bfd_status)
                 intervals += [int(value) for key, value in interface.bfd.items() if key in ("min_rx", "min_tx") and value.isdecimal()]
-    if not any(each.get("state") == "up" for states in sessions.values() for each in states):
-        return Peers()
-    down = [name for name, states in sessions.items() if all(each.get("state") == "down" for each in states)]
+    down = frozenset(name for name, states in sessions.items() if all(each.get("state") == "down" for each in states))
     silent = frozenset(name for name in down if any(each.get("diagnostic") == EXPIRED for each in sessions[name]))
-    return Peers(silent, MARGIN * max(intervals) / 1000, frozenset(down) - silent)
+    reachable = any(each.get("state") == "up" for states in sessions.values() for each in states)
+    peers = Peers(count=len(sessions), reachable=reachable, has_expired=bool(silent))
+    return replace(peers, silent=silent, delay=MARGIN * max(intervals) / 1000, unseen=down - silent) if reachable else peers
 
 
 class LostPeers:

@@ -13,6 +13,8 @@ PREFIX = "overlay-"
 MAKERS = re.compile(r"^(overlay|lxd|incus)-")
 # No base name contains a colon, so a witness group cannot have the name of another network's group.
 WITNESS_GROUP, WITNESS_PORT = ":witness", "-ls-int-lsp-witness"
+# The endings of the localnet ports through which routers reach an uplink: on a network's own external switch, and on a shared one.
+ROUTER_LOCALNETS = "-ls-ext-lsp-provider", "-ls-shared-lsp-provider"
 # The beginning of the ACL match that allows health checks from a router's address.
 PROBE_MATCH = 'inport == "none"'
 BASE = re.compile(r"[a-zA-Z][a-zA-Z0-9_.-]*")
