@@ -3,7 +3,8 @@
 
 """The service on a central host. It demotes the gateways that report a failed uplink, and restores their priorities afterwards.
 
-It also takes the load balancer backends of the chassis that gateways report as lost, and those of unbound ports, out of service.
+It also takes the load balancer backends of the chassis that gateways report as lost, and those of unbound ports, out of service. After
+gateways have lost each other, it has the routers announced again.
 
 All instances are active, so the loss of one needs no election. They cannot contradict each other: the replicas only wake them, and each
 decision uses fresh rows from the RAFT leaders and commits only if the members are unchanged.
@@ -22,12 +23,14 @@ from ...connect import Connection
 from ...errors import Conflict
 from ...model.marks import KIND_MARK, NETWORK_MARK, PRIORITY_MARK
 from ...network.base.memory import recalled
+from ...network.base.names import Names
 from ...network.gateway.demotion import desired_overrides, failed_uplinks, normal_priority
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
+from .announcements import Announcer, set_entries
 from .daemon import Watch, log, report_working, run_forever
 from .northd_lock import NorthdLock, restore_probe
-from .pools import BackendDropper, credible_reports
+from .pools import BackendDropper, all_reports, credible_reports
 
 MEMBER = ["chassis_name", "priority", "external_ids"]
 CHASSIS = ["name", "other_config"]
@@ -59,13 +62,14 @@ def serve(settings: dict[str, Any]) -> None:
 
 
 def withdraw(settings: dict[str, Any]) -> None:
-    """Restore all priorities, unless another instance is running to keep them current, and the southbound inactivity probe."""
+    """Restore all priorities, unless another instance is running to keep them current, and undo the changes of the southbound database."""
     connection = Connection.of(settings)
     try:
         _restore_priorities(connection)
     finally:
         with connection.optional_southbound() as session:
             restore_probe(session)
+            set_entries(session, ())
 
 
 def _restore_priorities(connection: Connection) -> None:
@@ -94,7 +98,8 @@ def _watch(connection: Connection, dropper: BackendDropper, northd_lock: NorthdL
     ):
         north.idl.set_lock(LOCK)
         northd_lock.resume(sb)
-        failures = _failures(south)
+        failures, lost = _failures(south), all_reports(south.rows("Chassis"))
+        announcer = Announcer(sb, partial(_movable_ports, nb))
         _notify(dropper, south)
         due: float | None = 0
         while True:
@@ -103,9 +108,14 @@ def _watch(connection: Connection, dropper: BackendDropper, northd_lock: NorthdL
             if dropper.run(nb, sb):
                 northd_lock.suspect()
             northd_lock.run(sb)
+            announcer.run()
             report_working()
             if south.changed(POLL):
                 _notify(dropper, south)
+                # Gateways that have lost only each other make reports that are not credible.
+                if (reports := all_reports(south.rows("Chassis"))) != lost:
+                    announcer.restart()
+                    lost = reports
                 if (current := _failures(south)) != failures:
                     due = time.monotonic() + (FAILURE_DELAY if current - failures else RECOVERY_DELAY)
                     failures = current
@@ -123,6 +133,11 @@ def _notify(dropper: BackendDropper, south: Watch) -> None:
 
 def _failures(south: Watch) -> Failures:
     return {(row.name, uplink) for row in south.rows("Chassis") for uplink in failed_uplinks(row.other_config)}
+
+
+def _movable_ports(northbound: Session) -> set[str]:
+    """Return the external ports of the routers that have several gateways on a physical network."""
+    return {Names(group.name).external_router_port for group in _read_groups(northbound) if group.uplink and len(group.members) > 1}
 
 
 def _read_groups(session: Session) -> list[Group]:

@@ -21,9 +21,14 @@ Reports = set[tuple[str, str]]
 ATTACH_SECONDS = 30
 
 
+def all_reports(chassis: Iterable[Any]) -> Reports:
+    """Return the reports in the Chassis rows."""
+    return {(row.name, name) for row in chassis for name in lost_chassis(row.other_config)}
+
+
 def credible_reports(chassis: Iterable[Any]) -> Reports:
     """Return the reports in the Chassis rows, except those of gateways that are lost themselves and cannot withdraw them."""
-    reports = {(row.name, name) for row in chassis for name in lost_chassis(row.other_config)}
+    reports = all_reports(chassis)
     lost = {name for _gateway, name in reports}
     return {(gateway, name) for gateway, name in reports if gateway not in lost}
 
