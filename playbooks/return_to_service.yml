@@ -4,6 +4,7 @@
 # Return hosts to service after evacuate.yml: -e ovn_hosts=host3 (or host2,host3)
 # The playbook starts their services, attaches their uplinks, and adds them to their previous HA chassis groups and to those of networks
 # created since. It waits until each host is the active gateway wherever it has the highest priority, then reattaches instance NICs.
+# It also moves networks back to a host whose uplink has recovered from a failure.
 # A host whose services or uplinks fail does not become a gateway.
 - name: Validate the command-line options and inventory groups
   hosts: "{{ lookup('overlay.ovn._settings', 'hosts.everyone') }}"

@@ -16,6 +16,7 @@ description:
   - Installs or removes two systemd services. On a gateway, C(overlay-ovn-uplink-monitor) reports uplinks without carrier through
     ovn-controller. On a central host, C(overlay-ovn-uplink-failover) ranks those gateways last in the networks of the failed uplink.
   - The first service also reports chassis that have stopped answering BFD, and the second takes their load balancer backends out of service.
+  - The first service keeps the routers of an isolated gateway off the uplink, and the second has them announced again.
   - Only the networks of M(overlay.ovn.network) and M(overlay.ovn.networks) move.
   - The services keep using the endpoints and certificate paths of the task. For a RAFT cluster, list all members.
 requirements:
@@ -38,8 +39,7 @@ options:
     type: bool
   hold_time:
     description:
-      - The number of seconds, from V(1) to V(3600), for which a failed uplink must keep its carrier before it is used again.
-      - Repeated failures double the time, up to 16 times this value.
+      - The number of seconds, from V(1) to V(3600), for which a failed uplink must keep its carrier before the gateway is a standby again.
     type: int
     default: 30
   upstream_routers:

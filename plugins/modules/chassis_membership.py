@@ -44,7 +44,8 @@ options:
       - V(evacuated) temporarily removes the chassis from its HA chassis groups and router ports, so that other chassis take over. The
         module saves the list of these groups and ports.
       - V(present) adds the chassis back to the saved groups and ports, with its previous priority. For networks that M(overlay.ovn.network)
-        manages, the chassis gets the priority assigned by that module instead.
+        manages, the chassis gets the priority assigned by that module instead. A chassis whose uplink has recovered from a failure also
+        regains its rank, even if it was not evacuated.
       - V(absent) removes the chassis from the groups and ports permanently, and deletes the saved list.
     type: str
     choices:

@@ -113,7 +113,9 @@ gateways:
       description: The HA chassis group of the gateway port. Null for a router port that uses C(Gateway_Chassis) rows.
       type: str
     chassis:
-      description: The chassis that can host the gateway, with their failover priorities.
+      description:
+        - The chassis that can host the gateway, with their normal failover priorities.
+        - A chassis has C(lowered=true) if its uplink has failed, or if it has not regained its rank since.
       type: list
       elements: dict
     active_chassis:

@@ -213,6 +213,7 @@ networks:
       description:
         - The gateway chassis of the network, with their normal failover priorities.
         - A chassis that uplink failover currently ranks last also has C(demoted=true).
+        - One whose uplink has recovered has C(held=true) while it stays a standby in spite of its priority.
       type: list
       elements: dict
     active_chassis:

@@ -65,10 +65,15 @@ def program_command(function: Callable[[dict[str, Any]], object], settings: dict
     """Write the program of a timer to a directory, and return the command that runs it without Ansible, as systemd does."""
     (folder / "program.pyz").write_bytes(build_program(function))
     (folder / "settings.json").write_text(json.dumps(settings, default=str))
+    return [*with_ofctl(folder, root), sys.executable, "-I", "-S", f"{folder}/program.pyz", f"{folder}/settings.json"]
+
+
+def with_ofctl(folder: Path, root: Path) -> list[str]:
+    """Return the prefix of a command that needs the ovs-ofctl of the release under test."""
     ofctl = folder / "ovs-ofctl"
     ofctl.write_text((root / "bin/ovs-vsctl").read_text().replace("ovs-vsctl", ofctl.name))
     ofctl.chmod(0o755)
-    return ["env", f"PATH={folder}:{os.environ['PATH']}", sys.executable, "-I", "-S", f"{folder}/program.pyz", f"{folder}/settings.json"]
+    return ["env", f"PATH={folder}:{os.environ['PATH']}"]
 
 
 def metrics_command(folder: Path, root: Path, **settings: Any) -> list[str]:

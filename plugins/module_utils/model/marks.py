@@ -56,6 +56,8 @@ RESERVED_MARK = "overlay_reserved_ranges"
 DHCP_KEYS_MARK = "overlay_dhcp_keys"
 # On an HA_Chassis row whose priority the uplink failover service has overridden: its normal priority.
 PRIORITY_MARK = "overlay_priority"
+# On such a row if its uplink works, and the override only keeps it below the active gateway.
+HELD_MARK = "overlay_held"
 # On a router whose default MAC_AGING option an upgrade has disabled temporarily.
 PAUSED_AGING = ("overlay_paused_aging", "true")
 # Seconds until a learned MAC address expires. Before OVN 24.03.6, that of the gateway expires even while in use, which costs packets.

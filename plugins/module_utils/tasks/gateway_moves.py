@@ -8,6 +8,7 @@ from __future__ import annotations
 from ..model import northbound as nb
 from ..model.rows import Row
 from ..network.document.compiler import Compiled
+from ..network.state.overrides import Overrides
 
 
 def gateway_moves(compiled: Compiled) -> list[dict[str, str]]:
@@ -21,7 +22,7 @@ def gateway_moves(compiled: Compiled) -> list[dict[str, str]]:
     # The dictionary's own method does not add all networks to the read set.
     for name, network in sorted(dict.items(compiled.document.networks)):
         group = network.settings.names.chassis_group
-        before = {**observed.members.get(group, {}), **observed.priority_overrides.get(group, {})}
+        before = {**observed.members.get(group, {}), **observed.priority_overrides.get(group, Overrides()).priorities}
         after = {row.ref.key[0]: row.columns["priority"] for row in desired.get(group, ())}
         if before and after and _preferred(before) != _preferred(after):
             moves.append({"network": name, "from": _preferred(before), "to": _preferred(after)})

@@ -21,13 +21,13 @@ from ..network.document.allocations import address_usage
 from ..network.document.compiler import DocumentChange, survey
 from ..network.document.damage import damage
 from ..network.document.kinds import KINDS
-from ..network.gateway.demotion import demoted
 from ..network.gateway.member_changes import no_gateways
 from ..network.listener.listing import list_listen_addresses
 from ..network.listener.published import published_ports
 from ..network.state.document import Document, Network, Observed
 from ..network.state.nic import Nic
 from ..network.state.nic_addressing import addressing
+from ..network.state.overrides import Overrides
 from ..network.state.settings import served
 from ..ovsdb import operations as op
 from ..ovsdb.database import Database
@@ -206,7 +206,9 @@ def _without_gateways(exported: dict[str, list[dict]], document: Document) -> di
 
 def _network(network: Network, document: Document, south: dict) -> dict:
     settings = network.settings
-    failed = demoted(network.members, document.observed.priority_overrides.get(network.names.chassis_group, {}))
+    overrides = document.observed.priority_overrides.get(network.names.chassis_group, Overrides())
+    flags = {name: {"demoted": True} for name in overrides.demoted(network.members)}
+    flags |= {name: {"held": True} for name in overrides.waiting(network.members)}
     return {
         "name": network.name,
         **({"provider": settings.provider.name} if settings.provider else {}),
@@ -218,8 +220,7 @@ def _network(network: Network, document: Document, south: dict) -> dict:
         **{f"ipv{version}_address": _text(side.interface) for version, side in settings.sides.items()},
         **{f"uplink_ipv{version}_address": str(network.outer[version].ip) if version in network.outer else None for version in (4, 6)},
         "active_chassis": south["bound"].get(f"cr-{network.names.external_router_port}", {}).get("chassis"),
-        "chassis": [{"name": name, "priority": number, **({"demoted": True} if name in failed else {})}
-                    for name, number in sorted(network.members.items())],
+        "chassis": [{"name": name, "priority": number, **flags.get(name, {})} for name, number in sorted(network.members.items())],
         "standby": list(document.observed.reserves(network.names).standby),
         "witness": south["bound"].get(network.names.witness_port, {}).get("chassis"),
     }

@@ -154,7 +154,7 @@ def _read_networks(context: Context, returning: list[Any]) -> Result:
     """Return the networks once the returning chassis report no failure of an uplink in use, or after the option `timeout`.
 
     A host that boots before its link is up reports a failure until the hold time has passed. If it joined meanwhile, it could not relieve
-    the next host of an upgrade, and its networks would return later without their NAT state.
+    the next host of an upgrade, and its networks would not return to it.
     """
     started = time.monotonic()
     while True:

@@ -60,7 +60,10 @@ class Prediction:
                     yield _move(group, usable[:1], [name for name in (*members, *group["standby"]) if name in names], usable[1:])
 
     def returning(self, joins: Mapping[str, Collection[str]], leaves: Mapping[str, Collection[str]]) -> Iterator[Move]:
-        """Yield the moves after each chassis has joined its former groups and the networks in `joins`, but not those in `leaves`."""
+        """Yield the moves after each chassis has joined its former groups and the networks in `joins`, but not those in `leaves`.
+
+        A member that uplink failover has lowered regains its rank.
+        """
         for group in self._groups:
             network, active = group["network"], group["active_chassis"]
             joining = [
@@ -71,7 +74,8 @@ class Prediction:
             # A cold standby leaves when a regular gateway returns.
             regular = {name: priority for name, priority in _members(group).items() if name not in group["standby"]}
             ranks = priorities(group["group"], joining, regular, self._orders.get(network, ()), tuple(group.get("last", ())))
-            better = [name for name in _ranked(ranks) if name in joining and ranks[name] > regular.get(active, -1)]
+            restored = [each["name"] for each in group["chassis"] if each.get("lowered") and each["name"] in joins]
+            better = [name for name in _ranked(ranks) if name in (*joining, *restored) and ranks[name] > regular.get(active, -1)]
             if usable := self._unreported(better, group["uplink"]):
                 yield _move(group, usable, [], [])
 

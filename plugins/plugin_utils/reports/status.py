@@ -158,7 +158,13 @@ def overview(info: dict, chassis: Iterable[str]) -> Iterator[str]:
         yield from table(title, head, rows) if len(rows) <= MOST_ROWS else [f"{title}: {len(rows)}"]
     yield from unknown_chassis(info, list(chassis))
     yield from _drained(info)
+    yield from _held_gateways(info)
     yield from _older_networks(info)
+
+
+def _held_gateways(info: dict) -> Iterator[str]:
+    if names := sorted({each["name"] for network in info["networks"] for each in network.get("chassis", ()) if each.get("held")}):
+        yield f"Standby gateways since a failure of their uplink: {first_few(names)}. To move networks back, run overlay.ovn.return_to_service."
 
 
 def _drained(info: dict) -> list[str]:

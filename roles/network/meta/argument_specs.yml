@@ -85,6 +85,7 @@ argument_specs:
       ovn_gateway_detection_time:
         description:
           - Time, in milliseconds, after which the chassis consider a silent gateway failed. It must be from V(300) to V(60000).
+          - Uplink failover waits as long for an uplink that has lost its carrier.
           - Sets C(bfd-min-rx), C(bfd-min-tx) and C(bfd-mult) for the whole site. A short time can cause false failovers on busy hosts.
           - If the variable is unset, the current values stay. OVN's default is V(3000).
         type: int
@@ -1115,7 +1116,8 @@ argument_specs:
   return_to_service:
     short_description: Add an evacuated host back to its HA chassis groups
     description:
-      - Makes an evacuated host a gateway again for the networks that it served before.
+      - Makes an evacuated host a gateway again for the networks that it served before. A host whose uplink has recovered from a failure
+        regains its networks without an evacuation.
       - If the P(overlay.ovn.uplink#role) role ran on the host earlier in the playbook, the host also becomes a gateway of each network in
         C(ovn_networks) whose uplink the role attached. With a warning, it leaves the networks of an uplink that the inventory no longer
         gives it.

@@ -8,7 +8,8 @@ argument_specs:
     description:
       - Installs or removes the systemd services C(overlay-ovn-uplink-monitor) on the gateways and C(overlay-ovn-uplink-failover) on the
         central hosts. Apply the role to both groups.
-      - The services also take the health-checked load balancer backends of a crashed host out of service.
+      - The services also take the health-checked load balancer backends of a crashed host out of service, and keep an isolated gateway
+        from attracting inbound traffic.
     author:
       - overlay.ovn contributors
     examples: |
@@ -25,8 +26,8 @@ argument_specs:
         type: bool
       ovn_uplink_failover_hold_time:
         description:
-          - Number of seconds, from V(1) to V(3600), for which a failed uplink must keep its carrier before it is used again.
-          - Repeated failures double the time, up to 16 times this value.
+          - Number of seconds, from V(1) to V(3600), for which a failed uplink must keep its carrier before the gateway is a standby again.
+          - Its networks return only if their current gateway fails, or with the C(return_to_service) playbook.
         type: int
         default: 30
       ovn_state:

@@ -13,8 +13,9 @@ from ...cluster.places import Places, places
 from ...health.daemons import select
 from ...model.marks import CONFIG_MARK, DRAINED_MARK, KIND_MARK, NETWORK_MARK
 from ...network.base.names import Names
-from ...network.gateway.demotion import current_overrides, demoted, normal_priority
+from ...network.gateway.demotion import normal_priority
 from ...network.state.evacuation import evacuated
+from ...network.state.overrides import Overrides
 from ...network.state.reserves import Reserves
 from ...ovsdb import operations as op
 from ...ovsdb.transport import TIMEOUTS
@@ -108,7 +109,7 @@ def _members(groups: list[dict[str, Any]], by_uuid: Mapping[str, dict[str, Any]]
         rows = [by_uuid[uuid] for uuid in group["ha_chassis"]]
         normal = {row["chassis_name"]: normal_priority(row) for row in rows}
         gateways.update(normal, Reserves.stored(group["external_ids"]).standby)
-        failed.update(demoted(normal, current_overrides(rows)))
+        failed.update(Overrides.stored(rows).demoted(normal))
     return gateways, failed
 
 

@@ -79,6 +79,8 @@ def set_entries(southbound: Session, router_ports: Container[str]) -> None:
         }
         for mutator, values in (("insert", desired - existing), ("delete", existing - desired)):
             if values:
-                operations.append(op.mutate("Port_Binding", [op.by_uuid(row["_uuid"])], [["nat_addresses", mutator, ["set", sorted(values)]]]))
+                operations.append(
+                    op.mutate("Port_Binding", [op.by_uuid(row["_uuid"])], [["nat_addresses", mutator, ["set", sorted(values)]]])
+                )
     if operations:
         southbound.commit_repeatable(operations)

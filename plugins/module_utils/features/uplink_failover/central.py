@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The service on a central host. It demotes the gateways that report a failed uplink, and restores their priorities afterwards.
+"""The service on a central host. It demotes the gateways that report a failed uplink, and makes them standbys again afterwards.
 
 It also takes the load balancer backends of the chassis that gateways report as lost, and those of unbound ports, out of service. After
 gateways have lost each other, it has the routers announced again.
@@ -25,6 +25,7 @@ from ...model.marks import KIND_MARK, NETWORK_MARK, PRIORITY_MARK
 from ...network.base.memory import recalled
 from ...network.base.names import Names
 from ...network.gateway.demotion import desired_overrides, failed_uplinks, normal_priority
+from ...network.state.overrides import Overrides
 from ...ovsdb import operations as op
 from ...ovsdb.session import Session
 from .announcements import Announcer, set_entries
@@ -55,6 +56,18 @@ class Group:
     uplink: str | None
     members: Mapping[str, Mapping[str, Any]]
 
+    @property
+    def router_port(self) -> str:
+        return Names(self.name).external_router_port
+
+    def desired(self, failures: Failures, active: str | None) -> Overrides:
+        """Return the overrides for these reports and this active gateway."""
+        if self.uplink is None:
+            return Overrides()
+        normal = {name: normal_priority(row) for name, row in self.members.items()}
+        current = {name: row["priority"] for name, row in self.members.items()}
+        return desired_overrides(normal, current, {chassis for chassis, uplink in failures if uplink == self.uplink}, active)
+
 
 def serve(settings: dict[str, Any]) -> None:
     """Run the service."""
@@ -76,7 +89,7 @@ def _restore_priorities(connection: Connection) -> None:
     with connection.northbound() as session, closing(Watch(session, {"NB_Global": ["name"]})) as watch:
         watch.idl.set_lock(LOCK)
         while not watch.idl.is_lock_contended:
-            if watch.idl.has_lock and _apply(session, _read_groups(session), set()):
+            if watch.idl.has_lock and _apply(session, [(group, Overrides()) for group in _read_groups(session)]):
                 return
             watch.changed(POLL)
 
@@ -85,8 +98,16 @@ def update_priorities(northbound: Session, southbound: Session) -> bool:
     """Apply the reports of the chassis. Return False if another client changed a member in the meantime."""
     # In this order, the reports are never older than the priorities that another instance has written.
     groups = _read_groups(northbound)
-    chassis = southbound.read([op.select("Chassis", [], CHASSIS)])[0]
-    return _apply(northbound, groups, {(row["name"], uplink) for row in chassis for uplink in failed_uplinks(row["other_config"])})
+    chassis, bindings = southbound.read(
+        [
+            op.select("Chassis", [], ["_uuid", *CHASSIS]),
+            op.select("Port_Binding", [["type", "==", "chassisredirect"]], ["logical_port", "chassis"]),
+        ]
+    )
+    failures = {(row["name"], uplink) for row in chassis for uplink in failed_uplinks(row["other_config"])}
+    names = {row["_uuid"]: row["name"] for row in chassis}
+    active = {row["logical_port"].removeprefix("cr-"): names.get(row["chassis"]) for row in bindings}
+    return _apply(northbound, [(group, group.desired(failures, active.get(group.router_port))) for group in groups])
 
 
 def _watch(connection: Connection, dropper: BackendDropper, northd_lock: NorthdLock) -> None:
@@ -119,12 +140,15 @@ def _watch(connection: Connection, dropper: BackendDropper, northd_lock: NorthdL
                 if (current := _failures(south)) != failures:
                     due = time.monotonic() + (FAILURE_DELAY if current - failures else RECOVERY_DELAY)
                     failures = current
-            if (
-                north.changed(0)
-                and due is None
-                and (failures or any(PRIORITY_MARK in row.external_ids for row in north.rows("HA_Chassis")))
-            ):
+                elif due is None and _has_overrides(north):
+                    # A held gateway that has taken over from a crashed one must keep the network when that one returns.
+                    due = time.monotonic() + RECOVERY_DELAY
+            if north.changed(0) and due is None and (failures or _has_overrides(north)):
                 due = 0
+
+
+def _has_overrides(north: Watch) -> bool:
+    return any(PRIORITY_MARK in row.external_ids for row in north.rows("HA_Chassis"))
 
 
 def _notify(dropper: BackendDropper, south: Watch) -> None:
@@ -137,7 +161,7 @@ def _failures(south: Watch) -> Failures:
 
 def _movable_ports(northbound: Session) -> set[str]:
     """Return the external ports of the routers that have several gateways on a physical network."""
-    return {Names(group.name).external_router_port for group in _read_groups(northbound) if group.uplink and len(group.members) > 1}
+    return {group.router_port for group in _read_groups(northbound) if group.uplink and len(group.members) > 1}
 
 
 def _read_groups(session: Session) -> list[Group]:
@@ -169,9 +193,9 @@ def _stored_options(row: Mapping[str, Any]) -> dict[str, Any]:
     return recalled(row["external_ids"], {"name": {"type": "str"}, "network": {"type": "str"}}) or {}
 
 
-def _apply(session: Session, groups: list[Group], failures: Failures) -> bool:
+def _apply(session: Session, desired: list[tuple[Group, Overrides]]) -> bool:
     """Write all changes in one transaction, and return whether the groups are now current."""
-    changes = [change for group in groups for change in _changes(group, failures)]
+    changes = [change for group, overrides in desired for change in _changes(group, overrides)]
     with suppress(Conflict):
         if changes:
             session.commit([operation for _message, operations in changes for operation in operations])
@@ -180,20 +204,19 @@ def _apply(session: Session, groups: list[Group], failures: Failures) -> bool:
     return False
 
 
-def _changes(group: Group, failures: Failures) -> Iterator[tuple[str, list[dict[str, Any]]]]:
+def _changes(group: Group, overrides: Overrides) -> Iterator[tuple[str, list[dict[str, Any]]]]:
     """Yield a log message and the operations for each member whose row is outdated."""
-    normal = {name: normal_priority(row) for name, row in group.members.items()}
-    overrides = desired_overrides(normal, {chassis for chassis, uplink in failures if uplink == group.uplink})
     for name, row in group.members.items():
-        priority, saved = (overrides[name], str(normal[name])) if name in overrides else (normal[name], None)
-        if (priority, saved) != (row["priority"], row["external_ids"].get(PRIORITY_MARK)):
+        normal = normal_priority(row)
+        priority, marks = overrides.priorities.get(name, normal), overrides.marks(name, normal)
+        if priority != row["priority"] or any(row["external_ids"].get(key) != value for key, value in marks.items()):
             where = [op.by_uuid(row["_uuid"])]
             before = {"priority": row["priority"], "external_ids": ["map", list(row["external_ids"].items())]}
             yield (
-                f"{group.name}: {name} has the {'temporary' if saved else 'normal'} priority {priority}.",
+                f"{group.name}: {name} has the {'temporary' if name in overrides.priorities else 'normal'} priority {priority}.",
                 [
                     op.expect("HA_Chassis", where, list(before), [before]),
                     op.update("HA_Chassis", where, {"priority": priority}),
-                    op.set_external_id("HA_Chassis", where, PRIORITY_MARK, saved),
+                    *(op.set_external_id("HA_Chassis", where, key, value) for key, value in marks.items()),
                 ],
             )

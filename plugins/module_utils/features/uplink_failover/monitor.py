@@ -148,7 +148,7 @@ def _watch(settings: dict[str, Any], linux: LinuxBridges, fence: Fence, dampers:
             for uplink in dampers.keys() - carriers.keys():
                 del dampers[uplink]
             for uplink, carrier in carriers.items():
-                dampers.setdefault(uplink, Damper(hold_time, uplink in reported)).update(carrier, now)
+                dampers.setdefault(uplink, Damper(hold_time, uplink in reported)).update(carrier, now, peers.detection_time)
             failed, lost = frozenset(uplink for uplink, damper in dampers.items() if damper.failed), lost_peers.update(peers, now)
             if (failed, lost) != (reported, lost_chassis(_external_ids(watch))):
                 _report(session, failed, lost)

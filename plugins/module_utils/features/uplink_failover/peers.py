@@ -19,6 +19,8 @@ from ...network.gateway.demotion import reported
 EXPIRED = "Control Detection Time Expired"
 # In milliseconds: the default of bfd:min_rx, which is also the shortest interval of a session that is down.
 SLOW_INTERVAL = 1000
+# The defaults of the settings that ovn_gateway_detection_time changes.
+BFD_DEFAULTS = {"min_rx": SLOW_INTERVAL, "min_tx": 100, "mult": 3}
 MARGIN = 1.1
 # The additional seconds for the first contact with a chassis, which may be booting or joining.
 FIRST_CONTACT = 30
@@ -39,22 +41,26 @@ class Peers:
     count: int = 0
     reachable: bool = False
     has_expired: bool = False
+    # The seconds after which BFD notices a crash.
+    detection_time: float = 0
 
 
 def read_peers(ports: Iterable[Any]) -> Peers:
     """Evaluate the Port rows of a gateway. One that reaches no chassis at all is isolated, and accuses none."""
     sessions = defaultdict(list)
-    intervals = [SLOW_INTERVAL]
+    settings = BFD_DEFAULTS
     for port in ports:
         if name := port.external_ids.get("ovn-chassis-id", "").rpartition("@")[0]:
             for interface in (each for each in port.interfaces if each.bfd.get("enable") == "true"):
                 sessions[name].append(interface.bfd_status)
-                intervals += [int(value) for key, value in interface.bfd.items() if key in ("min_rx", "min_tx") and value.isdecimal()]
+                # OVN configures all sessions alike.
+                settings = BFD_DEFAULTS | {key: int(value) for key, value in interface.bfd.items() if value.isdecimal()}
+    interval = max(settings["min_rx"], settings["min_tx"])
     down = frozenset(name for name, states in sessions.items() if all(each.get("state") == "down" for each in states))
     silent = frozenset(name for name in down if any(each.get("diagnostic") == EXPIRED for each in sessions[name]))
     reachable = any(each.get("state") == "up" for states in sessions.values() for each in states)
-    peers = Peers(count=len(sessions), reachable=reachable, has_expired=bool(silent))
-    return replace(peers, silent=silent, delay=MARGIN * max(intervals) / 1000, unseen=down - silent) if reachable else peers
+    peers = Peers(count=len(sessions), reachable=reachable, has_expired=bool(silent), detection_time=settings["mult"] * interval / 1000)
+    return replace(peers, silent=silent, delay=MARGIN * max(interval, SLOW_INTERVAL) / 1000, unseen=down - silent) if reachable else peers
 
 
 class LostPeers:

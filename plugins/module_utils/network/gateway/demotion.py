@@ -5,14 +5,18 @@
 
 A chassis reports its failed uplinks in ovn-cms-options. The uplink failover service then overrides priorities, and saves the normal ones in
 external_ids. All other code plans with the normal priorities and leaves an override in place.
+
+A gateway whose uplink has recovered is *held* below the active gateway until a task restores its rank, because the service cannot move the
+NAT state. The other standbys are held with it, so that they all keep their normal order.
 """
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Mapping
 from typing import Any
 
 from ...model.marks import FAILED_UPLINKS, PRIORITY_MARK
+from ..state.overrides import Overrides
 from .priorities import HIGHEST
 
 CMS_OPTIONS = "ovn-cms-options"
@@ -35,22 +39,18 @@ def normal_priority(member: Mapping[str, Any]) -> int:
     return int(saved) if saved.isdecimal() and int(saved) <= HIGHEST else member["priority"]
 
 
-def current_overrides(members: Iterable[Mapping[str, Any]]) -> dict[str, int]:
-    """Return the temporary priorities in a group's HA_Chassis rows, by chassis."""
-    return {each["chassis_name"]: each["priority"] for each in members if PRIORITY_MARK in each["external_ids"]}
+def desired_overrides(normal: Mapping[str, int], current: Mapping[str, int], failed: Container[str], active: str | None) -> Overrides:
+    """Return distinct priorities that rank the failed members last, and let no member overtake a working `active` gateway.
 
-
-def desired_overrides(normal: Mapping[str, int], failed: Container[str]) -> dict[str, int]:
-    """Return distinct priorities that rank the failed members last. Another member is raised only if there is no room below it.
-
-    If all members have failed, none is better than another, and the normal priorities apply.
+    Another member is raised only if there is no room below it. If all members have failed, none is better than another.
     """
-    if len({name in failed for name in normal}) < 2:
-        return {}
-    ranked = sorted(normal, key=lambda name: (name not in failed, normal[name], name))
-    return {name: rank for rank, name in enumerate(ranked) if name in failed or normal[name] < rank}
+    working = {name for name in normal if name not in failed} or set(normal)
+    held = _held(normal, current, working, active) if active and active in working else frozenset()
+    ranked = sorted(normal, key=lambda name: (name in working, name not in held, normal[name], name))
+    lowered = held | (normal.keys() - working)
+    return Overrides({name: rank for rank, name in enumerate(ranked) if name in lowered or (lowered and normal[name] < rank)}, held)
 
 
-def demoted(normal: Mapping[str, int], overrides: Mapping[str, int]) -> frozenset[str]:
-    """Return the failed members of a group, as opposed to those that were raised to make room for them."""
-    return frozenset(name for name, priority in overrides.items() if priority <= normal[name])
+def _held(normal: Mapping[str, int], current: Mapping[str, int], working: Container[str], active: str) -> frozenset[str]:
+    standbys = frozenset(name for name in normal if name in working and current[name] < current[active])
+    return standbys if any(normal[name] > normal[active] for name in standbys) else frozenset()

@@ -16,6 +16,7 @@ from ...model.rows import Guard, Ref, Row, Want, row
 from ..base.names import Names
 from ..state.document import Notes
 from ..state.evacuation import Left, note_row
+from ..state.overrides import Overrides
 from ..state.reserves import Reserves
 from ..state.site_gateways import stored_gateways
 from .priorities import priorities, standby_priorities
@@ -41,8 +42,8 @@ class GatewayGroup:
     rows: tuple[str, ...] = ()
     marks: dict[str, str] = field(default_factory=dict)
     on_managed_bridge: bool = False
-    # The members whose uplink has failed. C(members) has their normal priorities.
-    demoted: frozenset[str] = frozenset()
+    # What uplink failover has changed. C(members) has the normal priorities.
+    overrides: Overrides = field(default_factory=Overrides)
     # Only for the group of a network or of a peering between sites: its external_ids, and the members of its witness group.
     external_ids: dict[str, str] = field(default_factory=dict)
     witnessed_by: tuple[str, ...] = ()
@@ -53,6 +54,16 @@ class GatewayGroup:
     @cached_property
     def reserves(self) -> Reserves:
         return Reserves.stored(self.external_ids)
+
+    @property
+    def demoted(self) -> frozenset[str]:
+        """The members whose uplink has failed."""
+        return self.overrides.demoted(self.members)
+
+    @property
+    def lowered(self) -> frozenset[str]:
+        """The members that regain their rank when they return to service with a working uplink."""
+        return self.demoted | self.overrides.waiting(self.members)
 
     @property
     def reserve_chassis(self) -> tuple[str, ...]:
@@ -82,10 +93,16 @@ class GatewayGroup:
 
     def leader(self) -> str | None:
         """The chassis that is the gateway while it is up."""
-        return max(self.members, key=lambda name: (self.members[name], name), default=None)
+        current = {**self.members, **self.overrides.priorities}
+        return max(current, key=lambda name: (current[name], name), default=None)
 
     def member(self, name: str, number: int) -> Row:
         return self._row(name, {"priority": number, **({"external_ids": Merge(self.marks)} if self.marks else {})})
+
+    def restored(self, name: str) -> Row:
+        """Return the row of a member with its normal priority."""
+        number = self.members[name]
+        return self._row(name, {"priority": number, "external_ids": Merge({**self.marks, **Overrides().marks(name, number)})})
 
     def left_by(self, name: str) -> Row:
         return self._row(name, {}, state="absent")
@@ -242,10 +259,11 @@ class Leaving:
 
 @dataclass(frozen=True)
 class Joining:
-    """A chassis that is back: it joins what it left, and the groups of C(networks)."""
+    """A chassis that is back: it joins what it left, and the groups of C(networks). It also regains its rank, except on failed uplinks."""
 
     name: str
     networks: tuple[str, ...] = ()
+    failed_uplinks: frozenset[str] = frozenset()
 
     def want(self, gateways: Gateways) -> tuple[Want, list[Fault]]:
         """The rows, and what speaks against them."""
@@ -259,10 +277,12 @@ class Joining:
         left = before or Left()
         joined = [place for place in gateways.places if self.name not in place.members and self._joins(place, left)]
         rows = [each for place in joined for each in self._member_rows(place, left)]
+        restored = [place for place in gateways.places if self.name in place.lowered and place.uplink not in self.failed_uplinks]
+        rows += [place.restored(self.name) for place in restored]
         witnessed = [place for place in gateways.places if self.name in place.reserves.witnesses]
         rows += [each for place in witnessed for each in place.reserve_rows(place.reserves, gateways.evacuated.keys() - {self.name})]
         notes = [] if before is None else [note_row(self.name, None)]
-        return Want([*rows, *notes], guards=gateways.unchanged(self.name, [*joined, *witnessed])), faults
+        return Want([*rows, *notes], guards=gateways.unchanged(self.name, [*joined, *restored, *witnessed])), faults
 
     def _joins(self, place: GatewayGroup, left: Left) -> bool:
         """A cold standby joins only a group without members."""

@@ -10,7 +10,7 @@ from dataclasses import replace
 from ...errors import sure
 from ...model import northbound as nb
 from ...model.edits import Merge
-from ...model.marks import IRREGULAR_NAMES_MARK, NETWORK_MARK, PRIORITY_MARK
+from ...model.marks import IRREGULAR_NAMES_MARK, NETWORK_MARK
 from ...model.rows import Guard, Ref, Row, Scope, row
 from ..acl.broadcast_queries import broadcast_query_rows
 from ..acl.log_meter import meter_rows, meter_scopes
@@ -40,6 +40,7 @@ from ..nic.tunnel_guard import tunnel_guard_rows
 from ..nic.unfiltered import unfiltered_rows
 from ..state.document import Document, Network, Observed
 from ..state.nic_addressing import addressing
+from ..state.overrides import Overrides
 from ..state.settings import Settings
 from .advertised_routes import advertised_route_rows
 from .baseline import baseline_rows, hushed_rows
@@ -160,10 +161,12 @@ def _chassis_group(network: Network, refs: Refs, former: Settings | None, observ
     ranked = sorted(numbers, key=numbers.__getitem__, reverse=True)
     if not settings.chassis_order and (best := next((name for name in ranked if name in publishers), None)) and best != ranked[0]:
         numbers = assign(settings.names.chassis_group, joining, staying, (best,), last)
-    overrides = observed.priority_overrides.get(settings.names.chassis_group, {})
+    stored = observed.priority_overrides.get(settings.names.chassis_group, Overrides())
+    # A new order also applies to the gateways whose uplink has recovered.
+    overrides = stored if staying.items() <= numbers.items() else stored.released()
     return [
         _group(settings, refs),
-        *(_member(settings, refs, name, number, overrides.get(name)) for name, number in sorted(numbers.items())),
+        *(_member(settings, refs, name, number, overrides if name in stored.priorities else None) for name, number in sorted(numbers.items())),
         *(row(nb.HA_CHASSIS, (name,), state="absent", parent=refs.chassis_group) for name in leaving),
     ]
 
@@ -187,8 +190,9 @@ def _group(settings: Settings, refs: Refs) -> Row:
     return row(nb.HA_CHASSIS_GROUP, refs.chassis_group.key, {"external_ids": network_marks(settings.names)})
 
 
-def _member(settings: Settings, refs: Refs, name: str, number: int, override: int | None) -> Row:
+def _member(settings: Settings, refs: Refs, name: str, number: int, overrides: Overrides | None) -> Row:
     columns = {"priority": number, "external_ids": network_marks(settings.names)}
-    if override is not None:
-        columns = {"priority": override, "external_ids": Merge({**network_marks(settings.names).items, PRIORITY_MARK: str(number)})}
+    if overrides is not None:
+        marks = {**network_marks(settings.names).items, **overrides.marks(name, number)}
+        columns = {"priority": overrides.priorities.get(name, number), "external_ids": Merge(marks)}
     return row(nb.HA_CHASSIS, (name,), columns, parent=refs.chassis_group)

@@ -25,6 +25,7 @@ from .evacuation import Left
 from .listener import Listener
 from .looks import ByName, Looks
 from .nic import Nic
+from .overrides import Overrides
 from .peer import Peer
 from .reserves import Reserves
 from .settings import Settings
@@ -90,8 +91,8 @@ class Observed:
     translated: frozenset[str] = frozenset()
     # Priorities of the chassis in a group, by the group's name.
     members: dict[str, dict[str, int]] = field(default_factory=dict)
-    # The temporary priorities that replace some of those while an uplink has failed.
-    priority_overrides: dict[str, dict[str, int]] = field(default_factory=dict)
+    # The temporary priorities that replace some of those after an uplink has failed.
+    priority_overrides: dict[str, Overrides] = field(default_factory=dict)
     # The groups themselves.
     groups: dict[str, Group] = field(default_factory=dict)
     # The switches of networks whose NICs were read by it, by the networks' names.

@@ -9,8 +9,9 @@ from ...model import northbound as nb
 from ...model.marks import WITNESSES_MARK
 from ...network.base.names import Names, base_name
 from ...network.document.takeover import is_interface, is_mac
-from ...network.gateway.demotion import current_overrides, normal_priority
+from ...network.gateway.demotion import normal_priority
 from ...network.state.document import Group
+from ...network.state.overrides import Overrides
 from ...ovsdb import operations as op
 from .questions import Questions
 
@@ -72,7 +73,7 @@ class Surroundings:
             "macs": dict(self._macs),
             "translated": self._translated,
             "members": {name: {row["chassis_name"]: normal_priority(row) for row in rows} for name, rows in members.items()},
-            "priority_overrides": {name: current_overrides(rows) for name, rows in members.items()},
+            "priority_overrides": {name: Overrides.stored(rows) for name, rows in members.items()},
             "groups": {name: Group(row["_uuid"], row["ha_chassis"], tuple(sorted(row["external_ids"].items()))) for name, row in self._groups.items()},
         }
 

@@ -21,7 +21,7 @@ from ...ovsdb.database import Database
 from ...ovsdb.session import Session
 from ...ovsdb.watch import require_library
 from .bfd_start import BfdStart
-from .gateways import await_gateways, mapped_uplinks, read_gateways, read_local_chassis, read_southbound
+from .gateways import await_gateways, mapped_uplinks, read_failed_uplinks, read_gateways, read_local_chassis, read_southbound
 from .liveness import Liveness
 
 SOUTHBOUND = {"sb_connection": endpoints("OVN_SB_DB", "unix:/var/run/ovn/ovnsb_db.sock")}
@@ -58,6 +58,8 @@ def run_chassis_membership(params: dict, check_mode: bool) -> dict:
         require_library()
     connection = Connection.of(params)
     registered = read_local_chassis(connection, params["name"])
+    if isinstance(request, Joining):
+        request = replace(request, failed_uplinks=read_failed_uplinks(connection, request.name))
     seen: list[Gateways] = []
     liveness = Liveness(connection, params["wait_timeout"], check_mode)
     bfd = BfdStart(connection, f"chassis {request.name}")
@@ -219,7 +221,8 @@ def _gateway(place, port: str, active: dict) -> dict:
         "uplink": place.uplink,
         "managed": place.is_ours,
         "group": place.name if place.is_group else None,
-        "chassis": [{"name": name, "priority": number} for name, number in sorted(place.members.items())],
+        "chassis": [{"name": name, "priority": number, **({"lowered": True} if name in place.lowered else {})}
+                    for name, number in sorted(place.members.items())],
         "active_chassis": active.get(port),
         "standby": list(place.reserves.standby),
         "witness": min(place.witnessed_by, default=None),

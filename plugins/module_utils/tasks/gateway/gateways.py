@@ -14,10 +14,11 @@ from ...model.marks import ENTRY_MARKS, INTERCONNECT_MARK, KIND_MARK, NETWORK_MA
 from ...model.rows import Ref
 from ...network.base.memory import recalled
 from ...network.base.names import WITNESS_GROUP, WITNESS_PORT, Names, base_name
-from ...network.gateway.demotion import current_overrides, demoted, failed_uplinks, normal_priority
+from ...network.gateway.demotion import failed_uplinks, normal_priority
 from ...network.gateway.membership import GatewayGroup, Gateways, Joining, Leaving
 from ...network.state.document import Notes
 from ...network.state.evacuation import evacuated
+from ...network.state.overrides import Overrides
 from ...ovsdb import operations as op
 from ...ovsdb.database import Database
 from ...ovsdb.watch import watch_until
@@ -97,7 +98,7 @@ def _group(each: dict, standing: dict, users: dict, networks: dict, witnesses: d
         Ref(nb.HA_CHASSIS_GROUP, (each["name"],)), members, tuple(sorted(users.get(each["_uuid"], ()))),
         name, order, _is_ours(each["external_ids"]), each["_uuid"], tuple(sorted(each["ha_chassis"])),
         _network_marks(each["external_ids"]), on_managed_bridge,
-        demoted=demoted(members, current_overrides(standing[uuid] for uuid in each["ha_chassis"] if uuid in standing)),
+        overrides=Overrides.stored(standing[uuid] for uuid in each["ha_chassis"] if uuid in standing),
         external_ids=each["external_ids"] if name or INTERCONNECT_MARK in each["external_ids"] else {},
         witnessed_by=witnesses.get(each["name"] + WITNESS_GROUP, ()), uplink=uplink,
     )
@@ -130,6 +131,13 @@ def read_southbound(connection: Connection) -> tuple[frozenset[str], dict[str, s
 def mapped_uplinks(other_config: dict[str, str]) -> list[str]:
     """Return the physical networks that a Chassis row maps to bridges."""
     return sorted(pair.partition(":")[0].strip() for pair in other_config.get("ovn-bridge-mappings", "").split(",") if pair)
+
+
+def read_failed_uplinks(connection: Connection, name: str) -> frozenset[str]:
+    """Return the uplinks that a chassis reports as failed."""
+    with connection.southbound() as session:
+        (rows,) = session.read([op.select("Chassis", [["name", "==", name]], ["other_config"])])
+    return failed_uplinks(rows[0]["other_config"] if rows else {})
 
 
 def read_local_chassis(connection: Connection, name: str) -> frozenset[str]:

@@ -151,8 +151,8 @@ CHECKS = {
     ),
     "gateway-demoted": Check(
         WARNING,
-        "Check the cable and the switch port. The gateway returns when the carrier is stable. "
-        "If ovn_uplink_failover is off, evacuate the host and return it to service.",
+        "Check the cable and the switch port. The gateway is a standby again when the carrier is stable. "
+        "To move its networks back, run overlay.ovn.return_to_service.",
     ),
     "uplink-capacity": Check(WARNING, "Move some networks to another uplink."),
     "unmanaged-rule": Check(WARNING, "Delete the rule, or declare it in the inventory instead."),

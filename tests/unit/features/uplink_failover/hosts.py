@@ -23,6 +23,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.services.program impor
 
 from ....support.chassis import Vswitchd
 from ....support.cluster import Cluster, Member
+from ....support.deployment import with_ofctl
 from ....support.fabric import DummyChassis, wait_for_chassis
 from ....support.ports import free_port
 from ....support.servers import SCHEMAS, Server
@@ -90,11 +91,11 @@ class Host:
             self.processes.append(stack.enter_context(subprocess.Popen(list(map(str, command)), stderr=journal)))
         stack.callback(self.processes[-1].kill)
 
-    def start_service(self, stack: ExitStack, service, settings: dict) -> None:
+    def start_service(self, stack: ExitStack, service, settings: dict, *prefix: str) -> None:
         program, file = (self.folder / f"{len(self.processes)}.{suffix}" for suffix in ("pyz", "json"))
         program.write_bytes(build_program(service.serve, "import sys; sys.modules['ansible'] = None\n" + task.MAIN))
         file.write_text(json.dumps({"timeout": task.REQUEST_TIMEOUT, **settings}))
-        self.start(stack, sys.executable, program, file, "serve")
+        self.start(stack, *prefix, sys.executable, program, file, "serve")
 
     def northd(self, command: str) -> str:
         return run("ovs-appctl", f"--target={self.folder}/ovn-northd.ctl", command)
@@ -139,7 +140,8 @@ class Hosts:
         for host in self.hosts:
             host.start_service(stack, central, {**self.connections, "run_folder": str(host.folder)})
         for host in self.hosts[:2]:
-            host.start_service(stack, monitor, {"ovs_connection": [host.chassis.server.endpoint], "hold_time": 1})
+            settings = {"ovs_connection": [host.chassis.server.endpoint], "hold_time": 1, "run_folder": str(host.chassis.folder)}
+            host.start_service(stack, monitor, settings, *with_ofctl(host.folder, root))
 
     def _start_central(self, root: Path, stack: ExitStack) -> None:
         self.cluster = Southbound([each.member for each in self.hosts], root, stack)
@@ -255,6 +257,15 @@ class Hosts:
             yield
         finally:
             run(*self._switch, "clear", "Port", host.name, "tag")
+
+    @contextmanager
+    def split(self):
+        """Let the gateways lose only each other."""
+        run(*self._switch, *"set Port hv0 protected=true -- set Port hv1 protected=true".split())
+        try:
+            yield
+        finally:
+            run(*self._switch, *"set Port hv0 protected=false -- set Port hv1 protected=false".split())
 
     @contextmanager
     def without_database(self, host: Host):

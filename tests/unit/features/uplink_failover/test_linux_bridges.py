@@ -15,7 +15,7 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover import daemon, damping, linux_bridges, monitor, task
+from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover import daemon, linux_bridges, monitor, task
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import MARK
 from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.demotion import failed_uplinks
 from ansible_collections.overlay.ovn.plugins.module_utils.services.program import build_program
@@ -28,8 +28,10 @@ pytestmark = pytest.mark.once
 # A namespace has no physical interface. A macvlan stands in for one, and has a carrier while its lower interface has one.
 CABLE_KINDS = (*linux_bridges.CABLE_KINDS, "macvlan")
 PRELUDE = f"from {{package}}.features.uplink_failover import linux_bridges; linux_bridges.CABLE_KINDS = {CABLE_KINDS}\n"
+DETECTION_TIME = 0.5
+PRELUDE += f"from {{package}}.features.uplink_failover import peers; peers.BFD_DEFAULTS['mult'] = {DETECTION_TIME}\n"
 # The seconds after which the monitor has noticed and reported a change.
-SETTLED = daemon.TICK + damping.DEBOUNCE + 0.5
+SETTLED = daemon.TICK + DETECTION_TIME + 0.5
 
 
 @pytest.fixture

@@ -9,6 +9,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover.fence import Fence
 from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover.peers import (
     EXPIRED,
     FIRST_CONTACT,
@@ -51,6 +52,31 @@ def test_sessions_that_expire_within_one_interval_are_no_report(bfd, interval):
     assert not peers.update(one, 0) and not peers.update(one, interval) and not peers.update(both, interval + 0.01)
     assert not peers.update(one, 100) and peers.update(one, peers.deadline(100)) == {"b"}
     assert LostPeers(["b"]).update(one, 0) == {"b"}, "a restart keeps the report"
+
+
+def test_a_lost_carrier_gets_as_long_as_a_crash():
+    assert read_peers([]).detection_time == read_peers([tunnel("a", UP)]).detection_time == 3
+    assert read_peers([tunnel("a", LOST, min_rx="200", min_tx="200", mult="3")]).detection_time == 0.6
+
+
+@pytest.mark.parametrize(
+    ("history", "closed"),
+    [
+        ([(LOST, LOST)], True),
+        ([(LOST, NEVER_UP)], True),
+        ([(LOST, LOST), (NEVER_UP, RETURNING)], True),
+        ([(LOST, LOST), (LOST, UP)], False),
+        ([(LOST,)], False),
+        ([(NEVER_UP, NEVER_UP)], False),
+        ([(LOST, LOST), ()], False),
+    ],
+    ids=["isolated", "a peer was down", "ovs-vswitchd restarts", "back", "last gateway", "others join", "ovn-controller is elsewhere"],
+)
+def test_when_the_fence_is_closed(history, closed, tmp_path):
+    fence = Fence(tmp_path, str(tmp_path))
+    for sessions in history:
+        fence.follow(read_peers(map(tunnel, "ab", sessions)))
+    assert fence.is_closed == closed
 
 
 def test_a_chassis_that_has_never_answered_is_reported_later():

@@ -15,6 +15,7 @@ import pytest
 from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover import central, monitor, task
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import uplink_pair
 from ansible_collections.overlay.ovn.plugins.module_utils.services.program import build_program
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway.gateways import read_gateways
 
 from ...membership.conftest import Cluster
 
@@ -62,7 +63,11 @@ def test_the_gateway_follows_the_carrier(fabric, start):
 
     expect("up", "hv0")
     expect("down", "hv1")
-    expect("up", "hv0")
+    chassis.appctl("netdev-dummy/set-admin-state", "outside", "up")
+    until(lambda: read_gateways(fabric.northbound.session(), frozenset()).of("hv0")[0].overrides.held)
+    fabric.attach([])
+    assert cluster.run("info")["gateways"][0]["active_chassis"] == "hv1"
+    assert cluster.run("membership", name="hv0", wait=True)["gateways"][0]["chassis"] == "hv0"
     assert cluster.members() == normal
     expect("down", "hv1")
     for process in (first, second):
