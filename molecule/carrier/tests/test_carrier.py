@@ -43,25 +43,60 @@ def make_leader(name):
         assert leaders == [name]
 
 
+def host2_stands_by(seconds=30):
+    """Wait until host2 has recovered, and ranks directly below the active host1."""
+    return comes_true(lambda: priorities() == {"host1": 32766, "host2": 1, "host3": 0}, seconds) and serves("host1")
+
+
 @pytest.fixture(autouse=True)
 def _healthy():
-    """Restarting the monitors resets their hold times."""
-    systemctl(f"restart {MONITOR} {CENTRAL}")
+    """The last central service that stops restores the priorities, which is quicker than return_to_service."""
+    assert comes_true(lambda: not reporting())
+    for command in ("stop", "start"):
+        systemctl(f"{command} {CENTRAL}")
     assert comes_true(lambda: not reporting() and priorities() == NORMAL) and serves("host2")
 
 
-def test_a_pulled_cable_fails_over_and_back():
+def test_a_pulled_cable_fails_over_and_returns_by_playbook():
     assert "ovn-controller" in {
         row["role"] for row in rows("ovn-sbctl", "connection", "role", "target") if row["target"].startswith("pssl:")
     }
     assert "pem" not in host("host2").file("/usr/local/lib/overlay-ovn/uplink-monitor.json").content_string
     with pinging("the active gateway loses its carrier") as failover, unplugged("host2"):
         assert serves("host1")
-    with pinging("the carrier returns") as failback:
-        assert serves("host2")
-    assert priorities() == NORMAL
-    failover.require_below(5)
+    before = claims()
+    with pinging("the carrier returns") as recovery:
+        assert host2_stands_by()
+    assert not any(play("site.yml").changed.values())
+    play("drift.yml")
+    status = play("status.yml").text
+    assert "gateway-demoted" not in status and "return_to_service" in status and claims() == before
+    with pinging("return_to_service after the failover") as failback:
+        play("return_to_service.yml", "-e", "ovn_hosts=host2")
+        assert gateway() == "host2"
+    assert comes_true(lambda: priorities() == NORMAL)
+    failover.require_below(8)
+    recovery.require_below(1)
     failback.require_below(2)
+
+
+def test_a_recovered_gateway_relieves_an_evacuated_one():
+    with unplugged("host2"):
+        assert serves("host1")
+    assert host2_stands_by()
+    with pinging("evacuation to a recovered gateway") as loss:
+        play("evacuate.yml", "-e", "ovn_hosts=host1")
+        assert gateway() == "host2"
+    play("return_to_service.yml", "-e", "ovn_hosts=host1")
+    loss.require_below(2)
+
+
+def test_a_flap_of_two_seconds_moves_nothing():
+    before = claims()
+    with unplugged("host2"):
+        time.sleep(2)
+    time.sleep(5)
+    assert claims() == before and priorities() == NORMAL and serves("host2")
 
 
 def test_the_cable_of_a_standby_moves_nothing():
@@ -81,14 +116,19 @@ def test_a_flapping_cable_moves_the_gateway_once():
             with unplugged("host2"):
                 time.sleep(1)
             time.sleep(1.5)
-    assert claims() == before and serves("host2")
+    assert host2_stands_by() and claims() == before
     loss.require_below(1)
 
 
-def test_the_normal_priorities_apply_if_all_uplinks_fail():
+def test_the_network_stays_if_the_last_uplink_fails_too():
     with unplugged("host1", "host2"):
+        assert serves("host3")
         with unplugged("host3"):
-            assert comes_true(lambda: reporting() == set(CHASSIS) and priorities() == NORMAL and gateway() == "host2")
+            assert comes_true(lambda: reporting() == set(CHASSIS))
+            time.sleep(3)
+            assert gateway() == "host3"
+        assert comes_true(lambda: reporting() == {"host1", "host2"} and priorities()["host3"] == NORMAL["host3"])
+        time.sleep(3)
         assert serves("host3")
         assert "last gateway" in play("evacuate.yml", "-e", "ovn_hosts=host3", succeeds=False).text
 
@@ -106,7 +146,7 @@ def test_playbooks_accept_a_demotion():
             play("evacuate.yml", "-e", "ovn_hosts=host2")
             play("return_to_service.yml", "-e", "ovn_hosts=host2 ovn_wait_timeout=15")
         assert serves("host1")
-    assert serves("host2")
+    assert host2_stands_by()
     assert "gateway-demoted" not in play("status.yml").text
     loss.require_below(5)
 
@@ -137,16 +177,16 @@ def test_a_hung_monitor_is_replaced():
     with unplugged("host2"):
         assert serves("host1")
         systemctl(f"kill --signal=STOP {MONITOR}", ["host2"])
-    assert serves("host2", 120)
+    assert host2_stands_by(120)
 
 
 def test_stopped_services_leave_no_demotion():
     with unplugged("host2"):
         assert serves("host1")
         systemctl(f"stop {MONITOR}", ["host2"])
-        assert comes_true(lambda: priorities() == NORMAL)
+        assert host2_stands_by()
         systemctl(f"start {MONITOR}", ["host2"])
-        assert serves("host1")
+        assert comes_true(lambda: priorities()["host2"] == 0) and serves("host1")
         before = claims()
         systemctl(f"stop {CENTRAL}", ["host1", "host2"])
         assert serves("host1") and claims() == before
@@ -164,7 +204,7 @@ def test_failover_survives_the_crash_of_the_raft_leader():
     with powered_off("host3"):
         with pinging("the carrier is lost just after the leader crashed"), unplugged("host2"):
             assert serves("host1")
-        assert serves("host2")
+        assert host2_stands_by()
     systemctl(f"is-active {CENTRAL}", ["host3"])
 
 

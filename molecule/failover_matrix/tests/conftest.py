@@ -5,10 +5,11 @@
 
 import pytest
 from lossbook import FOLDER
-from matrix_lab import LAYOUTS, REPORT, Site, add_ipv6_to_the_underlay, start_servers
+from matrix_lab import LAYOUTS, RECOVERIES, REPORT, Site, add_ipv6_to_the_underlay, start_servers
 from traffic import sending
 
 HEAD = ["Seconds of loss", f"{'physical uplink':>24}{'managed bridge':>24}", "  out4   in4  out6   in6" * 2]
+QUIET_HEAD = ["Seconds until inbound traffic works again", f"{'net1':>12}{'net2':>12}", "   in4   in6" * 2]
 
 
 @pytest.fixture(name="deploy", scope="session")
@@ -20,9 +21,9 @@ def deploy_fixture():
         if site.layout not in deployed:
             deployed[site.layout] = False
             site.play("site")
-            start_servers()
             deployed[site.layout] = True
         assert deployed[site.layout], "The deployment failed in an earlier test."
+        start_servers()
 
     return deploy
 
@@ -43,7 +44,9 @@ def pytest_collection_modifyitems(items):
 
 
 def pytest_terminal_summary(terminalreporter):
-    table = "".join(f"{line}\n" for line in (*HEAD, *REPORT))
-    terminalreporter.write(table)
     FOLDER.mkdir(parents=True, exist_ok=True)
-    (FOLDER / "failover-matrix.txt").write_text(table, encoding="utf-8")
+    for name, head, lines in (("failover-matrix", HEAD, REPORT), ("failover-cables", QUIET_HEAD, RECOVERIES)):
+        if lines:
+            table = "".join(f"{line}\n" for line in (*head, *lines))
+            terminalreporter.write(table)
+            (FOLDER / f"{name}.txt").write_text(table, encoding="utf-8")

@@ -3,6 +3,7 @@
 
 """The site of the failure matrix: its layouts, its flows, and the state of its databases."""
 
+import os
 import time
 from contextlib import contextmanager
 from itertools import product
@@ -15,15 +16,22 @@ from traffic import Flow
 MATRIX = Path(__file__).parents[1]
 # The inventory files of each layout, in the order in which the site grows.
 LAYOUTS = {"no_witness": ["no_witness"], "cold_standby": [], "witness": ["cluster"], "three_gateways": ["cluster", "third_gateway"]}
+CLUSTERS = ["witness", "three_gateways"]
+# The preferred gateways of the networks on the physical uplink.
+PREFERRED = {1: "host2", 2: "host1"}
 ROLES = ("active", "standby")
 # The role of host2 in each network, and the network's uplink.
 NETWORKS = {1: ("active", "physical"), 2: ("standby", "physical"), 3: ("active", "bridge"), 4: ("standby", "bridge")}
 PREFIXES = {"physical": {4: "198.18.1.", 6: "fd42:18:1::"}, "bridge": {4: "198.18.0.", 6: "fd42:18::"}}
 LISTEN_ADDRESSES = {1: [51], 2: [52], 3: [11, 12], 4: [11]}
 SOUTHBOUND = "ovn-appctl --timeout=5 -t /run/ovn/ovnsb_db.ctl"
-# Instead of a limit in seconds: the flow must stay down, or its loss depends on a race and is only reported.
-DOWN, VARIES = "down", "varies"
-REPORT = []
+# Limits in seconds, with a margin for a busy machine. SLOW includes the time that a chassis needs to abandon a dead database server.
+NONE, PLANNED, FAILOVER, SLOW = 0, 4, 8, 30
+# Longer than the announcements of an event last, so that they cannot hide a fault of the next one.
+OBSERVATION = 24
+# Instead of a limit in seconds: the flow must stay down.
+DOWN = "down"
+REPORT, RECOVERIES = [], []
 # While a gateway moves, a probe can leave without NAT, and the server has no route to its source.
 ECHO = """
 import socket, sys
@@ -75,8 +83,8 @@ class Site:
         limits = {key: limit.get(key[1], limit.get(key[2])) if isinstance(limit := by_role[key[0]], dict) else limit for key in self.flows}
         since = time.monotonic()
         yield
-        time.sleep(20 if {DOWN, VARIES} & set(limits.values()) else 10)
-        comes_true(lambda: all(loss < inf or limits[key] in (DOWN, VARIES) for key, loss in self.losses(since).items()), 45)
+        time.sleep(20 if DOWN in limits.values() else 10)
+        comes_true(lambda: all(loss < inf or limits[key] == DOWN for key, loss in self.losses(since).items()), 45)
         losses = self.losses(since)
         for role in ROLES:
             cells = "".join(f"{DOWN if loss == inf else loss:>6}" for key, loss in losses.items() if key[0] == role)
@@ -85,8 +93,35 @@ class Site:
         self.violations += [(event, *key, loss) for key, loss in losses.items() if not _meets(loss, limits[key])]
 
 
+class QuietSite(Site):
+    """Has only inbound flows, by network and IP version."""
+
+    def avoid(self, victim):
+        """Select the instances that do not run on a host."""
+        port = 7010 if victim == "host1" else 7000
+        self.flows = {
+            (number, version): Flow("outside", "", [f"{prefix}5{number}"], port + number)
+            for number in PREFERRED
+            for version, prefix in PREFIXES["physical"].items()
+        }
+
+    @contextmanager
+    def recovering(self, event, limits):
+        """Compare the time until the traffic works again with a limit, or with one for each network."""
+        limits = {key: limits[key[0]] if isinstance(limits, dict) else limits for key in self.flows}
+        since = time.monotonic()
+        yield
+        time.sleep(OBSERVATION)
+        comes_true(lambda: inf not in self.losses(since).values(), SLOW)
+        times = {key: flow.recovery(since) for key, flow in self.flows.items()}
+        cells = "".join(f"{DOWN if seconds == inf else seconds:>6}" for seconds in times.values())
+        RECOVERIES.append(f"{cells}  {self.layout}: {event} (load {os.getloadavg()[0]:.0f})")
+        print(RECOVERIES[-1])
+        self.violations += [(event, *key, seconds) for key, seconds in times.items() if seconds > limits[key]]
+
+
 def _meets(loss, limit):
-    return loss == inf if limit == DOWN else limit == VARIES or loss <= limit
+    return loss == inf if limit == DOWN else loss <= limit
 
 
 def gateways():
@@ -109,8 +144,10 @@ def add_ipv6_to_the_underlay():
 
 
 def start_servers():
-    for number in (0, *NETWORKS):
-        name, enter = ("host1", f"ip netns exec c{number}") if number else ("outside", "")
+    """Start those that do not run, as after a power loss."""
+    servers = {0: ("outside", ""), **{number: ("host1", f"c{number}") for number in NETWORKS}, 11: ("host2", "q1"), 12: ("host2", "q2")}
+    for number, (name, netns) in servers.items():
+        enter = f"ip netns exec {netns}" if netns else ""
         host(name).check_output(
             f"systemctl is-active echo{number} || systemd-run --unit=echo{number} {enter} python3 -uc %s {7000 + number}", ECHO
         )
@@ -137,18 +174,17 @@ def databases_stopped(names):
             host(name).check_output(f"systemctl start --no-block {units}")
 
 
+def southbound_leader(among=CHASSIS):
+    return next((name for name in among if "Role: leader" in host(name).run(f"{SOUTHBOUND} cluster/status OVN_Southbound").stdout), None)
+
+
 def use_southbound_on(*names):
     """Make one of these hosts the southbound leader, and connect the ovn-controller of host1 to one of them."""
 
-    def leader(among=CHASSIS):
-        return next(
-            (name for name in among if "Role: leader" in host(name).run(f"{SOUTHBOUND} cluster/status OVN_Southbound").stdout), None
-        )
-
     def elect():
-        if (current := leader()) and current not in names:
+        if (current := southbound_leader()) and current not in names:
             with suspended(current, "ovnsb_db"):
-                assert comes_true(lambda: leader(set(CHASSIS) - {current}))
+                assert comes_true(lambda: southbound_leader(set(CHASSIS) - {current}))
         return current in names
 
     def connect():

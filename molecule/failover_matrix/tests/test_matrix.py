@@ -8,11 +8,8 @@ from contextlib import ExitStack
 import pytest
 from hardware import powered_off, set_ports, switch_port, unplugged
 from lab import comes_true, host
-from matrix_lab import DOWN, LAYOUTS, VARIES, databases_stopped, suspended, use_southbound_on
+from matrix_lab import CLUSTERS, DOWN, FAILOVER, LAYOUTS, NONE, PLANNED, SLOW, databases_stopped, suspended, use_southbound_on
 
-# Limits in seconds, with a margin for a busy machine. SLOW includes the time that a chassis needs to abandon a dead database server.
-NONE, PLANNED, FAILOVER, SLOW = 0, 4, 8, 30
-CLUSTERS = ["witness", "three_gateways"]
 # Sends from one port, and creates a file after each reply.
 STREAM = """
 import pathlib, select, socket, time
@@ -106,13 +103,21 @@ def test_power_loss_of_the_witness(site):
 def test_uplink_cable(site):
     """The managed bridge does not use this cable."""
     active = {"physical": FAILOVER if site.layout in CLUSTERS else DOWN, "bridge": NONE}
-    fail_and_repair(site, "uplink cable", unplugged("host2"), active, NONE)
+    with ExitStack() as repair:
+        with site.measuring("uplink cable", active, NONE):
+            repair.enter_context(unplugged("host2"))
+        if site.layout in CLUSTERS:
+            with site.measuring("uplink cable, repaired", NONE, NONE):
+                repair.close()
+            with site.measuring("return_to_service", PLANNED, NONE):
+                site.play("return_to_service", "-e", "ovn_hosts=host2")
+    site.await_health()
 
 
 @in_recommended_layouts
 def test_underlay_cable(site):
-    """The isolated host keeps its physical uplink, where it can compete with the new gateway."""
-    limits = ({"physical": VARIES, "bridge": SLOW}, {"physical": VARIES, "bridge": NONE}) if site.layout in CLUSTERS else (DOWN, NONE)
+    """The isolated host keeps its physical uplink, from which it must fence its routers."""
+    limits = (SLOW, {"physical": FAILOVER, "bridge": NONE}) if site.layout in CLUSTERS else (DOWN, NONE)
     with ExitStack() as repair, site.measuring("underlay cable", *limits):
         repair.enter_context(unplugged("host2", interface="eth0"))
     site.await_health()

@@ -38,6 +38,11 @@ class Flow:
         count = round(STABLE / PACE)
         return round(replies.count(False) * PACE, 1) if sum(replies[-count:]) == count else inf
 
+    def recovery(self, since):
+        """Return the seconds until the last lost probe, or infinity if the flow has not recovered."""
+        lost = [sent + PACE - since for sent, replied in self.probes if sent >= since and not replied]
+        return round(max(lost, default=0), 1) if self.loss(since) < inf else inf
+
     def send(self, stop):
         self._enter_namespace()
         pending = deque()

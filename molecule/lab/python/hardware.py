@@ -34,6 +34,22 @@ def unplugged(*names, interface="eth1"):
 
 
 @contextmanager
+def separated(*names):
+    """Let hosts lose each other on the underlay, but no other host."""
+    ports = [switch_port(name, "eth0") for name in names]
+
+    def isolate(state):
+        for port in ports:
+            subprocess.run(["bridge", "link", "set", "dev", port, "isolated", state], check=True)
+
+    isolate("on")
+    try:
+        yield
+    finally:
+        isolate("off")
+
+
+@contextmanager
 def powered_off(name, interfaces=("eth0", "eth1")):
     """Crash a host without closing its connections, and boot it afterwards."""
     set_ports([switch_port(name, each) for each in interfaces], "down")

@@ -89,6 +89,8 @@ class Lifecycle:
     def fault(self, name: str) -> None:
         self._apply(prepared(self.model, name))
         self.diagnose_and_repair(FAULTS[name])
+        if name == "uplink-interface-down":  # the other faults need the usual gateway
+            controller.run("return_to_service", "-e", f"ovn_hosts={FAULTS[name].hosts[0]}")
         self.require_healthy()
 
     def outages(self, *groups: str) -> None:

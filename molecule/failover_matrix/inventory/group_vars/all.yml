@@ -56,11 +56,18 @@ ovn_instances:
   - {name: c2, host: host1, nics: [{network: net2, netns: c2, configure_netns: true}]}
   - {name: c3, host: host1, nics: [{network: net3, netns: c3, configure_netns: true}]}
   - {name: c4, host: host1, nics: [{network: net4, netns: c4, configure_netns: true}]}
+  # These receive the inbound traffic while host1 has no cable.
+  - {name: q1, host: host2, nics: [{network: net1, netns: q1, configure_netns: true}]}
+  - {name: q2, host: host2, nics: [{network: net2, netns: q2, configure_netns: true}]}
 
 ovn_network_forwards:
-  - {network: net1, listen_address: 198.18.1.51, ports: &c1 [{protocol: udp, listen_port: "7001", target_instance: c1}]}
+  - network: net1
+    listen_address: 198.18.1.51
+    ports: &c1 [{protocol: udp, listen_port: "7001", target_instance: c1}, {protocol: udp, listen_port: "7011", target_instance: q1}]
   - {network: net1, listen_address: "fd42:18:1::51", ports: *c1}
-  - {network: net2, listen_address: 198.18.1.52, ports: &c2 [{protocol: udp, listen_port: "7002", target_instance: c2}]}
+  - network: net2
+    listen_address: 198.18.1.52
+    ports: &c2 [{protocol: udp, listen_port: "7002", target_instance: c2}, {protocol: udp, listen_port: "7012", target_instance: q2}]
   - {network: net2, listen_address: "fd42:18:1::52", ports: *c2}
   - {network: net3, host: host1, listen_address: 198.18.0.11, ports: &c3 [{protocol: udp, listen_port: "7003", target_instance: c3}]}
   - {network: net3, host: host1, listen_address: "fd42:18::11", ports: *c3}

@@ -261,11 +261,15 @@ class Hosts:
     @contextmanager
     def split(self):
         """Let the gateways lose only each other."""
-        run(*self._switch, *"set Port hv0 protected=true -- set Port hv1 protected=true".split())
+        self._protect("true")
         try:
             yield
         finally:
-            run(*self._switch, *"set Port hv0 protected=false -- set Port hv1 protected=false".split())
+            self._protect("false")
+
+    def _protect(self, value: str) -> None:
+        for host in self.hosts[:2]:
+            run(*self._switch, "set", "Port", host.name, f"protected={value}")
 
     @contextmanager
     def without_database(self, host: Host):

@@ -25,6 +25,8 @@ from ...health.conftest import run
 from .hosts import Hosts, until
 
 pytestmark = [pytest.mark.root, pytest.mark.integration, pytest.mark.each_release]
+IPV4 = {"ipv4_gateway": f"{ROUTER[4]}/24", "ipv4_ovn_ranges": ["198.18.16.100-198.18.16.199"]}
+IPV6 = {"ipv6_gateway": f"{ROUTER[6]}/64"}
 RARP = bytes.fromhex("8035000108000604")
 
 
@@ -123,16 +125,15 @@ def test_the_fence_stays_until_ovn_controller_is_connected(fabric):
     assert is_closed_without_sessions()
 
 
-@pytest.mark.parametrize("shared", [False, pytest.param(True, marks=pytest.mark.long)])
-def test_only_the_active_gateway_announces_and_the_column_is_restored(fabric, monkeypatch, shared):
-    """For the second router, ovn-northd has an entry without an IPv4 address, whose announcements have their own timer."""
-    uplink = {"name": "UPLINK", "ipv4_gateway": f"{ROUTER[4]}/24", "ipv4_ovn_ranges": ["198.18.16.100-198.18.16.199"]}
-    uplink |= {"ipv6_gateway": f"{ROUTER[6]}/64", "shared_switch": shared}
-    common = {"network": "UPLINK", "ipv6_nat": True, "chassis": ["hv0", "hv1"], "chassis_order": ["hv0", "hv1"]}
-    networks = [
-        {"name": "a", "ipv4_address": "10.0.1.1/24", "ipv4_nat": True, "ipv6_address": "fd42:10:1::1/64", **common},
-        {"name": "b", "ipv4_address": "none", "ipv6_address": "fd42:10:2::1/64", **common},
-    ]
+@pytest.mark.parametrize(
+    ("uplink", "own_rarps"),
+    [(IPV4 | IPV6, 0), pytest.param({**IPV6, "shared_switch": True}, 5, marks=pytest.mark.long)],
+    ids=["dual stack", "IPv6 on a shared switch"],
+)
+def test_only_the_active_gateway_announces_and_the_column_is_restored(fabric, monkeypatch, uplink, own_rarps):
+    """ovn-controller announces a router without an IPv4 address with its own series of RARP."""
+    common = {"network": "UPLINK", "ipv4_address": "none", "ipv6_nat": True, "chassis": ["hv0", "hv1"], "chassis_order": ["hv0", "hv1"]}
+    networks = [{"name": f"n{number}", "ipv6_address": f"fd42:10:{number}::1/64", **common} for number in (1, 2)]
     active, standby = fabric._cabling[0]
     southbound = fabric.southbound.session()
 
@@ -141,13 +142,12 @@ def test_only_the_active_gateway_announces_and_the_column_is_restored(fabric, mo
         return {entry for row in rows for entry in row["nat_addresses"]}
 
     with ExitStack() as stack:
-        Lan([active, standby], stack)
+        lan = Lan([active, standby], stack)
         fabric.attach([])
-        macs = [
-            each["hwaddr"]
-            for each in run("networks", uplinks=[uplink], networks=networks, nb_connection=[fabric.northbound.endpoint])["networks"]
-        ]
-        until(lambda: rarps(active, macs[1]) >= (5 if is_affected() else 1))
+        result = run("networks", uplinks=[{"name": "UPLINK", **uplink}], networks=networks, nb_connection=[fabric.northbound.endpoint])
+        macs = [each["hwaddr"] for each in result["networks"]]
+        until(lambda: all(mac in lan.ports for mac in macs))
+        until(lambda: not is_affected() or all(rarps(active, mac) >= own_rarps for mac in macs))
         wait_for_chassis(fabric.northbound)
         before, counts = entries(), [[rarps(each, mac) for mac in macs] for each in (active, standby)]
         monkeypatch.setattr(announcements, "STEPS", ((0, False), (0, True), (0, True)))
