@@ -6,18 +6,22 @@
 from __future__ import annotations
 
 import argparse
+import json
 import os
 import re
 import statistics
 import sys
 import time
+from itertools import pairwise
 
 from carrier_lab import claims, pinging, play, serves
-from lab import CHASSIS, comes_true, host
+from lab import CHASSIS, PROJECT, comes_true, host, rows, variables
 from loss import Loss
 
 # At most this many seconds of loss, with a detection time of up to FAST milliseconds.
 TARGET, FAST = 1.0, 600
+# The seconds for which the routers are pinged. They include the announcements that follow a failover.
+OBSERVATION = 26
 
 
 def bfd_sessions(column: str) -> str:
@@ -49,6 +53,40 @@ def failover() -> float:
     return max(_actual_gap(loss, target) for target in loss.gap)
 
 
+def failover_of_all_routers() -> float:
+    """Freeze the active gateway's ovs-vswitchd, and return the longest gap of any router that the outside pings ten times a second."""
+    settle()
+    time.sleep(OBSERVATION)
+    ports = rows("ovn-nbctl", "logical_router_port", "networks")
+    addresses = [address for port in ports for address in re.findall(r"198\.18\.1\.\d+", port["networks"])]
+    pings = " ".join(f"ping -nD -i 0.1 -w {OBSERVATION} {address} > /run/router-{address} &" for address in addresses)
+    host("outside").check_output("ip neighbor flush dev eth1; systemd-run --quiet --collect --unit=routers sh -c %s", f"{pings} wait")
+    time.sleep(3)
+    try:
+        host("host2").check_output("systemctl kill --signal=STOP ovs-vswitchd")
+        frozen = time.time()
+        assert comes_true(lambda: host("outside").run("systemctl is-active routers").rc, 2 * OBSERVATION)
+    finally:
+        host("host2").check_output("systemctl kill --signal=CONT ovs-vswitchd")
+    gaps = []
+    for address in addresses:
+        replies = re.findall(r"\[([\d.]+)\] \d+ bytes from", host("outside").check_output(f"cat /run/router-{address}"))
+        times = [float(each) for each in replies]
+        assert times and times[0] < frozen < times[-1] - OBSERVATION / 2, f"{address} did not answer before and after the failover"
+        gaps += [later - earlier for earlier, later in pairwise(times)]
+    return round(max(gaps), 2)
+
+
+def with_networks(count: int) -> str:
+    """Return extra variables with further networks that have the same gateways as the scenario's."""
+    (first,) = variables(PROJECT / "molecule/carrier/inventory")["ovn_networks"]
+    others = [
+        {**first, "name": f"net{number}", "ipv4_address": f"10.10.{number}.1/24", "ipv6_address": f"fd42:10:{number}::1/64"}
+        for number in range(2, count + 1)
+    ]
+    return json.dumps({"ovn_networks": [first, *others]})
+
+
 def _actual_gap(loss: Loss, target: str) -> float:
     """Scale a gap to the rate that ping achieved, which is lower than requested on a busy machine."""
     (elapsed,) = re.findall(r"time (\d+)ms", host("host1").check_output(f"cat /run/ping-{target}"))
@@ -75,14 +113,16 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--times", type=int, nargs="+", default=[3000, FAST], help="detection times in milliseconds")
     parser.add_argument("--trials", type=int, default=5, help="failovers for each detection time")
+    parser.add_argument("--networks", type=int, default=1, help="with more than one, measure inbound pings to all their routers")
     parser.add_argument("--load-seconds", type=int, default=600, help="duration of the load test; 0 skips it")
     parser.add_argument(
         "--load-workers", type=int, default=os.cpu_count(), help="busy processes on each host; 0 uses only the existing load"
     )
     options, missed = parser.parse_args(), False
     for milliseconds in options.times:
-        play("site.yml", "--tags=networks", "-e", f"ovn_gateway_detection_time={milliseconds}")
-        gaps = sorted(failover() for _trial in range(options.trials))
+        play("site.yml", "--tags=networks", "-e", f"ovn_gateway_detection_time={milliseconds}", "-e", with_networks(options.networks))
+        measure = failover if options.networks == 1 else failover_of_all_routers
+        gaps = sorted(measure() for _trial in range(options.trials))
         print(f"{milliseconds} ms: gaps of {gaps} s, at a load average of {os.getloadavg()[0]:.1f}", flush=True)
         if milliseconds <= FAST and any(gap > TARGET for gap in gaps):
             print(f"The target of {TARGET} s was missed.")

@@ -23,7 +23,7 @@ def play(name, *options, succeeds=True):
 
 
 def gateway():
-    (port,) = rows("ovn-sbctl", "port_binding", "chassis", where="type=chassisredirect")
+    (port,) = rows("ovn-sbctl", "port_binding", "chassis", where="logical_port=cr-overlay-net1-lr-lrp-ext")
     return {row["_uuid"]: row["name"] for row in rows("ovn-sbctl", "chassis", "_uuid", "name")}.get(port["chassis"])
 
 

@@ -26,6 +26,7 @@ from testinfra.host import Host
 
 PROJECT = Path(__file__).parents[3]
 INVENTORY = PROJECT / "molecule" / "inventory"
+PLAYBOOKS = Path(os.environ.get("LAB_PLAYBOOKS", PROJECT / "playbooks"))
 CHASSIS = ("host1", "host2", "host3")
 PROGRAMS = "/usr/local/lib/lab-programs"
 LAB = os.environ.get("LAB_NAME", "ovnlab")
@@ -188,7 +189,7 @@ def assert_no_warning(output: str) -> None:
 
 
 def _command(name: str, *options: str) -> list[str]:
-    return ["ansible-playbook", "--inventory", str(INVENTORY), "-v", *options, str(PROJECT / "playbooks" / name)]
+    return ["ansible-playbook", "--inventory", str(INVENTORY), "-v", *options, str(PLAYBOOKS / name)]
 
 
 def break_off(words: str, name: str, *options: str) -> None:
