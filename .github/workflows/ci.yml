@@ -97,7 +97,7 @@ jobs:
           if apt-cache show "$package" >/dev/null 2>&1; then sudo apt-get install --yes "$package"; fi
 
       - name: Test the quick start
-        run: tests/tools/quick-start --local ovn_docker_firewall=true
+        run: tests/tools/quick-start --local
 
       - name: Print the logs of OVN and Open vSwitch
         if: failure()

@@ -129,7 +129,7 @@ checks:
       description: The return values of the check. C(failed) and C(msg) describe an error, and C(skipped) marks a check that did not run.
       type: dict
 firewall:
-  description: Whether ufw or firewalld may be active.
+  description: Whether ufw, firewalld or a service that loads nftables or iptables rules may be active.
   returned: success
   type: bool
   version_added: 0.3.0

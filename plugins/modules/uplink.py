@@ -139,11 +139,14 @@ options:
     default: false
   docker_firewall:
     description:
-      - Whether to append iptables rules that accept the forwarded traffic of O(managed_bridge), now and whenever Docker starts.
+      - Whether to append iptables rules that accept the forwarded traffic of O(managed_bridge), now and whenever Docker starts. The
+        unpublished ports of containers stay closed.
       - If O(parent) is an existing Linux bridge, the rules accept the packets that enter and leave through that bridge. Other parents need none.
+      - By default, the rules are added if Docker's policy drops all of this traffic, or if a new managed bridge finds Docker installed and
+        nothing dropped yet. They are not added if ufw runs, or if one of your own rules can accept some of the traffic. Once added, they
+        stay until you set V(false).
       - OVN's port on a managed Linux bridge also gets C(tc) filters, so that instances reach published ports although Docker enables C(br_netfilter).
     type: bool
-    default: false
     version_added: 0.3.0
   bgp_peer_addresses:
     description:

@@ -8,7 +8,6 @@ all:
     ovn_gateways: {hosts: {host1: {}}}
   vars:
     ansible_become: true
-    ovn_docker_firewall: true         # let ovnbr0 pass Docker's firewall
     ovn_uplinks:
       - {name: ovnbr0, type: bridge, managed: true, ipv4_address: 10.173.0.1/24, ipv4_nat: true,
          ipv4_ovn_ranges: [10.173.0.100-10.173.0.199]}

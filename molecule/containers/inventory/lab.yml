@@ -10,7 +10,7 @@ lab:
   children:
     runtimes:
       vars:
-        lab_packages: [busybox-static, dnsmasq-base, docker-cli, docker-compose, docker.io, iptables, nftables, podman, runc]
+        lab_packages: [busybox-static, dnsmasq-base, docker-cli, docker-compose, docker.io, iptables, nftables, podman, runc, ufw]
       hosts:
         host1: {ansible_host: 198.18.0.11}
         host2: {ansible_host: 198.18.0.12}

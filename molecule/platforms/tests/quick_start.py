@@ -81,12 +81,12 @@ class QuickStart:
         return fetched and underlay(self.name) in host("outside").check_output("tail -n 1 /var/log/lab-web.log")
 
     def deploy(self) -> list[str]:
-        """Run site, verify that the firewall commands that it prints are both necessary and sufficient, and return them."""
-        commands = printed_commands(self.play("site"))
-        assert self.c1.address("inet") == "10.173.1.2" and commands and not self.reaches_the_outside()
-        self.sh(" && ".join(commands))
+        """Run site, verify that it is refused until the firewall commands that it prints have run, and return them."""
+        (command,) = set(re.findall(r"run: `([^`]+)`", self.rejected()))
+        self.sh(command)
+        assert not printed_commands(self.play("site")) and self.c1.address("inet") == "10.173.1.2"
         assert comes_true(self.reaches_the_outside, 60)
-        return commands
+        return [command]
 
     def assert_settled(self) -> None:
         assert comes_true(self.reaches_the_outside, 120)

@@ -307,7 +307,7 @@ def test_pruning_one_bridge_keeps_the_other() -> None:
 def firewall_remedies() -> list[str]:
     """Return the commands that the warnings recommend, including those for inbound connections to a routed prefix."""
     bridge = {**UPLINK, "ipv4_routes": ["10.173.2.0/24"]}
-    arguments = {"name": "ovnbr0", "parent": "ovnbr0", "datapath_type": "netdev", "managed_bridge": bridge}
+    arguments = {"name": "ovnbr0", "parent": "ovnbr0", "datapath_type": "netdev", "managed_bridge": bridge, "docker_firewall": False}
     done = run_playbook_command(
         ["ansible", "host1", "-i", str(INVENTORY), "--check", "-m", "overlay.ovn.uplink", "-a", json.dumps(arguments)]
     )
@@ -415,6 +415,9 @@ def test_first_gateway_needs_no_tunnel_test() -> None:
 @LONG
 def test_second_host_names_the_ports_that_ufw_blocks() -> None:
     sh("ufw --force enable && ufw route allow in on ovnbr0 && ufw allow in on ovnbr0")
+    # Only the kernel datapath depends on the host's firewall for its tunnels.
+    refused = run("site", *TWO_HOSTS, fails=True, ovn_bridge_datapath_type="system")
+    assert re.search(r"run: `ufw [^`]+ 6081`", refused.text) and not any(refused.changed.values())
     failure, _title, summary = run("site", *TWO_HOSTS, fails=True).text.partition("Show the summary of changes")
     database, tunnel = (
         f"ufw allow proto {protocol} from 198.18.0.12 to any port {port}" for protocol, port in (("tcp", 6642), ("udp", 6081))

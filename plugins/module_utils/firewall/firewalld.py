@@ -50,10 +50,10 @@ class Zone:
         return ports
 
 
-def query(option: str) -> str:
+def query(*options: str) -> str:
     """Return the output of firewall-cmd, or an empty string if firewalld is stopped. Raise CommandError if it does not answer."""
     try:
-        return run("firewall-cmd", option, timeout=PROBE_TIMEOUT) if RUN_DIRECTORY.is_dir() else ""
+        return run("firewall-cmd", *options, timeout=PROBE_TIMEOUT) if RUN_DIRECTORY.is_dir() else ""
     except CommandError as exc:
         if isinstance(exc, CommandNotFound) or "not running" in exc.output:
             return ""
@@ -81,6 +81,20 @@ def deciding_zones(zones: list[Zone], local: Mapping[str, str]) -> dict[str, Zon
         )[0]
         for source, address in local.items()
     }
+
+
+def has_only_zones() -> bool:
+    """Return whether firewalld has no direct rule or policy of the administrator, which could accept what the zones block."""
+    policies = {line.split()[0] for line in query("--list-all-policies").splitlines() if "active)" in line}
+    stock = {"allow-host-ipv6", "docker-forwarding"}
+    return all(name in stock or name.startswith("libvirt-") for name in policies) and not query("--direct", "--get-all-rules").strip()
+
+
+def closes_for_new_interfaces(zones: list[Zone], port: str) -> bool:
+    """Return whether no source can reach a port through an interface without a zone."""
+    default = query("--get-default-zone").strip()
+    candidates = [zone for zone in zones if zone.name == default or zone.values("sources")]
+    return all(zone.blocked(ANY_CLIENT, [port], query) for zone in candidates) and has_only_zones()
 
 
 def unchecked_warning(traffic: str, error: CommandError) -> str:

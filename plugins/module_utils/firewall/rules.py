@@ -15,6 +15,8 @@ from fnmatch import fnmatchcase
 from ..system.commands import command_output
 
 IPTABLES = {4: "iptables", 6: "ip6tables"}
+# This chain drops all packets for Docker's bridges. Docker 29 no longer has it.
+DOCKER_ISOLATION = "DOCKER-ISOLATION-STAGE-2"
 # The nftables names of iptables options. Options without a name do not restrict a rule.
 IPTABLES_KEYS = {
     "-i": "iifname",
@@ -66,6 +68,10 @@ class Table:
     @property
     def is_ufw(self) -> bool:
         return bool({"ufw-before-input", "ufw6-before-input"} & self.rules.keys())
+
+    @property
+    def is_docker(self) -> bool:
+        return "DOCKER-USER" in self.policies
 
     def drops(self, chain: str, packet: Packet) -> bool:
         verdicts = set(self._verdicts(chain, packet))

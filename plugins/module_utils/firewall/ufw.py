@@ -10,7 +10,7 @@ from collections.abc import Collection, Mapping
 
 from ..system.commands import command_output
 from .ports import blocked_warning, ufw_command
-from .rules import Table, read_iptables
+from .rules import Packet, Table, read_iptables
 
 
 def ufw_warnings(ports: Mapping[str, Collection[str]]) -> list[str]:
@@ -29,8 +29,11 @@ def _version(address: str) -> int:
 def _blocked(table: Table, source: str, ports: Collection[str]) -> list[str]:
     if not table.is_ufw:
         return []
+    return [port for port, packet in incoming_packets(source, ports).items() if table.drops("INPUT", packet)]
+
+
+def incoming_packets(source: str, ports: Collection[str]) -> dict[str, Packet]:
+    """Return the first packet that a source sends to each port of this host."""
     route = (json.loads(command_output("ip", "-json", "route", "get", source) or "[]") or [{}])[0]
     packet = {"state": "new", "saddr": source, "iifname": route.get("dev", ""), "daddr": route.get("prefsrc", "")}
-    return [
-        port for port in ports if table.drops("INPUT", {**packet, "dport": port.rpartition("/")[0], "l4proto": port.rpartition("/")[2]})
-    ]
+    return {port: {**packet, "dport": port.rpartition("/")[0], "l4proto": port.rpartition("/")[2]} for port in ports}

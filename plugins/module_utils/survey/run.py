@@ -16,6 +16,9 @@ from .registry import LOADERS
 OPTIONAL_ROLES_FILE = Path("/etc/overlay-ovn/optional-roles")
 FIREWALLD_DIRECTORY = Path("/run/firewalld")
 UFW_FILES = (Path("/etc/ufw/ufw.conf"), Path("/var/snap/ufw/current/etc/ufw/ufw.conf"))
+UNITS = Path("/etc/systemd/system")
+# The services that load plain nftables or iptables rules.
+RULE_LOADERS = ("nftables", "netfilter-persistent", "iptables")
 
 ARGUMENTS = {
     "checks": {
@@ -48,7 +51,8 @@ def run_survey(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
         own_warnings = [] if params.get("keep_going") else result.pop("warnings", [])
         warnings += own_warnings if converged else []
         reports.append({"type": check["type"], "stage": check["stage"], "item": check["item"], "converged": converged, "result": result})
-    firewall = FIREWALLD_DIRECTORY.exists() or any(map(_may_enable_ufw, UFW_FILES))
+    loads_rules = any(any(UNITS.glob(f"*.wants/{name}.service")) for name in RULE_LOADERS)
+    firewall = loads_rules or FIREWALLD_DIRECTORY.exists() or any(map(_may_enable_ufw, UFW_FILES))
     return {"changed": False, "checks": reports, "optional_roles": _optional_roles(), "firewall": firewall, "warnings": warnings}
 
 

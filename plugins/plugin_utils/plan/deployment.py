@@ -88,6 +88,12 @@ def record(site: Site, result: Result) -> None:
         run_state.save(TUNNEL_ADDRESS.of(site.host.name), result["tunnel_address"])
 
 
+def is_new_chassis(site: Site, host: str) -> bool:
+    """Return whether a host has reported that its Open vSwitch is not configured for OVN."""
+    report = run_state.load(REPORT.of(site.hosts.site_id, host))
+    return report is not None and not report["chassis"]
+
+
 def has_abandoned_pause(site: Site) -> bool:
     """Return whether all central hosts report that MAC aging is paused without an unfinished upgrade."""
     reports = [run_state.load(REPORT.of(site.hosts.site_id, host), {}) for host in site.hosts.central]

@@ -10,18 +10,25 @@ from typing import Any
 
 from ansible.vars.clean import namespace_facts
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import first_few
+from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ports import TUNNEL_PORTS
+
 from ..contract.step import Context, Result, StepResult
-from ..inventory.addresses import connection_address
+from ..inventory.addresses import connection_address, tunnel_addresses
+from ..inventory.lists import names
 from ..runtime import run_state
 from ..runtime.survey import checks
 from ..summary import journal
 from . import deployment
 from .detection import require_root
 from .facts import address_facts
+from .firewalls import refusal
 from .packages import read_releases
 
 UNPRIVILEGED: run_state.Log[str] = run_state.Log("run/unprivileged")
 PORTS: run_state.Key[dict[str, list[str]]] = run_state.Key("run/ports")
+# The hosts that this run makes chassis.
+NEW_CHASSIS: run_state.Key[list[str]] = run_state.Key("run/new-chassis")
 
 
 def gather(context: Context) -> StepResult:
@@ -63,10 +70,29 @@ def _addresses(context: Context) -> Result:
     return {} if context.site.variables.flag("ovn_gather_network_facts", True) else address_facts(context)
 
 
-def check_ports(context: Context) -> None:
-    """Warn about OVN ports that ufw or firewalld blocks."""
-    if ports := run_state.load(PORTS.of(context.site.host.name)):
-        for warning in context.module("survey", {"checks": checks([{"ports": ports}], "firewall")})["checks"][0]["result"].get(
-            "firewalls", ()
-        ):
-            journal.notice(warning)
+class PortCheck(StepResult):
+    refusal: str
+
+
+def check_ports(context: Context) -> PortCheck:
+    """Warn about OVN ports that ufw or firewalld blocks, or return the `refusal` of a tunnel from or to a new chassis."""
+    site = context.site
+    if not (ports := run_state.load(PORTS.of(site.host.name))):
+        return {"refusal": ""}
+    tunnels = _new_tunnels(context, ports)
+    result = context.module("survey", {"checks": checks([{"ports": ports, "tunnels": tunnels}], "firewall")})["checks"][0]["result"]
+    error = refusal(site, result.get("blocking", ()), f"a new tunnel from {first_few(list(tunnels))}")
+    for warning in () if error else result.get("firewalls", ()):
+        journal.notice(warning)
+    return {"refusal": error}
+
+
+def _new_tunnels(context: Context, ports: Mapping[str, list[str]]) -> dict[str, list[str]]:
+    """Return the tunnel ports by source. The userspace datapath receives its tunnels before the host's firewall does."""
+    site, new = context.site, run_state.load(NEW_CHASSIS, [])
+    if site.host.datapath_type == "netdev":
+        return {}
+    new_sources = {address for host in new for address in names(tunnel_addresses(host, site.hostvars[host]))}
+    sources = [source for source in ports if site.host.name in new or source in new_sources]
+    tunnels = {source: [port for port in ports[source] if port in TUNNEL_PORTS.values()] for source in sources}
+    return {source: own for source, own in tunnels.items() if own}

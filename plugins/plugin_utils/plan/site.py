@@ -48,7 +48,7 @@ from . import (
 from .batches import batch_sizes
 from .control_plane import ControlPlane, has_no_databases
 from .detection import transport_faults
-from .hosts import PORTS
+from .hosts import NEW_CHASSIS, PORTS
 from .networks import Validation, save_deletions
 from .nics import require_registered
 from .provider_networks import require_uplinks_kept
@@ -425,6 +425,7 @@ def create(context: Context) -> StepResult:
         approval.enforce(context, planner.identity(), [*context.lines, *ControlPlane.load().pending, f"Networks: {networks}"])
     for host, ports in planner.ports.items():
         run_state.save(PORTS.of(host), ports)
+    run_state.save(NEW_CHASSIS, [host for host in planner.work["chassis"] if deployment.is_new_chassis(site, host)])
     plan = planner.plan()
     role_arguments.check_planned_roles(site, plan)
     plan.save()

@@ -16,17 +16,22 @@ from ..settings.uplinks import Uplinks
 from ..settings.work import Work
 from ..summary import journal
 from .chassis import needs_new_bridge
+from .firewalls import refusal
 
 # By host: the uplinks that the uplink role was given. The host lacks those that the role did not attach.
 EXAMINED_UPLINKS: run_state.Key[list[str]] = run_state.Key("run/uplinks.examined")
 
 
 def validate(context: Context) -> None:
-    """Reject managed bridges that conflict with the host or with each other. This works without Open vSwitch."""
+    """Reject managed bridges that conflict with the host, its firewall or each other. This works without Open vSwitch."""
     if not context.site.run.removing and (managed := Uplinks(context.site).managed):
         result = context.module("survey", {"checks": checks([{"uplinks": managed}], "managed_bridges")})["checks"][0]["result"]
         if result.get("failed"):
             raise PlanError(f"ovn_uplinks: {result['msg']}")
+        blocking = result.get("blocking", ())
+        bridges = ", ".join(sorted({each["bridge"] for each in blocking}))
+        if error := refusal(context.site, blocking, f"the new managed bridge {bridges}"):
+            raise PlanError(error)
         for warning in result.get("firewalls", ()):
             journal.notice(warning)
 

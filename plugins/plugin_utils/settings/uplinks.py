@@ -26,8 +26,8 @@ class Uplinks(RoleSettings):
     def wanted(self) -> list[dict[str, Any]]:
         uplinks = host_uplinks(self.site.resources.uplinks, self.site.host.uplink_parents, self.site.run.removing)
         for uplink in uplinks:
-            if self.variables.flag("ovn_docker_firewall"):
-                uplink["docker_firewall"] = True
+            if self.variables.is_set("ovn_docker_firewall"):
+                uplink["docker_firewall"] = self.variables.flag("ovn_docker_firewall")
         return uplinks
 
     @cached_property

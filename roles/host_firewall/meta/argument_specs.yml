@@ -26,8 +26,9 @@ argument_specs:
       ovn_host_firewall:
         description:
           - Whether the C(site) playbook adds the rules. V(false) deletes them. If you only remove the variable, they stay.
+          - Unless this is V(false), C(site) refuses a new managed bridge or chassis whose traffic a firewall would certainly drop. V(true)
+            lifts that for ufw and firewalld.
         type: bool
-        default: false
       ovn_state:
         description:
           - With V(absent), the role deletes the rules that it added.

@@ -5,4 +5,4 @@
 
 # The variables below stay undefined, so that the defaults of a wrapper role apply. Effective defaults:
 # ovn_uplink_parents: {}
-# ovn_docker_firewall: false
+# ovn_docker_firewall: depends on the host's firewall

@@ -373,9 +373,8 @@ argument_specs:
       ovn_docker_firewall:
         description:
           - Whether to let the traffic of managed bridges, and of uplinks on other Linux bridges, pass Docker's firewall.
-            See O(overlay.ovn.uplink#module:docker_firewall).
+            By default, they pass unless you filter their traffic yourself. See O(overlay.ovn.uplink#module:docker_firewall).
         type: bool
-        default: false
         version_added: 0.3.0
       ovn_uplink_parents:
         description:

@@ -15,7 +15,6 @@ all:
         host1:
           ansible_host: 198.18.255.11
           ovn_encap_ip: 198.18.0.11
-          ovn_docker_firewall: true
           ovn_uplink_parents: {OFFICE: none}
         host2:
           ansible_host: 198.18.255.12

@@ -42,7 +42,6 @@ MANAGED = {
     "ipv6_nat": False,
 }
 VARIABLES = {
-    "ovn_docker_firewall": True,
     "ovn_uplinks": [MANAGED, *LAN["ovn_uplinks"]],
     "ovn_networks": [{**LAN["ovn_networks"][0], "ipv4_address": "10.173.1.1/24", "ipv4_nat": True}],
     "ovn_instances": [{"name": "web", "host": "host1", "nics": [{"network": "office", "netns": "web", "configure_netns": True}]}],

@@ -140,7 +140,7 @@ features:
     when: >-
       The host's firewall drops the outbound traffic or DNS queries of a managed bridge. The finding is a warning for firewalld, for inbound
       connections, and if a rule might accept some of the traffic.
-    remedy: Run the commands in the finding, or set ovn_docker_firewall or ovn_host_firewall and run the overlay.ovn.site playbook.
+    remedy: Run the commands in the finding, or the overlay.ovn.site playbook. For ufw and firewalld, it needs ovn_host_firewall.
   bridge-drift:
     when: >-
       A managed bridge is down, or has lost its NAT rules, IP forwarding or DNS service. Other differences from the inventory are warnings.

@@ -30,10 +30,10 @@ def test_firewall_on_the_bridge(host):
     host.card("eth1")
     own = sh("""ip link add br0 up type bridge; ip link set eth1 master br0; sysctl -qw net.bridge.bridge-nf-call-iptables=1
         iptables -N DOCKER-USER; iptables -A FORWARD -i docker0 -j ACCEPT; iptables -P FORWARD DROP; iptables -S""")
-    assert "ovn_docker_firewall" in str(host.run("uplink", **NATIVE)["warnings"])
+    assert "ovn_docker_firewall" in str(host.run("uplink", **NATIVE, docker_firewall=False)["warnings"])
     assert [each["certain"] for each in health()["firewalls"]] == [True]
-    assert not host.four_steps("uplink", **NATIVE, docker_firewall=True)["warnings"] and not health()["firewalls"]
-    host.run("uplink", **NATIVE)
+    assert not host.four_steps("uplink", **NATIVE)["warnings"] and not health()["firewalls"]
+    host.run("uplink", **NATIVE, docker_firewall=False)
     assert sh("iptables -S") == own and not list(host.folder.rglob("docker.service.d"))
     sh("iptables -A FORWARD -s 198.18.0.0/24 -j ACCEPT")
     assert [each["certain"] for each in health()["firewalls"]] == [False]

@@ -62,6 +62,15 @@ def test_firewalld_is_opened_only_for_other_hosts(firewall_cmd, trusted, source,
 
 
 @pytest.mark.parametrize(
+    ("trusted", "policies", "is_closed"),
+    [("sources:", "allow-host-ipv6 (active)", True), ("sources:", "own (active)", False), ("sources: 10.9.0.0/24", "", False)],
+)
+def test_firewalld_certainly_blocks_a_new_bridge_only_by_its_zones(firewall_cmd, trusted, policies, is_closed):
+    firewall_cmd(f"case $1 in --list-all-policies) echo '{policies}';; --get-default-zone) echo public;; esac")
+    assert firewalld.closes_for_new_interfaces(firewalld.parse_zones(f"{ZONES}  {trusted}"), "53/udp") == is_closed
+
+
+@pytest.mark.parametrize(
     ("code", "timeout", "warnings"),
     [
         ("exec sleep 60", 0.1, 1),

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 import socket
 from typing import Any
 
@@ -15,6 +16,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ufw import uf
 from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge import forwarding as forwarding_module
 from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge.dnsmasq import dnsmasq_steps
 from ansible_collections.overlay.ovn.plugins.module_utils.host.bridge.spec import Names
+from ansible_collections.overlay.ovn.plugins.module_utils.survey.firewall import run_firewall
 from ansible_collections.overlay.ovn.plugins.module_utils.system.units import UnitState
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.host.managed_bridge import run_check
 
@@ -22,6 +24,7 @@ from ...support.host_system import forwarding, sh, start
 from .conftest import Host, Namespaces, ip, reaches
 
 pytestmark = pytest.mark.once
+NFT_INPUT = "nft 'table inet host { chain in { type filter hook input priority 0; policy drop;"
 
 
 def uplink(number: int = 0, **options: Any) -> dict[str, Any]:
@@ -102,7 +105,7 @@ def test_forwarding_is_enabled_after_docker_at_boot(server: Host, monkeypatch: p
     monkeypatch.setattr(forwarding_module, "unit_state", lambda unit: UnitState("active", "enabled"))
     for expected in (docker_came_first, False):
         result = server.run("uplink", **uplink())
-        assert result["changed"] == ("DOCKER-USER" in str(result["warnings"])) == expected
+        assert result["changed"] == expected and ("-i br0 -m comment" in sh("iptables -S")) == docker_came_first
     files = [path.read_text() for pattern in ("etc/sysctl.d/*", "units/*.service") for path in server.folder.glob(pattern)]
     assert {"docker.service" in text for text in files if "all/forwarding" in text} == {docker_came_first}
     server.run("uplink", name="UP0", state="absent")
@@ -191,7 +194,7 @@ def test_dns_server_on_all_addresses_is_a_conflict() -> None:
 @pytest.mark.parametrize(
     "firewall",
     [
-        "iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -A FORWARD -i docker0 ! -o docker0 -j ACCEPT; iptables -P FORWARD DROP",
+        "iptables -A FORWARD -i lo -j ACCEPT; iptables -P FORWARD DROP",
         "nft 'table inet host { chain through { type filter hook forward priority 0; ct state vmap { established : accept }; reject; }; }'",
         "nft 'table ip filter { chain FORWARD { type filter hook forward priority 0; policy drop; ct state established,related accept; }; }'",
         "nft 'table ip host { chain FORWARD { type filter hook forward priority 0; policy drop; }; }'",
@@ -223,17 +226,81 @@ def test_a_remedy_keeps_a_table_readable_for_iptables(server: Host, table: str, 
     assert not server.run("uplink", check=True, **uplink())["warnings"]
 
 
+DOCKER = """iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -P FORWARD DROP
+    iptables -N DOCKER-ISOLATION-STAGE-2; iptables -A DOCKER-ISOLATION-STAGE-2 -o docker0 -j DROP"""
+
+
 def test_docker_firewall(server: Host) -> None:
-    own_rules = sh("iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER; iptables -P FORWARD DROP; iptables -S")
+    own_rules = sh(f"{DOCKER}; iptables -S")
     routed = uplink(ipv4_routes=["10.7.0.0/24"])
-    assert not server.four_steps("uplink", **routed, docker_firewall=True)["warnings"]
-    # Without the option, the check evaluates the rules that exist.
-    assert not server.run("uplink", check=True, **routed)["warnings"]
-    server.run("uplink", **routed)
+    assert not server.four_steps("uplink", **routed)["warnings"]
+    rules = sh("iptables -S FORWARD")
+    assert re.findall(r"-j (\S+)", rules) == ["DOCKER-USER", "DOCKER-ISOLATION-STAGE-2", *3 * ["ACCEPT"]]
+    # An earlier release had no jump.
+    sh("iptables -D FORWARD 2")
+    server.four_steps("uplink", **routed, docker_firewall=True)
+    assert sh("iptables -S FORWARD") == rules
+    # A later rule for other traffic does not cut the bridge off.
+    sh("iptables -A DOCKER-USER -s 198.18.7.7 -j ACCEPT")
+    assert not server.run("uplink", **routed)["changed"]
+    sh("iptables -F DOCKER-USER")
+    server.run("uplink", **routed, docker_firewall=False)
     assert sh("iptables -S") == own_rules and "ingress" not in sh("tc qdisc show")
-    server.run("uplink", **routed, docker_firewall=True)
+    server.run("uplink", **routed)
     server.run("uplink", name="UP0", state="absent")
     assert sh("iptables -S") == own_rules and not list(server.folder.rglob("docker.service.d"))
+
+
+@pytest.mark.parametrize(
+    "rule",
+    [
+        "iptables -N own; iptables -A DOCKER-USER -j own; iptables -A own -i br0 -p tcp --dport 443 -j ACCEPT",
+        "iptables -A DOCKER-USER -d 198.18.0.1 -j ACCEPT",
+        "iptables -A DOCKER-USER -s 10.9.0.100 -j ACCEPT",
+        "iptables -N ufw-before-input; iptables -A ufw-before-input -i lo -j ACCEPT",
+    ],
+)
+def test_docker_default_keeps_an_allow_list(server: Host, rule: str) -> None:
+    before = sh(f"{DOCKER}; {rule}; iptables -S")
+    server.run("uplink", **uplink())
+    assert sh("iptables -S") == before
+
+
+def blocking(**options: Any) -> list[dict[str, str]]:
+    return run_check({"uplinks": [{**uplink(), **options}]}, True)["blocking"]
+
+
+def test_only_a_new_bridge_is_blocked_and_not_by_docker(server: Host) -> None:
+    sh(DOCKER)
+    assert not blocking()
+    (found,) = blocking(docker_firewall=False)
+    sh(found["remedy"].rpartition("run: ")[2])
+    assert not blocking(docker_firewall=False)
+    assert sh("iptables -S DOCKER-USER 1").split()[-1] == "DOCKER-ISOLATION-STAGE-2"
+    sh("iptables -F DOCKER-USER")
+    server.run("uplink", **uplink(), docker_firewall=False)
+    assert not blocking(docker_firewall=False)
+
+
+@pytest.mark.usefixtures("server")
+@pytest.mark.parametrize(
+    ("firewall", "is_closed"),
+    [
+        ("iptables -P INPUT DROP; iptables -A INPUT -p tcp --dport 22 -j ACCEPT", True),
+        ("iptables -P INPUT DROP; iptables -A INPUT -m mark --mark 1 -j ACCEPT", False),
+        (f"{NFT_INPUT} iif lo accept; tcp dport 22 accept; ip protocol icmp accept; icmpv6 type echo-request accept; }}; }}'", True),
+        (f"{NFT_INPUT} udp dport 6000-7000 accept; }}; }}'", False),
+        (f"{NFT_INPUT} ip protocol udp accept; }}; }}'", False),
+    ],
+)
+def test_closed_tunnel_port(firewall: str, is_closed: bool) -> None:
+    options = dict.fromkeys(("ports", "tunnels"), {"198.18.0.1": ["6081/udp"]})
+    sh(firewall)
+    found = run_firewall(options, True)["blocking"]
+    assert len(found) == is_closed
+    for each in found:
+        sh(each["remedy"].rpartition("run: ")[2])
+    assert not run_firewall(options, True)["blocking"]
 
 
 def test_rules_for_other_traffic_cause_no_warning(server: Host) -> None:

@@ -20,9 +20,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ...firewall.rules import read_iptables
 from ...system.commands import command_output
-from ...system.units import unit_state
+from ...system.units import UnitState, unit_state
 from ..links.actions import SetSysctl, Step
 from ..links.boot import Unit, unit_steps
 from ..links.config_files import HEADER, etc, file_steps, read_record, record_steps
@@ -34,11 +33,6 @@ from .systemd import unit_removal_steps
 # Settings are named INTERFACE/KEY. This one overwrites the key forwarding of every interface, and for IPv4 also all/accept_redirects.
 SWITCH = "all/forwarding"
 DOCKER_UNITS, LATE_UNIT = ("docker.service", "snap.docker.dockerd.service"), "overlay-ovn-forwarding"
-DOCKER_WILL_DROP = (
-    "From the next reboot on, Docker can drop the forwarded traffic of managed bridges. To allow the traffic, set ovn_docker_firewall: true, "
-    "or run for each bridge after every reboot: "
-    "iptables -I DOCKER-USER -i BRIDGE -j ACCEPT && iptables -I DOCKER-USER -o BRIDGE -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT"
-)
 DOCKER_STARTS_LATE = (
     "Docker does not start at boot. When it starts after the managed bridge has enabled IP forwarding, it no longer sets the policy of the "
     "FORWARD chain to DROP. Enable docker.service, or restrict forwarding in the host's firewall."
@@ -110,7 +104,7 @@ def forwarding_steps(links: Links, uplink: str, versions: Collection[int]) -> tu
     record = read_record(path)
     enabling: list[Step] = []
     restoring: list[Step] = []
-    docker = [state for state in map(unit_state, DOCKER_UNITS if versions else ()) if state.file_state not in ("", "masked")]
+    docker = docker_units() if versions else []
     warnings = [DOCKER_STARTS_LATE for state in docker if state.active and not state.enabled]
     for version in (4, 6):
         kernel = Kernel(links, f"ipv{version}")
@@ -134,10 +128,19 @@ def forwarding_steps(links: Links, uplink: str, versions: Collection[int]) -> tu
                 restoring += kernel.steps({SWITCH: "0", **entry["original"]}, undo=_enabled(entry["original"]))
     late = [version for version in (4, 6) if record.get(f"ipv{version}", {}).get("after_docker")]
     persistence = [*_late_unit_steps(late), *file_steps(_sysctl_file(), _persistent(record), own_directory=False)]
-    if docker and 4 in late and persistence and read_iptables(4).policies.get("FORWARD") != "drop":
-        warnings.append(DOCKER_WILL_DROP)
     at_boot = list(_boot_actions([version for version in versions if version not in late]))
     return [*restoring, *record_steps(path, record), *persistence, *enabling], warnings, at_boot
+
+
+def docker_units() -> list[UnitState]:
+    """Return the state of each installed Docker service."""
+    return [state for state in map(unit_state, DOCKER_UNITS) if state.file_state not in ("", "masked")]
+
+
+def begins_to_wait_for_docker() -> bool:
+    """Return whether an installed Docker would now get to start before forwarding is enabled, and so could begin to drop packets."""
+    entry = read_record(_record_file()).get("ipv4", {})
+    return not (entry.get("after_docker") or entry.get("original"))
 
 
 def _late_unit_steps(versions: Collection[int]) -> list[Step]:

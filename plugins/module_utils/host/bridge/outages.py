@@ -11,7 +11,6 @@ from typing import NamedTuple
 
 from ...system.units import unit_state
 from ..links import boot
-from ..links.config_files import read_record
 from ..links.files import read_text
 from ..links.links import Links, read_sysctl
 from .firewall.drops import certain_drops
@@ -31,7 +30,7 @@ class Outage(NamedTuple):
 
 def outages(bridge: Bridge) -> Iterator[Outage]:
     """Yield nothing if the bridge has not been created yet."""
-    if read_record(bridge.names.file("json")).get("name") != bridge.name:
+    if bridge.is_new:
         return
     with Links() as links:
         link = links.get(bridge.name)

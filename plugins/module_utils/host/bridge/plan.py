@@ -32,7 +32,7 @@ from .firewall.docker import docker_steps
 from .firewall.isolation import inbound_rules, isolation_rules
 from .firewall.tables import nftables_steps, ruleset
 from .firewall.underlay import bridge_steps
-from .forwarding import DOCKER_WILL_DROP, former_routing, forwarding_steps
+from .forwarding import former_routing, forwarding_steps
 from .spec import Bridge, Names
 from .systemd import unit_removal_steps
 
@@ -97,7 +97,6 @@ def plan_bridge(links: Links, bridge: Bridge, userspace: bool, postpones_update:
     current = read_ip_config(links, link, with_routes=bool(applied.routes or desired.routes)) if link else IpConfig()
     addresses = ip_steps(bridge.name, None, current=current, applied=applied, desired=desired)
     forwarding, warnings, at_boot = forwarding_steps(links, names.uplink, bridge.routed_versions)
-    warnings = [each for each in warnings if each != DOCKER_WILL_DROP or not bridge.docker_firewall]
     steps = [
         *(_repair_steps(bridge, link) if link else [_creation_step(bridge, setup)]),
         *addresses,

@@ -12,7 +12,7 @@ from ...firewall.nftables import OwnTable
 from ...network.base.addresses import Address
 from ...network.state.managed_bridge import ManagedBridge
 from ...network.state.uplink import Uplink
-from ..links.config_files import etc
+from ..links.config_files import etc, read_record
 from ..links.ip_config import IpConfig, Route
 from ..links.names import uplink_bridge
 
@@ -44,13 +44,21 @@ class Names:
 
 
 @dataclass(frozen=True)
+class DockerRules:
+    """The IP versions whose traffic passes Docker's firewall, and whether the unpublished ports of containers are kept closed."""
+
+    versions: tuple[int, ...] = ()
+    isolates: bool = False
+
+
+@dataclass(frozen=True)
 class Bridge:
     """A managed bridge and its uplink."""
 
     uplink: Uplink
     settings: ManagedBridge
-    docker_firewall: bool = False
     bgp_peers: tuple[Address, ...] = ()
+    docker: DockerRules = DockerRules()
 
     @property
     def name(self) -> str:
@@ -59,6 +67,10 @@ class Bridge:
     @property
     def names(self) -> Names:
         return Names(self.uplink.name)
+
+    @property
+    def is_new(self) -> bool:
+        return read_record(self.names.file("json")).get("name") != self.name
 
     @property
     def ip_config(self) -> IpConfig:

@@ -22,7 +22,7 @@ from .rows import WiringPlan
 from .spec import Uplink
 
 PROTOCOLS = ("ip", "ipv6")
-REMEDY = "ovn_docker_firewall needs the program tc, and the kernel modules sch_ingress, cls_u32 and act_mirred."
+REMEDY = "Install the program tc and the kernel modules sch_ingress, cls_u32 and act_mirred, or set ovn_docker_firewall: false."
 
 
 def with_hairpin(links: Links, uplink: Uplink, bridge: Link, plan: WiringPlan) -> WiringPlan:

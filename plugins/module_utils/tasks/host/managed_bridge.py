@@ -12,7 +12,8 @@ from typing import Any
 
 from ...errors import Fault, InvalidInput, Refused, sure
 from ...host.bridge.conflicts import host_conflicts, mutual_conflicts, name_in_use, route_conflicts
-from ...host.bridge.firewall.drops import firewall_warnings
+from ...host.bridge.firewall.docker import choose_rules
+from ...host.bridge.firewall.drops import expected_drops
 from ...host.bridge.forwarding import advertisement_warnings
 from ...host.bridge.outages import outages
 from ...host.bridge.plan import BridgePlan, expected_link, ovs_rows, plan_bridge
@@ -50,7 +51,11 @@ def read_bridge(params: Mapping[str, Any]) -> Bridge:
     )
     if reading.faults:
         raise InvalidInput(reading.faults)
-    return Bridge(uplink, sure(uplink.bridge), bool(params.get("docker_firewall")), peers)
+    return Bridge(uplink, sure(uplink.bridge), peers)
+
+
+def _with_docker(bridge: Bridge, params: Mapping[str, Any]) -> Bridge:
+    return replace(bridge, docker=choose_rules(bridge, params.get("docker_firewall")))
 
 
 def plan_managed(
@@ -72,12 +77,14 @@ def plan_managed(
         raise InvalidInput(errors)
     if not check_mode:
         _require_programs(bridge)
+    bridge = _with_docker(bridge, params)
     plan = plan_bridge(links, bridge, userspace=uplink.datapath_type == "netdev", postpones_update=is_recovery)
-    plan.warnings += warnings + firewall_warnings(bridge) + (advertisement_warnings() if 6 in bridge.routed_versions else [])
+    plan.warnings += warnings + expected_drops(bridge)[1] + (advertisement_warnings() if 6 in bridge.routed_versions else [])
     if bridge.settings.is_ovs:
         return UplinkParent(OVS, bridge.name, None), WiringPlan(bridge.name, rows=ovs_rows(bridge, uplink.datapath_type)), plan
     parent = UplinkParent(NATIVE, bridge.name, expected_link(links, bridge), managed=True)
-    uplink = replace(uplink, mtu=bridge.settings.mtu, port_hwaddr=bridge.settings.hwaddr if bridge.docker_firewall else None)
+    hairpin = params.get("docker_firewall") or bridge.docker.versions and find_program("tc")
+    uplink = replace(uplink, mtu=bridge.settings.mtu, port_hwaddr=bridge.settings.hwaddr if hairpin else None)
     return parent, with_hairpin(links, uplink, sure(parent.link), native_wire(links, uplink, parent, wiring)), plan
 
 
@@ -94,12 +101,22 @@ def run_check(params: dict[str, Any], _check_mode: bool) -> dict[str, Any]:
     """Return the warnings about the host, or raise InvalidInput if the host cannot have these bridges.
 
     Each item of `uplinks` has parameters of the uplink module. With `outages`, also return those of each uplink, and ignore conflicts with
-    the host, which would hide them.
+    the host, which would hide them. `blocking` has the drops of each firewall that would certainly block a new bridge.
     """
     valid = read_bridges(params["uplinks"], lambda bridge: [] if params.get("outages") else host_conflicts(bridge)[0])
+    valid = [_with_docker(bridge, uplink) for bridge, uplink in zip(valid, params["uplinks"])]
+    firewalls, blocking = [], []
+    for bridge in valid:
+        drops, warnings = expected_drops(bridge)
+        firewalls += warnings
+        certain = {each.firewall for each in drops if each.certain and bridge.is_new}
+        blocking += [
+            {"firewall": each.firewall, "remedy": each.remedy, "bridge": bridge.name} for each in drops if each.firewall in certain
+        ]
     return {
         "changed": False,
-        "firewalls": [warning for bridge in valid for warning in firewall_warnings(bridge)],
+        "firewalls": firewalls,
+        "blocking": blocking,
         "advertisements": advertisement_warnings(),
         "routes": {bridge.uplink.name: list(route_conflicts(bridge)) for bridge in valid if params.get("outages")},
         "outages": {bridge.uplink.name: [each._asdict() for each in outages(bridge)] for bridge in valid if params.get("outages")},

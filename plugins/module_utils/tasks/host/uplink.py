@@ -11,7 +11,7 @@ from functools import partial
 from ...arguments import OPEN_VSWITCH, STATE, merge
 from ...errors import InvalidInput
 from ...host.bridge.firewall.br_netfilter import blockages
-from ...host.bridge.firewall.docker import bridged_docker_steps
+from ...host.bridge.firewall.docker import bridged_docker_steps, bridged_versions
 from ...host.bridge.plan import plan_removal
 from ...host.links.boot import unit_steps
 from ...host.links.links import Link, Links
@@ -43,7 +43,7 @@ ARGUMENTS = merge(
         "bridge": {"type": "str"},
         "datapath_type": {"type": "str", "choices": list(DATAPATHS)},
         "managed_bridge": {"type": "dict"},
-        "docker_firewall": {"type": "bool", "default": False},
+        "docker_firewall": {"type": "bool"},
         "bgp_peer_addresses": {"type": "list", "elements": "str"},
         "migrate_address": {"type": "bool", "default": False},
         "force": {"type": "bool", "default": False},
@@ -78,8 +78,8 @@ def _present(session: Session, links: Links, uplink: Uplink, params: dict, check
         parent = find_parent(session, links, uplink)
         wire = _wire(links, uplink, parent, wiring)
     existing_bridge = parent.link if parent.kind == NATIVE and not parent.managed else None
-    docker_firewall = bool(params.get("docker_firewall"))
-    bridge.after += bridged_docker_steps(uplink.name, parent.name if existing_bridge and docker_firewall else None)
+    docker_versions = bridged_versions(uplink.name, parent.name, params.get("docker_firewall"), bool(uplink.vlan)) if existing_bridge else ()
+    bridge.after += bridged_docker_steps(uplink.name, parent.name, docker_versions)
     bridge.warnings += detachment_warnings(links, uplink, existing_bridge) if existing_bridge else []
     result = apply_host(
         session, params, check_mode, partial(present_want, uplink=uplink, wire=wire),
@@ -92,17 +92,17 @@ def _present(session: Session, links: Links, uplink: Uplink, params: dict, check
         require_interface(session, wire.port)
     warnings = mapping_warnings(session) + bridge.warnings
     if existing_bridge:
-        warnings += native_warnings(links, uplink, existing_bridge) or _firewall_warnings(links, uplink, existing_bridge, docker_firewall)
+        warnings += native_warnings(links, uplink, existing_bridge) or _firewall_warnings(links, uplink, existing_bridge, docker_versions)
         warnings += trunk_warnings(links, uplink, existing_bridge)
     if parent.kind == PHYSICAL and parent.link and parent.link.alias != uplink.alias:
         warnings += manager_warnings(parent.link, uplink.mtu)
     return {**result, "warnings": warnings, "bridge": wire.bridge, "type": parent.kind, "parent": parent.name}
 
 
-def _firewall_warnings(links: Links, uplink: Uplink, bridge: Link, docker_firewall: bool) -> list[str]:
+def _firewall_warnings(links: Links, uplink: Uplink, bridge: Link, docker_versions: tuple[int, ...]) -> list[str]:
     """This module does not know the uplink's subnets, so IPv6 counts if the host uses it on the bridge."""
     versions = (4, 6) if any(":" in each for each in links.global_addresses(bridge)) else (4,)
-    return [] if uplink.vlan else [f"On {socket.gethostname()}, {each.problem}. {each.remedy}" for each in blockages(bridge.name, versions, docker_firewall)]
+    return [] if uplink.vlan else [f"On {socket.gethostname()}, {each.problem}. {each.remedy}" for each in blockages(bridge.name, versions, docker_versions)]
 
 
 def _notes(uplink: Uplink, wiring: CurrentWiring, wire: WiringPlan) -> Notes:
@@ -134,7 +134,7 @@ def _absent(session: Session, links: Links, uplink: Uplink, params: dict, check_
     result = apply_host(
         session, params, check_mode, partial(absent_want, uplink=uplink),
         # First: a host whose mapping is gone is not looked at again.
-        before=unit_steps(uplink.at_boot()) + bridged_docker_steps(uplink.name, None) + bridge.before,
+        before=unit_steps(uplink.at_boot()) + bridged_docker_steps(uplink.name) + bridge.before,
         after=leaving_steps(links, uplink, wiring),
         notes=Notes(last=partial(absent_want, uplink=uplink, restored=restored)) if restored else Notes(),
     )

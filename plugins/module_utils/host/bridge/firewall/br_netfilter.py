@@ -9,10 +9,10 @@ With br_netfilter, which Docker can load, bridged IP packets pass the host's for
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from typing import NamedTuple
 
-from ....firewall.rules import IPTABLES, Table, read_iptables
+from ....firewall.rules import IPTABLES, Packet, Table, read_iptables
 from ...links.files import read_text
 from ...links.links import SYSCTLS
 from .drops import NFT_FAMILIES, chain_remedy, nft_chains
@@ -26,13 +26,21 @@ class Blockage(NamedTuple):
     certain: bool
 
 
-def blockages(bridge: str, versions: Iterable[int], docker_firewall: bool = False) -> Iterator[Blockage]:
-    """Yield the firewalls that drop untagged packets of these IP versions. With `docker_firewall`, assume that its rules exist."""
-    for version in versions:
-        if read_text(f"{SYSCTLS}/net/bridge/bridge-nf-call-{IPTABLES[version]}").strip() != "1":
-            continue
-        packet = {"nfproto": f"ipv{version}", "state": "new", "iifname": bridge, "oifname": bridge, "--physdev-is-bridged": ""}
-        for name, table, chain, remedy in _forward_chains(bridge, version, docker_firewall):
+def filters_bridges(version: int) -> bool:
+    """Return whether br_netfilter is enabled for an IP version."""
+    return read_text(f"{SYSCTLS}/net/bridge/bridge-nf-call-{IPTABLES[version]}").strip() == "1"
+
+
+def bridged_packet(bridge: str, version: int) -> Packet:
+    """Return the first packet of a connection between two ports of a bridge."""
+    return {"nfproto": f"ipv{version}", "state": "new", "iifname": bridge, "oifname": bridge, "--physdev-is-bridged": ""}
+
+
+def blockages(bridge: str, versions: Iterable[int], docker_versions: Collection[int] = ()) -> Iterator[Blockage]:
+    """Yield the firewalls that drop untagged packets of these IP versions. Assume that the rules for `docker_versions` exist."""
+    for version in filter(filters_bridges, versions):
+        packet = bridged_packet(bridge, version)
+        for name, table, chain, remedy in _forward_chains(bridge, version, version in docker_versions):
             if table.drops(chain, packet):
                 certain = table.always_drops(chain, packet)
                 yield Blockage(
@@ -52,7 +60,7 @@ def _forward_chains(bridge: str, version: int, docker_firewall: bool) -> Iterato
     manual = f"now and after every reboot, run: {IPTABLES[version]} -I FORWARD -i {device} -o {device} -j ACCEPT"
     if table.is_ufw:
         yield "ufw", table, "FORWARD", f"To allow them, run: ufw route allow in on {device} out on {device}"
-    elif "DOCKER-USER" in table.policies and by_policy and not docker_firewall:
+    elif table.is_docker and by_policy and not docker_firewall:
         yield (
             "Docker's firewall",
             table,

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Warn about firewalls that drop the traffic of a managed bridge, and give the commands that allow it.
+"""Find the firewalls that drop the traffic of a managed bridge, and give the commands that allow it.
 
 A packet must pass every table, so a rule in the collection's own table cannot override another firewall. The check is an estimate: it
 looks for chains that drop by default, and for rules that accept the bridge's interface or subnet. It ignores the order of the rules.
@@ -17,7 +17,7 @@ from typing import Any, NamedTuple
 
 from ....firewall import firewalld
 from ....firewall.ports import firewalld_change
-from ....firewall.rules import IPTABLES, Packet, Rule, Table, parse_iptables, read_iptables
+from ....firewall.rules import DOCKER_ISOLATION, IPTABLES, Packet, Rule, Table, parse_iptables, read_iptables
 from ....system.commands import CommandError, command_output
 from ..forwarding import default_interfaces
 from ..interfaces import read_interfaces
@@ -53,18 +53,18 @@ def certain_drops(bridge: Bridge) -> list[Drop]:
     return [each for each in (*_iptables(bridge, tables), *_nftables(bridge, tables)) if each.certain]
 
 
-def firewall_warnings(bridge: Bridge) -> list[str]:
-    """Return one warning for each firewall that drops the bridge's traffic."""
+def expected_drops(bridge: Bridge) -> tuple[list[Drop], list[str]]:
+    """Return what the firewalls drop once the bridge has its rules for Docker, and the warnings about it."""
     tables = {version: read_iptables(version) for version in bridge.settings.families}
-    for table in tables.values() if bridge.docker_firewall else ():
-        if "FORWARD" in table.policies:  # the bridge's own rules precede the policy
+    for version, table in tables.items():
+        if version in bridge.docker.versions and "FORWARD" in table.policies:  # the bridge's own rules precede the policy
             table.policies["FORWARD"] = "accept"
     try:
         by_firewalld, unchecked = list(_firewalld(bridge)), []
     except CommandError as exc:
         by_firewalld, unchecked = [], [firewalld.unchecked_warning(f"the traffic of the managed bridge {bridge.name}", exc)]
     found = [*by_firewalld, *_iptables(bridge, tables), *_nftables(bridge, tables)]
-    return [*dict.fromkeys(each.warning(bridge) for each in found), *unchecked]
+    return found, [*dict.fromkeys(each.warning(bridge) for each in found), *unchecked]
 
 
 def published_port_warnings(publications: Collection[Publication], only_certain: bool = False) -> list[str]:
@@ -93,7 +93,7 @@ def published_port_warnings(publications: Collection[Publication], only_certain:
         # iptables treats DNAT as another state.
         packets = [packet, {**packet, "state": "dnat"}]
         if all(drops(table, "FORWARD", one) for one in packets):
-            hook = "DOCKER-USER" if "DOCKER-USER" in table.policies else "FORWARD"
+            hook = "DOCKER-USER" if table.is_docker else "FORWARD"
             command = f"{IPTABLES[version]} -I {hook} {match} -j ACCEPT"
             found.append(
                 ("ufw", f"To allow them, run: ufw route allow out on {each.bridge} to {each.router}")
@@ -126,11 +126,17 @@ def _packets(bridge: Bridge, version: int, traffic: str) -> list[Packet]:
 
 def _is_outage(bridge: Bridge, version: int, traffic: str, table: Table, chain: str) -> bool:
     """Return whether a chain drops all DNS queries or all outbound connections. A firewall may block inbound connections on purpose."""
-    request = {"nfproto": f"ipv{version}", "state": "new", "iifname": bridge.name}
     if traffic == "services":  # Instances do not depend on the IPv6 resolver of a dual-stack bridge.
-        return version == min(bridge.settings.families) and table.always_drops(chain, {**request, "l4proto": "udp", "dport": "53"})
+        query = {"nfproto": f"ipv{version}", "state": "new", "iifname": bridge.name, "l4proto": "udp", "dport": "53"}
+        return version == min(bridge.settings.families) and table.always_drops(chain, query)
     if traffic == "inbound" or version == 6 and not default_interfaces(6):
         return False
+    return drops_outbound(bridge, version, table, chain)
+
+
+def drops_outbound(bridge: Bridge, version: int, table: Table, chain: str) -> bool:
+    """Return whether a chain drops the bridge's connections, and has no rule that can accept one."""
+    request = {"nfproto": f"ipv{version}", "state": "new", "iifname": bridge.name}
     # The firewall may allow only a VPN, which need not have the default route.
     exits = [each.name for each in read_interfaces() if each.name not in (bridge.name, "lo") and not each.is_runtime_bridge]
     return all(
@@ -143,7 +149,8 @@ def _firewalld(bridge: Bridge) -> Iterator[Drop]:
     zones = firewalld.read_zones()
     if zones and not any(bridge.name in zone.values("interfaces") for zone in zones):
         command = firewalld_change(f"--zone=trusted --change-interface={bridge.name}")
-        yield Drop("firewalld", "", f"To allow the traffic, run: {command}")
+        is_outage = bridge.serves_dns and firewalld.closes_for_new_interfaces(zones, "53/udp")
+        yield Drop("firewalld", "", f"To allow the traffic, run: {command}", tuple(bridge.settings.families) if is_outage else ())
 
 
 def _iptables(bridge: Bridge, tables: Mapping[int, Table]) -> Iterator[Drop]:
@@ -170,12 +177,17 @@ def _iptables_remedy(bridge: Bridge, version: int, table: Table, traffic: str) -
     if table.is_ufw:
         return "ufw", "To allow the traffic, run: " + " && ".join(f"ufw {rule}" for rule in ufw_rules(bridge, version)[traffic])
     rules = _iptables_rules(bridge, version, traffic)
-    docker = hook == "forward" and "DOCKER-USER" in table.policies
-    commands = " && ".join(f"{program} -I {'DOCKER-USER' if docker else hook.upper()} {rule} -j ACCEPT" for rule in rules)
-    opening = (
-        "Set ovn_docker_firewall: true. To allow the traffic yourself" if docker and not bridge.docker_firewall else "To allow the traffic"
-    )
-    return "Docker's firewall" if docker else program, f"{opening}, now and after every reboot, run: {commands}"
+    docker = hook == "forward" and table.is_docker
+    commands = [f"{program} -I {'DOCKER-USER' if docker else hook.upper()} {rule} -j ACCEPT" for rule in rules]
+    if docker and traffic == "outbound" and DOCKER_ISOLATION in table.policies:
+        commands.append(
+            f"{program} -I DOCKER-USER -i {bridge.name} -m conntrack ! --ctstate RELATED,ESTABLISHED,DNAT -j {DOCKER_ISOLATION}"
+        )
+    opening = "To allow the traffic"
+    if docker and table.policies["FORWARD"] == "drop":
+        option = "" if version in bridge.docker.versions else " with ovn_docker_firewall: true"
+        opening = f"Run the overlay.ovn.site playbook{option}. To allow the traffic yourself"
+    return "Docker's firewall" if docker else program, f"{opening}, now and after every reboot, run: {' && '.join(commands)}"
 
 
 def _iptables_rules(bridge: Bridge, version: int, traffic: str) -> list[str]:
@@ -261,6 +273,9 @@ def _parse_nft_rule(statements: list[dict[str, Any]]) -> Iterator[Rule]:
     for kind, value in (item for statement in statements for item in statement.items()):
         if kind == "match":
             conditions.append((_nft_key(value["left"]), _nft_values(value["right"]), value["op"] == "!="))
+            # A match on a field of a transport header implies that protocol.
+            header = value["left"].get("payload", {}).get("protocol") if isinstance(value["left"], dict) else None
+            conditions += [("l4proto", [header], False)] if header in ("tcp", "icmp", "icmpv6") else []
         elif kind == "xt" and (value or {}).get("type") != "target":  # An iptables match, whose details nftables does not show.
             conditions.append(("xt", [], False))
         elif (
@@ -280,7 +295,7 @@ def _parse_nft_rule(statements: list[dict[str, Any]]) -> Iterator[Rule]:
 def _nft_key(expression: Any) -> str:
     inner = next(iter(expression.values())) if isinstance(expression, dict) else None
     key = str(inner.get("key", inner.get("field"))) if isinstance(inner, dict) and inner.get("protocol") != "tcp" else ""
-    return NFT_KEYS.get(key, key)
+    return "l4proto" if key in ("protocol", "nexthdr") and "payload" in expression else NFT_KEYS.get(key, key)
 
 
 def _nft_values(expression: Any) -> list[str]:
