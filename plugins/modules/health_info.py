@@ -240,7 +240,7 @@ carrier:
   description:
     - The C(system_id) of the host, and the C(state) and C(interfaces) of each item of O(uplinks). Nothing is sent.
     - The state is V(failed) if every interface to the external network is down, is missing or has no carrier. On a Linux bridge, these are
-      the bridge's other ports. It is V(up) if one of them works, and V(unknown) if the interfaces do not show either.
+      the bridge's physical ports. It is V(up) if one of them works, and V(unknown) if the interfaces do not show either.
   returned: if requested and readable
   type: dict
   version_added: 0.6.0

@@ -783,6 +783,7 @@ options:
       - With O(state=absent), V(true) deletes the network together with its remaining NICs, forwards, load balancers and peerings.
       - With O(state=present), V(true) lets you change O(ipv4_dhcp_ranges) or the router's address even if NICs lose their automatically
         assigned addresses as a result. This risks duplicate addresses until the old DHCP leases expire.
+      - V(true) also allows a move to another uplink on which a gateway is known to have no carrier.
     type: bool
     default: false
 seealso:

@@ -170,7 +170,7 @@ options:
       - V(true) also lets you change C(ipv4_dhcp_ranges) or a router's address even if NICs lose their automatically assigned addresses as a
         result. This risks duplicate addresses until the old DHCP leases expire.
       - With O(sb_connection), removing a gateway requires V(true) if the network works and none of its remaining gateways does.
-      - V(true) also takes over the listed resources of another O(origin).
+      - V(true) also takes over the listed resources of another O(origin), and moves a network to an uplink that is known to have no carrier.
     type: bool
     default: false
   start_bfd:

@@ -159,13 +159,16 @@ options:
     description:
       - Whether to override the safety checks for removing or replacing an uplink.
       - With O(state=absent), the module removes the uplink even if networks still use it on this host.
-      - With O(state=present), the module replaces an existing bridge mapping of the same name even if it did not create that mapping.
+      - With O(state=present), the module replaces an existing bridge mapping of the same name even if it did not create that mapping,
+        and changes O(parent) even if the new one has no carrier.
     type: bool
     default: false
   wait_timeout:
     description:
       - With O(state=absent), the number of seconds to wait for ovn-controller to disconnect recently deleted networks from the uplink. The
         task fails if networks still use the uplink after that time.
+      - With O(state=present), the number of seconds to wait for the carrier of a changed O(parent). Without one, the task fails and the
+        uplink stays on its old parent, unless that has no carrier either.
     type: int
     default: 15
 seealso:

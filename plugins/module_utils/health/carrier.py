@@ -5,13 +5,12 @@
 
 from __future__ import annotations
 
-import json
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from typing import Any
 
+from ..host.links.cables import Devices, find_cables, kind_of, read_devices
 from ..host.links.names import MARK, uplink_pair
-from ..system.commands import command_output
 from .forwarding import Row, Switch
 from .probes import is_local
 
@@ -27,57 +26,79 @@ def read_carrier(snapshot: Callable[[], Switch], uplinks: Sequence[Row], wait: f
     """Return the subset `carrier` of health_info, after giving failed uplinks `wait` seconds to negotiate a link."""
     deadline = time.monotonic() + wait
     while True:
-        switch = snapshot()
-        listing = command_output("ip", "-json", "-details", "link", "show")
-        devices = {each["ifname"]: each for each in json.loads(listing or "[]") if each}
-        states = {each["name"]: _uplink(switch, devices, each) for each in uplinks}
+        switch, devices = snapshot(), read_devices()
+        states = {each["name"]: uplink_state(switch, devices, each) for each in uplinks}
         if all(each["state"] != FAILED for each in states.values()) or time.monotonic() >= deadline:
             return {"system_id": switch.system_id, "uplinks": states}
         time.sleep(POLL)
 
 
-def _uplink(switch: Switch, devices: Mapping[str, Row], uplink: Row) -> Row:
+def uplink_state(switch: Switch, devices: Devices, uplink: Row) -> Row:
     """Return the `state` of an uplink and the `interfaces` that connect it. A host that is the uplink's router needs no carrier."""
     bridge = switch.mapped_bridge(uplink["name"])
     if not bridge or any(map(is_local, uplink["gateways"])):
-        return {"state": UNKNOWN, "interfaces": []}
-    inner, outer = uplink_pair(uplink["name"])
+        return _reading([], devices)
+    return _reading(_switch_ports(switch, devices, bridge, uplink["name"]), devices)
+
+
+def parent_state(switch: Switch, devices: Devices, parent: str) -> Row:
+    """Return what uplink_state() would for an uplink on an interface or a bridge."""
+    if parent in switch.bridges:
+        return _reading(_switch_ports(switch, devices, parent, ""), devices)
+    if kind_of(devices.get(parent, {})) == "bridge":
+        return _reading(_bridge_cables(devices, parent), devices)
+    return _reading(_behind(switch, devices, _device(devices, parent)), devices)
+
+
+def _switch_ports(switch: Switch, devices: Devices, bridge: str, uplink: str) -> list[Row]:
+    inner, outer = uplink_pair(uplink)
     links = []
     for link in switch.links(bridge):
         name = link["name"]
         if link["type"] == "internal" and (name == bridge or name in devices):
             continue
         if name == outer and link["state"] == UP:
-            links += _bridge_ports(devices, devices.get(inner, {}).get("master"))
-        elif link["type"] not in PHYSICAL_TYPES or (link["state"] == UP and _is_on_bridge(switch, devices, name)):
-            links.append({"name": name, "state": UNKNOWN})
+            links += _bridge_cables(devices, devices.get(inner, {}).get("master", ""))
+        elif link["type"] in PHYSICAL_TYPES:
+            links += _behind(switch, devices, {"name": name, "state": link["state"]})
         else:
-            links.append({"name": name, "state": link["state"]})
+            links.append({"name": name, "state": UNKNOWN})
+    return links
+
+
+def _reading(links: Sequence[Row], devices: Devices) -> Row:
     return {"state": _state(links, devices), "interfaces": sorted(links, key=lambda link: link["name"])}
 
 
-def _state(links: Sequence[Row], devices: Mapping[str, Row]) -> str:
+def _state(links: Sequence[Row], devices: Devices) -> str:
     working = [link["name"] for link in links if link["state"] == UP]
     if not working:
         return FAILED if links and all(link["state"] != UNKNOWN for link in links) else UNKNOWN
-    has_physical = any(_kind(devices, name) not in GUEST_KINDS for name in working)
+    has_physical = any(kind_of(devices.get(name, {})) not in GUEST_KINDS for name in working)
     return UP if has_physical or len(working) == len(links) else UNKNOWN
 
 
-def _bridge_ports(devices: Mapping[str, Row], bridge: str | None) -> list[Row]:
-    """Return the ports of a Linux bridge, without those that connect it to OVN."""
-    return [
-        {"name": name, "state": UP if "LOWER_UP" in each["flags"] else "no carrier" if "UP" in each["flags"] else "down"}
-        for name, each in devices.items()
-        if bridge and each.get("master") == bridge and not each.get("ifalias", "").startswith(f"{MARK} uplink ")
-    ]
+def _bridge_cables(devices: Devices, bridge: str) -> list[Row]:
+    """Return the cables of a Linux bridge. Without any, the bridge itself has failed, unless a guest on it may be the router."""
+    cables = find_cables(devices, bridge)
+    if cables != []:
+        return [_device(devices, name) for name in cables or ()]
+    ports = [each for each in devices.values() if each.get("master") == bridge]
+    guests = [each for each in ports if not each.get("ifalias", "").startswith(f"{MARK} uplink ")]
+    return [] if any("LOWER_UP" in each["flags"] for each in guests) else [{"name": bridge, "state": "no carrier"}]
 
 
-def _is_on_bridge(switch: Switch, devices: Mapping[str, Row], name: str) -> bool:
-    """Return whether an interface is a VLAN on a bridge, which has a carrier even without a cable."""
-    lower = devices.get(name, {}).get("link", "")
-    return _kind(devices, lower) == "bridge" or lower in switch.bridges
+def _behind(switch: Switch, devices: Devices, link: Row) -> list[Row]:
+    """Return the interfaces that decide for a link. A VLAN on a bridge has a carrier even without a cable."""
+    lower = devices.get(link["name"], {}).get("link") or ""
+    if link["state"] != UP or not (lower in switch.bridges or kind_of(devices.get(lower, {})) == "bridge"):
+        return [link]
+    cables = [_device(devices, name) for name in find_cables(devices, lower) or ()]
+    return cables or [{**link, "state": UNKNOWN}]
 
 
-def _kind(devices: Mapping[str, Row], name: str) -> str:
-    return str(devices.get(name, {}).get("linkinfo", {}).get("info_kind", ""))
+def _device(devices: Devices, name: str) -> Row:
+    if name not in devices:
+        return {"name": name, "state": UNKNOWN}
+    flags = devices[name]["flags"]
+    return {"name": name, "state": UP if "LOWER_UP" in flags else "no carrier" if "UP" in flags else "down"}

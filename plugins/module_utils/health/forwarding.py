@@ -65,7 +65,7 @@ class Switch:
             ]
         )
         rows = {row["_uuid"]: row for row in (*ports, *interfaces)}
-        self._root, self._folder, self._timeout = roots[0], Path(params["ovs_run_folder"]), params["timeout"]
+        self._root, self._folder, self._timeout = roots[0], Path(params.get("ovs_run_folder", "")), params.get("timeout", 0)
         self.name = self._root["external_ids"].get("ovn-bridge", "br-int")
         self.system_id: str = self._root["external_ids"].get("system-id", "")
         self.bridges: list[str] = [bridge["name"] for bridge in bridges]

@@ -24,7 +24,7 @@ from ..summary import journal
 from . import handover
 from .deployment import forget_unreachable
 from .gateway_moves import Move, Prediction
-from .gateways import new_gateways
+from .gateways import new_gateways, uplink_moves
 from .status import attempt, uplink_test, without_daemons
 
 STATE: run_state.Key[dict[str, Any]] = run_state.Key("run/carrier")
@@ -61,6 +61,11 @@ class Check:
     def save(self, site: Site) -> None:
         run_state.save(STATE.of(site.host.name), asdict(self))
 
+    @property
+    def is_switching(self) -> bool:
+        """Whether the networks move to other uplinks."""
+        return any(move.old_uplink for move in self.moves)
+
     def state(self, chassis: str, uplink: str) -> str:
         return str(self.readings.get(chassis, {}).get(uplink, {}).get("state", UNKNOWN))
 
@@ -70,6 +75,9 @@ class Check:
         def may_be(state: str, name: str, uplink: str) -> bool:
             return name not in self.readings or self.state(name, uplink) == state
 
+        if self.is_switching:
+            old = {move.old_uplink for move in self.moves if chassis == move.source}
+            return sorted(old | {move.uplink for move in self.moves if chassis in move.targets})
         return sorted(
             {
                 move.uplink
@@ -81,6 +89,8 @@ class Check:
         )
 
     def working_moves(self) -> list[Move]:
+        if self.is_switching:  # The old uplink may be a managed bridge, whose state is always unknown.
+            return [move for move in self.moves if self.readings.get(move.source) and self.state(move.source, move.old_uplink) != FAILED]
         return [move for move in self.moves if self.state(move.source, move.uplink) == UP]
 
     def outages(self) -> Iterator[tuple[str, Move]]:
@@ -129,13 +139,14 @@ def plan(context: Context) -> Probes:
     * leave: all of them leave their groups.
     * leave_in_turn: each one leaves, and is back before the next one does.
     * join: the site playbook adds them to groups. They count as returning, but that playbook plans its own handover.
+    * switch: the site playbook moves their networks to another uplink.
     * rejoin: they join the groups that they left.
     * return: likewise, but with the result of plan.gateways.plan_return that each host has registered.
     """
     site, check, planned = context.site, Check(), {}
     chassis = [*_take_announced(site, context.options["change"]), *context.options["chassis"]]
-    is_forced = bool(chassis) and site.variables.flag("ovn_evacuate_force")
-    hands_over = context.options["change"] != "join"
+    is_forced = bool(chassis) and context.options["change"] != "switch" and site.variables.flag("ovn_evacuate_force")
+    hands_over = context.options["change"] not in ("join", "switch")
     if chassis and (not is_forced or hands_over and handover.is_enabled(site)):
         waits = context.options["change"] in RETURNING and not (is_forced or site.run.check_mode)
         info = _read_networks(context, chassis if waits else [])
@@ -176,13 +187,17 @@ def _predict(site: Site, info: Result, chassis: list[Any], change: str) -> Check
         moves = [move for name in chosen for move in prediction.leaving([name])]
     elif change == "join":
         moves = list(prediction.joining(new_gateways(site)))
+    elif change == "switch":
+        moves = uplink_moves(site)
     elif change == "rejoin":
         moves = list(prediction.returning(dict.fromkeys(chosen, ()), {}))
     else:
         planned = {name: site.hostvars[hosts[name]].value("__network_planned", {}) for name in chosen if name in hosts}
         joins, leaves = ({name: each[key] for name, each in planned.items() if key in each} for key in ("joins", "leaves"))
         moves = list(prediction.returning(joins, leaves))
-    uplinks = {each["name"]: uplink_test(each) for each in info["document"].get("uplinks", ())}
+    # The database does not know an uplink before its first network.
+    known = [*info["document"].get("uplinks", ()), *(site.resources.uplinks if change == "switch" else ())]
+    uplinks = {each["name"]: uplink_test(each) for each in known}
     return Check(moves, chosen, hosts, uplinks, returning=change in RETURNING)
 
 
@@ -210,10 +225,10 @@ def _arguments(context: Context, check: Check, chassis: str, uplinks: list[str])
     variables = site.hostvars[check.hosts[chassis]]
     connection = variables.optional("ovn_ovs_connection") or None
     subsets = [*DAEMONS, "carrier"]
-    starts = check.returning and chassis in check.chosen and not site.run.check_mode
+    starts = (check.returning or check.is_switching) and chassis in check.chosen and not site.run.check_mode
     return {
         **({"gather": subsets} if variables.flag("ovn_manage_services", True) else without_daemons(subsets, connection)),
-        "uplinks": [check.uplinks[name] for name in uplinks],
+        "uplinks": [check.uplinks[name] for name in uplinks if name in check.uplinks],
         "wait_timeout": context.options["timeout"] if starts else FLAP,
         "ovs_connection": connection,
     }
@@ -228,7 +243,9 @@ def evaluate(context: Context) -> Verdict:
     """Fail if chassis cannot leave. Return the error of each `rejected` returning chassis, and those that must change `first`."""
     check = Check.load(context.site)
     errors = _errors(check)
-    if errors and not check.returning:
+    if errors and check.is_switching and not context.site.run.check_mode:
+        raise PlanError(" ".join([*errors.values(), "To accept the outage, add -e ovn_networks_force=true. No network was changed."]))
+    if errors and not (check.returning or check.is_switching):
         raise PlanError(" ".join([*errors.values(), FORCE, UNTOUCHED]))
     if errors and context.site.run.check_mode:
         # A real run first configures the uplinks, which can set an interface up or replace it.
@@ -254,8 +271,9 @@ def _errors(check: Check) -> dict[str, str]:
         alternative = (
             "and run the playbook again. Until then, the host is not a gateway" if check.returning else f"or evacuate {host} first"
         )
+        change = f"{networks} to another uplink of {host}" if check.is_switching else f"the gateway of {networks} to {host}"
         errors[name] = (
-            f"Moving the gateway of {networks} to {host} would cut off external traffic, because its {failures}. "
+            f"Moving {change} would cut off external traffic, because its {failures}. "
             f"Check the interface, the cable and the switch port, {alternative}."
         )
     return errors

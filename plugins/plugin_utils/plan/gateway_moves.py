@@ -27,6 +27,8 @@ class Move:
     leaving: list[str]
     # The chassis that take over instead if the target is down, best first.
     fallbacks: list[str] = field(default_factory=list)
+    # The uplink that the network leaves, if it moves to another one.
+    old_uplink: str = ""
 
 
 class Prediction:

@@ -21,6 +21,7 @@ from ..settings.work import Work
 from ..summary import journal
 from .deployment import REPORT
 from .gateway_admission import tunnel_test_plan, tunnel_test_verdict
+from .gateway_moves import Move
 from .uplinks import EXAMINED_UPLINKS
 
 
@@ -79,13 +80,30 @@ def new_gateways(site: Site) -> dict[str, list[str]]:
     return found
 
 
+def uplink_moves(site: Site) -> list[Move]:
+    """Return a move to each gateway of each network that has an active gateway and gets another uplink."""
+    groups, moves = GatewayGroups(site.stored.membership), []
+    for entry in _with_gateways(site):
+        group, uplink = groups.of(entry), entry.get("network")
+        if entry.get("state") != "absent" and group.get("active_chassis") and uplink not in (None, "none", group["uplink"]):
+            gateways = {*listed(entry, "chassis"), *groups.members(entry)}.difference(groups.evacuated)
+            moves += [Move(group["network"], uplink, group["active_chassis"], [name], [], [], group["uplink"]) for name in sorted(gateways)]
+    return moves
+
+
 class CarrierCheck(StepResult):
     joining: list[str]
+    switching: list[str]
 
 
 def plan_carrier_check(context: Context) -> CarrierCheck:
-    """Return the chassis that are `joining` networks with an active gateway."""
-    return {"joining": sorted({name for names in new_gateways(context.site).values() for name in names})}
+    """Return the chassis that are `joining` networks with an active gateway, and the gateways of those that are `switching` uplinks."""
+    site = context.site
+    is_exempt = site.variables.flag("ovn_networks_force") or Networks(site).accepts_deployed
+    return {
+        "joining": sorted({name for names in new_gateways(site).values() for name in names}),
+        "switching": [] if is_exempt else sorted({move.targets[0] for move in uplink_moves(site)}),
+    }
 
 
 def reject_without_carrier(context: Context) -> None:

@@ -51,10 +51,9 @@ def prepare(context: Context) -> UplinkWork:
     if not Work(site).plan:
         validate(context)
     # The networks of a decommissioned host stay, on other gateways. In check mode, all networks stay.
-    removal = (
-        {"state": "absent", "force": site.run.check_mode or site.variables.flag("__uplink_decommissioned")} if site.run.removing else {}
-    )
-    wanted = [context.with_defaults("uplink", {**each, **removal}) for each in uplinks.arguments]
+    removal = {"state": "absent", "force": site.run.check_mode or site.variables.flag("__uplink_decommissioned")}
+    options = removal if site.run.removing else {"wait_timeout": site.variables.value("ovn_wait_timeout", 60)}
+    wanted = [context.with_defaults("uplink", {**each, **options}) for each in uplinks.arguments]
     predicted = [] if site.run.removing else [each for each in wanted if site.host.missing or needs_new_bridge(context, "uplink", each)]
     for uplink in predicted:
         for change in _changes(uplink):

@@ -142,7 +142,8 @@ argument_specs:
         description:
           - Whether to allow network changes that affect resources still in use. With V(true), deleting a network also deletes its NICs,
             forwards and peerings, even those that are not in the inventory. You can then also shrink a network's DHCP ranges
-            (C(ipv4_dhcp_ranges)) even if NICs use the removed addresses, and replace a working gateway with a faulty one.
+            (C(ipv4_dhcp_ranges)) even if NICs use the removed addresses, replace a working gateway with a faulty one, and move a network to
+            an uplink without carrier.
           - V(true) also takes over the listed resources of another C(ovn_origin), and lets a resource take a host's own address.
           - Pass this variable with C(-e) for a single run.
         type: bool

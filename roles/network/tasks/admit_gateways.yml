@@ -13,12 +13,22 @@
   when: __network_planned.test | length > 0
 
 # return_to_service.yml checks the carrier itself.
-- name: Find the new gateways that need a carrier
+- name: Find the gateways that need a carrier
   overlay.ovn._plan:
     step: plan.gateways.plan_carrier_check
   register: __network_admitted
   run_once: true
   when: network_returning is not defined
+
+- name: Check the new uplinks of moved networks
+  ansible.builtin.include_role:
+    name: overlay.ovn.common
+    tasks_from: check_carrier
+  vars:
+    common_change: switch
+    common_chassis: "{{ __network_admitted.switching }}"
+    common_timeout: "{{ ovn_wait_timeout | default(60) }}"
+  when: __network_admitted.switching | default([]) | length > 0
 
 - name: Check the uplinks of new gateways
   ansible.builtin.include_tasks: test_carrier.yml

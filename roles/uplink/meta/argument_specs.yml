@@ -383,7 +383,8 @@ argument_specs:
           - A value can also be a dictionary that overrides the options C(parent), C(type), C(vlan), C(vlan_tagged), C(gvrp), C(mtu) and
             C(bridge) of P(overlay.ovn.uplink#module). The type is detected by default. Set C(vlan), C(vlan_tagged) or C(mtu) to null to
             unset it on this host.
-          - In a dictionary, set C(force) to V(true) to replace a bridge mapping that another tool, such as LXD, created for the uplink.
+          - In a dictionary, set C(force) to V(true) to replace a bridge mapping that another tool, such as LXD, created for the uplink,
+            or to change to a parent without carrier.
           - The value V(none) disconnects everything on this host from the uplink and releases the interface. The host then stops being a
             gateway for that uplink. Removing the last gateway of a network requires C(ovn_evacuate_force=true).
         type: dict
@@ -398,6 +399,11 @@ argument_specs:
           - system
           - netdev
         default: ''
+      ovn_wait_timeout:
+        description:
+          - Maximum time in seconds to wait for the carrier of an uplink's new parent.
+        type: int
+        default: 60
       ovn_ovs_connection:
         description:
           - Socket addresses used to connect to the host's local Open vSwitch database.

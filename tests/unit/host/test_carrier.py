@@ -5,13 +5,17 @@
 
 from __future__ import annotations
 
+import subprocess
 import threading
 import time
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import HalfDone, InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.health import carrier
+from ansible_collections.overlay.ovn.plugins.module_utils.host.links import cables
 
+from ...support.servers import Server
 from ..health.conftest import run
 from .conftest import DEADLINE, ip
 
@@ -19,9 +23,10 @@ pytestmark = pytest.mark.once
 
 
 @pytest.fixture
-def host(host):
+def host(host, monkeypatch):
     """Without any local route, the kernel lets a socket bind to every address."""
     ip("link", "set", "lo", "up")
+    monkeypatch.setattr(cables, "CABLE_KINDS", (*cables.CABLE_KINDS, "macvlan"))
     return host
 
 
@@ -79,20 +84,108 @@ def test_a_bond_on_an_open_vswitch_bridge(host):
     expect(host, "unknown", eth1="no carrier", eth2="no carrier", **{"to-other": "unknown"})
 
 
+def cabled_bridge(host, bridge, cable):
+    """A macvlan stands in for a physical port, and a running guest gives the bridge itself a carrier."""
+    ip("link", "add", bridge, "up", "type", "bridge")
+    host.card(f"{cable}-low")
+    ip("link", "add", cable, "link", f"{cable}-low", "up", "master", bridge, "type", "macvlan")
+    host.card(f"{bridge}-guest")
+    ip("link", "set", f"{bridge}-guest", "master", bridge)
+
+
 def test_a_linux_bridge_with_two_uplinks(host):
-    ip("link", "add", "br0", "up", "type", "bridge")
+    cabled_bridge(host, "br0", "eth1")
     attach(host, "br0")
     attach(host, "br0", "OTHER")
-    expect(host, "unknown")
-    host.card("eth1")
-    ip("link", "set", "eth1", "master", "br0")
     expect(host, "up", eth1="up")
-    ip("link", "set", "eth1-wire", "down")
+    ip("link", "set", "eth1-low-wire", "down")
     expect(host, "failed", eth1="no carrier")
-    # A guest may be the router, but it does not prove that the host's cable works.
-    host.card("guest")
-    ip("link", "set", "guest", "master", "br0")
-    expect(host, "unknown", eth1="no carrier", guest="up")
+    # Without any cable, a guest may be the router.
+    ip("link", "delete", "eth1")
+    expect(host, "unknown")
+    ip("link", "delete", "br0-guest")
+    expect(host, "failed", br0="no carrier")
+
+
+def make_parent(host, kind, number):
+    """Return the name of a parent and of the far end of its cable."""
+    cable = f"eth{number}"
+    if kind == "linux":
+        cabled_bridge(host, f"br{number}", cable)
+        return f"br{number}", f"{cable}-low-wire"
+    host.card(cable, up=kind == "ovs")
+    if kind == "ovs":
+        host.run("bridge", name=f"br{number}", datapath_type="netdev")
+        host.run("port", name=cable, bridge=f"br{number}")
+    return f"br{number}" if kind == "ovs" else cable, f"{cable}-wire"
+
+
+@pytest.mark.parametrize(("old", "new"), [("card", "card"), ("card", "linux"), ("linux", "linux"), ("linux", "card"), ("card", "ovs")])
+def test_a_new_parent_needs_a_carrier(host, old, new):
+    (first, old_wire), (second, new_wire) = make_parent(host, old, 1), make_parent(host, new, 2)
+    attach(host, first)
+    expect(host, "up", eth1="up")
+    ip("link", "set", new_wire, "down")
+    time.sleep(1.2)
+    change = {"name": "UPLINK", "parent": second, "datapath_type": "netdev"}
+    assert "parent: " in str(host.run("uplink", check=True, **change)["warnings"])
+    with pytest.raises(HalfDone, match="^parent: .*eth2"):
+        host.run("uplink", **change, wait_timeout=0)
+    expect(host, "up", eth1="up")
+    threading.Timer(1, ip, ["link", "set", new_wire, "up"]).start()
+    host.run("uplink", **change, wait_timeout=DEADLINE)
+    expect(host, "up", eth2="up")
+    assert not host.run("uplink", **change)["changed"]
+    # A dead uplink may move anywhere.
+    for wire in (old_wire, new_wire):
+        ip("link", "set", wire, "down")
+    expect(host, "failed", eth2="no carrier")
+    assert host.run("uplink", **{**change, "parent": first}, wait_timeout=0)["changed"]
+
+
+def test_force_and_a_routed_bridge_need_no_carrier(host):
+    host.card("eth1")
+    ip("link", "add", "br0", "up", "type", "bridge")
+    change = {"name": "UPLINK", "parent": "br0", "datapath_type": "netdev", "wait_timeout": 0}
+    attach(host, "eth1")
+    expect(host, "up", eth1="up")
+    with pytest.raises(HalfDone, match="^parent: "):
+        host.run("uplink", **change)
+    assert host.run("uplink", **change, force=True)["changed"]
+    attach(host, "eth1")
+    expect(host, "up", eth1="up")
+    ip("address", "add", "198.18.1.1/24", "dev", "br0")
+    assert host.run("uplink", **change)["changed"]
+
+
+def test_a_module_on_the_gateway_moves_no_network_to_a_dead_cable(host, short_path, schema_root):
+    """As in the quick start, the northbound database runs on the only chassis, and nothing reports failures."""
+    for directory in ("ovn", "openvswitch"):
+        (short_path / directory).mkdir()
+    (short_path / "openvswitch/db.sock").symlink_to(host.server.endpoint.removeprefix("unix:"))
+    subprocess.run(["ovs-vsctl", f"--db={host.server.endpoint}", "set", "Open_vSwitch", ".", "external_ids:system-id=here"], check=True)
+    uplinks = []
+    for number, name in enumerate(("UPLINK", "OTHER"), 1):
+        host.card(f"eth{number}")
+        attach(host, f"eth{number}", name)
+        uplinks.append({"name": name, "ipv4_gateway": f"198.18.{number}.1/24", "ipv4_ovn_ranges": [f"198.18.{number}.5-198.18.{number}.9"]})
+    northbound = Server(short_path / "ovn", schema_root, "OVN_Northbound")
+
+    def move(uplink, **options):
+        network = {"name": "web", "ipv4_address": "10.1.1.1/24", "ipv4_nat": True, "ipv6_address": "none", "chassis": ["here"]}
+        connection = {"nb_connection": [northbound.endpoint], "wait": "none", "wait_timeout": 0}
+        return run("networks", uplinks=uplinks, networks=[{**network, "network": uplink}], **connection, **options)["changed"]
+
+    try:
+        assert move("OTHER")
+        ip("link", "set", "eth1-wire", "down")
+        expect(host, "failed", eth1="no carrier")
+        with pytest.raises(InvalidInput) as error:
+            move("UPLINK")
+        assert [fault.where for fault in error.value.faults] == ["networks[0].network"]
+        assert move("UPLINK", force=True) and move("OTHER")
+    finally:
+        northbound.stop()
 
 
 class Simulated:
@@ -128,4 +221,4 @@ def test_bonds_and_vlans(states, expected):
         "br0": {"linkinfo": {"info_kind": "bridge"}},
         **{f"{lower}.100": {"link": lower, "linkinfo": {"info_kind": "vlan"}} for lower in ("bond0", "br0", "br-shared")},
     }
-    assert carrier._uplink(Simulated(states), devices, {"name": "UPLINK", "gateways": []})["state"] == expected
+    assert carrier.uplink_state(Simulated(states), devices, {"name": "UPLINK", "gateways": []})["state"] == expected

@@ -11,6 +11,7 @@ from types import SimpleNamespace
 import pytest
 from ansible.errors import AnsibleConnectionFailure
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.plugin_utils.contract.step import Context, PlanError
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan import carrier, maintenance
@@ -179,6 +180,20 @@ def test_a_returning_host_passes_its_hold_time_first(site, monkeypatch):
     monkeypatch.setattr(carrier, "time", SimpleNamespace(monotonic=lambda: 0, sleep=lambda _seconds: site.report("host1")))
     assert site.accepts("rejoin", "host1", check_mode=True, timeout=60) and not site.contacted
     assert site.accepts("rejoin", "host1", timeout=60) and "alpha" in site.contacted
+
+
+def test_the_module_moves_no_network_to_an_uplink_that_reports_a_failure(site):
+    web = {"name": "web", "ipv4_address": "10.68.1.1/24", "ipv6_address": "none", "ipv4_nat": False, "chassis": list(HOSTS)}
+    move = {"uplinks": [OTHER], "networks": [{**web, "network": "OTHER"}], "wait": "none", "wait_timeout": 0}
+    site.report("host2", "OTHER")
+    with pytest.raises(InvalidInput) as error:
+        site.run("networks", **move)
+    assert [fault.where for fault in error.value.faults] == ["networks[0].network"]
+    assert site.info()["document"]["networks"][0]["network"] == "UPLINK"
+    # A network without a working uplink may move anywhere.
+    for name in HOSTS:
+        site.report(name, "OTHER:UPLINK")
+    assert site.run("networks", **move)["changed"]
 
 
 def test_a_cold_standby(site):

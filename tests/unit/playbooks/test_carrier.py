@@ -105,6 +105,23 @@ def test_evacuate_fails_before_any_change(cloud):
 
 
 @pytest.mark.long
+def test_site_moves_no_network_to_an_uplink_without_carrier(cloud):
+    other = {"name": "OTHER", "parent": "eth2", "ipv4_gateway": "198.18.2.1/24", "ipv4_ovn_ranges": ["198.18.2.100-198.18.2.120"]}
+    cloud.variables["ovn_uplinks"] = [UPLINK, other]
+    cloud.variables["ovn_networks"][0]["network"] = "OTHER"
+    dead = {"state": "failed", "interfaces": [{"name": "eth2", "state": "no carrier"}]}
+    # The state of a managed bridge is unknown too.
+    uplinks = {"UPLINK": {"state": "unknown", "interfaces": []}, "OTHER": dead}
+    health = {host: {"carrier": {"system_id": f"id-{host}", "uplinks": uplinks}} for host in cloud.hosts}
+    options = ("-e", json.dumps({"scale_health": health, "ovn_gateway_tunnel_test": False}))
+    done = cloud.play("site.yml", *options)
+    assert done.status == 2 and "Moving net0 to another uplink of h0" in done.text, done.text
+    assert cloud.info()["document"]["networks"][0]["network"] == "UPLINK"
+    cloud.play("site.yml", *options, "-e", "ovn_networks_force=true")
+    assert cloud.info()["document"]["networks"][0]["network"] == "OTHER"
+
+
+@pytest.mark.long
 def test_decommission_fails_before_any_change(cloud):
     done = cloud.maintain("decommission.yml", failed="h1", ovn_hosts="h0", ovn_decommission_confirm=True)
     assert done.status == 2 and REFUSAL.format("h1") in done.text and len(cloud.members()) == 3 and not done.on("chassis"), done.text

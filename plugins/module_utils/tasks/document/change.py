@@ -25,6 +25,7 @@ from ..gateway.liveness import require_successors
 from .alone import judge_alone
 from .assumed_resources import assumed_result, only_lacks_references
 from .confirmation import require_confirmation
+from .dead_uplinks import require_carrier
 from .learned_addresses import with_learned_addresses
 from .oldest_release import require_supported_options
 from .omitted_options import as_previous, compile_complete
@@ -106,6 +107,7 @@ def _apply(options: TaskOptions, change: DocumentChange, adopt: bool, whole: boo
         if not (options.check_mode or options.is_simulation):
             require_confirmation(seen["last"])
             require_geneve(options.connection, change, seen["last"])
+            require_carrier(options.connection, options.waiting.timeout, change, seen["last"])
         if stops_for_staging and staging_rows(seen["last"].document):
             raise StagingNeeded
         check_other_routes(database, seen["last"])

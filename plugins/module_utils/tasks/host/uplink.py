@@ -30,6 +30,7 @@ from ...model.open_vswitch import DATAPATHS
 from ...model.rows import Want
 from ...ovsdb.session import Session
 from .managed_bridge import plan_managed
+from .new_parent import with_carrier_check
 
 ARGUMENTS = merge(
     {
@@ -76,7 +77,8 @@ def _present(session: Session, links: Links, uplink: Uplink, params: dict, check
     else:
         bridge = plan_removal(links, uplink.name, uplink.parent)
         parent = find_parent(session, links, uplink)
-        wire = _wire(links, uplink, parent, wiring)
+        wire, doubts = with_carrier_check(session, links, uplink, parent, wiring, _wire(links, uplink, parent, wiring), params)
+        bridge.warnings += doubts if check_mode else []
     existing_bridge = parent.link if parent.kind == NATIVE and not parent.managed else None
     docker_versions = bridged_versions(uplink.name, parent.name, params.get("docker_firewall"), bool(uplink.vlan)) if existing_bridge else ()
     bridge.after += bridged_docker_steps(uplink.name, parent.name, docker_versions)

@@ -6,6 +6,9 @@
 #   differences   regular expressions for the lines that compare-effects, the update part and test_returned_keys.py print
 
 3.0.0:
+  - corrects: A change of an uplink's parent to an interface without carrier stopped its traffic.
+    differences:
+      - 'host \S+ uplink\[\S+\] gained wait_timeout='
   - corrects: The stored default of ipv6_dhcp enabled DHCPv6, whose replies can leak memory, in every network with IPv6.
     differences:
       - '^module network\w* lost (previous|document)\.networks\[\]\.ipv6_dhcp$'

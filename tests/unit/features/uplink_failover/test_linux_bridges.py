@@ -15,7 +15,8 @@ from typing import Any
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover import daemon, linux_bridges, monitor, task
+from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover import daemon, monitor, task
+from ansible_collections.overlay.ovn.plugins.module_utils.host.links import cables
 from ansible_collections.overlay.ovn.plugins.module_utils.host.links.names import MARK
 from ansible_collections.overlay.ovn.plugins.module_utils.network.gateway.demotion import failed_uplinks
 from ansible_collections.overlay.ovn.plugins.module_utils.services.program import build_program
@@ -26,8 +27,8 @@ from .test_services import until
 
 pytestmark = pytest.mark.once
 # A namespace has no physical interface. A macvlan stands in for one, and has a carrier while its lower interface has one.
-CABLE_KINDS = (*linux_bridges.CABLE_KINDS, "macvlan")
-PRELUDE = f"from {{package}}.features.uplink_failover import linux_bridges; linux_bridges.CABLE_KINDS = {CABLE_KINDS}\n"
+CABLE_KINDS = (*cables.CABLE_KINDS, "macvlan")
+PRELUDE = f"from {{package}}.host.links import cables; cables.CABLE_KINDS = {CABLE_KINDS}\n"
 DETECTION_TIME = 0.5
 PRELUDE += f"from {{package}}.features.uplink_failover import peers; peers.BFD_DEFAULTS['mult'] = {DETECTION_TIME}\n"
 # The seconds after which the monitor has noticed and reported a change.
@@ -37,7 +38,7 @@ SETTLED = daemon.TICK + DETECTION_TIME + 0.5
 @pytest.fixture
 def gateway(host: Host, namespaces: Namespaces, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Host]:  # noqa: F811
     """A host with the bridge br0, a running guest on it, and the monitor."""
-    monkeypatch.setattr(linux_bridges, "CABLE_KINDS", CABLE_KINDS)
+    monkeypatch.setattr(cables, "CABLE_KINDS", CABLE_KINDS)
     ip("link", "add", "br0", "up", "type", "bridge")
     host.card("guest")
     ip("link", "set", "guest", "master", "br0")
@@ -116,4 +117,4 @@ def test_which_ports_are_cables(ports: str, expected: list[str] | None) -> None:
     devices |= {"eth2": device("", master="br1"), "moved.100": device("vlan")}
     for name in ports.split():
         devices[name]["master"] = "br0"
-    assert linux_bridges.find_cables(devices, "br0") == expected
+    assert cables.find_cables(devices, "br0") == expected
