@@ -10,8 +10,10 @@ module: database_backup
 short_description: Back up the OVN northbound and southbound databases
 version_added: 0.1.0
 description:
-  - Creates an online backup of both OVN databases in a new directory, like C(ovsdb-client backup). The backup consists of standalone
-    database files that include the schemas and row UUIDs.
+  - Creates an online backup of both OVN databases in a new directory. The backup consists of standalone database files that include the
+    schemas and row UUIDs.
+  - The module reads the servers' files, so the servers keep answering. Only if a file is lost or corrupt does it run C(ovsdb-client backup),
+    which stalls a large database for seconds.
   - You can back up a RAFT cluster on any working member. The task fails on a member that is disconnected from its cluster.
   - The module verifies both files before it gives the backup its final name and deletes older backups.
 author:

@@ -17,6 +17,7 @@ from ..system.commands import run
 from ..system.files import move_into_place, sync
 from .exchange import aside, draft, exchange, locked, result, tool
 from .files import CLUSTERED, STANDALONE, read_file, records
+from .live_copy import copy_live_file
 from .places import ARGUMENTS as PLACES
 from .places import DATABASES, IC_DATABASES, Places, places
 from .preview import differences
@@ -147,8 +148,13 @@ def _back_up(both: list[Places], backup: Path) -> None:
 
 
 def _fetch(place: Places, path: Path) -> None:
-    command = ["ovsdb-client", f"--timeout={place.timeout}", "--no-leader-only", "backup", f"unix:{place.socket}", place.database]
-    run(*command, stdout=path, left=NONE_MADE)
+    """Copy a database. Only if its file is lost or corrupt, ask the server, which stalls while it answers."""
+    status = ask_status(place)[1]
+    try:
+        copy_live_file(place.file, path, status.index - status.unapplied if status else None, NONE_MADE)
+    except (FileNotFoundError, ValueError):
+        command = ["ovsdb-client", f"--timeout={place.timeout}", "--no-leader-only", "backup", f"unix:{place.socket}", place.database]
+        run(*command, stdout=path, left=NONE_MADE)
     sync(path)
     _verified(path, place.database, NONE_MADE)
 

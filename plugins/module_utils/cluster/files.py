@@ -12,6 +12,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from itertools import islice
 from pathlib import Path
+from typing import BinaryIO
 
 ABSENT, STANDALONE, CLUSTERED, DAMAGED = "absent", "standalone", "clustered", "damaged"
 MAGIC = {b"OVSDB JSON ": STANDALONE, b"OVSDB CLUSTER ": CLUSTERED}
@@ -101,6 +102,11 @@ def log_end(path: Path) -> dict[str, int] | None:
 def records(path: Path, whole: bool = False) -> Iterator[tuple[str, dict]]:
     """Each record is a line with its length and checksum, then JSON. Raises ValueError for damage. A last record that is cut short was
     never written, unless the file has to be C(whole)."""
+    return ((model, json.loads(text)) for model, text in raw_records(path, whole))
+
+
+def raw_records(path: Path, whole: bool = False) -> Iterator[tuple[str, bytes]]:
+    """Yield the records like records(), but without parsing their JSON."""
     with path.open("rb") as file:
         while line := file.readline():
             if not whole and not line.endswith(b"\n"):
@@ -114,15 +120,26 @@ def records(path: Path, whole: bool = False) -> Iterator[tuple[str, dict]]:
                 return
             if _checksum(text) != checksum:
                 raise ValueError("the file is truncated or has a wrong checksum")
-            yield model, json.loads(text)
+            yield model, text
 
 
 def write_log(path: Path, log: Iterable[dict]) -> None:
     """Write the file of a member."""
     with path.open("wb") as file:
         for record in log:
-            text = json.dumps(record, separators=(",", ":"), ensure_ascii=False).encode() + b"\n"
-            file.write(b"OVSDB CLUSTER %d %s\n%s" % (len(text), _checksum(text), text))
+            write_record(file, CLUSTERED, encode(record))
+
+
+def encode(record: dict) -> bytes:
+    """Return the text of a record."""
+    return json.dumps(record, separators=(",", ":"), ensure_ascii=False).encode() + b"\n"
+
+
+def write_record(file: BinaryIO, model: str, text: bytes) -> None:
+    """Append a record to a standalone or clustered file."""
+    magic = next(magic for magic, own in MAGIC.items() if own == model)
+    file.write(b"%s%d %s\n" % (magic, len(text), _checksum(text)))
+    file.write(text)
 
 
 def _checksum(text: bytes) -> bytes:

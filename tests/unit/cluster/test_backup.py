@@ -8,13 +8,15 @@ from __future__ import annotations
 import json
 import subprocess
 import time
+import uuid
 from pathlib import Path
 
 import pytest
 
-from ansible_collections.overlay.ovn.plugins.module_utils.cluster import backup
+from ansible_collections.overlay.ovn.plugins.module_utils.cluster import backup, files
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
 
+from ...support.commands import mock_run
 from .conftest import NAME, ROW, Host, params
 
 pytestmark = pytest.mark.usefixtures("eastern_time_zone")
@@ -104,6 +106,57 @@ def test_an_invalid_backup_is_rejected_while_the_server_keeps_running(host, tmp_
         restore(host, folder / host.file.name, force=True, schema_folder=tmp_path)
     assert host.process.poll() is None
     assert restore(host, folder / host.file.name, force=True, schema_folder=tmp_path, convert=True)["changed"]
+
+
+@pytest.fixture
+def undisturbed(monkeypatch):
+    """Fail if a backup asks a server for its data."""
+    mock_run(monkeypatch, backup, lambda *command, **_options: pytest.fail(str(command)))
+
+
+def switches(result: dict) -> list[str]:
+    query = json.dumps([NAME, {"op": "select", "table": "Logical_Switch", "where": [], "columns": ["name"]}])
+    output = subprocess.check_output(["ovsdb-tool", "query", Path(result["path"], "ovnnb_db.db"), query])
+    return sorted(row["name"] for row in json.loads(output)[0]["rows"])
+
+
+@pytest.mark.each_release
+@pytest.mark.usefixtures("undisturbed")
+def test_a_backup_follows_a_conversion_and_a_compaction_without_the_server(host, tmp_path):
+    schema = json.loads((host.schemas / "ovn-nb.ovsschema").read_text())
+    schema["tables"]["Logical_Switch"]["columns"]["added"] = {"type": "string"}
+    (new := tmp_path / "new.ovsschema").write_text(json.dumps({**schema, "version": "99.0.0"}))
+    subprocess.run(["ovsdb-client", "--no-leader-only", "convert", f"unix:{host.file.with_suffix('.sock')}", new], check=True)
+    host.run(["ovn-nbctl", "--no-leader-only", "create", "Logical_Switch", "name=later"])
+    for name in ("converted", "compacted"):
+        result = back_up(host, name=name, compact=True)
+        assert sorted(each.name for each in Path(result["path"]).iterdir()) == ["ovnnb_db.db", "ovnsb_db.db"]
+        assert next(files.records(Path(result["path"], host.file.name)))[1]["version"] == "99.0.0"
+        assert switches(result) == ["kept", "later"]
+
+
+@pytest.mark.usefixtures("undisturbed")
+def test_a_backup_has_only_committed_entries(host):
+    def entry(offset, name):
+        return {"term": 9, "index": end + offset, "data": [None, {"Logical_Switch": {str(uuid.uuid4()): {"name": name}}}]}
+
+    log, end = [record for _model, record in files.records(host.file)], files.log_end(host.file)["index"]
+    added = [entry(1, "replaced"), entry(2, "cut"), entry(1, "committed"), {"commit_index": end + 1}, entry(2, "pending")]
+    host.file.unlink()
+    files.write_log(host.file, [*log, *added])
+    with host.file.open("ab") as file:
+        file.write(b"OVSDB CLUSTER 100 0123\n{")
+    assert switches(back_up(host)) == ["committed", "kept"]
+
+
+@pytest.mark.parametrize("damage", ["lost", "corrupt", "outdated"])
+def test_a_server_with_a_bad_file_is_still_backed_up(host, damage):
+    old = host.file.read_bytes()
+    host.run(["ovn-nbctl", "--no-leader-only", "ls-add", "later"])
+    host.file.unlink()
+    if damage != "lost":
+        host.file.write_bytes(old if damage == "outdated" else old.replace(b'"kept"', b'"kepd"'))
+    assert switches(back_up(host)) == ["kept", "later"]
 
 
 def test_an_idle_cluster_can_be_compacted_again(host):

@@ -27,6 +27,7 @@ UTILS = Path(__file__).parents[3] / "plugins" / "module_utils"
                 "system/commands.py",
                 "cluster/files.py",
                 "pki/authority.py",  # files in temporary directories
+                "cluster/live_copy.py",  # likewise
                 "host/links/links.py",  # kernel settings
                 "features/containers/docker_state.py",  # files that are bind-mounted into containers
             },

@@ -26,7 +26,7 @@ ARGUMENTS = {
 }
 # The options that keep their installed value if a task omits them, and their values for a new timer.
 INITIAL = {"schedule": "daily", "keep": KEEP, "folder": FOLDER}
-# A server answers no other request while it sends a backup, so the members of a cluster should not all start in the same second.
+# Central hosts can share a hypervisor or storage, so they should not all start in the same second.
 SPREAD_SECONDS = 60
 # A failed backup is repeated, because a missed backup runs at boot, when the cluster may not have a leader yet.
 RETRY_SECONDS = 300
@@ -61,7 +61,8 @@ def run_backup_timer(params: dict[str, Any], check_mode: bool) -> dict[str, Any]
             create_backup,
             {**{name: params[name] for name in SETTINGS}, "schedule": schedule},
             [f"OnCalendar={schedule}", "Persistent=yes", f"RandomizedDelaySec={SPREAD_SECONDS}"],
-            [f"TimeoutStartSec={run_limit}", *RETRIES],
+            # If memory runs out, the kernel must kill the backup instead of the larger OVN daemons.
+            [f"TimeoutStartSec={run_limit}", "OOMScoreAdjust=1000", *RETRIES],
         )
         if findings:
             _run_now(timer, is_requested)

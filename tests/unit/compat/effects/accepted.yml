@@ -6,6 +6,9 @@
 #   differences   regular expressions for the lines that compare-effects, the update part and test_returned_keys.py print
 
 3.0.0:
+  - corrects: If the daily backup exhausted the memory, the kernel killed a database server or ovn-northd.
+    differences:
+      - '^update: \S+ \S+/overlay-ovn-backup\.service gained OOMScoreAdjust='
   - corrects: A change of an uplink's parent to an interface without carrier stopped its traffic.
     differences:
       - 'host \S+ uplink\[\S+\] gained wait_timeout='
