@@ -22,7 +22,7 @@ from ..settings.site import Site
 from ..settings.variables import Variables, plain
 from ..sources.messages import Messages
 from ..summary.recorder import Recorder, Result
-from .keepalive import enable_keepalive
+from .keepalive import keepalive
 from .payload import PLUGINS, pack
 
 SWITCH = "ovn_module_launcher"
@@ -35,10 +35,10 @@ class LauncherAction(normal.ActionModule):
 
     def run(self, tmp: str | None = None, task_vars: dict[str, Any] | None = None) -> Result:
         module = self._task.action.rpartition(".")[2]
-        enable_keepalive(self._connection)
         recorder = Recorder(self._task, task_vars)
         self._is_recorded = recorder.active
-        result = recorder.run(lambda: self._annotated(self._perform(tmp, task_vars), task_vars or {}))
+        with keepalive(self._connection):
+            result = recorder.run(lambda: self._annotated(self._perform(tmp, task_vars), task_vars or {}))
         update = self._format_update(result, task_vars or {})
         if update:
             result["warnings"] = [*result.get("warnings", ()), *update]

@@ -9,7 +9,7 @@ from typing import Any
 
 from ansible.executor import module_common
 
-from .keepalive import enable_keepalive
+from .keepalive import keepalive
 
 
 def subtask(action: Any, module: str, arguments: dict[str, Any]) -> Any:
@@ -21,10 +21,9 @@ def subtask(action: Any, module: str, arguments: dict[str, Any]) -> Any:
 
 def run_subtask(action: Any, task: Any, task_vars: dict[str, Any]) -> dict[str, Any]:
     """Run a task through the action plugin that Ansible would choose, and return its result."""
-    enable_keepalive(action._connection)
     loaders = action._shared_loader_obj
     name = loaders.module_loader.find_plugin_with_context(task.action).action_plugin
-    return loaders.action_loader.get(
+    plugin = loaders.action_loader.get(
         name or (task.action if loaders.action_loader.has_plugin(task.action) else "ansible.legacy.normal"),
         task=task,
         connection=action._connection,
@@ -32,7 +31,9 @@ def run_subtask(action: Any, task: Any, task_vars: dict[str, Any]) -> dict[str, 
         loader=action._loader,
         templar=action._templar,
         shared_loader_obj=loaders,
-    ).run(task_vars=task_vars)
+    )
+    with keepalive(action._connection):
+        return plugin.run(task_vars=task_vars)
 
 
 def _with_defaults(action: Any, module: str, arguments: dict[str, Any]) -> dict[str, Any]:
