@@ -73,6 +73,8 @@ def test_keepalived_fails_over_between_two_chassis(
     site: Site, fabric: Fabric, programs: str, tmp_path: Path, security: bool | None
 ) -> None:
     is_secured = security is not False
+    # Behind the router, the name of an ACL does not match a temporary address.
+    clients = "@internal" if security is None else "client"
     nics = [
         *(nic("a1", host, "lb", ipv6_address=None, shared_addresses=list(FORWARDS) if is_secured else []) for host in (10, 11)),
         nic("a1", 12, "client", ipv6_address=None),
@@ -82,7 +84,7 @@ def test_keepalived_fails_over_between_two_chassis(
         networks=[network("a1", **uplinked(nat=True), ipv6_dhcp_stateful=False, port_security=security)],
         network_nics=nics,
         network_acls=[
-            {"name": "lb", "ingress": [{**ALLOW, "source": ["lb", "client", "@external"]}], "egress": [{**ALLOW, "destination": ["lb"]}]},
+            {"name": "lb", "ingress": [{**ALLOW, "source": ["lb", clients, "@external"]}], "egress": [{**ALLOW, "destination": ["lb"]}]},
             {"name": "client", "egress": [{**ALLOW, "destination": ["lb" if is_secured else "@internal"]}]},
         ],
         network_forwards=[{"network": "a1", "listen_address": listen, "target_address": target} for target, listen in FORWARDS.items()],
