@@ -60,7 +60,9 @@ class Tracers(ExitStack):
             if not any(self._is_wrongly_dropped(packet, trace) for trace in traces):
                 return traces
         return [
-            trace if packet.is_flooded or self._is_accepted(packet, trace) else replace(trace, outputs=(), last=Flow(OUTPUT_CHECK, "1", 0))
+            trace
+            if packet.is_flooded or not trace.outputs or self._is_accepted(packet, trace)
+            else replace(trace, outputs=(), last=Flow(OUTPUT_CHECK, "1", 0))
             for trace in self._traces(packet, state, secured=False)
         ]
 

@@ -12,7 +12,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.model.marks import SOURCE_GUARD_MARK
-from ansible_collections.overlay.ovn.plugins.module_utils.network.nic.random_addresses import MOST_BLOCKS
+from ansible_collections.overlay.ovn.plugins.module_utils.network.state.random_addresses import MOST_BLOCKS
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.endpoints import Spot
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.packet import Service
 from ansible_collections.overlay.ovn.plugins.module_utils.reach.paths import Path
@@ -205,8 +205,14 @@ def test_a_family_without_a_subnet_is_not_limited(site: Site, fabric: Fabric) ->
 
 
 def test_single_tasks_write_the_same_rows_as_the_whole_site(site: Site) -> None:
-    config = {"networks": [slaac_network()], "network_nics": [slaac_nic(12)], "network_forwards": []}
+    config = {"networks": [slaac_network()], "network_nics": [slaac_nic(12)], "network_forwards": [], "network_load_balancers": []}
     forward = {"network": "a1", "listen_address": "fd42:10:1:0:5555::1"}
+    balancer = {
+        "network": "a1",
+        "listen_address": "fd42:10:1::200",
+        "pools": [{"name": "web", "target_port": 80, "instances": [{"name": "a1h12"}]}],
+        "ports": [{"protocol": "tcp", "listen_port": "80", "target_pool": "web"}],
+    }
     # Each step, and whether it changes the random addresses of the first NIC.
     steps = [
         ("network_nics", slaac_nic(10), False),
@@ -216,6 +222,8 @@ def test_single_tasks_write_the_same_rows_as_the_whole_site(site: Site) -> None:
         ("network_nics", slaac_nic(10, shared_addresses=["fd42:10:1:0:7777::1"]), True),
         ("network_forwards", forward, True),
         ("network_forwards", {**forward, "state": "absent"}, True),
+        ("network_load_balancers", balancer, True),
+        ("network_load_balancers", {**balancer, "state": "absent"}, True),
         ("networks", slaac_network(port_security=True), True),
         ("networks", slaac_network(port_security=False), True),
         ("networks", network("a1"), True),

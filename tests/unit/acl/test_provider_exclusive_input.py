@@ -201,7 +201,7 @@ def test_a_change_warns_if_no_nic_gets_the_tagged_vlans(site: Site) -> None:
     routed = {"name": "net1", "network": "UPLINK", "ipv4_address": "10.1.0.1/24", "ipv4_nat": False, "ipv6_address": "none"}
     assert not warns(**SITE)
     assert not warns(networks=[routed], network_nics=[{"network": "net1", "instance": "web"}])
-    assert warns(network_nics=[{"network": "net1", "instance": "web", "security_promiscuous": True}])
+    assert warns(network_nics=[{"network": "net1", "instance": "web", "security_promiscuous": True, "port_security": False}])
     assert warns(network_nics=[PLAIN])
     assert not warns(**SITE, network_nics=[PLAIN])
     assert not warns(uplinks=[UPLINK], network_nics=[TV])

@@ -150,7 +150,7 @@ def test_an_acl_that_takes_another_form_takes_its_nics_along(site):
 def test_an_acl_that_takes_another_base_name_leaves_nothing_behind(site):
     in_use(site, network_nics=[nic("c1", 11)])
     four_steps(site.acl, ingress=[PLACES], base_name="lxd_acl1")
-    assert {name for name in site.groups() if "db" not in name} == {
+    assert {name for name in site.groups() if "db" not in name and "port_security" not in name} == {
         "lxd_acl1", "lxd_acl1_overlay_net1", "lxd_acl1__overlay_net1", "overlay_net1", "overlay_net2"}
     assert site.group("lxd_acl1")["ports"] == {"overlay-net1-instance-c1-eth0"}
 
@@ -223,7 +223,7 @@ def test_whole_and_in_parts_is_the_same(site):
 def test_a_nic_of_another_owner_leaves_no_obsolete_rules(site):
     config = {"networks": [network(security_acls=["web"], port_security=True)], "network_acls": [{"name": "web", "ingress": [PLACES]}]}
     site.document(**config)
-    before = site.dump()
+    before = site.dump(), site.meters()
     site.document(network_nics=[nic("c1", 11)], owner="guest")
     assert site.group("overlay_acl_web_net1")["rules"] == {f"(outport == @overlay_acl_web) && ({internal('c1')})"}
     assert not site.document(**config, purge=True)["changed"]
@@ -232,4 +232,4 @@ def test_a_nic_of_another_owner_leaves_no_obsolete_rules(site):
     site.document(network_nics=[nic("c3", 13)])
     site.document(network_nics=[nic("c2", 12, state="absent")], owner="guest")
     site.document(network_nics=[nic("c3", 13, state="absent")])
-    assert site.dump() == before and site.meters() == []
+    assert (site.dump(), site.meters()) == before

@@ -15,7 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.network.update.guest_r
 from .conftest import UPLINK, network
 from .test_format_update import make_older
 
-BACK = {"name": "back", "ipv4_address": "10.10.2.1/24", "ipv6_address": "fd42:10:2::1/64"}
+BACK = {"name": "back", "ipv4_address": "10.10.2.1/24", "ipv6_address": "fd42:10:2::1/64", "port_security": False}
 PEER = {"name": "peer", "ipv4_address": "10.10.3.1/24", "ipv6_address": "fd42:10:3::1/64"}
 PEERING = {"network": "back", "target_network": "peer"}
 APP = {"network": "back", "instance": "app", "other_nics": "external"}

@@ -59,7 +59,7 @@ def test_automatic_nic_and_listen_addresses_skip_hosts(site):
         {"network": "net1", "listen_address": listen, "target_address": target}
         for listen, target in (("0.0.0.0", "10.10.1.9"), ("::", "fd42:10:1::9"))
     ]
-    document = {**ONE, "network_forwards": forwards, "network_nics": [{"network": "net1", "instance": "c1"}]}
+    document = {**ONE, "network_forwards": forwards, "network_nics": [{"network": "net1", "instance": "c1", "port_security": False}]}
     assert apply(site, document, ["198.18.2.1", "fd42::1", "10.10.1.2"])[0]["network_nics"][0]["ipv4_address"] == "10.10.1.3"
     assert {vip.strip("[]") for row in site.rows("Load_Balancer")["Load_Balancer"].values() for vip in row["vips"]} == {
         "198.18.2.2",
@@ -137,7 +137,7 @@ def test_a_deployed_conflict_can_be_changed_and_restored(site, tmp_path):
 
 
 def test_addresses_that_stay_inside_a_network_are_not_rejected(site):
-    document = {**ONE, "network_nics": [nic("c1", 11)], "network_forwards": [forward("10.10.1.200")]}
+    document = {**ONE, "network_nics": [nic("c1", 11, shared_addresses=["10.10.1.9"])], "network_forwards": [forward("10.10.1.200")]}
     assert site.apply(document, protected_addresses={"host2": ["10.10.1.11", "10.10.1.200"]})["changed"]
 
 

@@ -12,7 +12,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from .conftest import UPLINK, network, nic
 
 pytestmark = pytest.mark.once
-SITE = {"uplinks": [UPLINK], "networks": [network()], "network_nics": [nic("c1", 11), nic("c2", 12)]}
+SITE = {"uplinks": [UPLINK], "networks": [network()], "network_nics": [nic("c1", 11), nic("c2", 12, port_security=False)]}
 
 
 def offer(site, instance: str) -> tuple:

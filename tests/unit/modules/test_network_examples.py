@@ -25,7 +25,10 @@ SITE = {
         {"name": "web", "network": "internet", "ipv4_address": "10.1.1.1/24", "ipv6_address": "none", "ipv4_nat": True},
         {"name": "db", "network": "internet", "ipv4_address": "10.1.2.1/24", "ipv6_address": "none", "ipv4_nat": True},
     ],
-    "network_nics": [{"network": "web", "instance": "www", "ipv4_address": "10.1.1.10"}],
+    "network_nics": [
+        {"network": "web", "instance": "www", "ipv4_address": "10.1.1.10"},
+        *({"network": "web", "instance": f"host{number}", "ipv4_address": f"10.1.1.{number}"} for number in (11, 12, 20)),
+    ],
 }
 
 

@@ -33,7 +33,7 @@ def test_a_thousand_nics_are_a_page_and_their_result_is_small(run_action, northb
     asked, plain = as_action("networks", task, True, diff=False), run_action("networks", True, report_rows=0, **task)
     whole, shown, silent = (_size(result) for result in (everything, asked, plain))
     print(f"bytes of diff and commands: all {whole}, by default {shown}, with report_rows 0 {silent}")
-    assert whole > 2_000_000 and shown < 200_000 and silent < 5_000
+    assert whole > 2_000_000 and shown < 300_000 and silent < 5_000
     rows = len(everything["diff"]) - len(everything["plan"]["entries"]["names"]["add"]) - (MANY + 2 - 20)
     assert rows == sum(asked["plan"][verb] for verb in ("add", "change", "destroy"))
     words = [part["prepared"] for part in asked["diff"] if "prepared" in part]

@@ -72,7 +72,7 @@ def test_unknown_addresses_behind_a_nic_or_in_a_peer_network(site):
 def test_instance_as_gateway(site, monkeypatch):
     site.networks(
         wait="sb",
-        networks=[{**APART, "ipv4_dhcp_routes": ["10.99.0.0/16,10.10.3.10"]}],
+        networks=[{**APART, "ipv4_dhcp_routes": ["10.99.0.0/16,10.10.3.10"], "port_security": False}],
         network_acls=[NO_EXTERNAL],
         network_nics=[
             *(guest(name, "local") for name in "ab"),
@@ -104,6 +104,8 @@ def test_a_nic_without_addresses_is_not_skipped(site):
 
 def test_rerouting_through_an_instance(site):
     nbctl(site, "lr-policy-add overlay-front-lr 9000 'ip4.src == 10.10.1.10' reroute 10.10.1.30")
+    check(site, {"c1 198.19.0.1": BLOCKED})
+    site.networks(wait="sb", network_nics=[{"network": "front", "instance": "c3", "ipv4_address": "10.10.1.30", "port_security": False}])
     check(site, {"c1 198.19.0.1": UNKNOWN, "c1 db1": BLOCKED})
 
 

@@ -71,12 +71,15 @@ def test_an_address_rule_misses_link_local_and_spoofed_addresses(site: Site) -> 
     site.networks(
         wait="sb",
         network_acls=[{"name": "db", "ingress": [{"action": "allow"}, {"action": "drop", "source": "10.10.2.20,10.10.1.10"}]}],
-        network_nics=[{"network": "back", "instance": "near", "ipv4_address": "10.10.2.20"}],
+        network_nics=[
+            {"network": "back", "instance": "near", "ipv4_address": "10.10.2.20"},
+            {"network": "front", "instance": "c1", "ipv4_address": "10.10.1.10", "port_security": False},
+        ],
     )
     assert "link-local address" in failures(site, forbid("near", "db1", 22))[0]
     result = site.expect(forbid("c1", "db1", 22))
     assert "failed" not in result and "source address 10.10.1.254" in result["warnings"][0]
-    site.networks(wait="sb", network_nics=[{"network": "front", "instance": "c1", "ipv4_address": "10.10.1.10", "port_security": True}])
+    site.networks(wait="sb", network_nics=[{"network": "front", "instance": "c1", "ipv4_address": "10.10.1.10"}])
     assert not {"failed", "warnings"} & set(site.expect(forbid("c1", "db1", 22)))
 
 

@@ -82,7 +82,7 @@ def test_the_rows_follow_the_release_of_ovn(database) -> None:
     def members() -> list[int]:
         database.nbctl("remove", "NB_Global", ".", "options", "max_tunid")  # ovn-northd would confirm a deletion with this key
         groups = [len(row["ports"]) for row in database.rows("Port_Group") if row["name"].startswith(GROUP_PREFIX)]
-        assert len(Site(database.server).meters()) == len(groups) and tasks.info()["drift"] == []
+        assert sum(is_dns_bypass_row(row["match"]) for row in database.rows("QoS")) == len(groups) and tasks.info()["drift"] == []
         return groups
 
     tasks = Tasks(database.server)

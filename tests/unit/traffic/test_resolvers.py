@@ -118,7 +118,7 @@ def test_single_changes_update_the_rules(database):
 
     tasks = Site(database.server)
     assert allowed(**site(), network_acls=[{"name": "closed"}], network_nics=[nic("a1", 10)]) is None
-    assert allowed(network_nics=NICS[1:]) == set()
+    assert allowed(network_nics=[{**each, "port_security": False} for each in NICS[1:]]) == set()
     assert allowed(uplinks=[{**UPLINK, "dns_nameservers": [LISTEN, ROUTED]}]) == {LISTEN}
     assert allowed(network_load_balancers=[BALANCER]) == {LISTEN, INSIDE[0]}
     assert allowed(network_nics=[nic("a1", 10, ipv4_address="10.0.1.20")]) == {LISTEN, "10.0.1.20"}

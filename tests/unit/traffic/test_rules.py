@@ -53,7 +53,7 @@ def balancer(*hosts: int) -> dict:
 def test_backends_that_cannot_be_checked(hosts, l3only, northd, is_checked, warned):
     site = {
         **SITE,
-        "networks": [network("a1", **uplinked(nat=True), ipv4_l3only=l3only)],
+        "networks": [network("a1", **uplinked(nat=True), ipv4_l3only=l3only, port_security=False)],
         "network_nics": [nic("a1", 10, shared_addresses=[] if l3only else ["10.0.1.50"]), nic("a1", 11, migrate_to="hv0")],
     }
     result = compiled(site, balancer(*hosts), northd=northd)

@@ -9,10 +9,10 @@ from functools import partial
 
 from ...model import northbound as nb
 from ..base.uses import Address
-from ..nic.port_security import port_security_dependents
 from ..state.document import Document
 from ..state.kind import Kind, its_network, network_of
 from ..state.listener import identity as listener_identity
+from ..state.random_addresses import port_security_dependents
 from .addresses import reserved
 from .forward import check_forward, forward_absent, forward_rows, forward_scopes, read_forward
 from .load_balancer import check_load_balancer, load_balancer_absent, load_balancer_rows, load_balancer_scopes, read_load_balancer
@@ -27,12 +27,13 @@ LISTENERS = ("network_forwards", "network_load_balancers")
 def _of_listener(kind: str, identity: tuple, document: Document, former: Document) -> list[Address]:
     """Return the network if its reserved or port addresses, the hosts that publish its ports, its DNS servers or its shared rows change.
 
-    A reserved IPv6 address can also change the port security of the network's NICs.
+    A reserved IPv6 address or a health check can also change the port security of the network's NICs.
     """
-    name = identity[0]
-    if not _change_network(name, document, former):
-        return []
-    return [("networks", (name,)), *port_security_dependents(name, document, former)]
+    name, forms = identity[0], [side.entries[kind].get(identity) for side in (document, former)]
+    own: list[Address] = [("networks", (name,))] if _change_network(name, document, former) else []
+    if not any(each and each.address.version == 6 and (own or each.is_probed) for each in forms):
+        return own
+    return [*own, *port_security_dependents(name, document, former)]
 
 
 def _change_network(name: str, document: Document, former: Document) -> bool:

@@ -21,6 +21,7 @@ from ..listener.uplink_use import listeners
 from ..state.document import Document
 from ..state.kind import Kind, acls_of, its_network, network_of
 from ..state.nic import Nic
+from ..state.random_addresses import port_security_dependents
 from ..state.settings import Settings
 from .check import check_nic
 from .dhcp import nic_dhcp_rows
@@ -28,7 +29,7 @@ from .dns_bypass import exposed_nics
 from .dns_claims import has_irregular_name
 from .guest_routes import route_dependents
 from .host_witnesses import additional_chassis
-from .port_security import port_security_dependents, uses_port_security
+from .port_security import uses_port_security
 from .read import network_around, read_nic
 from .resolvers import diverted_servers
 from .route_nat import translated_routes

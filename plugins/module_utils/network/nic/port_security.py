@@ -16,14 +16,13 @@ from ..base.meters import NEVER_REFILLED
 from ..base.names import Names
 from ..base.reading import Reading
 from ..base.refs import derived_marks, refs_of
-from ..base.uses import Address as Resource
 from ..state.document import Document
 from ..state.nic import KIND
-from ..state.nic_addresses import extra_prefixes, has_default_security, has_port_security, is_strict
+from ..state.nic_addresses import extra_prefixes, has_port_security, is_strict
 from ..state.nic_addressing import Addressing
+from ..state.random_addresses import LINK_LOCAL, link_local_prefixes, subnet_prefixes
 from ..state.settings import Settings
 from .guest_routes import ANYWHERE
-from .random_addresses import LINK_LOCAL, assigned_blocks, link_local_prefixes, subnet_prefixes
 
 PRIORITY = 32767
 # With a MAC address alone, OVN 23.03 drops neighbor advertisements.
@@ -87,18 +86,6 @@ def can_use(here: Addressing, address: Address, document: Document) -> bool:
     if not _is_secured(here) or address in own_addresses(here):
         return True
     return any(address in prefix for prefix in (*here.nic.all_routes, *_undeclared(here, document)))
-
-
-def port_security_dependents(name: str, document: Document, former: Document) -> list[Resource]:
-    """Return the NICs of a network whose random addresses change. Only the first of a task's changes gets them."""
-    key = "port security dependents", name
-    if key in document.cache or name not in document.networks:
-        return []
-    document.cache[key] = True
-    settings = document.networks[name].settings
-    if settings.port_security is not None or assigned_blocks(name, document) == assigned_blocks(name, former):
-        return []
-    return [(KIND, nic.identity) for nic in document.nics_of(name) if has_default_security(nic, settings)]
 
 
 def uses_port_security(name: str, document: Document) -> bool:

@@ -26,10 +26,10 @@ from ..state.nic import KIND as NICS
 from ..state.nic import Nic
 from ..state.nic_addresses import has_default_security, has_port_security, security_obstacle
 from ..state.nic_addressing import addressing
+from ..state.random_addresses import MOST_BLOCKS, assigned_blocks
 from ..state.settings import Settings
 from .guest_routes import ANYWHERE
 from .port_security import can_use, own_addresses
-from .random_addresses import MOST_BLOCKS, assigned_blocks
 
 NETWORKS = "networks"
 # The option that declares a route, its destination and its next hop.
@@ -90,7 +90,8 @@ def gateway_conflicts(settings: Settings, document: Document) -> Iterator[Confli
     uses += [(route, (NICS, nic.identity)) for nic in document.nics_of(settings.name) for route in _nic_routes(nic)]
     for (option, prefix, hop), users in grouped(uses).items():
         for nic in _holders(settings.name, document).get(hop, ()):
-            if has_port_security(nic, settings) and not _is_routed_to(prefix, nic):
+            is_only_user = users == [(NICS, nic.identity)]  # which is another error
+            if has_port_security(nic, settings) and not (_is_routed_to(prefix, nic) or is_only_user):
                 alternative = f", or add {prefix} to its ipv4_routes" if prefix.prefixlen > 1 else ""
                 yield Conflict(
                     f"Port security drops the packets that {_label(nic)} routes as the gateway {hop} ({option}). "

@@ -89,7 +89,9 @@ def test_grouped_keys_are_mapped_and_secrets_are_not_reported(info: Json, northb
     info["networks"][NETWORK]["config"]["ipv4.dhcp.routes"] = "10.8.0.0/16,10.1.1.8,10.9.0.0/16,10.1.1.9"
     info["instances"][0]["nics"]["eth0"] |= {"mtu": "1400", "connected": "false", "ipv4.gateway": "none"}
     result = convert(info)
-    apply(Site(northbound), result["vars"])
+    apply(
+        Site(northbound), {**result["vars"], "ovn_networks": [{**each, "port_security": False} for each in result["vars"]["ovn_networks"]]}
+    )
     uplink, nic = result["vars"]["ovn_uplinks"][0], result["vars"]["ovn_instances"][0]["nics"][0]
     assert uplink["bgp_peers"] == [{"name": "r1", "address": "198.18.1.1", "asn": 65001, "password": "secret"}]
     assert (result["vars"]["ovn_bgp_asn"], uplink["vlan_tagged"], nic["mtu"], nic["connected"]) == (65000, ["10", "20-29"], 1400, False)

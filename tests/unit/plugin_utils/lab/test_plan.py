@@ -47,6 +47,8 @@ def test_the_example_needs_few_substitutes():
 def test_the_substituted_inventory_is_valid():
     given = {
         **example_variables(),
+        "ovn_network_forwards": [],
+        "ovn_network_load_balancers": [],
         "ovn_ipsec": True,
         "ovn_southbound_connection": ["ssl:198.18.7.7:6642"],
         "ovn_chassis_packages": ["vendor-ovn"],

@@ -104,7 +104,7 @@ def test_consequences_are_listed_as_not_checked(variable, option):
     ],
 )
 def test_rules_of_the_roles(changes, path):
-    assert errors({**example_variables(), **changes}) == [path]
+    assert errors({**example_variables(), "ovn_network_forwards": [], "ovn_network_load_balancers": [], **changes}) == [path]
 
 
 def test_valid_features_pass():

@@ -132,7 +132,7 @@ def test_site_accepts_an_address_that_may_be_on_another_link(address):
 
 
 def test_site_accepts_published_ports():
-    ports = [{"protocol": "tcp", "listen_port": "80", "target_address": "10.10.0.9"}]
+    ports = [{"protocol": "tcp", "listen_port": "80", "target_address": "10.10.0.2"}]
     bridge = {**BRIDGE, "name": UPLINK["name"]}
     assert faults_of_a_new_site({"listen_address": "198.18.4.2", "host": "h1", "ports": ports}, ovn_uplinks=[bridge]) == []
 

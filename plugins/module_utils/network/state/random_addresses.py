@@ -12,12 +12,14 @@ from __future__ import annotations
 from functools import lru_cache
 from ipaddress import IPv6Address, IPv6Network, summarize_address_range
 
+from ...errors import sure
 from ..base.addresses import MAC_PREFIX, Address, Prefix, eui64
-from ..listener.addresses import reserved
-from ..state.derived import derived
-from ..state.document import Document
-from ..state.nic_addresses import uses_slaac
-from ..state.settings import Settings
+from ..base.uses import Address as Resource
+from .derived import derived
+from .document import Document
+from .nic import KIND
+from .nic_addresses import has_default_security, uses_slaac
+from .settings import Settings
 
 LINK_LOCAL = IPv6Network("fe80::/64")
 BLOCK_BITS = 40
@@ -44,11 +46,27 @@ def assigned_blocks(name: str, document: Document) -> frozenset[int]:
     if network is None or not uses_slaac(network.settings):
         return frozenset()
     nics = document.nics_of(name)
-    addresses = [network.settings.sides[6].router, *reserved(name, document)]
+    subnet = sure(network.settings.sides[6].subnet)
+    listeners = [*document.forwards_of(name), *document.load_balancers_of(name)]
+    addresses = [network.settings.sides[6].router, *(each.address for each in listeners if each.address in subnet)]
+    if any(each.is_probed and each.address.version == 6 for each in listeners):
+        addresses.append(subnet[-1])  # health checks come from the end of the subnet
     addresses += [address for nic in nics for address in (*nic.fixed.values(), *nic.shared)]
     vendors = {MAC_PREFIX, *(nic.mac[: len(MAC_PREFIX)] for nic in nics if nic.mac)}
     blocks = {_block(address) for address in addresses if address and address.version == 6}
     return frozenset({0, *blocks, *(_mac_block(f"{vendor}:00:00:00") for vendor in vendors)})
+
+
+def port_security_dependents(name: str, document: Document, former: Document) -> list[Resource]:
+    """Return the NICs of a network whose random addresses change. Only the first of a task's changes gets them."""
+    key = "port security dependents", name
+    if key in document.cache or name not in document.networks:
+        return []
+    document.cache[key] = True
+    settings = document.networks[name].settings
+    if settings.port_security is not None or assigned_blocks(name, document) == assigned_blocks(name, former):
+        return []
+    return [(KIND, nic.identity) for nic in document.nics_of(name) if has_default_security(nic, settings)]
 
 
 def _mac_block(mac: str) -> int:
