@@ -120,6 +120,25 @@ def test_a_namespace_with_several_nics(world, order):
     assert [server for each in facts for server in each["guest_config"]["nameservers"]] == [SERVER]
 
 
+@pytest.mark.each_release
+def test_an_instance_in_two_peers_replies_through_either_nic(world):
+    start(world)
+    machine, facts = add_instance(world, ["a2", "a3"], configure_netns=True)
+    configure(machine, facts)
+    requests = [Request("a3h10", "tcp", facts[0][f"ipv{version}_address"], 80) for version in (4, 6)]
+    assert all(world.send(requests, set(requests)).values())
+
+    def permitted():
+        (port,) = [row for row in world.site.rows("Logical_Switch_Port") if row["name"] == facts[1]["lsp"]]
+        return " ".join(port["port_security"]).split()
+
+    moved = {"network": "a2", "instance": "app", "other_nics": "isolated", "ipv4_address": "10.0.2.77"}
+    world.site.document(uplinks=[], network_nics=[moved])
+    assert "10.0.2.77" in permitted() and facts[0]["ipv4_address"] not in permitted()
+    world.site.document(uplinks=[], network_peers=[{**PEERING, "state": "absent"}])
+    assert "10.0.2.77" not in permitted()
+
+
 def test_competing_default_routes_meet_no_expectation(world):
     start(world)
     machine, facts = add_instance(world, ["a2", "a1"], derives=False, configure_netns=True)

@@ -132,6 +132,15 @@ def route_dependents(networks: Iterable[str], document: Document, instance: str 
     return found
 
 
+def sibling_nics(nic: Nic, document: Document) -> list[Nic]:
+    """Return the other NICs of an instance in the same network and its peers. Their replies can leave through this NIC."""
+    if not nic.other_nics:
+        return []
+    networks = [nic.network, *(peer.name for _peering, peer in document.peers_of(nic.network))]
+    nics = [each for name in networks for each in _multihomed(name, document).get(nic.instance, ())]
+    return [each for each in nics if each.enabled and each.identity != nic.identity]
+
+
 def _collapsed(prefixes: Iterable[Prefix], version: int) -> list[Prefix]:
     same_version: list[Any] = [each for each in prefixes if each.version == version]
     return list(collapse_addresses(same_version))

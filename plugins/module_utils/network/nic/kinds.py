@@ -76,11 +76,13 @@ def _of_nic(identity: tuple, document: Document, former: Document) -> list[Addre
 
 
 def _route_dependents(nics: list[Nic | None], identity: tuple, document: Document) -> list[Address]:
-    """Return the resources whose routes for instances with several NICs depend on the change between two forms of a NIC."""
+    """Return the resources whose rows for instances with several NICs depend on the change between two forms of a NIC."""
     network, instance, _device = identity
     changes_routes = len({tuple(nic.all_routes if nic and nic.enabled else ()) for nic in nics}) > 1
     changes_role = len({bool(nic and nic.other_nics) for nic in nics}) > 1
-    if not (changes_routes or changes_role):
+    now, before = nics
+    changes_sibling = bool(now and before and now.other_nics and now.options != before.options)
+    if not (changes_routes or changes_role or changes_sibling):
         return []
     networks = [network, *(peer.name for _peering, peer in document.peers_of(network))]
     own_network: list[Address] = [("networks", (network,))] if changes_role else []

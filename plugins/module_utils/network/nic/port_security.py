@@ -19,10 +19,10 @@ from ..base.refs import derived_marks, refs_of
 from ..state.document import Document
 from ..state.nic import KIND
 from ..state.nic_addresses import extra_prefixes, has_port_security, is_strict
-from ..state.nic_addressing import Addressing
+from ..state.nic_addressing import Addressing, addressing
 from ..state.random_addresses import LINK_LOCAL, link_local_prefixes, subnet_prefixes
 from ..state.settings import Settings
-from .guest_routes import ANYWHERE
+from .guest_routes import ANYWHERE, sibling_nics
 
 PRIORITY = 32767
 # With a MAC address alone, OVN 23.03 drops neighbor advertisements.
@@ -62,7 +62,8 @@ def port_security_columns(here: Addressing, before: Addressing | None, document:
         # If every entry has IP addresses, OVN drops all protocols but IP and ARP, including its own RARP announcement of the port.
         return {"port_security": [entry] if _is_secured(here) else [entry, here.nic.mac]}
     if _is_secured(here):
-        return {"port_security": [" ".join([here.nic.mac, *_declared(here), *_spelled(_undeclared(here, document))])]}
+        allowed = dict.fromkeys([*_declared(here), *map(str, _of_siblings(here, document))])
+        return {"port_security": [" ".join([here.nic.mac, *allowed, *_spelled(_undeclared(here, document))])]}
     return {"port_security": []} if _is_secured(before) else {}
 
 
@@ -83,7 +84,7 @@ def own_addresses(here: Addressing) -> list[Address]:
 
 def can_use(here: Addressing, address: Address, document: Document) -> bool:
     """Return whether port security lets a NIC of an overlay network use an address."""
-    if not _is_secured(here) or address in own_addresses(here):
+    if not _is_secured(here) or address in (*own_addresses(here), *_of_siblings(here, document)):
         return True
     return any(address in prefix for prefix in (*here.nic.all_routes, *_undeclared(here, document)))
 
@@ -140,6 +141,14 @@ def _declared(here: Addressing) -> list[str]:
     if not is_strict(here.nic, here.settings) or any(each.version == 6 for each in allowed):
         allowed.append(eui64(here.nic.mac, LINK_LOCAL))
     return list(dict.fromkeys(map(str, allowed)))
+
+
+def _of_siblings(here: Addressing, document: Document) -> list[Address]:
+    """Return the addresses of the instance's other NICs that the default permits, because a guest replies through its shortest route."""
+    if is_strict(here.nic, here.settings):
+        return []
+    siblings = [addressing(nic, document) for nic in sibling_nics(here.nic, document)]
+    return sorted({address for each in siblings for address in own_addresses(each) if not address.is_link_local}, key=str)
 
 
 def _undeclared(here: Addressing, document: Document) -> tuple[Prefix, ...]:
