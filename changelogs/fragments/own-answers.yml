@@ -16,8 +16,8 @@ breaking_changes:
     network, networks - ``ipv6_dhcp`` no longer defaults to ``true``. OVN answers DHCPv6 only with ``ipv6_dhcp: true``,
     ``ipv6_dhcp_stateful: true`` or ``ipv6_dhcp_options``. NICs keep their IPv6 addresses, and router advertisements announce the search list
     and the first IPv6 DNS server. If guests need DHCPv6, set ``ipv6_dhcp: true``. Earlier releases also stored that value as the default, so
-    only a run that lists the network keeps it; run ``site`` first. To do without DHCPv6, remove the value from their exports. New exports omit it
-    unless you set it.
+    only a run that lists the network keeps it; run ``site`` first, and after you undo one of their changes.
+    To do without DHCPv6, remove the value from their exports. New exports omit it unless you set it.
   - >-
     network, networks - a UDP query from the uplink for the name or address of an instance times out, and on OVN 23.03 also one from another
     site. OVN used to answer it, even in place of a DNS server in the network. Set ``dns_mode: none`` to let such a server get every query, or

@@ -14,6 +14,7 @@ from pathlib import Path
 
 from ..arguments import PREVIOUS
 from ..errors import Fault, InvalidInput, Refused
+from ..model.marks import FORMAT
 from ..system.files import write_file
 
 ARGUMENTS = {
@@ -61,7 +62,7 @@ def _save(params: dict, rollback: dict[str, list[dict]], kind: str) -> str:
     """Write rollback data, delete the oldest files beyond C(backup_keep), and return the path of the new file."""
     directory = Path(params["backup_dir"])
     path = directory / f"{kind}{datetime.now(timezone.utc).strftime(FORM)}.json"
-    kept = {"comment": params["backup_comment"], "owner": params["owner"], "document": rollback}
+    kept = {"comment": params["backup_comment"], "owner": params["owner"], "format": int(FORMAT[1]), "document": rollback}
     try:
         write_file(path, json.dumps(kept, indent=1, sort_keys=True) + "\n")
         for old in history_files(directory, kind)[params["backup_keep"] :]:
@@ -120,9 +121,14 @@ def history_files(directory: Path, kind: str) -> list[Path]:
 
 def _read(path: Path) -> dict:
     try:
-        return json.loads(path.read_text(encoding="utf-8"))
+        record = json.loads(path.read_text(encoding="utf-8"))
     except (OSError, ValueError) as exc:
         raise Refused(f"{path} cannot be read: {exc}.") from None
+    # The releases that recorded no format also stored ipv6_dhcp: true as the default.
+    for network in () if "format" in record else record["document"].get("networks", ()):
+        if network.get("ipv6_dhcp") is True:
+            del network["ipv6_dhcp"]
+    return record
 
 
 def _summary(path: Path) -> str:

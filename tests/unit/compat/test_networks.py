@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable
 from typing import Any
 
@@ -122,3 +123,10 @@ def test_an_undo_restores_the_names_and_the_last_choice_of_gateway(release: Rele
     assert all(now != then for now, then in zip(state(), before))
     run("networks", rollback="last", backup_dir=str(release.folder / "undo"))
     assert state() == before
+
+
+def test_an_undo_does_not_restore_the_former_default_of_dhcpv6(release: Release, site: Site, run: Run) -> None:
+    release.load(site.server, "changed.db")
+    run("networks", rollback="last", backup_dir=str(release.folder / "undo"))
+    stored = json.loads(site.row("Logical_Switch", "overlay-shop-ls-int")["external_ids"]["overlay_config"])
+    assert "ipv6_dhcp" not in stored
