@@ -16,6 +16,9 @@ breaking_changes:
   - >-
     uplink_failover - an uplink fails after ``ovn_gateway_detection_time`` without carrier, three seconds by default, instead of half a
     second, so that a short flap moves nothing. Lower that variable for a quicker failover.
+  - >-
+    uplink_failover - a gateway that has lost its BFD sessions to two or more chassis, and has no other, keeps all its routers off a
+    physical uplink. That includes a network for which it is the only gateway, so give such a network a second one.
 known_issues:
   - >-
     On OVN 23.03 (Debian 12), a quiet network can lose its inbound traffic after two gateways have lost contact with each other, because

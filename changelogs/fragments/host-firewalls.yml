@@ -3,8 +3,8 @@
 ---
 breaking_changes:
   - >-
-    uplink - instances no longer reach the unpublished ports of Docker containers through a managed bridge that is new or uses
-    ``docker_firewall``. Publish such a port, or accept the traffic in the chain ``DOCKER-USER``.
+    uplink - instances no longer reach the unpublished ports of Docker containers through a managed bridge that is new, uses
+    ``docker_firewall``, or is on a host that got Docker after the last run. Publish such a port, or accept the traffic in the chain ``DOCKER-USER``.
   - >-
     uplink - without ``docker_firewall`` or ``ovn_docker_firewall``, an uplink now passes Docker's firewall if that would drop all its
     traffic, and existing rules stay. To delete the rules, or to keep the uplink blocked, set the option to ``false``.

@@ -10,7 +10,8 @@ breaking_changes:
     **Before you update, find the instances that route, bridge, serve DHCP, send router advertisements or use a protocol other than IP, and
     set** ``port_security: false`` **on their NICs.** Port security is now on by default, and the update cannot see what a guest does. Also
     declare each address that a guest configures itself, for example with keepalived, in ``shared_addresses``, ``ipv4_routes`` or
-    ``ipv6_routes``. IPv6 privacy addresses, provider networks and networks without a subnet need nothing. Run ``site --check`` to see the
+    ``ipv6_routes``. If instances get their addresses from such a DHCP server or router, set ``port_security: false`` on the network.
+    IPv6 privacy addresses, provider networks and networks without a subnet need nothing. Run ``site --check`` to see the
     undeclared addresses that routers have learned.
   - >-
     network, network_nic - a NIC needs ``port_security: false`` if it is promiscuous, gets no address from its network, or is the next hop of

@@ -91,7 +91,8 @@ def test_senders_without_an_acl_or_without_port_security_are_listed() -> None:
     config = site_with({**ALLOW, "source": ["198.18.0.0/15"]})
     config["network_nics"].append(nic("a1", 15, port_security=False, security_acls_default_egress_action="drop"))
     (line,) = lines(closed_senders, config)
-    assert named(line) == ["a1h15", "a1h10", "a1h15"]
+    assert named(line) == ["a1h15", "a1h10", "a1h15", "a1h15"]
+    assert "security_acls_default_ingress_action set to allow on a1h15" in line
 
 
 def test_the_replies_of_a_stateless_rule_are_listed() -> None:

@@ -60,7 +60,11 @@ class ClosedEnds:
         """Say where to add rules. A long list of NICs is cut short, so this names the narrowest ACL of each."""
         places = sorted({min(self._acls(nic), key=lambda name: len(self._by_acl[name])) for nic in nics if self._acls(nic)})
         if bare := [nic for nic in nics if not self._acls(nic)]:
-            places.append(f"a new ACL for {nic_names(bare)}")
+            # A first ACL also changes the default action of the other direction.
+            other = "ingress" if self.direction == "egress" else "egress"
+            still_open = [nic for nic in bare if default_action(nic, self.network.settings, other) not in BLOCKING]
+            condition = f" (with security_acls_default_{other}_action set to allow on {nic_names(still_open)})" if still_open else ""
+            places.append(f"a new ACL for {nic_names(bare)}{condition}")
         return f"To keep that, add to the {self.direction} rules of {', '.join(places)}"
 
     def _selected(self, subjects: tuple[Subject, ...]) -> list[Nic]:

@@ -38,7 +38,8 @@ def hidden_names(update: Update) -> Iterator[str]:
         yield (
             f"DNS queries from {senders} for the names and addresses of instances now time out in these networks: {', '.join(names)}. "
             "OVN used to answer them, even in place of a DNS server in the network. If such a server has these names, set dns_mode: none "
-            "on the network, so that it gets every query. Otherwise, publish the names with dns_zone_forward."
+            "on the network, so that it gets every query, also those of instances. OVN then resolves none of the network's names. Otherwise, "
+            "publish the names with dns_zone_forward."
         )
 
 

@@ -37,7 +37,8 @@ def secured_nics(update: Update) -> Iterator[str]:
         yield (
             f"Port security now limits the instances in these networks to their own addresses: {', '.join(places)}. If an instance routes, "
             "bridges, serves DHCP, sends router advertisements or uses a protocol other than IP, set port_security: false on its NIC. If it "
-            "has further addresses, for example with keepalived, add them to shared_addresses, ipv4_routes or ipv6_routes."
+            "has further addresses, for example with keepalived, add them to shared_addresses, ipv4_routes or ipv6_routes. If instances get "
+            "addresses that OVN does not assign, from such a DHCP server or router, set port_security: false on the network."
         )
 
 
