@@ -16,6 +16,7 @@ from ..acl.rule_rows import ECHO_TYPES
 from ..network.sender_stage import SERVICES_PRIORITY
 from ..state.acl import Acl, Rule, Subject
 from ..state.nic import Nic
+from ..state.nic_addresses import has_port_security
 from .closed_ends import ClosedEnds, is_only, literal
 from .nic_names import nic_names
 from .update import Update
@@ -116,7 +117,7 @@ class Senders(ClosedEnds):
     def _sources(self, rule: Rule) -> list[Nic]:
         """Return the senders that an ingress rule can match. Without port security, a NIC can send from any address."""
         has_addresses = any(literal((subject,)) for subject in rule.source)
-        unlimited = [nic for nic in self._nics if has_addresses and nic.port_security is False]
+        unlimited = [nic for nic in self._nics if has_addresses and not has_port_security(nic, self.network.settings)]
         return [*self._selected(rule.source), *unlimited]
 
     def changed_destinations(self, acl: Acl) -> Iterator[str]:
