@@ -53,7 +53,7 @@ def test_selectors_do_not_depend_on_the_addresses_that_an_instance_chooses(site:
     peer = nic("a2", 10)
     site.document(
         uplinks=[WAN],
-        networks=[network(name, **uplinked(nat=False)) for name in ("a1", "a2")],
+        networks=[network(name, **uplinked(nat=False), port_security=False) for name in ("a1", "a2")],
         network_peers=[{"network": "a1", "target_network": "a2"}],
         network_acls=[{"name": "named"}, {"name": "filter", "flavor": flavor, "ingress": rules("source"), "egress": rules("destination")}],
     )

@@ -104,7 +104,11 @@ def test_the_rows_follow_the_release_of_ovn(database) -> None:
 
 @pytest.mark.each_release
 def test_a_closed_nic_sends_dhcp_requests_only_on_its_link(northbound, fabric: Fabric) -> None:
-    closed, allowed, on_lan = nic("a1", 10, "closed"), nic("a1", 12, "relay"), nic("b1", 14, "closed", ipv4_address=None, ipv6_address=None)
+    closed, allowed, on_lan = (
+        nic("a1", 10, "closed"),
+        nic("a1", 12, "relay", port_security=False),
+        nic("b1", 14, "closed", ipv4_address=None, ipv6_address=None),
+    )
     Site(northbound).document(
         uplinks=[WAN],
         networks=[network("a1", **uplinked(nat=False)), {"name": "b1", "provider": WAN["name"]}],

@@ -27,6 +27,8 @@ EACH_LAYOUT = pytest.mark.parametrize(("flavor", "shared"), LAYOUTS[: rounds(1, 
 ROUTER = {4: "198.18.1.100", 6: "fd42:18:1::100"}
 LISTEN = {4: "198.18.7.1", 6: "fd42:18:7::1"}
 MOVING = {4: "10.0.1.251", 6: "fd42:10:1::251"}
+# Without port security, NICs can move an address that none of them declares.
+HOLDER = {"port_security": False}
 CLIENT = {4: "10.8.0.2", 6: "fd42:8::2"}
 SWITCH = "overlay-a1-ls-int"
 
@@ -117,7 +119,7 @@ def write_format_4(database, has_arp_filter):
 
 @EACH_LAYOUT
 def test_an_earlier_site_is_corrected_under_open_connections(world, database, flavor, shared):
-    nics = [nic("a1", 10), nic("a1", 11, ipv4_routes=["10.8.0.0/24"], ipv6_routes=["fd42:8::/64"])]
+    nics = [nic("a1", 10, **HOLDER), nic("a1", 11, ipv4_routes=["10.8.0.0/24"], ipv6_routes=["fd42:8::/64"], **HOLDER)]
     config = {**site(flavor, shared), "network_nics": nics, "network_forwards": forwards(MOVING)}
     world.apply(**config)
     write_format_4(database, flavor == "lxd" or shared)
@@ -158,7 +160,7 @@ def test_an_earlier_site_is_corrected_under_open_connections(world, database, fl
 
 @LONG
 def test_an_address_moves_without_nat(world):
-    world.apply(**site(nat=False), network_nics=[nic("a1", 10), nic("a1", 11)], network_forwards=forwards(MOVING))
+    world.apply(**site(nat=False), network_nics=[nic("a1", 10, **HOLDER), nic("a1", 11, **HOLDER)], network_forwards=forwards(MOVING))
     hold(world.machines["a1h10"], MOVING.values())
     assert all(world.answer(OUTSIDE, "tcp", address, 80) for address in LISTEN.values())
     move(world, "a1h10", "a1h11")

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Linux guests keep routing and using undeclared addresses in a network whose rules trust addresses."""
+"""A Linux guest routes with port_security: false, and another uses the shared addresses that it declares."""
 
 from __future__ import annotations
 
@@ -14,12 +14,17 @@ from .test_workloads import hold, site
 
 
 @pytest.mark.each_release
-def test_guests_route_and_use_undeclared_addresses(world) -> None:
+def test_guests_route_and_use_further_addresses(world) -> None:
     rules = [{**ALLOW, "source": ["10.0.1.11", "fd42:10:1::11"]}]
     world.apply(
         **site(),
         network_acls=[{"name": "db", "ingress": rules}],
-        network_nics=[nic("a1", 10, "db"), nic("a1", 11), nic("a1", 12), nic("a1", 13)],
+        network_nics=[
+            nic("a1", 10, "db"),
+            nic("a1", 11),
+            nic("a1", 12, port_security=False),
+            nic("a1", 13, shared_addresses=["10.0.1.99", "fd42:10:1::abcd"]),
+        ],
     )
     named, gateway, guest = (world.machines[f"a1h{host}"] for host in (11, 12, 13))
     gateway.run("cd /proc/sys/net; echo 1 | tee ipv4/ip_forward ipv6/conf/all/forwarding")
