@@ -104,7 +104,7 @@ def test_listen_addresses_answer_every_documented_client(northbound, fabric, fla
 
 @pytest.mark.parametrize("flavor", ["lxd", "incus"])
 def test_named_targets_answer_and_do_not_receive_the_ports_of_a_deleted_one(northbound, fabric, flavor):
-    site, config, gone = Site(northbound), configuration(flavor), nic("a1", 20)
+    site, config, gone = Site(northbound), configuration(flavor), nic("a1", 20, port_security=False)
     for forward in config["network_forwards"]:
         forward.update(
             target_address=None,
