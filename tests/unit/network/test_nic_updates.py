@@ -32,7 +32,7 @@ CHANGES = {
     "external routes": ({"ipv4_routes_external": ["198.18.2.64/30"]},
                         {"Logical_Switch_Port", "Logical_Router_Static_Route", "Address_Set", "NAT", "Logical_Switch", "ACL"}),
     "limits": ({"limits_max": "10Mbit", "limits_priority": 7}, {"Logical_Switch_Port", "QoS"}),
-    "a promiscuous NIC": ({"security_promiscuous": True, "port_security": False}, {"Logical_Switch_Port", "Port_Group"}),
+    "a promiscuous NIC": ({"security_promiscuous": True, "port_security": False}, {"Logical_Switch_Port", "Port_Group", "QoS", "Logical_Switch"}),
     "ACLs": ({"security_acls": ["web"], "security_acls_default_egress_action": "allow"},
              {"Logical_Switch_Port", "Port_Group", "ACL", "QoS", "Logical_Router_Policy", "Logical_Switch"}),
     "a stopped instance": ({"enabled": False}, {"Logical_Switch_Port", "DNS", "NAT", "Port_Group"}),

@@ -29,7 +29,7 @@ from .dns_bypass import exposed_nics
 from .dns_claims import has_irregular_name
 from .guest_routes import route_dependents
 from .host_witnesses import additional_chassis
-from .port_security import uses_port_security
+from .port_security import has_secured_nics, uses_port_security
 from .read import network_around, read_nic
 from .resolvers import diverted_servers
 from .route_nat import translated_routes
@@ -123,7 +123,8 @@ def _may_be_unreadable(nics: list[Nic | None], document: Document) -> bool:
 
 def _affects_port_security(nics: list[Nic | None], network: str, document: Document, former: Document) -> bool:
     shared_addresses = {nic.shared if nic else () for nic in nics}
-    return len(shared_addresses) > 1 or uses_port_security(network, document) != uses_port_security(network, former)
+    loses_last = has_secured_nics(network, former) and not has_secured_nics(network, document)
+    return loses_last or len(shared_addresses) > 1 or uses_port_security(network, document) != uses_port_security(network, former)
 
 
 def _affects_filters(nics: list[Nic | None], settings: Settings, document: Document, former: Document) -> bool:

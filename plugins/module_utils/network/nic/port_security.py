@@ -16,6 +16,7 @@ from ..base.meters import NEVER_REFILLED
 from ..base.names import Names
 from ..base.reading import Reading
 from ..base.refs import derived_marks, refs_of
+from ..state.derived import derived
 from ..state.document import Document
 from ..state.nic import KIND
 from ..state.nic_addresses import extra_prefixes, has_port_security, is_strict
@@ -70,7 +71,7 @@ def port_security_columns(here: Addressing, before: Addressing | None, document:
 def secured_member_rows(here: Addressing, before: Addressing | None, port: Ref, document: Document) -> list[Row]:
     """Return the change to the network's group of secured ports."""
     if _is_secured(here):
-        return [Row(_group(here.nic.names), {"ports": Members(add=frozenset([port]))})]
+        return [Row(_group(here.nic.names), {"ports": Members(add=frozenset([port]))}), _meter(here.nic.names)]
     if _is_secured(before) and uses_port_security(here.nic.network, document):  # otherwise the network deletes the group
         return [Row(_group(here.nic.names), {"ports": Members(remove=frozenset([port]))})]
     return []
@@ -90,7 +91,7 @@ def can_use(here: Addressing, address: Address, document: Document) -> bool:
 
 
 def uses_port_security(name: str, document: Document) -> bool:
-    """Return whether a network needs the filters. With the default, it has them before its first NIC."""
+    """Return whether a network needs the group of secured ports. With the default, it has it before its first NIC."""
     key = "port security", name
     if key not in document.cache:
         network = document.networks.get(name)
@@ -109,13 +110,21 @@ def port_security_rows(settings: Settings, document: Document) -> list[Row]:
     return [
         row(nb.PORT_GROUP, group.key, {**marks}),
         row(nb.ACL, ("from-lport", PRIORITY, f"{secured} && ({DHCP_REPLIES})", None), {"action": "drop", **marks}, parent=group),
-        row(
-            nb.QOS,
-            ("from-lport", PRIORITY, f"{secured} && ({ADVERTISEMENTS})"),
-            {"bandwidth": NEVER_REFILLED, **marks},
-            parent=refs_of(settings.names).internal_switch,
-        ),
+        *([_meter(settings.names)] if has_secured_nics(settings.name, document) else []),
     ]
+
+
+@derived
+def has_secured_nics(name: str, document: Document) -> bool:
+    """Return whether a network's group of secured ports has members."""
+    network = document.networks.get(name)
+    return network is not None and any(has_port_security(nic, network.settings) for nic in document.nics_of(name))
+
+
+def _meter(names: Names) -> Row:
+    """Return the filter of router advertisements. OVN cannot parse its match while the group is empty."""
+    key = "from-lport", PRIORITY, f"inport == @{_group(names).key[0]} && ({ADVERTISEMENTS})"
+    return row(nb.QOS, key, {"bandwidth": NEVER_REFILLED, "external_ids": derived_marks(names)}, parent=refs_of(names).internal_switch)
 
 
 def port_security_scopes(settings: Settings, document: Document) -> list[Scope]:
