@@ -11,6 +11,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 from ansible_collections.overlay.ovn.plugins.module_utils.features.uplink_failover.central import update_priorities
 from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operations as op
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway.gateways import read_gateways
+from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway.handover_ports import Preparation, Router
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.gateway_moves import Prediction
 from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import overview
 
@@ -71,6 +72,16 @@ def test_a_recovered_gateway_is_a_standby_until_it_returns_to_service(cluster):
     cluster.four_steps("membership", name="host1")
     assert ranking(cluster) == list(ALL) and report(cluster) == normal
     assert not any(place.overrides.priorities for place in read_gateways(cluster.north.session(), frozenset()).places)
+
+
+def test_a_member_that_regains_its_rank_gets_the_nat_state(cluster):
+    hold_host1(cluster)
+    group = read_gateways(cluster.north.session(), frozenset()).of("host1")[0]
+    preparation = Preparation(set(), frozenset(ALL))
+    preparation.add({"source": "host2", "passing": ["host1"], "ranked": []}, Router(group, "datapath", {"host1", "host3"}, None))
+    assert set(preparation.copies) == {
+        (phase, *step) for phase in ("before", "after") for step in (("export", "host2"), ("import", "host1"))
+    }
 
 
 @pytest.mark.parametrize("event", ["evacuation", "failure", "crash", "new order"])

@@ -74,7 +74,9 @@ class Preparation:
         self.lost |= set(successors) - available
         receivers = [name for name in (*move["passing"], *final) if name in router.importers & available]
         # A port on a member that leaves would pass for a witness in the check of the remaining gateways.
-        with_port = [name for name in receivers if name in final or name not in router.group.members]
+        # A return has no ranking, and nobody leaves. Its chassis is already a member if it only regains its rank.
+        leaving = router.group.members.keys() - final if move["ranked"] else set()
+        with_port = [name for name in receivers if name not in leaving]
         if not with_port:
             return
         for name in with_port:
