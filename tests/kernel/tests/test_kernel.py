@@ -178,6 +178,42 @@ def run_module(name: str, **options: object) -> None:
     subprocess.run(command, stdin=subprocess.DEVNULL, check=True, timeout=300)
 
 
+@pytest.mark.usefixtures("_servers")
+def test_a_connection_needs_the_consent_of_the_sender() -> None:
+    nic = {"instance": "e1", "ipv4_address": "10.10.3.11", "requested_chassis": "host1", "wait": "hv"}
+    run_module("network_nic", **nic, security_acls_default_egress_action="reject")
+    try:
+        assert fetched("host1", "e1", "10.10.3.12", 80) == (7, "")
+        assert fetched("host2", "e2", "10.10.3.11", 80) == (0, "e1")
+    finally:
+        run_module("network_nic", **nic)
+    assert fetched("host1", "e1", "10.10.3.12", 80) == (0, "e2")
+
+
+def test_the_outside_cannot_resolve_an_instance() -> None:
+    secret, lookup = given("host1", "c1", "inet"), f"timeout 4 busybox nslookup -type=a c1.ovn {given('host2', 'c2', 'inet')}"
+    assert secret in run("host1", f"ip netns exec c1 {lookup}").stdout
+    assert secret not in run("host2", f"ip netns exec outside {lookup}").stdout
+
+
+# Send ICMPv6 messages of one type to all nodes. They are longer than what a new meter passes.
+MULTICAST = """import socket, sys, time
+link = socket.socket(socket.AF_INET6, socket.SOCK_RAW, socket.IPPROTO_ICMPV6)
+link.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_MULTICAST_HOPS, 255)
+for _ in range(8):
+    link.sendto(bytes([int(sys.argv[1])]) + bytes(127), ("ff02::1", 0, 0, socket.if_nametoindex("eth0")))
+    time.sleep(1)"""
+
+
+@pytest.mark.parametrize(("icmp_type", "arrives"), [(128, True), (134, False)], ids=["echo", "advertisement"])
+def test_an_instance_cannot_advertise_a_router(icmp_type: int, arrives: bool) -> None:
+    capture = f"timeout 8 ip netns exec c2 tcpdump -n -c 1 -i eth0 'icmp6 and ip6[40] == {icmp_type} and ip6[4:2] == 128'"
+    with ThreadPoolExecutor(1) as pool:
+        seen = pool.submit(run, "host2", capture)
+        output("host1", f"ip netns exec c1 python3 -c {quote(MULTICAST)} {icmp_type}")
+        assert (seen.result().returncode == 0) is arrives
+
+
 # Open connections to a pool, and send their requests only once a file exists.
 HOLD = """import os, socket, time
 clients = [socket.create_connection(("198.18.13.21", 80), 20) for _ in range(12)]
