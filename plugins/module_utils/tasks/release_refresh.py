@@ -12,7 +12,7 @@ from ..errors import Fault, InvalidInput, first_few
 from ..model.marks import PROBE_SOURCE_MARKS
 from ..model.northbound import TABLES
 from ..model.rows import Want
-from ..network.base.names import PROBE_MATCH
+from ..network.base.names import PROBE_ARP_MATCH, PROBE_MATCH
 from ..network.document.compiler import DocumentChange
 from ..network.network.dns_replies import OWN_ANSWER
 from ..network.network.standby_filter import ON_STANDBY
@@ -79,7 +79,7 @@ def _causes(change: RowChange) -> set[bool]:
     if change.action == "update":
         return {_depends_on_release(change.table, name, column) for name, column in change.columns.items()}
     match = change.columns.get("match")
-    prefix = {"ACL": (PROBE_MATCH, ON_STANDBY), "QoS": (TUNNEL_ERROR, ON_STANDBY, OWN_ANSWER)}.get(change.table)
+    prefix = {"ACL": (PROBE_MATCH, PROBE_ARP_MATCH, ON_STANDBY), "QoS": (TUNNEL_ERROR, ON_STANDBY, OWN_ANSWER)}.get(change.table)
     is_optional_rule = prefix is not None and match is not None and str(match.new or match.old).startswith(prefix)
     return {is_optional_rule or concerns_dns_bypass(change) or change.table == "Load_Balancer_Health_Check"}
 

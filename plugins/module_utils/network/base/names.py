@@ -15,8 +15,8 @@ MAKERS = re.compile(r"^(overlay|lxd|incus)-")
 WITNESS_GROUP, WITNESS_PORT = ":witness", "-ls-int-lsp-witness"
 # The endings of the localnet ports through which routers reach an uplink: on a network's own external switch, and on a shared one.
 ROUTER_LOCALNETS = "-ls-ext-lsp-provider", "-ls-shared-lsp-provider"
-# The beginning of the ACL match that allows health checks from a router's address.
-PROBE_MATCH = 'inport == "none"'
+# The beginnings of the ACL matches that allow health checks from a router's address, and the ARP replies for that address.
+PROBE_MATCH, PROBE_ARP_MATCH = 'inport == "none"', "arp.op == 2 && arp.spa =="
 BASE = re.compile(r"[a-zA-Z][a-zA-Z0-9_.-]*")
 
 

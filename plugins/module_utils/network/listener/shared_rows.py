@@ -12,7 +12,7 @@ from ...model.edits import Merge
 from ...model.rows import Ref, Row, row
 from ..base.addresses import Address
 from ..base.meters import NEVER_REFILLED
-from ..base.names import PROBE_MATCH
+from ..base.names import PROBE_ARP_MATCH, PROBE_MATCH
 from ..base.refs import derived_marks, refs_of
 from ..state.document import Document, Network
 from ..state.listener import Listener
@@ -72,7 +72,7 @@ def _probe_rows(versions: set[int], network: Network, document: Document) -> lis
         matches.append(f"{PROBE_MATCH} && ip{version}.src == {router}")
         if version == 4:  # the backend must resolve that address, and an ingress rule can block ARP
             from_ovn = f'flags.loopback == 1 || inport == "{network.names.internal_switch_port}"'
-            matches.append(f"arp.op == 2 && arp.spa == {router} && ({from_ovn})")
+            matches.append(f"{PROBE_ARP_MATCH} {router} && ({from_ovn})")
     columns = {"action": "allow", "external_ids": derived_marks(network.names)}
     switch = refs_of(network.names).internal_switch
     return [row(nb.ACL, ("to-lport", SHARED_PRIORITY, match, None), columns, parent=switch) for match in matches]
