@@ -132,6 +132,7 @@ def status(info: dict, chassis: Iterable[str], pings: Iterable[dict]) -> dict[st
         *table(*networks),
         *table(*nics),
         *_drained(info),
+        *_held_gateways(info),
         *_older_networks(info),
         *table(
             "Allocated addresses", ("address", "type", "used by", "network or uplink", "NAT"), _allocations(info.get("allocations", ()))

@@ -13,7 +13,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.ovsdb import operation
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway.gateways import read_gateways
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.gateway.handover_ports import Preparation, Router
 from ansible_collections.overlay.ovn.plugins.plugin_utils.plan.gateway_moves import Prediction
-from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import overview
+from ansible_collections.overlay.ovn.plugins.plugin_utils.reports.status import overview, status
 
 from ..health.conftest import run
 
@@ -65,7 +65,8 @@ def test_a_recovered_gateway_is_a_standby_until_it_returns_to_service(cluster):
     assert not cluster.run("membership", name="host3")["changed"]
     info = networks_info(cluster)
     assert [sorted(each.keys() - {"name", "priority"}) for each in info["networks"][0]["chassis"]] == [["held"], [], []]
-    assert sum("return_to_service" in line for line in overview(info, ALL)) == 1
+    for lines in (overview(info, ALL), status(info, ALL, ())["lines"]):
+        assert sum("return_to_service" in line for line in lines) == 1
     prediction = Prediction(info)
     for moves in (prediction.leaving(["host2"]), prediction.returning({"host1": (), "host3": ()}, {})):
         assert [(move.network, move.source, move.targets) for move in moves] == [("net1", "host2", ["host1"])]
