@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import PORTS
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import UNTOUCHED
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall.firewalld import ANY_CLIENT
 from ansible_collections.overlay.ovn.plugins.module_utils.firewall.ports import IKE_PORTS, TUNNEL_PORTS
 from ansible_collections.overlay.ovn.plugins.module_utils.inventory.hosts import ADDRESS, facts_of, reached_by
@@ -32,6 +33,8 @@ from .published_ports import DESIRED, PublishedPorts
 
 # By host: the options `ports`, `keep` and `keep_sources` of the module.
 PLAN: run_state.Key[dict[str, Any]] = run_state.Key("run/host-firewall")
+# The firewalls that the feature opens.
+SUPPORTED = frozenset({"ufw", "firewalld"})
 KEEP_ALL = ("databases", "tunnels", "bridges")
 RESOLVED_WARNINGS = rf"(ufw|firewalld) (blocks (?!.*{ANY_CLIENT})|drops .*(of the managed bridge|to published ports))"
 
@@ -55,6 +58,27 @@ class HostFirewall(Feature):
             return self.hosts(among)
         used = self.variables.is_set(self.switch) or lines_of(self.name, recorded(self.site, self.site.host.name))
         return list(among) if used and (self.in_removal_playbook or not self.is_in("ovn_chassis")) else []
+
+    def firewall_refusal(self, blocking: Sequence[Mapping[str, str]], traffic: str) -> str:
+        """The remedy comes first, because the summary shortens an error."""
+        opens = self.variables.flag(self.switch)
+        if self.variables.is_set(self.switch) and not opens:
+            return ""
+        remaining = [each for each in blocking if not (opens and each["firewall"] in SUPPORTED)]
+        if not remaining:
+            return ""
+        commands: dict[str, dict[str, None]] = {}
+        for each in remaining:
+            instruction, _separator, command = each["remedy"].rpartition("run: ")
+            commands.setdefault(instruction, {})[command] = None
+        remedy = " ".join(f"{instruction}run: `{' && '.join(own)}`." for instruction, own in commands.items())
+        firewalls = sorted({each["firewall"] for each in remaining})
+        if SUPPORTED.issuperset(firewalls):
+            remedy = f"Set {self.switch}: true, or open the firewall yourself. {remedy}"
+        return (
+            f"{remedy} Otherwise, {' and '.join(firewalls)} on {self.site.host.name} would drop the traffic of {traffic}. "
+            f"To deploy it anyway, set {self.switch}: false. {UNTOUCHED}"
+        )
 
     def reason_to_keep(self) -> str:
         return "" if self.variables.is_set(self.switch) else f"{self.switch} is no longer defined. To delete its rules, set it to false"

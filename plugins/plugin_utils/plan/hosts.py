@@ -18,11 +18,11 @@ from ..inventory.addresses import connection_address, tunnel_addresses
 from ..inventory.lists import names
 from ..runtime import run_state
 from ..runtime.survey import checks
+from ..settings.contributions import firewall_refusal
 from ..summary import journal
 from . import deployment
 from .detection import require_root
 from .facts import address_facts
-from .firewalls import refusal
 from .packages import read_releases
 
 UNPRIVILEGED: run_state.Log[str] = run_state.Log("run/unprivileged")
@@ -81,7 +81,7 @@ def check_ports(context: Context) -> PortCheck:
         return {"refusal": ""}
     tunnels = _new_tunnels(context, ports)
     result = context.module("survey", {"checks": checks([{"ports": ports, "tunnels": tunnels}], "firewall")})["checks"][0]["result"]
-    error = refusal(site, result.get("blocking", ()), f"a new tunnel from {first_few(list(tunnels))}")
+    error = firewall_refusal(site, result.get("blocking", ()), f"a new tunnel from {first_few(list(tunnels))}")
     for warning in () if error else result.get("firewalls", ()):
         journal.notice(warning)
     return {"refusal": error}

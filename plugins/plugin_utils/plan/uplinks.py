@@ -11,12 +11,12 @@ from typing import Any
 from ..contract.step import Context, PlanError, StepResult
 from ..runtime import run_state
 from ..runtime.survey import checks
+from ..settings.contributions import firewall_refusal
 from ..settings.networks import PREDICTED_UPLINKS
 from ..settings.uplinks import Uplinks
 from ..settings.work import Work
 from ..summary import journal
 from .chassis import needs_new_bridge
-from .firewalls import refusal
 
 # By host: the uplinks that the uplink role was given. The host lacks those that the role did not attach.
 EXAMINED_UPLINKS: run_state.Key[list[str]] = run_state.Key("run/uplinks.examined")
@@ -30,7 +30,7 @@ def validate(context: Context) -> None:
             raise PlanError(f"ovn_uplinks: {result['msg']}")
         blocking = result.get("blocking", ())
         bridges = ", ".join(sorted({each["bridge"] for each in blocking}))
-        if error := refusal(context.site, blocking, f"the new managed bridge {bridges}"):
+        if error := firewall_refusal(context.site, blocking, f"the new managed bridge {bridges}"):
             raise PlanError(error)
         for warning in result.get("firewalls", ()):
             journal.notice(warning)

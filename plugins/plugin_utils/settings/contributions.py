@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ..runtime.feature_classes import feature_classes
@@ -46,6 +47,10 @@ class Contributor(RoleSettings):
         """Return the endpoints of the feature's own databases, each as a string or a list."""
         return []
 
+    def firewall_refusal(self, blocking: Sequence[Mapping[str, str]], traffic: str) -> str:
+        """Return the error for the firewalls that would certainly block new traffic, unless the inventory accepts or opens them."""
+        return ""
+
 
 def _contributors(site: Site) -> list[Contributor]:
     return [each(site) for each in feature_classes()]
@@ -81,3 +86,7 @@ def northbound_clients(site: Site) -> list[str]:
 
 def database_endpoints(site: Site) -> list[Any]:
     return [endpoint for each in _contributors(site) for endpoint in each.database_endpoints()]
+
+
+def firewall_refusal(site: Site, blocking: Sequence[Mapping[str, str]], traffic: str) -> str:
+    return "".join(each.firewall_refusal(blocking, traffic) for each in _contributors(site))
