@@ -193,14 +193,14 @@ def test_bandwidths_are_read_as_incus_does(text, rate):
     ({}, []),
 ])
 def test_limits_are_rules_of_the_switch(options, limits):
-    found = rows(make_world(nic(**options))).get("QoS", ())
+    found = rows(make_world(nic(**options, port_security=False))).get("QoS", ())
     assert [(each["key"][0], each["key"][1], each["bandwidth"]["rate"]) for each in found] == limits
 
 
 # Whether it runs
 
 def test_of_a_stopped_nic_the_port_stays_and_keeps_its_address():
-    world = make_world(nic(**FIXED, enabled=False, ipv4_routes=["10.20.0.0/24"], limits_max="1Mbit"))
+    world = make_world(nic(**FIXED, enabled=False, ipv4_routes=["10.20.0.0/24"], limits_max="1Mbit", port_security=False))
     found = rows(world)
     assert row(world, "Logical_Switch_Port", PORT)["enabled"] is False
     assert row(world, "DNS")["records"] == {}
@@ -209,7 +209,7 @@ def test_of_a_stopped_nic_the_port_stays_and_keeps_its_address():
 
 
 def test_incus_keeps_the_name_and_the_limits_of_a_nic_that_was_started_once():
-    options = {**FIXED, "enabled": False, "limits_max": "1Mbit"}
+    options = {**FIXED, "enabled": False, "limits_max": "1Mbit", "port_security": False}
     stopped = make_world(nic(**options, requested_chassis="host1"), network={"flavor": "incus"})
     assert row(stopped, "DNS")["records"] and rows(stopped)["QoS"]
     assert not proxied(stopped)
