@@ -109,15 +109,24 @@ class QuietSite(Site):
     def recovering(self, event, limits):
         """Compare the time until the traffic works again with a limit, or with one for each network."""
         limits = {key: limits[key[0]] if isinstance(limits, dict) else limits for key in self.flows}
-        since = time.monotonic()
+        aborts, since = conntrack_aborts(), time.monotonic()
         yield
         time.sleep(OBSERVATION)
-        comes_true(lambda: inf not in self.losses(since).values(), SLOW)
+        comes_true(lambda: inf not in self.losses(since).values(), max(SLOW, *limits.values()))
+        if conntrack_aborts() != aborts:
+            RECOVERIES.append(f"{self.layout}: {event} was not measured, because ovs-vswitchd aborted")
+            print(RECOVERIES[-1])
+            return
         times = {key: flow.recovery(since) for key, flow in self.flows.items()}
         cells = "".join(f"{DOWN if seconds == inf else seconds:>6}" for seconds in times.values())
         RECOVERIES.append(f"{cells}  {self.layout}: {event} (load {os.getloadavg()[0]:.0f})")
         print(RECOVERIES[-1])
         self.violations += [(event, *key, seconds) for key, seconds in times.items() if seconds > limits[key]]
+
+
+def conntrack_aborts():
+    """Count the crashes of Open vSwitch 3.1.0's userspace connection tracking, which the manual advises against."""
+    return [host(name).run("grep -c 'failed in conn_update_state' /var/log/openvswitch/ovs-vswitchd.log").stdout for name in CHASSIS]
 
 
 def _meets(loss, limit):

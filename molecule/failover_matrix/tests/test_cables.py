@@ -20,6 +20,8 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.versions import 
 
 # The seconds after which inbound traffic works again when a standby has lost its tunnels.
 FENCED = 15
+# Known issue: on OVN 23.03, only the next request of the upstream router corrects a false announcement. Linux sends it within this time.
+NEXT_REQUEST = 55
 PULLS = int(os.environ.get("MATRIX_PULLS", "20"))
 in_clusters = pytest.mark.parametrize("layout", CLUSTERS)
 with_three_gateways = pytest.mark.parametrize("layout", ["three_gateways"])
@@ -34,7 +36,8 @@ def quiet_fixture(layout, deploy):
 
         def start(victim):
             site.avoid(victim)
-            stack.enter_context(patient_router())
+            if has_announcements():
+                stack.enter_context(patient_router())
             stack.enter_context(sending(site.flows.values()))
             site.await_health()
             return site
@@ -58,12 +61,18 @@ def patient_router():
         set_lifetime(30)
 
 
+def has_announcements():
+    return parse_version(host("host1").check_output("ovn-northd --version").split()[1]) >= (23, 9)
+
+
 def skip_without_announcements():
-    if parse_version(host("host1").check_output("ovn-northd --version").split()[1]) < (23, 9):
+    if not has_announcements():
         pytest.skip("Known issue: this release of OVN cannot be made to announce a router again.")
 
 
 def pull_and_return(site, event, failure, limits):
+    if not has_announcements():
+        limits = {number: limit + NEXT_REQUEST for number, limit in limits.items()}
     with ExitStack() as repair:
         with site.recovering(event, limits):
             repair.enter_context(failure)
