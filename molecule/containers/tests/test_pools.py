@@ -308,7 +308,7 @@ def test_docker_restart() -> None:
     for on in HOSTS:
         sh("systemctl restart docker", on)
         assert_stacks_work(on)
-    assert sh("iptables -S FORWARD").count("overlay-ovn") == 2
+    assert sh("iptables -S FORWARD").count("overlay-ovn") == 3
 
 
 def test_reboot() -> None:
