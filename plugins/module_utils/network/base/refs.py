@@ -48,6 +48,7 @@ class Refs:
         self.external_switch = Ref(nb.LOGICAL_SWITCH, (names.external_switch,))
         self.chassis_group = Ref(nb.HA_CHASSIS_GROUP, (names.chassis_group,))
         self.port_group = Ref(nb.PORT_GROUP, (names.port_group,))
+        self.secured_group = Ref(nb.PORT_GROUP, (f"port_security_{names.port_group}",))
         self.records = Link(self.internal_switch, "dns_records")
         self.dhcp = {version: Ref(nb.DHCP_OPTIONS, (names.dhcp(version),)) for version in (4, 6)}
         self.routes = {version: Ref(nb.ADDRESS_SET, (names.routes(version),)) for version in (4, 6)}
@@ -55,7 +56,7 @@ class Refs:
     @cached_property
     def places(self) -> dict[Table, tuple[Link, ...]]:
         """Where its rows can hang, by their tables."""
-        return _places(NETWORK_TABLES, self.router, self.internal_switch, self.port_group, self.external_switch)
+        return _places(NETWORK_TABLES, self.router, self.internal_switch, self.port_group, self.secured_group, self.external_switch)
 
     @cached_property
     def nic_places(self) -> dict[Table, tuple[Link, ...]]:

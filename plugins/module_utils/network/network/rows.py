@@ -31,7 +31,7 @@ from ..nic.dhcp import dhcp_rows, unused_dhcp_rows
 from ..nic.dns_bypass import dns_bypass_rows
 from ..nic.dns_claims import has_irregular_names
 from ..nic.host_witnesses import additional_chassis_rows
-from ..nic.port_security import port_security_rows, port_security_scopes
+from ..nic.port_security import port_security_rows
 from ..nic.reserved_ranges import reserved_range_rows
 from ..nic.resolvers import resolver_rows
 from ..nic.route_nat import route_nat_rows
@@ -140,7 +140,7 @@ def network_scopes(settings: Settings, document: Document) -> list[Scope]:
         own.append(Scope(nb.DNS, ((NETWORK_MARK, settings.names.base),)))
     own += meter_scopes(document.former_network(settings.identity), document, (NETWORK_MARK, settings.names.base))
     own += shared_switch_scopes(settings, document.former_network(settings.identity))
-    return [*own, *port_security_scopes(settings, document), *acl_network_scopes(Network(settings), document)]
+    return [*own, *acl_network_scopes(Network(settings), document)]
 
 
 def _behind(settings: Settings, document: Document) -> list[Prefix]:

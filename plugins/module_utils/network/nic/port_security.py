@@ -9,8 +9,7 @@ from functools import lru_cache
 
 from ...model import northbound as nb
 from ...model.edits import Members
-from ...model.marks import NETWORK_MARK
-from ...model.rows import Link, Ref, Row, Scope, row
+from ...model.rows import Ref, Row, row
 from ..base.addresses import Address, Prefix, eui64
 from ..base.meters import NEVER_REFILLED
 from ..base.names import Names
@@ -18,7 +17,6 @@ from ..base.reading import Reading
 from ..base.refs import derived_marks, refs_of
 from ..state.derived import derived
 from ..state.document import Document
-from ..state.nic import KIND
 from ..state.nic_addresses import extra_prefixes, has_port_security, is_strict
 from ..state.nic_addressing import Addressing, addressing
 from ..state.random_addresses import LINK_LOCAL, link_local_prefixes, subnet_prefixes
@@ -71,9 +69,9 @@ def port_security_columns(here: Addressing, before: Addressing | None, document:
 def secured_member_rows(here: Addressing, before: Addressing | None, port: Ref, document: Document) -> list[Row]:
     """Return the change to the network's group of secured ports."""
     if _is_secured(here):
-        return [Row(_group(here.nic.names), {"ports": Members(add=frozenset([port]))}), _meter(here.nic.names)]
+        return [Row(refs_of(here.nic.names).secured_group, {"ports": Members(add=frozenset([port]))}), _meter(here.nic.names)]
     if _is_secured(before) and uses_port_security(here.nic.network, document):  # otherwise the network deletes the group
-        return [Row(_group(here.nic.names), {"ports": Members(remove=frozenset([port]))})]
+        return [Row(refs_of(here.nic.names).secured_group, {"ports": Members(remove=frozenset([port]))})]
     return []
 
 
@@ -105,7 +103,7 @@ def port_security_rows(settings: Settings, document: Document) -> list[Row]:
     """Return a network's group of secured ports and its filters. A QoS row for each NIC would make ovn-northd recompute."""
     if not uses_port_security(settings.name, document):
         return []
-    group, marks = _group(settings.names), {"external_ids": derived_marks(settings.names)}
+    group, marks = refs_of(settings.names).secured_group, {"external_ids": derived_marks(settings.names)}
     secured = f"inport == @{group.key[0]}"
     return [
         row(nb.PORT_GROUP, group.key, {**marks}),
@@ -123,19 +121,8 @@ def has_secured_nics(name: str, document: Document) -> bool:
 
 def _meter(names: Names) -> Row:
     """Return the filter of router advertisements. OVN cannot parse its match while the group is empty."""
-    key = "from-lport", PRIORITY, f"inport == @{_group(names).key[0]} && ({ADVERTISEMENTS})"
+    key = "from-lport", PRIORITY, f"inport == @{refs_of(names).secured_group.key[0]} && ({ADVERTISEMENTS})"
     return row(nb.QOS, key, {"bandwidth": NEVER_REFILLED, "external_ids": derived_marks(names)}, parent=refs_of(names).internal_switch)
-
-
-def port_security_scopes(settings: Settings, document: Document) -> list[Scope]:
-    """Return the scope that deletes obsolete rules, if the network had any."""
-    key = "networks that had secured NICs"
-    if key not in document.cache:
-        document.cache[key] = {nic.network for nic in dict.values(document.former.get(KIND, {})) if nic.port_security}
-    former, names = document.former_network(settings.identity), settings.names
-    if not (former and former.secures_nics or settings.name in document.cache[key]):
-        return []
-    return [Scope(nb.ACL, ((NETWORK_MARK, names.base),), (Link(_group(names), "acls"),))]
 
 
 def _is_secured(here: Addressing | None) -> bool:
@@ -189,7 +176,3 @@ def _allowed_on_provider(here: Addressing, version: int) -> list[str]:
     slaac = [eui64(nic.mac, subnet)] if subnet.prefixlen == 64 else []
     link_local = [eui64(nic.mac, LINK_LOCAL)] if version == 6 else []
     return list(dict.fromkeys(map(str, [own, *slaac, *link_local, *(each for each in nic.shared if each.version == version)])))
-
-
-def _group(names: Names) -> Ref:
-    return Ref(nb.PORT_GROUP, (f"port_security_{names.port_group}",))
