@@ -125,7 +125,7 @@ def test_a_network_that_moves_to_a_failed_uplink_avoids_the_gateway(cluster):
     cluster.network("net1", *ALL, chassis_order=["host1"])
     assert report(cluster, host1="DMZ")["overlay-net1"]["host1"] == 32767
     dmz = {"name": "DMZ", "ipv4_gateway": "198.18.2.1/24", "ipv4_ovn_ranges": ["198.18.2.100-198.18.2.199"]}
-    cluster.network("net1", *ALL, chassis_order=["host1"], network="DMZ", uplinks=[dmz])
+    cluster.network("net1", *ALL, chassis_order=["host1"], network="DMZ", uplinks=[dmz], force=True)
     assert report(cluster)["overlay-net1"]["host1"] == 0
 
 

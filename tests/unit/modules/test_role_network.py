@@ -22,7 +22,9 @@ yaml = pytest.importorskip("yaml")
 PLACE = Path(next(iter(collection.__path__)))
 EXAMPLE = yaml.safe_load((PLACE / "playbooks" / "inventory.example" / "group_vars" / "ovn.yml").read_text())
 TABLES = ("Port_Group", "Address_Set", "Load_Balancer", "Logical_Router_Port", "Logical_Switch", "ACL")
-INSTANCES = [{"name": "c1", "host": "here", "nics": [{"network": "net1", "security_acls": ["web"], "ipv4_address": "10.10.1.20", "netns": "c1"}]}]
+# The example's load balancer has these backends.
+BACKENDS = {"shared_addresses": ["10.10.1.21", "10.10.1.22"]}
+INSTANCES = [{"name": "c1", "host": "here", "nics": [{"network": "net1", "security_acls": ["web"], "ipv4_address": "10.10.1.20", "netns": "c1", **BACKENDS}]}]
 POOL = {
     "network": "net1", "listen_address": "198.18.2.21",
     "pools": [{"name": "dns", "protocol": "udp", "target_port": 53, "healthcheck": False, "instances": [{"name": "c1"}]}],

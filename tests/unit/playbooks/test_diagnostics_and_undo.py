@@ -14,12 +14,12 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.tasks.undo_history import run_undo_history
 
-from ...support.cloud import DOWN, Cloud
+from ...support.cloud import ACL, DOWN, Cloud
 
 pytestmark = [pytest.mark.once, pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")]
 KEY = re.compile(r'data-key="(.*?)"')
 CLOSED = {
-    "ovn_network_acls": [{"name": "web", "ingress": [{"action": "drop"}]}],
+    "ovn_network_acls": [{"name": "web", "ingress": [{"action": "drop"}], "egress": ACL["ingress"]}],
     "ovn_expectations": [{"from": "c0", "to": "c1", "port": 80}],
 }
 
@@ -28,6 +28,7 @@ CLOSED = {
 def cloud(tmp_path_factory, schema_root):
     made = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)
     made.variables |= {"ovn_undo_history": True, "ovn_undo_dir": str(tmp_path_factory.mktemp("b"))}
+    made.variables["ovn_network_acls"] = [{**ACL, "egress": ACL["ingress"]}]
     assert made.play("site.yml").status == 0
     yield made
     made.stop()
