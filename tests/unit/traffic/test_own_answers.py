@@ -228,7 +228,10 @@ def ask(fabric, sender: dict, frames: list[bytes], expected: set[str]) -> set[st
         return set(filter(None, map(kind, received(fabric, sender["instance"]))))
 
     for seconds in (0.3, 2, 10, 20):
-        # The userspace datapath of Open vSwitch 3.1.0 aborts if a rejected connection is repeated.
+        # The userspace datapath of Open vSwitch 3.1.0 aborts if a rejected connection is repeated, so late answers must arrive first.
+        count = None
+        while ovn_version() < (23, 6) and count != (count := len(received(fabric, sender["instance"]))):
+            fabric.wait(lambda: False, 1)
         for each in (OUTSIDE, "a1h11"):
             fabric.chassis_of(each).appctl("dpctl/flush-conntrack")
         send(fabric, sender, frames)
