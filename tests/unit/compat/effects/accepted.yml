@@ -53,6 +53,8 @@
       - 'removed row ACL\[from-lport [2-7] inport == '
       - 'removed row Address_Set\[assigned_\S+_ip[46]\]'
       - 'lost external_ids\.overlay_source_guard='
+      # These lists are now empty, because no rule of the source guard is replaced.
+      - '^module network_(nic|forward|load_balancer)( \(.*\))? lost plan\.names\.(add|destroy)\[\]$'
   - corrects: OVN's own packets showed private names and addresses to the uplink.
     differences:
       - 'added row QoS\[to-lport 3276[67] flags\.loopback == 1 && udp\.src == 53 '
