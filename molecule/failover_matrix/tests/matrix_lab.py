@@ -125,7 +125,7 @@ class QuietSite(Site):
 
 
 def conntrack_aborts():
-    """Count the crashes of Open vSwitch 3.1.0's userspace connection tracking, which the manual advises against."""
+    """Return how often the userspace connection tracking of Open vSwitch 3.1.0 has aborted on each host."""
     return [host(name).run("grep -c 'failed in conn_update_state' /var/log/openvswitch/ovs-vswitchd.log").stdout for name in CHASSIS]
 
 
