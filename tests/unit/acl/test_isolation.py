@@ -42,7 +42,7 @@ RECORDING = json.loads(Path(__file__).with_name("written_by_1ff2070.json").read_
 @pytest.mark.parametrize("flavors", [("lxd",), ("incus",), pytest.param(("lxd", "incus"), marks=pytest.mark.long)], ids="+".join)
 @pytest.mark.parametrize(
     ("bucket_size", "shared"),
-    [(splitting.LONGEST_LIST, False), (1, False), pytest.param(1, True, marks=pytest.mark.long)],
+    [(splitting.LONGEST_LIST, False), pytest.param(1, False, marks=pytest.mark.long), pytest.param(1, True, marks=pytest.mark.long)],
     ids=["whole", "split", "shared"],
 )
 def test_random_sites_follow_the_model_after_single_resource_tasks(site, fabric, monkeypatch, flavors, seed, bucket_size, shared):

@@ -88,6 +88,7 @@ def test_a_limit_of_hosts_that_have_no_part_in_it(cloud):
     assert "--limit web1 matches no central" in told
 
 
+@pytest.mark.long
 def test_a_limit_of_one_chassis(cloud):
     assert cloud.play(PARTIAL).status == 0
     run = cloud.play(PARTIAL, "--limit", "h1")
@@ -125,7 +126,7 @@ def test_a_run_for_other_parts_of_a_site(cloud, arguments):
     assert run.status == 0 and "The web is served" in run.text and not run.modules, run.text
 
 
-@pytest.mark.parametrize(("tag", "hosts"), [("ovn", ["h0", "h1"]), ("networks", [])])
+@pytest.mark.parametrize(("tag", "hosts"), [pytest.param("ovn", ["h0", "h1"], marks=pytest.mark.long), ("networks", [])])
 def test_a_part_of_a_site_that_imports_this_one(cloud, tag, hosts):
     """By a tag that he gave the whole playbook, or by one of its own."""
     run = cloud.play(OTHERS, "--tags", tag)

@@ -34,7 +34,9 @@ def cloud(tmp_path_factory, schema_root):
     made.stop()
 
 
-@pytest.mark.parametrize("options", [["--tags", "networks"], ["--tags", "nics"], ["--check", "--tags", "networks"]])
+@pytest.mark.parametrize(
+    "options", [["--tags", "networks"], pytest.param(["--tags", "nics"], marks=pytest.mark.long), ["--check", "--tags", "networks"]]
+)
 def test_a_change_that_breaks_an_expectation_is_rejected_by_default(cloud, options):
     run = cloud.play("site.yml", *options, "-e", json.dumps(CLOSED))
     assert run.status == 2 and "ovn_expectations[0]" in run.text and "ovn_simulate=warn" in run.text, run.text
@@ -161,6 +163,7 @@ def test_filters_return_the_contents_of_the_database(cloud):
     assert run.status == 0, run.text
 
 
+@pytest.mark.long
 def test_gateways_that_the_run_will_add_do_not_cause_a_rejection(tmp_path_factory, schema_root):
     """The simulation precedes the registration of the hosts, so the network has no gateway on its new uplink yet."""
     cloud = Cloud(tmp_path_factory.mktemp("c"), schema_root, hosts=2, instances=2, networks=1)

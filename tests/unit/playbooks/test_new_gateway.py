@@ -50,12 +50,13 @@ def test_a_blocked_host_fails_and_another_one_joins(short_path: Path, schema_roo
 
 
 @pytest.mark.integration
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("failed", "gateways", "witness"),
     [
         pytest.param("h2", ["h0", "h1"], "h2", id="new host"),
-        pytest.param("h1", ["h0", "h2"], "h1", id="cold standby", marks=pytest.mark.long),
-        pytest.param("h0 h2", ["h0", "h1", "h2"], None, id="repair", marks=pytest.mark.long),
+        pytest.param("h1", ["h0", "h2"], "h1", id="cold standby"),
+        pytest.param("h0 h2", ["h0", "h1", "h2"], None, id="repair"),
     ],
 )
 def test_a_third_chassis_and_a_missing_carrier(

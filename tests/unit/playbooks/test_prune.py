@@ -107,6 +107,7 @@ def test_site_prunes_the_database_and_the_hosts(cloud):
     assert run.on("nics") == ["h0", "h1", "h1"] and run.on("uplink") == ["h0", "h0", "h1", "h1"]
 
 
+@pytest.mark.long
 def test_only_the_leftovers_of_the_inventory_cause_a_warning(cloud):
     task = {"overlay.ovn.network_acl": {"name": "theirs", "nb_connection": [cloud.northbound.endpoint]}}
     assert cloud.play([{"hosts": "h0", "gather_facts": False, "tasks": [task]}]).status == 0
