@@ -91,7 +91,9 @@ def test_a_pending_schema_conversion_is_a_problem(tmp_path, schema_root):
 @pytest.mark.long
 def test_instances_are_pinged_while_the_first_central_host_is_down(cloud, monkeypatch):
     # status sends no pings that an ACL denies.
-    monkeypatch.setitem(cloud.variables, "ovn_network_acls", [{"name": "web", "ingress": [{"action": "allow"}]}])
+    monkeypatch.setitem(
+        cloud.variables, "ovn_network_acls", [{"name": "web", "ingress": [{"action": "allow"}], "egress": [{"action": "allow"}]}]
+    )
     assert cloud.play("site.yml", "--tags", "networks", "-e", "ovn_wait=none").status == 0
     monkeypatch.setattr(cloud, "centrals", {"central1": DOWN, "central2": {}})
     run = cloud.play("status.yml")
