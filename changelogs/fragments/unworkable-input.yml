@@ -17,3 +17,7 @@ breaking_changes:
   - >-
     network, network_load_balancer - IPv6 that cannot work is an error: an MTU below 1280, SLAAC with a prefix shorter than /64, NAT to a
     link-local address, and health checks before OVN 23.03. Each error names the option to change, such as ``ipv6_address: none``.
+  - >-
+    network, network_nic, network_load_balancer - a gateway at the address from which health checks are sent, usually the subnet's last one,
+    is an error, because OVN answered for that address in place of the gateway. Give the gateway another address, or set
+    ``healthcheck: false``.

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
+
 from .conftest import NETWORKS, NICS, SITE, compiled, faults, rows
 
 ADDRESS = "198.18.3.20"
@@ -175,6 +177,24 @@ def test_a_pool_follows_its_instances(tasks):
     tasks.networks({"network_nics": [NICS[0]]}, state="absent")
     assert tasks.rows("Load_Balancer")[0]["vips"] == {f"{ADDRESS}:80": "10.10.1.12:8081"}
     assert not tasks.balancer(network="net1", listen_address=ADDRESS, pools=[POOL], ports=[{**POOLED, "listen_port": "80"}])["changed"]
+
+
+@pytest.mark.parametrize(("kind", "resource", "option", "value"), [
+    ("networks", NETWORKS[0], "ipv4_dhcp_gateway", "10.10.1.254"),
+    ("networks", NETWORKS[0], "ipv4_dhcp_routes", ["10.50.0.0/24", "10.10.1.254"]),
+    ("network_nics", NICS[0], "ipv4_gateway", "10.10.1.254"),
+])
+def test_health_checks_cannot_take_the_address_of_a_gateway(tasks, kind, resource, option, value):
+    probed, routed = balancer(pools=[POOL], ports=[POOLED]), {kind: [{**resource, option: value}]}
+    tasks.networks({"network_nics": [{**NICS[1], "port_security": False}]})
+    for first, second, path in ((routed, probed, "network_load_balancers[0].healthcheck"), (probed, routed, f"{kind}[0].{option}")):
+        tasks.networks({kind: [resource]})
+        tasks.networks(first)
+        with pytest.raises(InvalidInput) as raised:
+            tasks.networks(second)
+        assert [fault.path for fault in raised.value.faults] == [path]
+    tasks.networks(balancer(pools=[{**POOL, "healthcheck": False}], ports=[POOLED]))
+    assert tasks.networks(routed)["changed"]
 
 
 def test_the_last_check_that_goes_frees_its_source(tasks):

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: overlay.ovn contributors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Reject a configuration that port security would cut off.
+"""Reject a configuration in which port security or health checks would cut off an address.
 
 A problem that is deployed already only causes a warning, unless the task lists the resource that has it. A rollback or a recovery always
 only warns.
@@ -19,6 +19,7 @@ from ..base.addresses import Prefix, lies_in
 from ..base.reading import Reading
 from ..base.uses import Address
 from ..listener.addresses import reserved
+from ..listener.health import probed_versions, reserved_source
 from ..listener.kinds import LISTENERS
 from ..state.derived import derived, grouped
 from ..state.document import Document
@@ -31,7 +32,7 @@ from ..state.settings import Settings
 from .guest_routes import ANYWHERE
 from .port_security import can_use, own_addresses
 
-NETWORKS = "networks"
+NETWORKS, LOAD_BALANCERS = "networks", "network_load_balancers"
 # The option that declares a route, its destination and its next hop.
 Route = tuple[str, Prefix, IpAddress]
 
@@ -82,13 +83,12 @@ def _network_conflicts(name: str, document: Document) -> Iterator[Conflict]:
             (((NETWORKS, (name,)), "port_security"), *(((NICS, nic.identity), "hwaddr") for nic in nics)),
         )
     yield from gateway_conflicts(settings, document)
+    yield from _probe_conflicts(settings, document)
 
 
 def gateway_conflicts(settings: Settings, document: Document) -> Iterator[Conflict]:
     """Yield a conflict for each NIC with port security that is the next hop to addresses which it does not declare."""
-    uses = [(route, (NETWORKS, settings.identity)) for route in _network_routes(settings)]
-    uses += [(route, (NICS, nic.identity)) for nic in document.nics_of(settings.name) for route in _nic_routes(nic)]
-    for (option, prefix, hop), users in grouped(uses).items():
+    for (option, prefix, hop), users in _route_users(settings, document).items():
         for nic in _holders(settings.name, document).get(hop, ()):
             is_only_user = users == [(NICS, nic.identity)]  # which is another error
             if has_port_security(nic, settings) and not (_is_routed_to(prefix, nic) or is_only_user):
@@ -98,6 +98,28 @@ def gateway_conflicts(settings: Settings, document: Document) -> Iterator[Confli
                     f"Set port_security: false on that NIC{alternative}.",
                     (_option_of(nic), *((user, option) for user in users)),
                 )
+
+
+def _probe_conflicts(settings: Settings, document: Document) -> Iterator[Conflict]:
+    """Yield a conflict for each next hop whose address OVN answers for, because health checks use it as their source."""
+    name = settings.name
+    for version in probed_versions(name, document):
+        source = reserved_source(document.networks[name], version, document)
+        balancers = [each for each in document.load_balancers_of(name) if each.is_probed and each.address.version == version]
+        for (option, _prefix, hop), users in _route_users(settings, document).items():
+            if hop == source:
+                yield Conflict(
+                    f"The health checks of network {name} need {hop} as their source address, but it is a gateway ({option}). "
+                    "Give the gateway another address, or set healthcheck: false on the network's load balancers and pools.",
+                    (*((user, option) for user in users), *(((LOAD_BALANCERS, each.identity), "healthcheck") for each in balancers)),
+                )
+
+
+def _route_users(settings: Settings, document: Document) -> dict[Route, list[Address]]:
+    """Return the network and its NICs by the routes that they declare."""
+    uses = [(route, (NETWORKS, settings.identity)) for route in _network_routes(settings)]
+    uses += [(route, (NICS, nic.identity)) for nic in document.nics_of(settings.name) for route in _nic_routes(nic)]
+    return grouped(uses)
 
 
 def _network_routes(settings: Settings) -> list[Route]:

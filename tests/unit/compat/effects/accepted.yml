@@ -28,6 +28,10 @@
   - corrects: A module could not create the first network on an uplink of the inventory.
     differences:
       - 'added row Copp\[overlay-uplink-\S+\]'
+  - corrects: Health checks took the address of a gateway, which the inventory therefore moves.
+    differences:
+      - '(guest_config\.routes\[0\]\.via|options\.router)=10\.1\.0\.25[34]$'
+      - 'options\.classless_static_route=\S+,0\.0\.0\.0/0,10\.1\.0\.25[34]\}$'
   - corrects: Chassis with a later point release than ovn-northd 25.03.0 sent neighbor solicitations from standby gateways.
     differences:
       - 'added row QoS\[from-lport 20 !is_chassis_resident\('

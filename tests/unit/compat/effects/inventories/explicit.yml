@@ -439,7 +439,7 @@
 3.0.0:
   all:
     vars:
-      # A promiscuous NIC needs this option, and so does an instance that is a gateway.
-      ovn_networks: [{amends: extended, port_security: false}]
+      # A promiscuous NIC needs this option, and so does an instance that is a gateway. Health checks need the subnet's last address.
+      ovn_networks: [{amends: extended, port_security: false}, {amends: red, ipv4_dhcp_gateway: 10.1.0.253}]
       ovn_instances:
-        - {name: gateway, host: h0, nics: [{network: red, netns: gateway, port_security: false}]}
+        - {name: gateway, host: h0, nics: [{network: red, netns: gateway, ipv4_address: 10.1.0.253, port_security: false}]}
