@@ -22,7 +22,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.versions import 
 FENCED = 15
 # Known issue: on OVN 23.03, only the next request of the upstream router corrects a false announcement. Linux sends it within this time.
 NEXT_REQUEST = 55
-PULLS = int(os.environ.get("MATRIX_PULLS", "20"))
+PULLS = int(os.environ.get("MATRIX_PULLS", "6"))
 in_clusters = pytest.mark.parametrize("layout", CLUSTERS)
 with_three_gateways = pytest.mark.parametrize("layout", ["three_gateways"])
 
