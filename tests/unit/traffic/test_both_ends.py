@@ -103,8 +103,9 @@ def test_multicasts_dns_ports_and_dhcp_servers(northbound, fabric: Fabric, flavo
         nic("a1", 14),
         nic("a1", 15),
     ]
+    ovn_serves = flavor == "lxd"  # whose static addresses require OVN's DHCP server
     Site(northbound).document(
-        networks=[network("a1", flavor=flavor, ipv4_dhcp=False, dns_nameservers=[resolver["ipv4_address"]])],
+        networks=[network("a1", flavor=flavor, ipv4_dhcp=ovn_serves, dns_nameservers=[resolver["ipv4_address"]])],
         network_acls=[{"name": name, "flavor": flavor, **each} for name, each in rules.items()],
         network_nics=nics,
     )
@@ -121,7 +122,8 @@ def test_multicasts_dns_ports_and_dhcp_servers(northbound, fabric: Fabric, flavo
         probe(server, closed, True, port=68),
     ]
     assert misdelivered(fabric, probes) == []
-    for number, fields in enumerate(({**BROADCAST, "source": "0.0.0.0"}, {}), 1):
+    requests = () if ovn_serves else ({**BROADCAST, "source": "0.0.0.0"}, {})
+    for number, fields in enumerate(requests, 1):
         fabric.send("a1h12", probe(closed, server, True, port=67, **fields).segment._replace(source_port=68, sequence=number))
         assert fabric.wait(lambda number=number: "a1h13" in dict(fabric.seen(number, SYN)))
 

@@ -226,7 +226,8 @@ def test_gateways_of_hosting_providers(world, flavor, shared):
             world.machines[OUTSIDE].run("ip neighbor flush all")  # the gateway must also resolve the router by itself
             assert world.answer("a1h11", "udp", REMOTE[version], 80) and world.answer(OUTSIDE, "tcp", LISTEN[version], 80)
         assert trace(world, "a1h11", OUTSIDE).is_met
-    world.site.document(**site(flavor, shared, {**uplink, "ipv6_subnet": None, "ipv6_ovn_ranges": None}), wait="sb")
+    link_local_only = {**uplink, "ipv6_subnet": None, "ipv6_ovn_ranges": None}
+    world.site.document(**site(flavor, shared, link_local_only), accept_deployed=True, wait="sb")  # as earlier releases accepted it
     assert "ipv6_subnet" in trace(world, "a1h11", OUTSIDE).broken[0].obstacle.remedy
 
 
