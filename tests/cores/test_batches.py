@@ -12,6 +12,7 @@ def batches(run):
     return run.text.count("PLAY [Configure Open vSwitch")
 
 
+@pytest.mark.long
 def test_the_last_host_of_a_batch_works_after_an_idle_batch(cloud):
     cloud.variables["ovn_serial"] = 1
     run = cloud.play("site.yml", "-e", "ovn_serial=2")

@@ -19,6 +19,7 @@ SKIPPED = [
 LATER = {"hosts": "all", "gather_facts": False, "tasks": [{"ping": {}}]}
 
 
+@pytest.mark.long
 def test_every_playbook_can_be_skipped(cloud):
     cloud.hosts, cloud.variables["ovn_instances"] = ["h0"], []
     cloud.centrals = {"h0": {"ovn_central_address": "{{ ansible_facts.default_ipv4.address }}"}}

@@ -103,6 +103,7 @@ def refuse_teardown(cloud):
     cloud.variables |= {"ovn_instances": [], "scale_lost": {"h1": FROM_THE_START}}
 
 
+@pytest.mark.long
 def test_a_refused_teardown_keeps_the_databases(cloud):
     refuse_teardown(cloud)
     run = cloud.play([{"import_playbook": "overlay.ovn.teardown"}, LATER], *TEARDOWN)

@@ -107,7 +107,7 @@ def test_random_changes_are_rolled_back_one_by_one(site, tmp_path):
     assert site.rows() == before
 
 
-@pytest.mark.integration
+@pytest.mark.long
 def test_the_playbook_rejects_the_preview_and_the_rollback(short_path, schema_root, request):
     cloud = Cloud(short_path, schema_root, hosts=1, instances=0, networks=0)
     request.addfinalizer(cloud.stop)

@@ -46,6 +46,7 @@ def test_failed_backup_prevents_conversion_of_interconnection_databases(cloud: C
     assert run.status != 0 and run.modules[-1]["args"]["interconnect"]
 
 
+@pytest.mark.long
 def test_unused_features_run_no_module(cloud: Cloud) -> None:
     for playbook in ("site.yml", "status.yml", "backup.yml"):
         run = cloud.play(playbook)
@@ -55,6 +56,7 @@ def test_unused_features_run_no_module(cloud: Cloud) -> None:
         ]
 
 
+@pytest.mark.long
 def test_ipsec_is_validated_before_the_mtu_is_lowered(cloud: Cloud) -> None:
     run = cloud.play("site.yml", "--tags", "networks,nics", "-e", "ovn_ipsec=true")
     assert run.status != 0 and "ovn_tls" in run.text and run.tasks[-1]["task"].startswith("overlay.ovn.ipsec"), run.text

@@ -95,6 +95,7 @@ def test_ipsec_is_removed_from_all_chassis_or_none(cloud: Cloud, hosts: str, exp
     assert (run.status == 0, ipsec_steps(run)) == (bool(expected), expected), run.text
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("peers", "expected"),
     [

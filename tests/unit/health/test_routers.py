@@ -136,6 +136,7 @@ def test_a_working_path_and_dead_ones(gateway):
     assert not gateway.temporary_flows()
 
 
+@pytest.mark.long
 @pytest.mark.once
 def test_a_silent_gateway_is_an_error_only_if_it_is_down_or_must_answer(gateway):
     gateway.deploy(network(1))

@@ -103,6 +103,7 @@ def test_a_central_host_that_is_no_chassis_is_in_the_summary(cloud):
     assert run.status == 0 and "Networks: not checked." in run.text, run.text
 
 
+@pytest.mark.long
 def test_a_limit_while_the_first_central_host_is_down(cloud, monkeypatch):
     """Nobody has asked the central hosts anything when such a run begins."""
     monkeypatch.setattr(cloud, "centrals", {"central1": DOWN, "central2": {}})

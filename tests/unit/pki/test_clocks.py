@@ -98,6 +98,7 @@ def cluster(tmp_path):
     return deployed
 
 
+@pytest.mark.long
 def test_a_fast_ca_host_replaces_no_working_certificate(cluster):
     cluster.errors["host1"] = 3
     for rotation in ("certificates", "authorities"):
@@ -119,6 +120,7 @@ def test_one_run_replaces_certificates_that_are_not_valid_yet(cluster, days):
     assert cluster.site() == ([], [])
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("host", "days"), [("host3", -3), ("host3", -400), ("host1", -400)])
 def test_a_slow_host_works_as_before(cluster, host, days):
     cluster.errors[host] = days

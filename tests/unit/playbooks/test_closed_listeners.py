@@ -42,6 +42,7 @@ def test_tls_is_rejected_if_chassis_would_not_be_reconfigured(cloud):
     assert "chassis: h1 (excluded from this run)." in said and "listening on ptcp:6642:198.18.0.1" in said
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("tags", ["central,chassis", pytest.param("all,central", marks=pytest.mark.long)])
 def test_a_run_that_reconfigures_all_chassis_is_accepted(cloud, tags):
     run = cloud.play("site.yml", *TLS, "--tags", tags)
@@ -70,6 +71,7 @@ def test_a_run_without_chassis_is_rejected_only_if_it_closes_a_port(cloud):
     assert "listening on pssl:6642:198.18.0.1" in " ".join(run.text.split())
 
 
+@pytest.mark.long
 def test_a_returning_host_gets_its_certificate_and_check_mode_works_without_it(cloud):
     chassis = {"differs": False, "usable": False, "reason": "", "common_name": ""}
     missing = json.dumps({"scale_answers": {"overlay.ovn._certificates": {"h1": {"certificates": {"chassis": chassis}}}}})

@@ -131,6 +131,7 @@ def test_explain_reports_reachability_and_recent_changes_in_five_rounds(cloud, t
     assert cloud.play("explain.yml", "-e", "ovn_from=c0").status != 0
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("view", ["logical", pytest.param("physical", marks=pytest.mark.long)])
 def test_the_graphs_of_an_inventory_and_of_its_databases_agree(cloud, monkeypatch, view):
     """This also works while no host is reachable."""

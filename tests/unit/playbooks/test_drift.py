@@ -58,6 +58,7 @@ def held(cloud: Cloud) -> str:
     return subprocess.run(["ovsdb-client", "dump", cloud.northbound.endpoint], capture_output=True, text=True, check=True).stdout
 
 
+@pytest.mark.long
 def test_other_origins_and_ignored_resources_are_not_drift(cloud):
     run = cloud.play("drift.yml")
     assert run.status == 0 and "agree with the inventory." in run.text and "Not compared: " in run.text, run.text

@@ -61,6 +61,7 @@ def return_to_service(site, *earlier_tasks, **variables):
     return done
 
 
+@pytest.mark.long
 def test_return_to_service_without_the_uplink_role(site):
     return_to_service(site)
     assert site.members() == GATEWAYS

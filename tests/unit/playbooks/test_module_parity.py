@@ -44,7 +44,7 @@ def layout(chassis, gateways, **variables):
 
 SITES = [
     pytest.param(lambda: inputs.inventory("defaults"), id="features"),
-    pytest.param(lambda: layout(5, 2), id="witnesses"),
+    pytest.param(lambda: layout(5, 2), id="witnesses", marks=pytest.mark.long),
     pytest.param(lambda: inputs.inventory("explicit"), id="options", marks=pytest.mark.long),
     pytest.param(lambda: inputs.inventory("provider"), id="provider", marks=pytest.mark.long),
     pytest.param(lambda: layout(2, 2), id="cold standby", marks=pytest.mark.long),

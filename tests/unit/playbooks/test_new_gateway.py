@@ -17,7 +17,7 @@ pytestmark = pytest.mark.once
 SILENT = {"receiving": False, "remote_ip": "198.18.4.2", "ports": ["6081/udp"], "answers_ping": True, "firewall": []}
 
 
-@pytest.mark.integration
+@pytest.mark.long
 def test_a_blocked_host_fails_and_another_one_joins(short_path: Path, schema_root: Path, request: pytest.FixtureRequest) -> None:
     cloud = Cloud(short_path, schema_root, hosts=3, instances=0, networks=1)
     request.addfinalizer(cloud.stop)

@@ -98,6 +98,7 @@ def stored(cloud: Cloud) -> set[str]:
     return {each.get("instance", each["name"]) for resources in document.values() for each in resources}
 
 
+@pytest.mark.long
 def test_site_prunes_the_database_and_the_hosts(cloud):
     detached = {"changed": True, "plan": summary([("destroy", "link", "link ovn1c5f5d3a08a6")])}
     detached["changed_nics"] = [{"iface_id": "overlay-net1-instance-c1-eth0", "action": "detach"}]

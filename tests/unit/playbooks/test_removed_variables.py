@@ -47,7 +47,7 @@ def test_a_playbook_rejects_a_variable_of_the_inventory(cloud, playbook):
     require_rejected(cloud.play(f"{playbook}.yml"))
 
 
-@pytest.mark.integration
+@pytest.mark.long
 @pytest.mark.parametrize(
     "plays",
     [

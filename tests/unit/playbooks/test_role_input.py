@@ -92,7 +92,7 @@ def test_roles_read_resource_lists_only_in_normalized_form():
             assert all(option["type"] == "raw" for name, option in entry.get("options", {}).items() if name in LISTS), file
 
 
-@pytest.mark.integration
+@pytest.mark.long
 def test_preflight_role_with_extra_variables(tmp_path):
     role = {"ansible.builtin.import_role": {"name": "overlay.ovn.preflight"}}
     tasks = [

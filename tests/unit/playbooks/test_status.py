@@ -39,6 +39,7 @@ def stats(text: str) -> dict:
     return json.JSONDecoder().raw_decode(text.partition("CUSTOM STATS")[2].partition("RUN:")[2].lstrip())[0]
 
 
+@pytest.mark.long
 @pytest.mark.skipif(importlib.util.find_spec("ansible") is None, reason="playbooks are Ansible's")
 def test_a_cluster_is_shown_and_evaluated(cloud, monkeypatch):
     # Waiting increments nb_cfg, which simulated chassis never confirm.

@@ -48,6 +48,7 @@ def test_invalid_input_prevents_the_removal_of_an_instance(cloud, forwards, nics
     assert told in refused(cloud, "site.yml", ovn_instances=instances, ovn_network_forwards=forwards)
 
 
+@pytest.mark.long
 def test_teardown_is_rejected_while_a_network_has_a_nic_outside_the_inventory(cloud):
     said = refused(cloud, "teardown.yml", ovn_teardown_confirm=True, ovn_instances=cloud.variables["ovn_instances"][:1])
     assert "network net0 is in use by" in said and "-e ovn_networks_force=true" in said

@@ -150,6 +150,7 @@ def unit_tests_outside(selections: list[Selection], listing: Path) -> Iterator[s
             yield test["id"]
 
 
+@pytest.mark.long
 def test_ci_or_a_part_runs_every_test(selections: list[Selection], tmp_path: Path) -> None:
     outside = [*files_outside(selections), *unit_tests_outside(selections, tmp_path / "tests.json")]
     assert not outside, "Mark these tests as long instead of skipping them, or add them to a part in tests/tools/run-tests."

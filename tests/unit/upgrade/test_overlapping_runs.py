@@ -122,7 +122,7 @@ def cloud(short_path: Path, schema_root: Path) -> Iterator[PatchedSite]:
     created.stop()
 
 
-@pytest.mark.integration
+@pytest.mark.long
 def test_a_second_run_fails_during_the_tasks_of_the_first(cloud: PatchedSite) -> None:
     waiting, proceed = cloud.folder / "waiting", cloud.folder / "proceed"
     with ThreadPoolExecutor() as pool:

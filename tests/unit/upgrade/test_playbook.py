@@ -84,7 +84,7 @@ def test_aging_resumes_if_there_is_nothing_to_upgrade(cloud):
     assert (run.status, aging_steps(run)) == (0, ["resume_aging"]), run.text
 
 
-@pytest.mark.integration
+@pytest.mark.long
 @pytest.mark.parametrize("is_abandoned", [True, False])
 def test_site_resumes_the_aging_of_a_restored_backup(cloud: Cloud, is_abandoned: bool) -> None:
     contents = {"chassis": [], "newer_format": "", "origins": {}, "abandoned_pause": is_abandoned}
@@ -111,6 +111,7 @@ def test_central_remove_stops_the_database_metrics(cloud: Cloud) -> None:
     assert (run.status, timers) == (0, {"a": ["absent", None, None], "d": [None, None, True]}), run.text
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("with_central", [False, True])
 def test_teardown_keeps_the_record_only_on_hosts_that_stay_central(cloud: Cloud, with_central: bool) -> None:
     plays = [play for play in yaml.safe_load((PLACE / "playbooks/teardown.yml").read_text()) if "upgrade_step" in str(play)]

@@ -163,6 +163,7 @@ def test_commands_need_no_tree_option_and_ignore_host_vars(lab: Lab, tmp_path: P
     assert "6 passed" in run_pytest(tmp_path, PATH=path_without_tree(tmp_path / "bin"))
 
 
+@pytest.mark.long
 def test_modules_run_in_the_lab_with_the_variables_of_the_scenario(lab: Lab, tmp_path: Path) -> None:
     lab.write_inventory()
     project = tmp_path / "project"

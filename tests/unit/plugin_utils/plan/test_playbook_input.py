@@ -60,6 +60,7 @@ def test_a_port_does_not_move_to_an_unregistered_chassis(cloud):
     assert (run.status, places(cloud)) == (2, {"c1": "h1"}) and "new-h1" in run.text, run.text
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("check", [False, pytest.param(True, marks=pytest.mark.long)])
 def test_a_role_after_the_site_playbook_applies_its_own_instances(cloud, check):
     del cloud.variables["ovn_network_acls"]
@@ -81,6 +82,7 @@ def test_a_role_after_the_site_playbook_applies_its_own_instances(cloud, check):
     assert [nic["netns"] for each in run.modules for nic in each["args"].get("nics", ())] == ["c0"]
 
 
+@pytest.mark.long
 def test_a_second_import_acts_only_on_its_own_hosts(cloud):
     run = cloud.play([{"import_playbook": "overlay.ovn.evacuate", "vars": {"ovn_hosts": host}} for host in cloud.hosts], "--check")
     assert [run.text.count(f"{host} evacuated from") for host in cloud.hosts] == [1, 1], run.text
@@ -92,6 +94,7 @@ def test_starting_at_a_task_is_an_error(cloud, task):
     assert run.status == 2 and "--start-at-task" in run.text, run.text
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("options", "expected"),
     [
