@@ -114,7 +114,8 @@ def test_modules_write_the_rows_of_the_playbook(short_path, run_action, complete
         return result
 
     stored = run("networks_info", {})["document"]
-    run("networks", {**stored, "uplinks": [], "state": "absent", "force": True, "origin": "inventory"})
+    origin = inventory["all"]["vars"].get("ovn_origin", "inventory")
+    run("networks", {**stored, "uplinks": [], "state": "absent", "force": True, "origin": origin})
     assert not any(label.startswith("row HA_Chassis") for label in observe(site))
     for module, options in tasks(inventory, stored):
         run(module, options)
