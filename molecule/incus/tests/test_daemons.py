@@ -183,12 +183,14 @@ def test_import_changes_nothing(daemon: Daemon) -> None:
 def test_takeover_keeps_traffic_flowing(daemon: Daemon) -> None:
     ports = rows("ovn-nbctl", "Logical_Switch_Port", "_uuid")
     remaining = "lxd_only" if daemon.product == "incus" else "nobody"
+    # LXD's inventory lists none of the networks that the same origin has taken over from Incus, which needs a confirmation.
+    confirmed = ("-e", "ovn_prune_allow_empty=true") if daemon.product == "lxd" else ()
     client, undeclared, web = daemon.instance("client"), f"10.{daemon.number}.1.99", f"10.{daemon.number}.1.10"
     assert comes_true(lambda: client.pings_from(undeclared, web))
     with daemon.pings("takeover") as loss:
-        play("site", *daemon.inventory, "--diff", ovn_accept_format=9)
+        play("site", *daemon.inventory, *confirmed, "--diff", ovn_accept_format=9)
         assert daemon.release() == 0
-        play("site", *daemon.inventory, ovn_lxd_group=remaining)
+        play("site", *daemon.inventory, *confirmed, ovn_lxd_group=remaining)
         host(daemon.host).check_output(f"systemctl stop {daemon.product}.service")
     assert {row["_uuid"] for row in ports} <= {row["_uuid"] for row in rows("ovn-nbctl", "Logical_Switch_Port", "_uuid")}
     assert "network.ovn" not in daemon.run("config show")
