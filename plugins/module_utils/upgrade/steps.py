@@ -94,6 +94,7 @@ ARGUMENTS = {
     "controller_service": {"type": "str", "default": "ovn-controller"},
 }
 RULES = {"required_if": [("step", "start", ("name",)), ("step", "claim", ("run_id",)), ("step", "release", ("run_id",))]}
+SWITCH_DATABASE = Path("/etc/openvswitch/conf.db")
 SWITCH_SCHEMA = Path("/usr/share/openvswitch/vswitch.ovsschema")
 STOPPED = "The upgrade stopped here. Fix the cause and run the playbook again, or roll back with -e ovn_upgrade_rollback=true."
 UNITS, DROP_IN = Path("/run/systemd/system"), "overlay-ovn-upgrade.conf"
@@ -337,7 +338,7 @@ class Host:
     def _require_convertible_switch_database(self) -> None:
         """Try the conversion of the Open vSwitch database, because ovs-ctl starts with an empty one if the conversion fails."""
         if self.params["chassis"] and self.daemons["ovsdb-server"].version():
-            database = Places("Open_vSwitch", Path(), Path(), OVS_RUN / "db.sock", SWITCH_SCHEMA, self.params["timeout"])
+            database = Places("Open_vSwitch", SWITCH_DATABASE, Path(), OVS_RUN / "db.sock", SWITCH_SCHEMA, self.params["timeout"])
             if self.progress.rollback:
                 self._trim_prefixes(database)
             if needs_conversion(database) and (problems := conversion_problems(database)):
