@@ -30,7 +30,7 @@ class Site(Cloud):
         for number, name in enumerate(names, 1):
             self.southbound("chassis-add", name, "geneve", f"198.18.4.{number}")
         deployed = {**network(0), "security_acls": [], "chassis": names, "chassis_order": names}
-        run("networks", uplinks=[UPLINK], networks=[deployed], wait="sb", **self.connections)
+        run("networks", uplinks=[UPLINK], networks=[deployed], origin="inventory", wait="sb", **self.connections)
         # No ovn-controller confirms a change.
         option = ("set", "NB_Global", ".", "options:enable_chassis_nb_cfg_update=false")
         subprocess.run(["ovn-nbctl", f"--db={self.northbound.endpoint}", *option], check=True)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -77,6 +78,8 @@ def test_an_unparsed_inventory_source_prevents_removals(cloud: Cloud) -> None:
 @pytest.mark.long
 def test_an_unparsed_inventory_source_cannot_remove_a_gateway(cloud: Cloud) -> None:
     cloud.hosts = ["h1", "h2", "h3", "h0"]
+    # ovn-northd sets the status of new ports a moment later.
+    subprocess.run(["ovn-nbctl", f"--db={cloud.northbound.endpoint}", "--timeout=60", "--wait=sb", "sync"], check=True)
     before = Site(cloud.northbound).rows()
     run = cloud.play("site.yml", "--tags=uplinks,networks", unparsed_source(cloud))
     assert run.status != 0 and run.tasks[-1]["task"].startswith("overlay.ovn.survey") and Site(cloud.northbound).rows() == before, run.text
@@ -102,9 +105,11 @@ def test_deleting_all_nics_needs_explicit_input(cloud: Cloud, variables: dict[st
 @pytest.mark.long
 def test_networks_that_are_kept_keep_bgp_and_their_external_ports(cloud: Cloud) -> None:
     del cloud.variables["ovn_networks"], cloud.variables["ovn_uplinks"]
+    # A run that lists none of its networks may change no other resource either.
+    del cloud.variables["ovn_network_address_sets"]
     cloud.variables["scale_optional_roles"] = {"h0": ["bgp", "external_ports"]}
     run = cloud.play("site.yml", TAGS)
-    assert (run.status, stored(cloud), run.on("external_ports"), run.on("bgp_speaker")) == (0, {"c0"}, [], []), run.text
+    assert (run.status, stored(cloud), run.on("external_ports"), run.on("bgp_speaker")) == (0, {"c0", "old"}, [], []), run.text
 
 
 @pytest.mark.parametrize("variables", [{}, *(pytest.param({"ovn_dns_zones": zones}, marks=pytest.mark.long) for zones in ([], None))])

@@ -32,7 +32,8 @@ def _cloud(short_path: Path, schema_root: Path) -> Iterator[Cloud]:
 
 def move_is_checked(cloud: Cloud, host: str, playbook: str | list[dict], *arguments: str) -> bool:
     cloud.variables["ovn_instances"][0]["host"] = host
-    run = cloud.play(playbook, *arguments)
+    # The playbook and the role are different origins.
+    run = cloud.play(playbook, *arguments, "-e", f"ovn_take_over={'inventory' if playbook is ROLE else 'task'}")
     assert run.status == 0 and "ignoring" not in run.text, run.text
     results = re.findall(r"Assign the health checks of moved NICs.*\n(\w+)", run.text)
     return results == ["ok"]

@@ -69,7 +69,7 @@ def test_a_third_chassis_and_a_missing_carrier(
     cloud.register_chassis()
     connections = {"nb_connection": [cloud.northbound.endpoint], "sb_connection": [cloud.northd.southbound.endpoint]}
     deployed = {**network(0), "security_acls": [], "chassis": ["h0"], "chassis_standby": ["h1"]}
-    run_module("networks", uplinks=[UPLINK], networks=[deployed], wait="sb", **connections)
+    run_module("networks", uplinks=[UPLINK], networks=[deployed], origin="inventory", wait="sb", **connections)
     subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", "lsp-bind", "cr-overlay-net0-lr-lrp-ext", "h0"], check=True)
     up, down = {"state": "up", "interfaces": []}, {"state": "failed", "interfaces": [{"name": "eth1", "state": "no carrier"}]}
     cloud.variables["scale_health"] = {
@@ -99,7 +99,7 @@ def test_a_new_order_does_not_activate_a_cold_standby_without_carrier(
     cloud.register_chassis()
     connections = {"nb_connection": [cloud.northbound.endpoint], "sb_connection": [cloud.northd.southbound.endpoint]}
     deployed = {**network(0), "security_acls": [], "chassis": ["h0"], "chassis_standby": ["h1"]}
-    run_module("networks", uplinks=[UPLINK], networks=[deployed], wait="sb", **connections)
+    run_module("networks", uplinks=[UPLINK], networks=[deployed], origin="inventory", wait="sb", **connections)
     subprocess.run(["ovn-sbctl", f"--db={cloud.northd.southbound.endpoint}", "lsp-bind", "cr-overlay-net0-lr-lrp-ext", "h0"], check=True)
     states = {"h0": {"state": "up", "interfaces": []}, "h1": {"state": "failed", "interfaces": [{"name": "eth1", "state": "no carrier"}]}}
     cloud.variables["scale_health"] = {host: {"carrier": {"system_id": host, "uplinks": {"UPLINK": states[host]}}} for host in states}
