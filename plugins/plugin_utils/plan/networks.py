@@ -121,7 +121,9 @@ def validate(context: Context) -> None:
         },
     )
     if is_empty and "faults" not in result:
-        result = {**result, **_judge_new_site(arguments)}
+        # A missing database counts as a repair, but nothing is deployed here yet.
+        accepts_deployed = site.run.removing or run_state.load(IS_RECOVERY)
+        result = {**result, **_judge_new_site({**arguments, "accept_deployed": accepts_deployed})}
     # Errors of a database that is missing or busy are reported when the networks are applied.
     if "faults" in result or simulates and site.run.simulation == "required":
         succeeded(with_inventory_paths(site, "networks", {**networks.resources, **simulation}, result))
