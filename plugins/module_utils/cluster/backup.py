@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import re
 import shutil
+import tempfile
 import time
 from pathlib import Path
 
@@ -15,6 +16,7 @@ from ..errors import UNTOUCHED, Fault, InvalidInput, Refused
 from ..ovsdb.transport import RpcError
 from ..system.commands import run
 from ..system.files import move_into_place, sync
+from .downgrade import without_packet_marks
 from .exchange import aside, draft, exchange, locked, result, tool
 from .files import CLUSTERED, STANDALONE, read_file, records
 from .live_copy import copy_live_file
@@ -209,7 +211,14 @@ def run_database_restore(params: dict, check_mode: bool) -> dict:
 
 def convert_file(source: Path, schema: Path, new: Path) -> None:
     """Write a converted copy of a backup, or raise Refused. If rows violate an index, ovsdb-tool reports success and writes no rows."""
-    tool("convert", source, schema, new)
+    _model, current = next(records(source))
+    with tempfile.TemporaryDirectory(dir=new.parent) as directory:
+        convertible = source
+        if changes := without_packet_marks(current, json.loads(schema.read_bytes())):
+            convertible = shutil.copyfile(source, Path(directory, source.name))
+            tool("transact", convertible, json.dumps([current["name"], *changes]))
+            tool("compact", convertible)
+        tool("convert", convertible, schema, new)
     if not any((_contents(new) or [])[1:]) and any((_contents(source) or [])[1:]):
         raise Refused(f"The data violates a constraint of {schema.name}, such as a unique index, so the converted database would be empty.")
 

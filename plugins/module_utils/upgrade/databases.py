@@ -11,15 +11,13 @@ from pathlib import Path
 from typing import Any
 
 from ..cluster.backup import _fetch, convert_file
-from ..cluster.exchange import tool
+from ..cluster.downgrade import without_packet_marks
 from ..cluster.files import records
 from ..cluster.places import Places
 from ..cluster.schema import served_version
 from ..cluster.status import ask_status, read_storage
 from ..errors import OvnError, Refused, first_few
 from ..model.marks import NETWORK_MARK, NIC_NETWORK_MARK
-from ..network.base.meters import NEVER_REFILLED
-from ..network.network.dns_replies import PACKET_MARK
 from ..ovsdb import operations as op
 from ..prerequisites import pinning
 from .system import run, wait_until_healthy
@@ -114,25 +112,12 @@ def conversion_problems(place: Places) -> list[str]:
     with tempfile.TemporaryDirectory() as directory:
         copy = Path(directory, "copy.db")
         _fetch(place, copy)
-        if changes := _without_packet_marks(place):
-            tool("transact", copy, json.dumps([place.database, *changes]))
-            tool("compact", copy)
         try:
             convert_file(copy, place.schema, Path(directory, "converted.db"))
         except Refused as exc:
             return [f"a copy of {place.database} cannot be converted to the schema {schema['version']}: {exc.reason.rstrip('.')}"]
         dropped = _dropped_columns(copy, schema["tables"]) if place.database == "OVN_Northbound" else []
     return [f"{place.database} has data in {first_few(dropped)}, which the schema {schema['version']} lacks"] if dropped else []
-
-
-def _without_packet_marks(place: Places) -> list[dict[str, Any]]:
-    """Return the operations that replace the marks on OVN's own DNS answers with meters, if the installed schema has no such marks."""
-    if place.database != "OVN_Northbound":
-        return []
-    schemas = place.call("get_schema") or {}, json.loads(place.schema.read_bytes())
-    served, installed = ('"mark"' in json.dumps(each.get("tables", {}).get("QoS")) for each in schemas)
-    meter = {"action": ["map", []], "bandwidth": ["map", list(NEVER_REFILLED.items())]}
-    return [op.update("QoS", [["action", "==", ["map", [["mark", PACKET_MARK]]]]], meter)] if served and not installed else []
 
 
 def _dropped_columns(backup: Path, tables: dict[str, Any]) -> list[str]:
@@ -163,7 +148,7 @@ def _is_automatic(table: str, column: str, row: dict[str, Any]) -> bool:
 
 def convert(place: Places) -> None:
     """Convert the running database to the installed schema. The server keeps its schema if that fails."""
-    if changes := _without_packet_marks(place):
+    if changes := without_packet_marks(place.call("get_schema") or {}, json.loads(place.schema.read_bytes())):
         transact(place, *changes)
     run("ovsdb-client", f"--timeout={place.timeout}", "--no-leader-only", "convert", f"unix:{place.socket}", place.schema)
     wait_until_healthy(lambda: [f"{place.database} still has its previous schema"] if needs_conversion(place) else [], place.timeout)

@@ -15,8 +15,10 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster import backup, files
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
+from ansible_collections.overlay.ovn.plugins.module_utils.network.base.meters import NEVER_REFILLED, PACKET_MARK
 
 from ...support.commands import mock_run
+from ...support.servers import SCHEMAS
 from .conftest import NAME, ROW, Host, params
 
 pytestmark = pytest.mark.usefixtures("eastern_time_zone")
@@ -106,6 +108,32 @@ def test_an_invalid_backup_is_rejected_while_the_server_keeps_running(host, tmp_
         restore(host, folder / host.file.name, force=True, schema_folder=tmp_path)
     assert host.process.poll() is None
     assert restore(host, folder / host.file.name, force=True, schema_folder=tmp_path, convert=True)["changed"]
+
+
+def test_a_restore_on_an_older_ovn_replaces_the_marks_on_dns_answers(tmp_path, schema_root):
+    newer, source = schema_root / SCHEMAS[NAME], tmp_path / "backup.db"
+    schema = json.loads(newer.read_text())
+    key = schema["tables"]["QoS"]["columns"]["action"]["type"]["key"]
+    if "mark" not in key["enum"][1]:
+        pytest.skip("requires OVN 24.03")
+    key["enum"] = ["set", ["dscp"]]
+    (tmp_path / "ovn-nb.ovsschema").write_text(json.dumps({**schema, "version": "1.0.0"}))
+    rule = {"direction": "to-lport", "match": "1", "action": ["map", [["mark", PACKET_MARK]]]}
+    rows = [
+        {"op": "insert", "table": "QoS", "row": rule, "uuid-name": "rule"},
+        {"op": "insert", "table": "Logical_Switch", "row": {"qos_rules": ["named-uuid", "rule"]}},
+    ]
+    subprocess.run(["ovsdb-tool", "create", source, newer], check=True)
+    subprocess.run(["ovsdb-tool", "transact", source, json.dumps([NAME, *rows])], check=True)
+    before = source.read_bytes()
+    options = {"database_folder": tmp_path, "run_folder": tmp_path, "schema_folder": tmp_path, "name": NAME, "src": source, "convert": True}
+
+    for check in (True, False):
+        assert backup.run_database_restore(params(backup.RESTORE, options), check)["changed"]
+
+    _schema, (_model, data) = files.records(tmp_path / "ovnnb_db.db")
+    (row,) = data["QoS"].values()
+    assert "action" not in row and dict(row["bandwidth"][1]) == NEVER_REFILLED and source.read_bytes() == before
 
 
 @pytest.fixture

@@ -15,14 +15,13 @@ from ...model import northbound as nb
 from ...model.edits import Merge
 from ...model.rows import Row, row
 from ..acl.selectors import TO_PORT
-from ..base.meters import NEVER_REFILLED
+from ..base.meters import NEVER_REFILLED, PACKET_MARK
 from ..base.refs import network_marks, refs_of
 from ..nic.dns_bypass import FROM_PORT_53
 from ..nic.port_security import PRIORITY
 from ..state.document import Network, Observed
 
 OWN_ANSWER = f"flags.loopback == 1 && {FROM_PORT_53}"
-PACKET_MARK = 0x3500
 # Only another meter can exempt a packet from a meter.
 UNLIMITED = {"rate": 1_000_000}
 
