@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from ..network.base.meters import NEVER_REFILLED, PACKET_MARK
+from ..model.meters import NEVER_REFILLED, PACKET_MARK
 
 
 def without_packet_marks(current: dict[str, Any], target: dict[str, Any]) -> list[dict[str, Any]]:

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from itertools import groupby
 
-from ..network.base.meters import NEVER_REFILLED
+from ..model.meters import NEVER_REFILLED
 
 LOCALNET = "localnet"
 DETAILS, SUMMARY = "# Detailed trace.\n", "# Summary trace.\n"
@@ -28,7 +28,7 @@ FLOW = re.compile(r"^ *\d+\. (?P<stage>\w+)(?: \(\S+\))?: (?P<match>.*?)(?:, pri
 RULES = re.compile(r"ls_(in|out)_acl(_after_lb)?(_eval)?")
 # The pipeline stages that apply user configuration.
 DECIDING = re.compile(rf"{RULES.pattern}|ls_in_lb|lr_(in|out)_(ip_routing|policy|[sd]nat)")
-# A meter that is never refilled drops packets (network/base/meters.py), although ovn-trace continues.
+# A meter that is never refilled drops packets (model/meters.py), although ovn-trace continues.
 EMPTY_METER = f"set_meter({NEVER_REFILLED['rate']}, {NEVER_REFILLED['burst']});"
 SKIP_UNSNAT = ("lr_in_unsnat", 120)
 ON_THE_WAY = re.compile(r'^ingress\(dp="([^"]*)"', re.MULTILINE)

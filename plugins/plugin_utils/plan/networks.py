@@ -121,9 +121,7 @@ def validate(context: Context) -> None:
         },
     )
     if is_empty and "faults" not in result:
-        # A missing database counts as a repair, but nothing is deployed here yet.
-        accepts_deployed = site.run.removing or run_state.load(IS_RECOVERY)
-        result = {**result, **_judge_new_site({**arguments, "accept_deployed": accepts_deployed})}
+        result = {**result, **_judge_new_site(_without_repair(site, arguments))}
     # Errors of a database that is missing or busy are reported when the networks are applied.
     if "faults" in result or simulates and site.run.simulation == "required":
         succeeded(with_inventory_paths(site, "networks", {**networks.resources, **simulation}, result))
@@ -205,6 +203,11 @@ def _has_unprobed_backends(context: Context, networks: Networks) -> bool:
     if site.run.verifies_plan or not (networks.work.play_name and site.stored.membership and networks.has_health_checks):
         return False
     return bool(context.try_module("_drop_backends", {"chassis": [], **site.db.connections}).get("changed"))
+
+
+def _without_repair(site: Site, arguments: dict[str, Any]) -> dict[str, Any]:
+    """Return the arguments for a new site. Its missing database counts as a repair, but it has no deployed input to keep."""
+    return {**arguments, "accept_deployed": site.run.removing or run_state.load(IS_RECOVERY)}
 
 
 def _judge_new_site(arguments: dict[str, Any]) -> Result:

@@ -15,7 +15,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster import backup, files
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput, Refused
-from ansible_collections.overlay.ovn.plugins.module_utils.network.base.meters import NEVER_REFILLED, PACKET_MARK
+from ansible_collections.overlay.ovn.plugins.module_utils.model.meters import NEVER_REFILLED, PACKET_MARK
 
 from ...support.commands import mock_run
 from ...support.servers import SCHEMAS

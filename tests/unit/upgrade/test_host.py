@@ -16,7 +16,7 @@ import pytest
 
 from ansible_collections.overlay.ovn.plugins.module_utils.cluster.places import Places, places
 from ansible_collections.overlay.ovn.plugins.module_utils.errors import OvnError
-from ansible_collections.overlay.ovn.plugins.module_utils.network.base.meters import NEVER_REFILLED, PACKET_MARK
+from ansible_collections.overlay.ovn.plugins.module_utils.model.meters import NEVER_REFILLED, PACKET_MARK
 from ansible_collections.overlay.ovn.plugins.module_utils.system import units
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade import databases, info, packages, steps, tunnels
 from ansible_collections.overlay.ovn.plugins.module_utils.upgrade.daemons import Daemon

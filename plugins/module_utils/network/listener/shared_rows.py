@@ -9,9 +9,9 @@ import json
 
 from ...model import northbound as nb
 from ...model.edits import Merge
+from ...model.meters import NEVER_REFILLED
 from ...model.rows import Ref, Row, row
 from ..base.addresses import Address
-from ..base.meters import NEVER_REFILLED
 from ..base.names import PROBE_ARP_MATCH, PROBE_MATCH
 from ..base.refs import derived_marks, refs_of
 from ..state.document import Document, Network

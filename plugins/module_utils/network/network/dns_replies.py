@@ -13,9 +13,9 @@ from __future__ import annotations
 
 from ...model import northbound as nb
 from ...model.edits import Merge
+from ...model.meters import NEVER_REFILLED, PACKET_MARK
 from ...model.rows import Row, row
 from ..acl.selectors import TO_PORT
-from ..base.meters import NEVER_REFILLED, PACKET_MARK
 from ..base.refs import network_marks, refs_of
 from ..nic.dns_bypass import FROM_PORT_53
 from ..nic.port_security import PRIORITY

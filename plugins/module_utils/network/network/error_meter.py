@@ -11,9 +11,9 @@ from __future__ import annotations
 
 from ...model import northbound as nb
 from ...model.edits import Merge
+from ...model.meters import NEVER_REFILLED
 from ...model.rows import Ref, Row, row
 from ..acl.selectors import TO_PORT
-from ..base.meters import NEVER_REFILLED
 from ..nic.port_security import PRIORITY
 
 # The match names no port, so that all switches share one logical flow, and one meter on each chassis.

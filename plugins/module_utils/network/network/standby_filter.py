@@ -12,9 +12,9 @@ from __future__ import annotations
 
 from ...errors import sure
 from ...model import northbound as nb
+from ...model.meters import NEVER_REFILLED
 from ...model.rows import Ref, Row, row
 from ...model.versions import is_on_branches
-from ..base.meters import NEVER_REFILLED
 from ..base.refs import derived_marks
 from ..listener.health import northd_release
 from ..state.document import Network, Observed

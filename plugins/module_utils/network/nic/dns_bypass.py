@@ -12,11 +12,11 @@ from collections.abc import Iterable
 
 from ...model import northbound as nb
 from ...model.edits import Members
+from ...model.meters import NEVER_REFILLED
 from ...model.rows import Ref, Row, row
 from ..acl.default_actions import is_filtered
 from ..acl.rule_rows import UNTRACKED_PRIORITY
 from ..acl.selectors import FROM_PORT, TO_PORT, nobody
-from ..base.meters import NEVER_REFILLED
 from ..base.names import Names
 from ..base.refs import derived_marks, refs_of
 from ..state.document import Document

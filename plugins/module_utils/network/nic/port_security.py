@@ -9,9 +9,9 @@ from functools import lru_cache
 
 from ...model import northbound as nb
 from ...model.edits import Members
+from ...model.meters import NEVER_REFILLED
 from ...model.rows import Ref, Row, row
 from ..base.addresses import Address, Prefix, eui64
-from ..base.meters import NEVER_REFILLED
 from ..base.names import Names
 from ..base.reading import Reading
 from ..base.refs import derived_marks, refs_of

@@ -13,11 +13,11 @@ from __future__ import annotations
 from ...errors import first_few, sure
 from ...model import northbound as nb
 from ...model.marks import MIGRATED_MARK
+from ...model.meters import NEVER_REFILLED
 from ...model.rows import Row, row
 from ...model.values import spelt
 from ...model.vlans import TRUNK_REMEDY
 from ..base.addresses import Address, is_host
-from ..base.meters import NEVER_REFILLED
 from ..base.reading import Reading
 from ..base.refs import nic_marks, refs_of
 from ..listener.uplink_use import alone, uses
