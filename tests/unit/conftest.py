@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import shutil
 import subprocess
 import sys
 import uuid
@@ -126,10 +127,11 @@ def _check_mode_changes_nothing():
 
 
 @pytest.fixture(autouse=True)
-def _no_unfinished_play():
-    """Delete the record of unfinished plays, which lasts for the whole process. Importing its module would require ansible-core."""
-    if unfinished := sys.modules.get("ansible_collections.overlay.ovn.plugins.plugin_utils.summary.unfinished"):
-        unfinished.run_state.discard(unfinished.BATCHES)
+def _no_earlier_run_state():
+    """Delete the run state that lasts for the whole process. Importing its module would require ansible-core."""
+    if run_state := sys.modules.get("ansible_collections.overlay.ovn.plugins.plugin_utils.runtime.run_state"):
+        for scope in ("process/", "detected/"):
+            shutil.rmtree(run_state._path(scope), ignore_errors=True)
 
 
 @pytest.fixture
