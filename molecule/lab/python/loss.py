@@ -69,7 +69,7 @@ def pinging(source: Instance, targets: dict[str, str], what: str, pace: float = 
     for target, address in targets.items():
         there.check_output(
             f"systemd-run --quiet --collect --unit=ping-{target} --property=StandardOutput=truncate:/run/ping-{target} "
-            f"ip netns exec {source.netns} ping -n -i {pace} {address}"
+            f"ip netns exec {source.netns} ping -D -n -i {pace} {address}"
         )
     try:
         time.sleep(0.5)

@@ -21,6 +21,7 @@ SCENARIO = PROJECT / "molecule" / "upgrade"
 PACKAGES = ("ovn-central", "ovn-host", "ovn-common", "openvswitch-switch", "openvswitch-common")
 OUTSIDE = "198.18.1.1"
 C1, C3 = Instance("c1", "host1", "net1", "c1"), Instance("c3", "host3", "net1", "c3")
+MAC_AGE = 300
 NBCTL = "ovn-nbctl --no-leader-only --timeout=20"
 
 
@@ -64,11 +65,17 @@ class Site:
     @contextmanager
     def pings(self, what: str) -> Iterator[Loss]:
         """Ping through a tunnel and through the gateway."""
+        learned = upstream_learned()
         with pinging(C1, {"c3": C3.address("inet"), "outside": OUTSIDE}, f"{self.release} to {self.target_release}, {what}") as loss:
             yield loss
-        # The last requests may have been in flight when ping was stopped.
+        relearned = upstream_learned()
         for target, sent in loss.sent.items():
             text = host("host1").check_output(f"cat /run/ping-{target}")
+            # Before OVN 24.03.6, a MAC binding expires even while in use, which costs a packet with or without an upgrade.
+            if target == "outside" and 0 < learned <= relearned - MAC_AGE and (missing := only_loss_at(text, relearned)):
+                text += f"\nicmp_seq={missing} ttl="
+                loss.what += f", except a packet at a binding's age of {relearned - learned:.0f} s"
+            # The last requests may have been in flight when ping was stopped.
             last = max(map(int, ANSWER.findall(text)), default=0)
             if sent - last <= 3:
                 loss.take(target, text.replace(f"{sent} packets", f"{last} packets"))
@@ -100,6 +107,20 @@ SITES = (
     Site("bookworm", "trixie", "23.03", "25.03", CHASSIS, "fail-safe", ("install", "databases", "schemas", "northd", "controllers")),
     Site("trixie", "sid", "25.03", "26.03", ("host1",), "rolling", ("install", "controllers", "schemas", "databases", "northd")),
 )
+
+
+def upstream_learned() -> float:
+    """Return the time at which OVN last learned the MAC address of the upstream router, or 0."""
+    bindings = rows("ovn-sbctl", "MAC_Binding", "timestamp", where=f"ip={OUTSIDE}")
+    return max((int(row["timestamp"]) / 1000 for row in bindings), default=0)
+
+
+def only_loss_at(text: str, moment: float) -> int | None:
+    """Return the sequence number of the unanswered request within two seconds of a moment, if there is exactly one."""
+    answers = re.findall(r"^\[([\d.]+)\] .* icmp_seq=(\d+) ttl=", text, re.MULTILINE)
+    near = {int(number) for received, number in answers if abs(float(received) - moment) < 2}
+    missing = set(range(min(near, default=0), max(near, default=0))) - near
+    return missing.pop() if len(missing) == 1 else None
 
 
 def gateway_members() -> set[str]:
