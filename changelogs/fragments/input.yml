@@ -5,7 +5,7 @@ breaking_changes:
     network, networks - a missing ``ipv4_nat`` or ``ipv6_nat`` of a subnet without a route, and a missing ``ipv6_address`` of a network with
     external interfaces or tunnels, are now errors also if they are deployed. To keep the traffic as it is, set the NAT option to ``false``
     and ``ipv6_address`` to ``auto``. This and the next two errors do not stop an undo, an evacuation, ``return_to_service``, or a ``site``
-    run that repairs a database.
+    run that repairs a database. A rebuild without a backup counts as a new site.
   - >-
     network, network_nic, network_zone, uplink - ``none``, in any letter case, is rejected as a domain name. It never turned a setting off,
     and instances got the domain ``none``. Choose another name, or omit the option. ``import_lxd`` reports ``dns.domain=none``, and uses the

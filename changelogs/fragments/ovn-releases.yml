@@ -8,10 +8,12 @@ bugfixes:
     such task makes ``ovn-northd`` recompute once.
   - >-
     logical_switch_port, topology - ``tag`` also sets ``tag_request``, because OVN 26.03.2 and later move a port with only a ``tag`` to the
-    untagged network. The ``upgrade`` playbook converts existing ports. Before you upgrade OVN in another way, run their tasks again.
+    untagged network. The ``upgrade`` playbook converts existing ports. Before you upgrade OVN in another way, and after you restore
+    an earlier backup on those releases, run their tasks again.
   - >-
     networks - standby gateways no longer attract inbound traffic if the chassis have another point release than ``ovn-northd``. The
     filters now exist on every release from OVN 23.09 to 25.09. The workarounds for ``ovn-northd`` also apply to whole branches.
+  - central_restore - ``ovn_restore_convert`` also restores a backup from a newer OVN release, whose southbound rows were refused.
 breaking_changes:
   - >-
     networks - on every release from OVN 24.03 to 25.09, a subnet cannot lose the source address of its running health checks, because

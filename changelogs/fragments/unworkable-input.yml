@@ -10,7 +10,7 @@ breaking_changes:
     network_acl - an allow rule that a later ``drop`` or ``reject`` rule of the same ACL covers is an error, because it never applied. Remove
     the blocking rule, as the default action rejects other traffic. To keep the traffic blocked, put that rule first. This and the next two
     errors also apply to what ``import_lxd`` wrote. They do not stop an undo, an evacuation, ``return_to_service``, or a ``site`` run that
-    repairs a database.
+    repairs a database. A rebuild without a backup counts as a new site.
   - >-
     network_acl, network_address_set - an address with host bits, such as ``10.0.0.5/24``, is an error, because it matched the whole subnet.
     To keep that, write ``10.0.0.0/24``.

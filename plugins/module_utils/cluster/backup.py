@@ -16,7 +16,7 @@ from ..errors import UNTOUCHED, Fault, InvalidInput, Refused
 from ..ovsdb.transport import RpcError
 from ..system.commands import run
 from ..system.files import move_into_place, sync
-from .downgrade import without_packet_marks
+from .downgrade import downgrade_operations
 from .exchange import aside, draft, exchange, locked, result, tool
 from .files import CLUSTERED, STANDALONE, read_file, records
 from .live_copy import copy_live_file
@@ -214,7 +214,7 @@ def convert_file(source: Path, schema: Path, new: Path) -> None:
     _model, current = next(records(source))
     with tempfile.TemporaryDirectory(dir=new.parent) as directory:
         convertible = source
-        if changes := without_packet_marks(current, json.loads(schema.read_bytes())):
+        if changes := downgrade_operations(current, json.loads(schema.read_bytes())):
             convertible = shutil.copyfile(source, Path(directory, source.name))
             tool("transact", convertible, json.dumps([current["name"], *changes]))
             tool("compact", convertible)

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from ..cluster.backup import _fetch, convert_file
-from ..cluster.downgrade import without_packet_marks
+from ..cluster.downgrade import downgrade_operations
 from ..cluster.files import records
 from ..cluster.places import Places
 from ..cluster.schema import served_version
@@ -148,7 +148,7 @@ def _is_automatic(table: str, column: str, row: dict[str, Any]) -> bool:
 
 def convert(place: Places) -> None:
     """Convert the running database to the installed schema. The server keeps its schema if that fails."""
-    if changes := without_packet_marks(place.call("get_schema") or {}, json.loads(place.schema.read_bytes())):
+    if changes := downgrade_operations(place.call("get_schema") or {}, json.loads(place.schema.read_bytes())):
         transact(place, *changes)
     run("ovsdb-client", f"--timeout={place.timeout}", "--no-leader-only", "convert", f"unix:{place.socket}", place.schema)
     wait_until_healthy(lambda: [f"{place.database} still has its previous schema"] if needs_conversion(place) else [], place.timeout)

@@ -136,6 +136,27 @@ def test_a_restore_on_an_older_ovn_replaces_the_marks_on_dns_answers(tmp_path, s
     assert "action" not in row and dict(row["bandwidth"][1]) == NEVER_REFILLED and source.read_bytes() == before
 
 
+def test_a_conversion_to_an_older_ovn_drops_the_generated_rows_that_it_cannot_store(tmp_path, schema_root):
+    newer, older, source = schema_root / SCHEMAS["OVN_Southbound"], tmp_path / "ovn-sb.ovsschema", tmp_path / "backup.db"
+    schema = json.loads(newer.read_text())
+    types = schema["tables"]["DHCPv6_Options"]["columns"]["type"]["type"]["key"]["enum"][1]
+    if "domain" not in types:
+        pytest.skip("requires a later OVN than 23.03")
+    types.remove("domain")
+    schema["tables"]["Logical_Flow"]["columns"]["table_id"]["type"]["key"]["maxInteger"] = 31
+    older.write_text(json.dumps(schema))
+    rows = [{"op": "insert", "table": "DHCPv6_Options", "row": {"name": name, "type": name}} for name in ("domain", "ipv6")]
+    rows += [{"op": "insert", "table": "Logical_Flow", "row": {"pipeline": "ingress", "table_id": number}} for number in (31, 32)]
+    subprocess.run(["ovsdb-tool", "create", source, newer], check=True)
+    subprocess.run(["ovsdb-tool", "transact", source, json.dumps(["OVN_Southbound", *rows])], check=True)
+
+    backup.convert_file(source, older, tmp_path / "converted.db")
+
+    _schema, (_model, data) = files.records(tmp_path / "converted.db")
+    assert [row["name"] for row in data["DHCPv6_Options"].values()] == ["ipv6"]
+    assert [row["table_id"] for row in data["Logical_Flow"].values()] == [31]
+
+
 @pytest.fixture
 def undisturbed(monkeypatch):
     """Fail if a backup asks a server for its data."""
