@@ -28,7 +28,7 @@ def start(host: Host) -> None:
     for name in units(host):
         for line in (host.folder / "units" / name).read_text().splitlines():
             if line.startswith("ExecStart="):
-                command = line.partition("=")[2]
+                command = line.partition("=")[2].replace("%%", "%")
                 subprocess.run(shlex.split(command.removeprefix("-")), check=not command.startswith("-"), capture_output=True)
 
 

@@ -30,7 +30,7 @@ from ..support.chassis import Vswitchd
 from ..support.effects.inputs import version_of
 from ..support.northd import Northd
 from ..support.servers import Server
-from ..unit.compat.conftest import WITHOUT_DATABASE
+from ..unit.compat.conftest import WITHOUT_DATABASE, recorded_namespaces
 from ..unit.features.interconnect.conftest import Site, eventually
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -127,6 +127,11 @@ class Recorder:
         self.has_format_11 = Version(version_of(self.source)).major >= 2
         if self.has_format_11:
             self._add_format_11(self.facts["format_11"])
+        self.has_format_12 = Version(version_of(self.source)).major >= 3
+        if self.has_format_12:
+            self._add_format_12(self.facts["format_12"])
+        # Since 3.0.0, a task must name the origin of the resources that it changes.
+        self.origin = {"origin": "inventory"} if self.has_format_12 else {}
 
     def _add_resources(self, document: dict) -> None:
         for kind, resources in document.items():
@@ -145,6 +150,11 @@ class Recorder:
         next(each for each in self.facts["document"]["uplinks"] if each["name"] == "br1").update(added["bridge_options"])
         self.facts["changes"] += added["changes"]
         dict(self.format_4["host_tasks"])["uplink"].update(added["uplink_options"])
+        self.format_4["host_tasks"] += added["host_tasks"]
+
+    def _add_format_12(self, added: dict) -> None:
+        self._add_resources(added["document"])
+        self.facts["changes"][:0] = added["changes"]
         self.format_4["host_tasks"] += added["host_tasks"]
 
     def run(self, module: str, root: Path | None = None, /, **arguments: object) -> dict:
@@ -195,9 +205,8 @@ class Recorder:
             return
         self.run("database_backup", database_folder=self.work, run_folder=self.work, folder=self.output, name="backup")
         for module, change in self.facts["changes"]:
-            self.run(
-                module, **change, backup=True, backup_dir=self.output / "undo", owner="topology" if module == "topology" else "ansible"
-            )
+            actor = {"owner": "topology"} if module == "topology" else {"owner": "ansible", **self.origin}
+            self.run(module, **change, **actor, backup=True, backup_dir=self.output / "undo")
         self.save(server, "changed.db")
         if self.has_format_6:
             (services := self.output / "services").mkdir()
@@ -210,11 +219,15 @@ class Recorder:
             self.save(server, "demoted.db")
         if (self.source / "plugins/module_utils/tasks/gateway/temporary_rows.py").exists():
             self._record_format_10(server)
+        if self.has_format_12:
+            self.run("networks", **self.facts["format_12"]["environment"])
+            self.save(server, "environment.db")
 
     def _deploy_smaller_subnets(self) -> None:
         document, added = self.facts["document"], self.facts["format_11"]
         networks = [{**each, **added["earlier_subnets"]} if each["name"] == "grown" else each for each in document["networks"]]
-        self.run("networks", **{**document, "networks": networks}, origin="inventory", underlay=added["underlay"])
+        site = self.facts["format_12"]["site"] if self.has_format_12 else {}
+        self.run("networks", **{**document, "networks": networks}, origin="inventory", underlay=added["underlay"], **site)
 
     def _record_format_10(self, server: Server) -> None:
         """These NICs have a file of their own, because their rows depend on the release of OVN."""
@@ -269,11 +282,22 @@ class Recorder:
         server = self._start_host(stack, self.format_4["host_setup"])
         for module, options in self.format_4["host_tasks"]:
             self.run(module, root, **options, **({} if module in WITHOUT_DATABASE else {"ovs_connection": [server.endpoint]}))
-        for record in (root / "etc/containers").glob("*.json"):
-            stack.callback(netns.remove, json.loads(record.read_text())["netns"])
+        if self.has_format_12:
+            self._record_waiting_namespace(root, server)
+        for name in recorded_namespaces(root):
+            stack.callback(netns.remove, name)
         subprocess.run([sys.executable, "-c", DOCKER_NETWORK, root], env={**os.environ, "PYTHONPATH": str(self.work)}, check=True)
         self.save(server, "container-host.db")
         make_relocatable(root, "@ROOT@")
+
+    def _record_waiting_namespace(self, root: Path, server: Server) -> None:
+        nic, connection = self.facts["format_12"]["detached_nic"], [server.endpoint]
+        self.run("nic", root, **nic, ovs_connection=connection)
+        command = ["ip", "netns", "exec", nic["netns"], "sh", "-c", "echo; exec cat"]
+        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+            process.stdout.readline()
+            absent = {"iface_id": nic["iface_id"], "state": "absent"}
+            self.run("nics", root, nics=[absent], owner=nic["owner"], keep_netns=[nic["netns"]], ovs_connection=connection)
 
     def interconnection(self, stack: ExitStack) -> None:
         """Record the northbound databases of two peered sites, and the databases that they share."""

@@ -43,7 +43,12 @@ def main(output: Path) -> None:
     restorer.Restorer(Mock(write=Path.write_text), "docker", "After", "docker.service").install({"0-apps": ["--driver", "ovn"]}, ())
 
     with Connection.of({"nb_connection": [os.environ["OVN_NB_DB"]], "timeout": 30}).northbound() as session:
-        central._apply(session, central._read_groups(session), {("host1", "UPLINK")})
+        if hasattr(central.Group, "router_port"):  # since 3.0.0
+            # The uplink EDGE recovers while host3 is the active gateway, so host1 is held.
+            for failures, active in (({("host1", "UPLINK"), ("host1", "EDGE")}, None), ({("host1", "UPLINK")}, "host3")):
+                central._apply(session, [(group, group.desired(failures, active)) for group in central._read_groups(session)])
+        else:
+            central._apply(session, central._read_groups(session), {("host1", "UPLINK")})
 
 
 if __name__ == "__main__":

@@ -6,10 +6,12 @@
 from __future__ import annotations
 
 import json
+import os
 import shutil
 import subprocess
 from dataclasses import dataclass
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
@@ -19,12 +21,25 @@ from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format im
 
 from ...support.servers import SCHEMAS, Server
 from ...support.tasks import as_module
+from ..document.conftest import Site
 from ..host.conftest import host, namespaces, southbound  # noqa: F401, pylint: disable=unused-import
 
 DATA = Path(__file__).parent / "data"
 FIRST = "7779d40"
 # The first release had no undo history, backups or PKI.
-LATER = ["1ff2070", "f515c0d5", "0c3bb8c4", "7b11b832", "32d0acce", "cdf9e4ae", "2da092e8", "065b26e8", "7f482180", "a2e56dea", "4c74f877"]
+LATER = [
+    "1ff2070",
+    "f515c0d5",
+    "0c3bb8c4",
+    "7b11b832",
+    "32d0acce",
+    "cdf9e4ae",
+    "2da092e8",
+    "065b26e8",
+    "7f482180",
+    "a2e56dea",
+    "4c74f877",
+]
 # The releases that have origins, interconnection, upgrades and optional features.
 WITH_FEATURES = LATER[1:]
 # The releases that have port security, migrations, published ports and container drivers.
@@ -37,6 +52,8 @@ WITH_RESERVES = LATER[4:]
 WITH_HANDOVER = LATER[9:]
 # The releases that have DNS names, isolated managed bridges, claims of upgrade runs and default services.
 WITH_NAMES = LATER[10:]
+# The releases that have environments, default port security, and the site's gateways and addresses.
+WITH_ENVIRONMENTS = LATER[11:]
 # The releases whose networks need the format update.
 OLDER_FORMAT = [FIRST, *LATER[:11]]
 # The recorded host modules that have no option ovs_connection.
@@ -59,6 +76,16 @@ class Release:
         shutil.move(self.converted(name, server.database), server.file)
         server.start()
 
+    def open_site(self, server: Server, name: str) -> Site:
+        """Load a northbound database, and return it for tasks with the origin of the recorded resources."""
+        self.load(server, name)
+        site = Site(server, "inventory" if self.name in WITH_FEATURES else None)
+        if self.name in WITH_ENVIRONMENTS:
+            # Their QoS rows depend on the release of OVN. Adapt them as the upgrade playbook does, but without a format update.
+            with patch.dict(os.environ, {ACCEPT_FORMAT: "later"}):
+                site.apply({}, refresh=True)
+        return site
+
     def converted(self, name: str, database: str) -> Path:
         """Return a copy of a recorded database that has the schema under test."""
         copy = self.folder / f"converted-{name}"
@@ -70,6 +97,12 @@ def without_dhcpv6_default(document: dict) -> dict:
     """Return an export without ipv6_dhcp: true, which releases before 3.0.0 stored as the default, also in their rollback data."""
     networks = [{key: value for key, value in each.items() if (key, value) != ("ipv6_dhcp", True)} for each in document["networks"]]
     return {**document, "networks": networks}
+
+
+def recorded_namespaces(root: Path) -> set[str]:
+    """Return the network namespaces that the NIC records of a recorded host name."""
+    records = [*root.glob("etc/containers/*.json"), *root.glob("etc/overlay-ovn/netns/*.json")]
+    return {json.loads(path.read_text())["netns"] for path in records}
 
 
 @pytest.fixture(autouse=True)

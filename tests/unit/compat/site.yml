@@ -326,6 +326,57 @@ format_11:
     west: {gateways: [west1, west2], cold_standby: true}
   run_id: 7@controller-12345678
 
+# Since 3.0.0: the site's gateways and addresses, pool ranges, @internet, log meters, explicit DHCPv6 and environments.
+# tests/tools/record_services.py adds a gateway that is held after its uplink has recovered.
+format_12:
+  # The options with which the site playbook stores its defaults.
+  site:
+    site_gateways:
+      - {uplink: EDGE, chassis: [host1, host3], attached: [host1, host3], last: [host3], witnesses: {host4: []}}
+    site_addresses:
+      hosts: {host1: [198.18.0.11, 198.18.7.101]}
+      tunnels: {host1: [198.18.0.11]}
+      prefixes: {host1: [203.0.113.64/27]}
+      complete: [host1]
+    reserved_ranges: {guests: [10.24.0.0/28]}
+  document:
+    uplinks:
+      - {name: EDGE, ipv4_gateway: 198.18.7.1/24, ipv4_ovn_ranges: [198.18.7.100-198.18.7.199], ipv4_routes: [198.51.100.0/24]}
+    networks:
+      - &guests {name: guests, network: EDGE, chassis: [host1, host3], ipv4_address: 10.24.0.1/24, ipv4_nat: true,
+                 ipv4_nat_address: 198.51.100.1, ipv6_address: "fd42:24::1/64", ipv6_nat: false, ipv6_dhcp: true, security_acls: [guests],
+                 security_acls_default_ingress_logged: true, security_acls_default_log_rate_limit: 20}
+    network_acls:
+      - {name: guests, log_rate_limit: 10, egress: [{action: allow, destination: "@internet", state: logged}]}
+    network_nics:
+      - {network: guests, instance: visitor}
+      # The target of a new forward must now belong to a NIC.
+      - {network: shared1, instance: target, ipv4_address: 10.10.0.2}
+  changes:
+    - - networks
+      - networks: [{<<: *guests, ipv6_dhcp: false, security_acls_default_log_rate_limit: 30}]
+  environment:
+    origin: environment/pr1
+    networks:
+      - {name: pr1, network: EDGE, ipv4_address: 10.25.0.1/24, ipv4_nat: true, ipv6_address: none}
+      - {name: pr1-db, ipv4_address: 10.26.0.1/24, ipv6_address: none}
+    network_nics:
+      - {network: pr1, instance: preview, requested_chassis: host1}
+      - {network: pr1-db, instance: preview-db, ipv4_address: 10.26.0.11, requested_chassis: host1}
+    network_forwards:
+      - {network: pr1-db, listen_address: 0.0.0.0, dns_names: [pg], target_address: 10.26.0.11}
+  host_tasks:
+    - [nic, {iface_id: recorded-preview, owner: environment/pr1, netns: recorded-preview, persistent: true, wait: false}]
+    - - nic
+      - iface_id: recorded-job
+        owner: environment/pr1
+        hwaddr: "00:16:3e:00:25:03"
+        container: {runtime: docker, name: job, network: pr1}
+        guest_config: {addresses: [10.25.0.3/24]}
+        wait: false
+  # The recorder detaches this NIC while a process runs in its namespace, which then waits for the next NIC.
+  detached_nic: {iface_id: recorded-busy, owner: environment/pr2, netns: recorded-busy, persistent: true, wait: false}
+
 # Only 7779d40 accepted all of these.
 questionable:
   uplinks:

@@ -21,7 +21,7 @@ from .conftest import (
     LATER,
     OLDER_FORMAT,
     WITH_CONTAINERS,
-    WITH_FEATURES,
+    WITH_ENVIRONMENTS,
     WITH_HANDOVER,
     WITH_NAMES,
     WITH_RESERVES,
@@ -31,15 +31,16 @@ from .conftest import (
 
 @pytest.fixture
 def site(release, northbound) -> Site:
-    release.load(northbound, "northbound.db")
-    return Site(northbound, "inventory" if release.name in WITH_FEATURES else None)
+    return release.open_site(northbound, "northbound.db")
 
 
 def assert_as_recorded(release, run) -> None:
     """Assert that configuration, addresses and gateways are what the release itself reported."""
     old, new = release.facts["networks_info"], run("networks_info")
-    # Earlier releases did not export that a network has no gateways.
-    without_gateways = {each["name"] for each in old["networks"] if not each["chassis"]}
+    if release.name in WITH_ENVIRONMENTS:
+        assert (new["document"], new["origins"]) == (old["document"], old["origins"])
+    # Releases before 3.0.0 did not export that a network has no gateways.
+    without_gateways = {each["name"] for each in old["networks"] if not each["chassis"] and release.name not in WITH_ENVIRONMENTS}
     for network in new["document"]["networks"]:
         if network["name"] in without_gateways:
             assert network.pop("chassis", []) == []
@@ -72,10 +73,11 @@ def test_applying_the_same_input_performs_only_the_format_updates(release, site,
     before, updates = site.rows(*tables), site.info(owner="ansible")["format_updates"]
     # Before 2.0.0, a managed bridge could omit ipv4_nat. Only a recovery still accepts that.
     omits_nat = release.name in WITH_CONTAINERS and release.name not in WITH_NAMES
-    with pytest.raises(InvalidInput) as caught:
-        site.apply(release.facts["document"])
     # The same applies to a promiscuous NIC without port_security: false, before 3.0.0.
-    assert [fault.path.partition(".")[2] for fault in caught.value.faults] == [*["ipv4_nat"] * omits_nat, "port_security"]
+    if release.name not in WITH_ENVIRONMENTS:
+        with pytest.raises(InvalidInput) as caught:
+            site.apply(release.facts["document"])
+        assert [fault.path.partition(".")[2] for fault in caught.value.faults] == [*["ipv4_nat"] * omits_nat, "port_security"]
     result = site.apply(release.facts["document"], strict=not omits_nat, accept_deployed=True)
     assert sorted(each["after_header"] for each in result["diff"]) == sorted(each["after_header"] for each in updates)
     after = site.rows(*tables)

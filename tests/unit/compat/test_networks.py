@@ -15,7 +15,7 @@ from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidI
 
 from ...support.servers import Server
 from ..document.conftest import Site
-from .conftest import WITH_NAMES, Release
+from .conftest import WITH_ENVIRONMENTS, WITH_NAMES, Release
 
 pytestmark = pytest.mark.parametrize("release", WITH_NAMES, indirect=True)
 Run = Callable[..., dict[str, Any]]
@@ -23,8 +23,13 @@ Run = Callable[..., dict[str, Any]]
 
 @pytest.fixture
 def site(release: Release, northbound: Server) -> Site:
-    release.load(northbound, "northbound.db")
-    return Site(northbound, "inventory")
+    return release.open_site(northbound, "northbound.db")
+
+
+@pytest.fixture
+def _format_8(release: Release) -> None:
+    if release.name in WITH_ENVIRONMENTS:
+        pytest.skip("requires networks of format 8")
 
 
 def recorded_network(release: Release, name: str) -> dict[str, Any]:
@@ -45,6 +50,7 @@ def names_in(site: Site, network: str) -> dict[str, str]:
     return {name: answer.split()[0] for uuid in own for name, answer in rows[uuid]["records"].items()}
 
 
+@pytest.mark.usefixtures("_format_8")
 def test_the_same_input_lists_only_the_changes_since_its_release(release: Release, site: Site) -> None:
     assert site.info()["older_networks"]
     options = {"origin": "inventory", "underlay": release.facts["format_11"]["underlay"]}
@@ -80,6 +86,7 @@ def test_an_irregular_name_of_a_peer_stays_taken(site: Site) -> None:
     assert site.apply({"network_nics": [nic]})["changed"]
 
 
+@pytest.mark.usefixtures("_format_8")
 def test_port_security_replaces_the_recorded_source_guard(release: Release, site: Site) -> None:
     def guard_rows() -> list[dict]:
         sets = [row for row in site.rows("Address_Set")["Address_Set"].values() if row["name"].startswith("assigned_")]

@@ -10,13 +10,24 @@ import shutil
 
 import pytest
 
+from ansible_collections.overlay.ovn.plugins.module_utils.errors import InvalidInput
 from ansible_collections.overlay.ovn.plugins.module_utils.features.containers import docker_driver, podman_plugin
 from ansible_collections.overlay.ovn.plugins.module_utils.host.containers.records import find_nic
 from ansible_collections.overlay.ovn.plugins.module_utils.model.stored_format import ACCEPT_FORMAT, LATER
 
 from ...support.chassis import Vswitchd
 from ...support.host_system import forwarding, sh, start
-from .conftest import WITH_CONTAINERS, WITH_HANDOVER, WITH_NAMES, WITH_POOLS, WITH_RESERVES, WITHOUT_DATABASE, without_dhcpv6_default
+from .conftest import (
+    WITH_CONTAINERS,
+    WITH_ENVIRONMENTS,
+    WITH_HANDOVER,
+    WITH_NAMES,
+    WITH_POOLS,
+    WITH_RESERVES,
+    WITHOUT_DATABASE,
+    recorded_namespaces,
+    without_dhcpv6_default,
+)
 from .test_host import interfaces
 
 pytestmark = pytest.mark.once
@@ -47,7 +58,9 @@ def test_a_recorded_trunk_and_migration_on_provider_networks_can_be_ended(releas
 
     release.load(northbound, "exclusive.db")
     recorded = release.facts["format_10"]
-    assert run("networks_info", document_only=True)["document"] == without_dhcpv6_default(recorded["networks_info"]["document"])
+    exported = recorded["networks_info"]["document"]
+    expected = exported if release.name in WITH_ENVIRONMENTS else without_dhcpv6_default(exported)
+    assert run("networks_info", document_only=True)["document"] == expected
     run("networks", refresh=True)  # as the upgrade playbook does for a newer OVN
     assert not run("networks", **recorded["document"])["changed"]
     assert settings() == ("true", "host1,host2")
@@ -91,7 +104,6 @@ def tasks(release, host, monkeypatch):
     for path in filter(lambda each: each.is_file(), root.rglob("*")):
         path.write_text(path.read_text().replace("@ROOT@", str(host.folder)))
     shutil.copytree(root, host.folder, symlinks=True, dirs_exist_ok=True)
-    holding_namespaces = {json.loads(path.read_text())["netns"] for path in root.glob("etc/containers/*.json")}
     monkeypatch.setattr(docker_driver, "NETWORKS", host.folder / "networks")
     host.daemon.stop()
     sh("\n".join(facts["host_setup"]))
@@ -105,7 +117,7 @@ def tasks(release, host, monkeypatch):
         ]
     finally:
         daemon.stop()
-        for name in holding_namespaces:
+        for name in recorded_namespaces(root):
             sh(f"ip netns delete {name} || true")
 
 
@@ -130,6 +142,13 @@ def test_a_recorded_host_serves_containers_and_can_be_cleaned_up(release, host, 
             "198.18.0.11",
             "198.18.0.12",
         ]
+    if release.name in WITH_ENVIRONMENTS:
+        assert find_nic("docker", "pr1", ["job"]).environment == "environment/pr1"
+        detached = release.facts["format_12"]["detached_nic"]
+        for netns in (detached["netns"], release.facts["format_12"]["host_tasks"][0][1]["netns"]):
+            with pytest.raises(InvalidInput, match=r"^netns: .*environment"):
+                host.run("nic", iface_id="other", netns=netns, guest_name="eth1", persistent=True)
+        assert host.run("nic", **detached, state="absent")["changed"]
     if release.name in WITH_NAMES:
         # A bridge that is already isolated stays so, even if the format update is postponed.
         monkeypatch.setenv(ACCEPT_FORMAT, LATER)
@@ -143,6 +162,9 @@ def test_a_recorded_host_serves_containers_and_can_be_cleaned_up(release, host, 
     if release.name in WITH_NAMES:
         rules = sh("nft list ruleset")
         assert rules.count("169.254.0.0/16") == rules.count("chain physical") == rules.count("tcp dport 179") == 1, "only br1 has these"
+    if release.name in WITH_ENVIRONMENTS:
+        bridge = {key: value for key, value in tasks[0][1].items() if key != "docker_firewall"}
+        assert not run("uplink", **bridge)["changed"], "the recorded rules for Docker stay without the option"
     assert json.loads(sh(f"ip -j -n {container} route show default"))[0]["gateway"] == "10.7.0.1"
 
     podman_plugin.teardown(request, f"/run/netns/{container}")
